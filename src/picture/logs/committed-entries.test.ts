@@ -1,12 +1,15 @@
 import { expect, test } from 'vitest';
+import { figure7Scenario, figure8Scenario, rebuildFromSurvivorScenario } from '../../content/scenarios';
 import { withRecordedAction } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { stepsOfChapter } from '../../testing/pictures/chapter-films';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { testRun } from '../../testing/runs/simulator-test-helpers';
 import { en } from '../../testing/wording';
 import { describeMarks } from '../stage/describe-marks';
+import { committedEntries } from './committed-entries';
 
 /** How the picture shows entry 2 in each log. */
 const statesAt = (trace: Trace, time: number) =>
@@ -36,4 +39,13 @@ test('with a rule off, a follower’s wrong commitIndex does not make an entry l
   const trace = createTrace(run);
   expect(frameAt(trace, time).servers[0].commitIndex).toBe(2);
   expect(statesAt(trace, time).map((state) => state === 'open')).toEqual([true, false, false]);
+});
+
+test.each([
+  ['Figure 7', figure7Scenario.run, [3]],
+  ['Figure 8', figure8Scenario.run, [1]],
+  ['a lone survivor', rebuildFromSurvivorScenario.run, [3]],
+  ['text that marks none', lessonOrThrow('S1: 1\nS2: 1\nS3: 1').scenes[0].run, []],
+])('the preset logs of %s start out committed as far as every voter agrees', (_, run, indexes) => {
+  expect(committedEntries(createTrace(run), { time: 0, servers: [] }).map(({ index }) => index)).toEqual(indexes);
 });

@@ -13,12 +13,24 @@ const lastCommitted = ({ log, commitIndex }: ServerView): Entry | null => entryA
 /** Caches the last entry that each former leader knew to be committed, keyed by its period as leader. */
 const committedInSpan = new WeakMap<object, Entry | null>();
 
-/** The entries that the initial state marks as committed. A server that starts crashed has no commitIndex to read. */
-function committedAtStart({ run, kit, keyframes: [start] }: Trace): (Entry | null)[] {
-  const { initial, firstIndex = 1 } = run.config as Partial<RunConfig>;
-  return (initial ?? []).flatMap(({ committed }, i) =>
-    committed ? entryAtIndex(kit.viewOf(start.hosts[i], start, 0).log, firstIndex - 1 + committed) : [],
+/**
+ * The entries that were committed before the run began. Scenario text marks them, since a server that starts crashed has
+ * no commitIndex to read. Other preset logs mark nothing, so theirs are the entries that every voter stores (§5.4.2).
+ */
+function committedAtStart({ run, kit, source, keyframes: [start] }: Trace): (Entry | null)[] {
+  const { initial, firstIndex = 1, voters, timerStops } = run.config as Partial<RunConfig>;
+  if (!initial?.length || source.origin !== null) return [];
+  const logs = start.hosts.map((host) => kit.viewOf(host, start, 0).log);
+  const marked = initial.flatMap(({ committed }, i) =>
+    committed ? entryAtIndex(logs[i], firstIndex - 1 + committed) : [],
   );
+  // Only scenario text stops timers, and its runs keep those stops after they lose their text.
+  if (marked.length > 0 || run.text !== undefined || timerStops?.length) return marked;
+  const isShared = ({ index, term }: Entry) =>
+    logs.slice(0, voters || undefined).every((log) => entryAtIndex(log, index)?.term === term);
+  let entry = logs[0];
+  while (entry.previous !== null && !isShared(entry)) entry = entry.previous;
+  return entry.previous === null ? [] : [entry];
 }
 
 /** A server's most recent leaderships that ended by this time. */
