@@ -60,7 +60,7 @@ export function factsOfMark(
   const entry = entryAtIndex(server.log, mark.from);
   if (entry === null) return null;
   if (entry.command.type === 'noop') return { type: 'noop' };
-  const original = originalOf(entry);
+  const original = isNarratedInRounds(trace.kit) ? null : originalOf(entry);
   if (original !== null)
     return {
       type: 'retry',

@@ -40,7 +40,8 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     : role === 'precandidate';
   const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
   const termText = scene.shows('terms') ? texts.chip(term) : '';
-  const hasHint = view.subject === undefined && scene.shows('terms');
+  // The hint gives a vote and a commitIndex, which only Raft's servers have.
+  const hasHint = view.subject === undefined && scene.shows('terms') && scene.kit.hasRoles;
   return {
     type: 'server',
     key: `server ${id}`,
