@@ -11,14 +11,17 @@ import type { StageTexts } from '../picture/stage/stage-types';
 import type { SceneRoom, StageAnimation, StageMoment, StageView } from '../picture/stage/stage-view';
 import { type Step, type StepMotion, type StepPicture, showsStage } from './step';
 
+const lengthWithoutNoops = ({ previous, command }: Entry): number =>
+  previous === null ? 0 : lengthWithoutNoops(previous) + Number(command.type !== 'noop');
+
 /** The length of the longest log up to a given time, but at least 1. */
-export function longestLogUntil(run: AnyRun, until: Microseconds): number {
+export function longestLogUntil(run: AnyRun, until: Microseconds, lengthOf = (log: Entry) => log.index): number {
   const kit = protocolKitOf(run);
   const lengthsIn = (cluster: ReturnType<typeof kit.start>) =>
-    cluster.hosts.map((host) => kit.viewOf(host, cluster, cluster.time).log.index);
+    cluster.hosts.map((host) => lengthOf(kit.viewOf(host, cluster, cluster.time).log));
   let longest = Math.max(1, ...lengthsIn(kit.start(run)));
   const end = simulateRun(run, until, ({ after }) => {
-    longest = Math.max(longest, after?.log?.index ?? 0);
+    if (after?.log) longest = Math.max(longest, lengthOf(after.log));
   });
   return Math.max(longest, ...lengthsIn(end));
 }
@@ -28,7 +31,8 @@ export function longestLogUntil(run: AnyRun, until: Microseconds): number {
  * ring.
  */
 export function pictureOfRun(run: AnyRun, hasLogs = true): StepPicture {
-  if (!hasLogs) return { arrangement: 'ring', without: ['logs', 'values'] };
+  // A ring draws one Raft group, so another group's leader would look like a follower.
+  if (!hasLogs) return { arrangement: (run.config.groups ?? 1) > 1 ? 'rows' : 'ring', without: ['logs', 'values'] };
   return { arrangement: protocolKitOf(run).summarizeRequest === undefined ? 'ring' : 'rows' };
 }
 
@@ -119,7 +123,7 @@ function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   return {
     parts: without.filter((part) => alike.some((other) => !pictureOf(other).without?.includes(part))),
     claims: alike.flatMap(({ about }) => about?.claim ?? []),
-    subject: { timers: isAbout('timers'), disk: isAbout('disk'), serials: isAbout('serials') },
+    subject: { timers: isAbout('timers'), disk: isAbout('disk'), serials: isAbout('serials'), value: isAbout('value') },
     you: alike.find(({ picture }) => picture?.you)?.picture?.you,
   };
 }
@@ -137,7 +141,9 @@ export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
   };
   if (view.without?.includes('logs') && !room.parts.includes('logs')) return view;
   const last = scene.reduce((latest, other) => (other.time > latest.time ? other : latest), step);
-  const entries = lengths.get(last) ?? longestLogUntil(groupOf(last), last.time);
+  const hidesNoops = view.isQuiet && scene.every(({ picture }) => picture?.without?.includes('indexes'));
+  const entries =
+    lengths.get(last) ?? longestLogUntil(groupOf(last), last.time, hidesNoops ? lengthWithoutNoops : undefined);
   lengths.set(last, entries);
   return { ...view, entries };
 }

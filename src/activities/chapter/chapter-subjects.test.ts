@@ -44,13 +44,6 @@ test('a lease runs out before any follower would vote', async () => {
   expect(lease).toBeLessThan(Math.min(...followers));
 });
 
-test('the value that a sentence is about stands out', async () => {
-  const stressed = (await marksAt('lost-quorum/lacks')).filter(
-    (mark) => mark.key.startsWith('value') && mark.type === 'text' && mark.look === 'strong',
-  );
-  expect(wordsOf(stressed)).toEqual(['x = 1']);
-});
-
 test.each(['earlier-terms/d-all', 'repairing-logs/f', 'tour-2/conflict', 'tour-2/figure-8'])(
   'in %s, deleted entries stay in sight',
   async (step) => {

@@ -1,4 +1,4 @@
-import type { LogIndex, ServerId } from '../cluster-model';
+import type { Entry, LogIndex, ServerId } from '../cluster-model';
 import type { Microseconds } from '../sim';
 
 /** The parts of the picture that can be hidden. Hiding `indexes` also hides leaders' no-op entries. */
@@ -63,10 +63,14 @@ export interface StepSubject {
   readonly commitIndex?: boolean;
   /** Shows the leader's nextIndex for each follower. */
   readonly nextIndex?: boolean;
+  /** Marks each index at which a follower has rejected the leader's request. */
+  readonly rejections?: boolean;
   /** Gives matchIndex its own label beside nextIndex, even when it's 0. */
   readonly matchIndex?: boolean;
-  /** The key whose value to highlight, instead of the ones that have just changed. */
-  readonly key?: string;
+  /** Whether the step is about the value that the servers store. In rows, each server then gets a state machine. */
+  readonly value?: boolean;
+  /** An entry that was committed before this run and isn't in it. It's drawn as lost, beside this server's log. */
+  readonly lost?: { readonly server: ServerId; readonly entry: Entry };
   /** Shows each command's client serial number. */
   readonly serials?: boolean;
   /**

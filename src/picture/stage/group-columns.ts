@@ -86,6 +86,7 @@ function viewInColumn({ subject, without = [], ...view }: StageView, { group, is
       ...without,
       'client',
       'verdicts',
+      ...(isActive || subject === undefined ? [] : (['messages'] as const)),
       // A lesson's step with several groups is about their leaders, so tallies would distract from it.
       ...(isActive && subject === undefined ? [] : (['tallies'] as const)),
       ...(width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes', 'tallies'] as const) : []),

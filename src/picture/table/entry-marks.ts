@@ -33,6 +33,7 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
     return Number(logs.some(isSure));
   }
   const wasCommitted =
+    scene.subject.lost?.entry === entry ||
     scene.history.committed.some((log) => has(log, entry)) ||
     scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
   return wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));

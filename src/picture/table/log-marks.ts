@@ -35,6 +35,9 @@ const isThin = (scene: StageScene, column: number): boolean =>
   (scene.columns.width(column) < MIN_CELL_WIDTH || countsOlderEntries(scene)) &&
   !scene.columns.isWide(column);
 
+/** In a short log that shows only terms, a bare number would be mistaken for an index. */
+const namesTerms = ({ view: { hidesCommands, entries = Infinity } }: StageScene) => hidesCommands && entries <= 3;
+
 export function logMarks(scene: StageScene): Mark[] {
   const { logs } = scene.layout;
   if (logs === null || !scene.shows('logs')) return [];
@@ -132,7 +135,7 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     const isBare = !hasCommands || scene.labelOf(entry) === '';
     const words =
       command === null && isBare
-        ? termIn(to === from || (begins && tab) ? termNumber : '', box, sizes)
+        ? termIn(to === from || (begins && tab) ? (namesTerms(scene) ? termText : termNumber) : '', box, sizes)
         : {
             ...command,
             tab: tab && [tab, ...(scene.view.isNarrated ? [] : [termNumber])].find((one) => tabWidth(one) <= box.width),

@@ -16,7 +16,8 @@ import { hasCloseRows } from './table-ways';
 const MIN_WIDTH_FOR_CROSS = 13;
 
 export function pointerMarks(scene: StageScene): Mark[] {
-  if (!scene.shows('indexes') || scene.isFromLogFiles) return [];
+  if (scene.isFromLogFiles) return [];
+  if (!scene.shows('indexes')) return scene.servers.flatMap((server) => skippedMarks(scene, server));
   return [
     ...refusalMarks(scene),
     ...progressMarks(scene),
@@ -93,7 +94,8 @@ function wordsBeside(
 /** Shows the leader backing up, with a cross wherever a follower rejected a request. */
 function refusalMarks(scene: StageScene): Mark[] {
   const { view, layout, frame } = scene;
-  if (view.isQuestion || !(scene.shows('verdicts') || view.showsNext) || scene.detail !== 'all') return [];
+  const isWanted = scene.shows('verdicts') || view.showsNext || scene.subject.rejections;
+  if (view.isQuestion || !isWanted || scene.detail !== 'all') return [];
   const height = layout.logs?.cellHeight ?? 0;
   return rejectedAppendCells({ decisions: scene.toldDecisions() }).flatMap(({ server, index, at }): Mark | [] => {
     // Skip very narrow columns, where it would be unclear which entry the cross refers to.
@@ -237,7 +239,7 @@ function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): 
     if (!isRetry && !isTwice) return [];
     // If the label doesn't fit between the rows, only the lowest row that applied the entry gets one.
     if (isTight && rowsBelow.some((other) => other?.lastApplied >= index)) return [];
-    const { x, y } = below(scene, id, index);
+    const { x, y } = below(scene, id, scene.columnAt(log, index));
     const words = {
       key: `skipped ${id} ${index}`,
       text: isTwice ? appliedTwice : skipped,

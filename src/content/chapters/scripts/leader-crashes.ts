@@ -255,9 +255,5 @@ export const chapter: Chapter = {
   id: 'leader-crashes',
   logs: true,
   client: true,
-  // Every step highlights x by default, because the write to y only sets the scene.
-  acts: [before, alone, some, all, committed, answer].map((act) => ({
-    ...act,
-    steps: act.steps.map((step) => ({ ...step, about: { key: 'x', ...step.about } })),
-  })),
+  acts: [before, alone, some, all, committed, answer],
 };

@@ -21,7 +21,7 @@ export const chapter: Chapter = {
             holders: fact.servers(2, 3),
             away: fact.servers(1),
           }),
-          about: { servers: [2, 3, 1], cells: [logCells([2, 3], 4)], client: true, key: 'x' },
+          about: { servers: [2, 3, 1], cells: [logCells([2, 3], 4)], client: true },
           holds: (at) => at.holders(4, 2).join() === '2,3' && at.crashed.join() === '1',
         }),
         defineStep('gone', on.action('crash', 3), '§5.4', {
@@ -47,7 +47,7 @@ export const chapter: Chapter = {
         }),
         defineStep('kept', on.clientResponse(), '§5.4', {
           facts: (at) => ({ value: fact.text(at.lastReply()) }),
-          about: { client: true, key: 'x' },
+          about: { client: true },
           holds: (at) => at.client.recent.at(-1)?.value === '2' && at.leaders.join() === '3',
         }),
       ],
@@ -64,7 +64,7 @@ export const chapter: Chapter = {
         }),
         defineStep('lacks', on.commit(4, 1), '§5.4', {
           facts: (at) => ({ value: fact.text(at.value(1, 'x') ?? '') }),
-          about: { servers: [1], cells: [logCells([1], 3)], key: 'x', messages: false },
+          about: { servers: [1], cells: [logCells([1], 3)], messages: false },
           holds: (at) => at.value(1, 'x') === '1' && members(at, 1).length === 1,
         }),
         defineStep(

@@ -68,7 +68,7 @@ export function labeledChangesBetween(
   trace: Trace,
   after: Microseconds,
   until: Microseconds,
-  { without = [], focus, isQuestion, showsNext, subject = {} }: Partial<StageView>,
+  { without = [], focus, isQuestion, isQuiet, showsNext, subject = {} }: Partial<StageView>,
 ): readonly LabeledChange[] {
   if (isQuestion || !trace.kit.hasRoles || after >= until) return [];
   const all = remember(trace, `changes ${after} ${until}`, () => {
@@ -97,9 +97,9 @@ export function labeledChangesBetween(
       !(isEmpty && without.includes('indexes')),
   );
   const about = [...(subject.servers ?? []), ...(subject.cells ?? []).flatMap(({ servers }) => servers)];
-  const told = seen.filter(
-    (change) => isDecisive(change) || !isInLog(change) || about.length === 0 || about.includes(change.server),
-  );
+  const isBackground = (change: LabeledChange) =>
+    isInLog(change) ? !isDecisive(change) : isQuiet && (change.kind === 'refuses' || change.kind === 'timesOut');
+  const told = seen.filter((change) => about.length === 0 || about.includes(change.server) || !isBackground(change));
   const named = told.some((change) => isDecisive(change) && isInLog(change))
     ? undefined
     : LESSER_IN_LOG.find((kind) => told.some((change) => change.kind === kind));

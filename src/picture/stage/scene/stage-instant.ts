@@ -180,6 +180,8 @@ export class StageInstant {
   }
 
   deletionAt(id: ServerId): Deletion | null {
+    if (this.subject.lost?.server === id)
+      return { at: this.view.playedFrom ?? 0, entries: [this.subject.lost.entry], opacity: 1 };
     const { deletedAt, isNarrated } = this.view;
     const then = deletedAt === undefined || deletedAt > this.time ? null : historyAt(this.trace, deletedAt);
     const explained = then?.events[id - 1]?.findLast((one) => one.type === 'truncate');

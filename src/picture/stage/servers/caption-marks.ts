@@ -151,7 +151,10 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
   const isShownByDisc =
     kit.hasRoles && status !== 'paused' && state.membership !== 'learner' && state.membership !== 'spare';
   const isPlain = kit.hasRoles && isShownByDisc && role === 'follower' && status === 'up';
-  const text = isPlain && (scene.shows('logs') || special !== '') ? '' : serverStateText(state, texts);
+  const text =
+    isPlain && (scene.shows('logs') || view.keyPrefix !== undefined || special !== '')
+      ? ''
+      : serverStateText(state, texts);
   const place = layout.seats[id - 1].label;
   // Don't repeat the role at the far end of the row if the server's disc already shows it.
   const isAtDisc = place?.grows !== 'both';
