@@ -1,6 +1,7 @@
 /** What a reader downloads. The limits catch accidents; see docs/contributing/performance.md. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
+import { COMPILE_HINT } from '../src/build/compile-hint.ts';
 import { chunkNamed, delayRequests } from './chunks.ts';
 import { expect, test } from './helpers.ts';
 
@@ -39,6 +40,9 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
     console.log(`${address}: ${weight} kB in ${files.size} files`);
     expect(weight).toBeLessThanOrEqual(limit);
     expect(files.size).toBeLessThanOrEqual(maxFiles);
+    // Chromium reads the hint only on a script's first line.
+    const scripts = [...files].filter((file) => /^assets\/.*\.js$/.test(file));
+    expect(scripts.filter((file) => !readFileSync(`dist/${file}`, 'utf8').startsWith(COMPILE_HINT))).toEqual([]);
   });
 
   if (isList) continue;
