@@ -1,7 +1,7 @@
 /** Packs the npm package, installs it into an empty folder, and does there what docs/guides/package.md says. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -45,6 +45,13 @@ test.beforeAll(() => {
   npm(['install', '--offline', '--no-audit', '--no-fund', `./${filename}`]);
 });
 test.afterAll(() => rmSync(folder, { recursive: true, force: true }));
+
+test('every file that the README links to is in the package', () => {
+  const installed = join(folder, 'node_modules/raftarium');
+  const links = [...readFileSync(join(installed, 'README.md'), 'utf8').matchAll(/\]\((?!https?:)([^)#]+)/g)];
+  expect(links).not.toEqual([]);
+  expect(links.map(([, path]) => path).filter((path) => !existsSync(join(installed, path)))).toEqual([]);
+});
 
 const examples = blocks('js');
 test('the guide has its examples', () => expect(examples).toHaveLength(4));

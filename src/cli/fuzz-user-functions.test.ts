@@ -20,6 +20,12 @@ async function hunt(source: string): Promise<readonly [number, string]> {
   return [await main([path, '--runs', '5']), said.join('')];
 }
 
+test('the help lists the rules of each protocol', async () => {
+  const write = vi.spyOn(process.stdout, 'write').mockReturnValue(true);
+  await main(['--help']);
+  expect(write.mock.calls[0][0]).toMatch(/raft:\n +voteTwice, .*termAndLength.*paxos:\n[^:]*keepPromise/s);
+});
+
 test('each function of a file is judged, and a wrong one ends with 1 and a link to the run', async () => {
   const [code, text] = await hunt(`
     function grantVote(me, request) { return request.term >= me.currentTerm; }

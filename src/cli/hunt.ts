@@ -68,7 +68,11 @@ const PROTOCOLS: readonly string[] = BUILT_IN_PROTOCOL_IDS;
 const UNCHECKED =
   'The linearizability check skips local (stale) reads and may miss a violation when many operations on one key overlap.';
 
-const HELP = `
+/** A protocol's rules, wrapped to the width of the help. */
+const rulesOf = (protocol: string) =>
+  `  ${protocol}:\n${(findProtocolKit(protocol)?.switches.join(', ') || 'none').replace(/(.{1,110})(?: |$)/g, '    $1\n')}`;
+
+const help = () => `
 Looks for a run that breaks a safety property and prints a link to it. Exits with status 1 if it finds one.
 ${UNCHECKED}
 
@@ -90,17 +94,19 @@ ${UNCHECKED}
   --for MS        the length of a run, in simulated milliseconds
   --plain         use only the features in Figure 2 of the paper
   --jobs N        the number of threads
-`;
+
+The rules for --off, by protocol:
+${PROTOCOLS.map(rulesOf).join('')}`;
 
 export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
+  await loadAllProtocols();
+  if (printHelpIfAsked(argv, help())) return 0;
   const file = argv.find((text) => /\.[cm]?js$/i.test(text));
   const flags = parseCliFlags(
     argv.filter((text) => text !== file),
     FLAGS,
   );
   if (!flags.ok) return printUsageError('hunt', flags.error);
-  await loadAllProtocols();
   const hunt = readHunt(flags.value);
   if (!hunt.ok) return printUsageError('hunt', hunt.error);
   if (file !== undefined) {
