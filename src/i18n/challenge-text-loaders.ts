@@ -11,6 +11,8 @@ export type ChallengeListTexts = typeof english;
  */
 export interface ChallengeTexts {
   readonly ask: Readonly<Record<string, string>>;
+  /** What happens next, by the keys of `ask`. It introduces the last part, if the earlier ones are about the present. */
+  readonly sequel?: Readonly<Record<string, string>>;
   /** The prompt for each part of the question. */
   readonly parts: Readonly<Record<string, string>>;
   /** The labels for this challenge's choices, in addition to those that all challenges share. */

@@ -118,7 +118,7 @@ const LONGEST_WITH_MESSAGES = 2 * SECOND;
 export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }: RunSegment): [Step, Step] {
   const picture = pictureOf(posed);
   const run = drawnRun(played, picture);
-  const { decidedAt, play, rule, tally, parts } = posed.situation;
+  const { decidedAt, play, rule, tally, parts, untold } = posed.situation;
   const counts = needsCounts(posed) || picture.showsVotes || RULES_THAT_COUNT.includes(rule);
   const hidden: StagePart[] = counts && tally === undefined ? [] : ['tallies'];
   // Without a tally, the reader counts the votes from the servers' labels.
@@ -133,7 +133,7 @@ export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }
     sentence: SILENCE,
     picture: leavingOut({ ...picture, showsVotes }, ...hidden),
     about: {
-      ...(isDecided ? { timers: true, messages: true } : { since: until + 1, messages: false }),
+      ...(isDecided ? { timers: true, messages: true, untold } : { since: until + 1, messages: false }),
       claim: tally ?? undefined,
     },
   };

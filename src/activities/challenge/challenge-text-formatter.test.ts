@@ -22,13 +22,15 @@ test.each([
   );
 });
 
-const { lease, leaseEarly } = en.partitionsChallenges['stale-read'].ask;
+const { lease, leaseEarly, expiredEarly } = en.partitionsChallenges['stale-read'].ask;
 
 test.each([
   ['silent-leader', 1, endingWith(en.challenges.conditions.noNoop)],
   ['silent-leader', 2, endingWith(en.commitsChallenges['silent-leader'].ask.noop)],
   ['everybody-off', 2, endingWith(en.challenges.conditions.noNoop)],
-  ['stale-read', 4, endingWith(lease, leaseEarly)],
+  ['stale-read', 4, endingWith(lease)],
+  ['stale-read', 95, endingWith(leaseEarly)],
+  ['stale-read', 90, endingWith(expiredEarly)],
   ['near-tie', 1, matching(en.challenges.conditions.luck)],
   ['deposed-leader', 1, matching(en.commitsChallenges['deposed-leader'].ask.ask.replace('{replies}', '2'))],
 ])('%s.%i states what the answer depends on', async (id, variant, stated) => {
@@ -56,7 +58,7 @@ test.each(CHALLENGES)('$id says so if a server that’s drawn crashed is going t
     const restarting = actionsOfType(play.run, 'restart').filter(({ at }) => instant < at && at <= play.until);
     const isDown = (id: number) => frameAt(createTrace(run), instant).servers[id - 1].status === 'crashed';
     if (!restarting.some(({ action }) => isDown(action.server))) continue;
-    const { question } = createChallengeTextFormatter(situation, words, contents, loadAllTextsSync('en'));
-    expect(question).toMatch(/restart/);
+    const { question, part } = createChallengeTextFormatter(situation, words, contents, loadAllTextsSync('en'));
+    expect([question, ...situation.parts.map(part)].join()).toMatch(/restart/);
   }
 });

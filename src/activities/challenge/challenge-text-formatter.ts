@@ -20,8 +20,10 @@ export interface ChallengeTextFormatter {
   /** `question` without its assumptions, which are in `conditions`. */
   readonly situation: string;
   readonly conditions: readonly string[];
-  /** The question for one part of the challenge. */
+  /** The question for one part of the challenge, after the texts' `sequel` if it's the last part. */
   part(part: ChallengeQuestionPart): string;
+  /** `part` without its question mark. */
+  label(part: ChallengeQuestionPart): string;
   /** Fills in the placeholders in one of the challenge's texts. */
   fill(template: string): string;
   choice(choice: AnswerChoice): string;
@@ -78,11 +80,15 @@ export function createChallengeTextFormatter(
   const added = [...(noop === false ? [conditions.noNoop] : []), ...(puzzle.needsLuck ? [conditions.luck] : [])];
   const protocol = puzzle.run.protocol as keyof ChallengeListTexts['topics'] | undefined;
   const situation = protocol === undefined ? told : common.labeled(contents.topics[protocol], told);
+  const sequel = fill(words.sequel?.[puzzle.ask ?? 'ask'] ?? '');
+  const label = (part: ChallengeQuestionPart) =>
+    joined(part === puzzle.parts.at(-1) ? sequel : '', fill(words.parts[part.id]));
   return {
     situation,
+    label,
     conditions: added,
-    question: added.reduce((text, next) => (/[。？]$/.test(text) ? text + next : `${text} ${next}`), situation),
-    part: ({ id }) => common.asked(fill(words.parts[id]), []).trim(),
+    question: added.reduce(joined, situation),
+    part: (part) => common.asked(label(part), []).trim(),
     fill,
     choice,
     answer: ({ choices }, answer) => {
@@ -93,6 +99,9 @@ export function createChallengeTextFormatter(
     },
   };
 }
+
+/** Chinese has no spaces between sentences. */
+const joined = (text: string, next: string): string => (/(^|[。？])$/.test(text) ? text + next : `${text} ${next}`);
 
 function rangeText(from: number, to: number | null, { choices }: ChallengeListTexts): string {
   if (to === null) return choices.orMore(from);

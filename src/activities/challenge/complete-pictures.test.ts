@@ -2,13 +2,17 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
+import { slowVotesChallenge } from '../../content/challenges/kinds/remedies';
 import { selfTest } from '../../content/challenges/self-test';
 import { CORE_CHALLENGE_IDS } from '../../content/core-topics';
+import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import type { Mark } from '../../picture/marks/mark-types';
+import { recentHistory } from '../../picture/stage/scene/recent-history';
 import { stagePicture } from '../../picture/stage/stage-picture';
-import { stillOfStep } from '../../steps/step-stage';
+import { stillOfStep, traceOfStep } from '../../steps/step-stage';
 import { wordsOf } from '../../testing/pictures/chapter-films';
 import { runsOf } from '../../testing/seeded-sample';
 import { outcomeSteps, questionStep } from './challenge-steps';
@@ -106,6 +110,46 @@ test.each([
 test.each([58, 94])('joint-majority.%i names the side with a majority, despite split votes', async (variant) => {
   const [, { text }] = await questionAndAnswerOf('joint-majority', variant);
   expect(text).toContain('Only S1, S2, and S4 can commit');
+});
+
+test.each(range(1, 4))('figure-8.%i tells the future only after it has asked about the present', async (variant) => {
+  const [{ text }] = await questionAndAnswerOf('figure-8', variant);
+  expect(text.split(' | ').slice(0, 2).join()).not.toContain('crashes');
+  expect(text).toContain('crashes');
+});
+
+test.each([
+  [99, 'RequestVote'],
+  [97, 'RequestVoteResponse'],
+])('the answer to slow-votes.%i shows just the two late messages, each a %s', (variant, type) => {
+  const situation = challengeInstanceOf(slowVotesChallenge, variant);
+  const [, step] = outcomeSteps({ ...slowVotesChallenge, situation }, situation.play);
+  const { marks } = stagePicture(stillOfStep(step, [step]), null, { size: SIZE, texts: texts.stage });
+  const drawn = recentHistory(traceOfStep(step), step.time).journeys.filter(({ flight }) =>
+    marks.some((mark) => mark.flight === flight.key),
+  );
+  expect(drawn.map(({ flight }) => flight.packet)).toMatchObject(Array(2).fill({ type, term: 1 }));
+});
+
+test.each(['same-number', 'twice'])('in the answer to %s, every running server holds the final value', async (id) => {
+  const { challenge } = await loadChallenge(findChallenge(id) ?? expect.fail(id), 'en');
+  for (const variant of range(1, runsOf(8) + 1)) {
+    const { run, play, parts } = challengeInstanceOf(challenge, variant);
+    const right = parts[0].choices[parts[0].answer[0]];
+    const running = frameAt(createTrace(run), play.until).servers.filter(({ status }) => status === 'up');
+    const held = new Set(running.map(({ values }) => `x=${values.get('x')}`));
+    expect([...held]).toEqual(['text' in right ? right.text : `x=${'value' in right && right.value}`]);
+  }
+});
+
+test.each(['twice', 'stale-read'])('the next test has another answer to %s', async (id) => {
+  const { challenge } = await loadChallenge(findChallenge(id) ?? expect.fail(id), 'en');
+  const answers = range(12).map((number) => {
+    const [{ variant }] = selfTest(number, {}).filter((item) => item.id === id);
+    const [{ choices, answer }] = challengeInstanceOf(challenge, variant).parts;
+    return JSON.stringify(choices[answer[0]]);
+  });
+  expect(answers.filter((answer, i) => answer === answers[i - 1])).toEqual([]);
 });
 
 test('the check notices each kind of gap', () => {

@@ -102,9 +102,11 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
   const [isExample, setExample] = useState(false);
   const { frame, values, ...picture } = usePicture(posed, contents);
   const wording = useMemo(
-    () => createChallengeTextFormatter(situation, words, contents, texts, values),
+    // The parts are asked one at a time here, so the sequel takes the situation's place instead of joining its part.
+    () => createChallengeTextFormatter(situation, { ...words, sequel: undefined }, contents, texts, values),
     [situation, words, contents, texts, values],
   );
+  const sequel = answers.length + 1 >= parts.length && words.sequel?.[situation.ask ?? 'ask'];
   const said = { wording, wordOf: picture.wordOf };
   const table = parts.find(({ form }) => form === 'each');
   const isAnswered = answers.length === parts.length;
@@ -220,7 +222,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     const mayChange = answers.length > 0 && (phase === 'predict' || phase === 'locked') && poll?.isOpen !== false;
     return {
       ...scene,
-      sentence: wording.situation,
+      sentence: sequel ? wording.fill(sequel) : wording.situation,
       aside: part ? (
         conditions.map((text) => <span key={text}>{text}</span>)
       ) : (

@@ -6,7 +6,7 @@ const known = new WeakMap<AnyRun, AnyRun>();
 
 /** Returns the same run, but with fresh values for repeated writes and for initial logs that have no commands. */
 export function withDistinctValues(run: AnyRun): AnyRun {
-  const changed = known.get(run) ?? (isCounter(run) ? withOnlyCounter : renumbered)(run as Run);
+  const changed = known.get(run) ?? renumbered(run as Run);
   known.set(run, changed);
   return changed;
 }
@@ -16,16 +16,6 @@ export const requestsIn = ({ actions }: AnyRun): Operation[] =>
 
 /** Whether the run's value is a number that clients increment, instead of a word. */
 export const isCounter = (run: AnyRun): boolean => requestsIn(run).some(({ type }) => type === 'inc');
-
-/** Without keys, a write to another key would seem to change the counter, so it sets the counter's first value instead. */
-const withOnlyCounter = (run: Run): Run => ({
-  ...run,
-  actions: run.actions.map(({ at, action }) =>
-    action.type === 'clientRequest' && action.operation.type === 'put'
-      ? { at, action: { ...action, operation: { type: 'put', key: 'x', value: '0' } } }
-      : { at, action },
-  ),
-});
 
 const writtenBy = ({ action }: RecordedAction) =>
   action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : null;

@@ -64,6 +64,8 @@ interface PosedSituation {
   readonly drawn?: readonly ServerId[];
   /** The moment that the answer describes, if that's before the end of `play`. The picture stops there, with its messages. */
   readonly decidedAt?: Microseconds;
+  /** The keys of the messages to leave out of the outcome. */
+  readonly untold?: readonly number[];
   /** The tally to draw with the answer, or null if any would mislead. By default, the stage picks one. */
   readonly tally?: StepClaim | null;
   /** The rejections that the reader is asked to count, which are over by the time of the answer's picture. */

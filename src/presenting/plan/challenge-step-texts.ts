@@ -1,7 +1,7 @@
 /** A challenge's text in a lecture, which is first the question and its choices, and then what happened. */
 
 import { createChallengeTextFormatter } from '../../activities/challenge/challenge-text-formatter';
-import type { ChallengeInstance, ChallengeQuestionPart } from '../../content/challenges';
+import type { ChallengeInstance } from '../../content/challenges';
 import type { ChallengeListTexts, ChallengeTexts, Texts } from '../../i18n';
 import { plainSentence } from '../../steps/step';
 import type { ClassPollQuestion } from '../poll';
@@ -18,20 +18,19 @@ export function challengeStepTexts(
   const { parts, outcome } = situation;
   const wording = createChallengeTextFormatter(situation, words, contents, texts);
   const { asked } = texts.common;
-  const labelOf = (part: ChallengeQuestionPart) => wording.fill(words.parts[part.id]);
-  const answers = parts.map((part) => asked(labelOf(part), [wording.answer(part, part.answer)]));
+  const answers = parts.map((part) => asked(wording.fill(words.parts[part.id]), [wording.answer(part, part.answer)]));
   const why = wording.fill(words.why[outcome]);
   const { question } = wording;
   return {
     question: {
       sentence: plainSentence(question),
-      lines: parts.map((part) => asked(labelOf(part), part.choices.map(wording.choice))),
+      lines: parts.map((part) => asked(wording.label(part), part.choices.map(wording.choice))),
       notes: [...answers, why].join('\n'),
       name: question,
     },
     answer: { sentence: plainSentence(why), lines: answers, notes: '', name: why },
     parts: parts.map((part) => ({
-      label: labelOf(part),
+      label: wording.label(part),
       choices: part.choices.map(wording.choice),
       answer: part.answer,
     })),

@@ -290,6 +290,7 @@ export const stuckCommitIndexChallenge: Challenge = {
         next: fact.servers(next),
         own: fact.number(own),
         wait: fact.number(300),
+        delay: fact.number(run.config.network.latency.max / ms(1)),
         last: fact.number(last),
         quiet: fact.number(quiet),
         after: fact.number(after),

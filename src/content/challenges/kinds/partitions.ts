@@ -263,14 +263,15 @@ export const staleReadChallenge: Challenge = {
     const { mode, isEarly } = random.cycle(READS);
     const [leader, near, ...others] = random.shuffle(serversExcept(5));
     const [next] = others;
+    const [old, fresh] = random.cycle([1, 2, 3, 4].map((n) => [String(n), String(n + 1)]));
     const readAt = isEarly ? random.int(240, 270) : random.int(640, 700);
     const run = {
       ...createRaftRun(random.runSeed, config({ stickyLeader: true, off: mode === 'stale' ? ['readLocal'] : [] })),
       actions: toRecordedActions(
         [20, act.expireTimer(leader)],
-        [120, act.put('x', '1', { to: leader })],
+        [120, act.put('x', old, { to: leader })],
         [225, act.partition([leader, near], others)],
-        [540, act.put('x', '2', { client: 2, to: next })],
+        [540, act.put('x', fresh, { client: 2, to: next })],
         [readAt, act.read('x', mode, { to: leader })],
       ),
     };
@@ -281,14 +282,14 @@ export const staleReadChallenge: Challenge = {
       .flatMap(({ events, at: time }) => events.map((event) => ({ event, time })))
       .find(({ event }) => event.type === 'return' && event.client === 1 && event.status === 'ok');
     const ahead = start.leaders.find((id) => id !== leader) ?? null;
-    const isNew = start.cluster.hosts.some(({ store }) => store.values.get('x') === '2');
-    if (!start.leaders.includes(leader) || start.value(leader, 'x') !== '1' || isNew === isEarly) return null;
+    const isNew = start.cluster.hosts.some(({ store }) => store.values.get('x') === fresh);
+    if (!start.leaders.includes(leader) || start.value(leader, 'x') !== old || isNew === isEarly) return null;
     if ((ahead === null) !== isEarly) return null;
     const value = answer?.event.type === 'return' ? answer.event.value : null;
     const parts = questionPartsIfNoneMissing(
       singleChoiceQuestion(
         'answer',
-        [valueAnswerChoice('x=1'), valueAnswerChoice('x=2'), wordAnswerChoice('none')],
+        [valueAnswerChoice(`x=${old}`), valueAnswerChoice(`x=${fresh}`), wordAnswerChoice('none')],
         (choice) =>
           value === null ? matchesWordChoice('none')(choice) : choice.type === 'text' && choice.text === `x=${value}`,
       ),
@@ -299,13 +300,15 @@ export const staleReadChallenge: Challenge = {
       instant,
       play: { run, from: instant, until: answer?.time ?? until },
       parts,
-      ask: `${mode}${isEarly ? 'Early' : ''}`,
+      ask: !isEarly ? mode : value === null ? 'expiredEarly' : `${mode}Early`,
+      // By the time that the client hears, the lease may be over.
+      decidedAt: runTransitionsBetween(run, instant, until).find(on.rule('readByLease'))?.at,
       facts: {
         leader: fact.servers(leader),
         next: fact.servers(ahead ?? next),
         near: fact.servers(near),
-        old: fact.text('x=1'),
-        fresh: fact.text('x=2'),
+        old: fact.text(`x=${old}`),
+        fresh: fact.text(`x=${fresh}`),
       },
       outcome: value === null ? (mode === 'lease' ? 'expired' : 'silent') : isEarly ? 'current' : 'stale',
       rule: mode === 'stale' ? 'readStale' : mode === 'lease' ? 'readByLease' : 'serveRead',
@@ -335,19 +338,22 @@ export const duplicateWriteChallenge: Challenge = {
 
 function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | null {
   const [leader, next] = random.shuffle(serversExcept(5));
-  const before = random.int(0, 2);
+  const earlier = random.int(0, 2);
+  // The counter can't be mistaken for a term, an index, or the increment, and it differs from one test to the next.
+  const first = random.cycle([20, 30, 40, 50, 60, 70, 80]);
+  const before = first + earlier;
   const base = randomTimeoutConfig(5, { off: isOff ? ['noDedup'] : [] });
-  const writeAt = 200 + 70 * before;
+  const writeAt = 200 + 70 * earlier;
   const begin: Run = {
     ...createRaftRun(random.runSeed, { ...base, clients: { ...base.clients, timeout: ms(120) } }),
     actions: toRecordedActions(
       [20, act.expireTimer(leader)],
-      [90, act.put('y', '1', { to: leader })],
-      ...Array.from({ length: before }, (_, i) => [180 + 70 * i, act.increment('x')] as const),
+      [90, act.put('x', String(first), { to: leader })],
+      ...Array.from({ length: earlier }, (_, i) => [180 + 70 * i, act.increment('x')] as const),
       [writeAt, act.increment('x')],
     ),
   };
-  const committed = firstMatchingTransition(begin, ms(writeAt), ms(writeAt + 120), on.commit(3 + before, leader));
+  const committed = firstMatchingTransition(begin, ms(writeAt), ms(writeAt + 120), on.commit(3 + earlier, leader));
   const reply = committed?.events.find(
     (event) => event.type === 'send' && event.flight.packet.type === 'ClientResponse',
   );
@@ -385,7 +391,7 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | nu
       leader: fact.servers(leader),
       winner: fact.servers(ahead),
       before: fact.number(before),
-      entry: fact.number(3 + before),
+      entry: fact.number(3 + earlier),
       value: fact.number(value),
     },
     outcome: value > before + 1 ? 'twice' : 'once',

@@ -50,7 +50,8 @@ export const serialNumberChallenge: Challenge = {
         `elect S${leader}`,
         `write ${other} at S${leader}, from client 2`,
       ],
-      [`retry at S${leader}`],
+      // The heartbeat lets the follower apply the last entry, so that both show the final value.
+      [`retry at S${leader}`, `S${leader} sends heartbeats`],
     );
     const { run, instant, play } = situation;
     const value = `x=${runStateAt(run, play.until).value(leader, 'x')}`;
@@ -163,9 +164,16 @@ export const slowVotesChallenge: Challenge = {
     const again = runTransitionsBetween(played, from, play.until).filter(
       (one) => one.server === candidate && startedElection(one),
     )[1];
+    const flights = runTransitionsBetween(played, from, play.until).flatMap(({ events }) =>
+      events.flatMap((event) => (event.type === 'send' ? event.flight : [])),
+    );
+    const isOfElection = ({ packet }: (typeof flights)[number]) =>
+      'term' in packet && packet.term === 1 && (packet.type === 'RequestVote' ? packet.from : packet.to) === candidate;
     return {
       ...usual.situation,
       decidedAt: again?.at,
+      // Later elections would hide the requests and votes that come too late.
+      untold: again && flights.filter((one) => !isOfElection(one)).map(({ key }) => key),
       // The requests in flight would cover the tally.
       tally: usual.wins ? undefined : null,
       parts,

@@ -1,3 +1,6 @@
+const ON_MAJORITY = '{leader} is the leader in term {term}. Entry {entry}, from term {old}, is on {holders} servers.';
+const RIVAL_RETURNS = 'The network heals, and {last} restarts and times out first.';
+
 export const challengeTexts = {
   'whose-answer': {
     ask: {
@@ -24,14 +27,17 @@ export const challengeTexts = {
   },
   'figure-8': {
     ask: {
-      overwritten:
-        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} crashes before replicating a new entry. The network heals, and {last} restarts and times out first.',
-      committed:
-        'Entry {entry}, from term {old}, is on {holders} servers. Next, {leader} replicates a new entry to a majority and crashes. The network heals, and {last} restarts and times out first.',
-      off: 'With one rule disabled, any majority commits an entry. Entry {entry} is on {holders} servers. Next, {leader} crashes before replicating a new entry. The network heals, and {last} restarts and times out first.',
+      overwritten: ON_MAJORITY,
+      committed: ON_MAJORITY,
+      off: `With one rule disabled, any majority commits an entry. ${ON_MAJORITY}`,
+    },
+    sequel: {
+      overwritten: `Next, {leader} crashes before replicating a new entry. ${RIVAL_RETURNS}`,
+      committed: `Next, {leader} replicates a new entry to a majority and crashes. ${RIVAL_RETURNS}`,
+      off: `Next, {leader} crashes before replicating a new entry. ${RIVAL_RETURNS}`,
     },
     parts: {
-      committed: 'Does {leader} consider entry {entry} committed right now',
+      committed: 'Are those {holders} copies enough to commit entry {entry}',
       survives: 'Is entry {entry} still on a majority at the end',
     },
     why: {
@@ -51,7 +57,7 @@ export const challengeTexts = {
     ask: {
       plain:
         '{next} has just won term {term}, and its commitIndex is {own}. The next client write arrives {wait}\u00a0ms later.',
-      noop: '{next} has just won and appended a no-op entry. Its commitIndex is {own}. The next client write arrives {wait}\u00a0ms later.',
+      noop: '{next} has just won and appended a no-op entry. Its commitIndex is {own}. Messages take up to {delay}\u00a0ms, and the next write comes in {wait}\u00a0ms.',
     },
     parts: { quiet: 'What is its commitIndex just before the write', after: 'What is its commitIndex after the write' },
     why: {

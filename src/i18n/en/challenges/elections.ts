@@ -55,8 +55,8 @@ export const challengeTexts = {
     why: {
       two: '{forget} forgot the first vote and voted again. With {votes} votes, {second} becomes a second leader in term {term}, which must never happen.',
       enough:
-        '{forget} voted twice in one term. {second} got {votes} votes but needed {majority}, so there’s still only one leader. That was pure luck.',
-      kept: '{forget} read the first vote from disk and didn’t vote again. {second} got {votes} votes but needed {majority}, so the term still has only one leader.',
+        '{forget} voted twice in one term. {second} got {votes} of the {majority} votes it needed, so there’s still only one leader. That was pure luck.',
+      kept: '{forget} read the first vote from disk and didn’t vote again. {second} got {votes} of the {majority} votes it needed, so the term still has only one leader.',
     },
     change: { off: 'Replay with votes persisted', on: 'Replay without persisting votes' },
   },

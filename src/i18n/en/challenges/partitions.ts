@@ -47,7 +47,9 @@ export const challengeTexts = {
       lease:
         '{next} has committed {fresh}. A client sends {leader} a lease read. Servers ignore candidates while they can hear a leader.',
       leaseEarly:
-        '{leader} was cut off a moment ago. A client sends it a lease read. Servers ignore candidates while they can hear a leader.',
+        '{leader} was just cut off, and a lease read reaches it before its lease ends. Servers ignore candidates while they can hear a leader.',
+      expiredEarly:
+        '{leader} was just cut off, and a lease read reaches it after its lease ends. Servers ignore candidates while they can hear a leader.',
     },
     parts: { answer: 'What does the client get back' },
     words: { none: 'nothing, for now' },
@@ -67,6 +69,7 @@ export const challengeTexts = {
       readIndex: 'Replay without the leadership check',
       lease: 'Replay without the leadership check',
       leaseEarly: 'Replay without the leadership check',
+      expiredEarly: 'Replay without the leadership check',
     },
   },
   'safe-read': {

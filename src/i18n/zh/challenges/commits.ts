@@ -1,5 +1,8 @@
 import type { challengeTexts as en } from '../../en/challenges/commits';
 
+const ON_MAJORITY = '{leader} 是任期 {term} 的领导者。任期 {old} 的条目 {entry} 在{holders}个节点上。';
+const RIVAL_RETURNS = '随后网络恢复，{last} 重启并最先参选。';
+
 export const challengeTexts: typeof en = {
   'whose-answer': {
     ask: {
@@ -25,13 +28,16 @@ export const challengeTexts: typeof en = {
   },
   'figure-8': {
     ask: {
-      overwritten:
-        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着领导者 {leader} 还没把新条目复制出去就宕机了，随后网络恢复，{last} 重启并最先参选。',
-      committed:
-        '任期 {old} 的条目 {entry} 在{holders}个节点上。接着 {leader} 把新条目复制到多数派后宕机，随后网络恢复，{last} 重启并最先参选。',
-      off: '有一条规则被关闭：旧条目也数副本。条目 {entry} 在{holders}个节点上。接着 {leader} 还没把新条目复制出去就宕机了，随后网络恢复，{last} 重启并最先参选。',
+      overwritten: ON_MAJORITY,
+      committed: ON_MAJORITY,
+      off: `有一条规则被关闭：旧条目也数副本。${ON_MAJORITY}`,
     },
-    parts: { committed: '{leader} 此刻认为条目 {entry} 已提交吗', survives: '条目 {entry} 最终还在多数派上吗' },
+    sequel: {
+      overwritten: `接着 {leader} 还没把新条目复制出去就宕机了，${RIVAL_RETURNS}`,
+      committed: `接着 {leader} 把新条目复制到多数派后宕机，${RIVAL_RETURNS}`,
+      off: `接着 {leader} 还没把新条目复制出去就宕机了，${RIVAL_RETURNS}`,
+    },
+    parts: { committed: '这{holders}份副本足以提交条目 {entry} 吗', survives: '条目 {entry} 最终还在多数派上吗' },
     why: {
       overwritten:
         '旧任期的条目不能只凭副本数提交，网络恢复后，{last} 当选并覆盖了它。{last} 能当选，是因为最后一个条目的任期 {between} 更大。没有客户端收到过写入成功的回复。',
@@ -48,7 +54,7 @@ export const challengeTexts: typeof en = {
   'silent-leader': {
     ask: {
       plain: '{next} 刚在任期 {term} 当选，commitIndex 是 {own}。{wait} 毫秒内没有写入，之后有一次。',
-      noop: '{next} 刚当选并追加了空条目，commitIndex 是 {own}。{wait} 毫秒内没有写入，之后有一次。',
+      noop: '{next} 刚当选并追加了空条目，commitIndex 是 {own}。消息最多要 {delay} 毫秒送到，下一次写入在 {wait} 毫秒后。',
     },
     parts: { quiet: '写入之前，它的 commitIndex 是多少', after: '写入之后，它的 commitIndex 是多少' },
     why: {

@@ -38,7 +38,8 @@ export const challengeTexts: typeof en = {
       staleEarly: '有一条规则被关闭：领导者直接回答读请求。{leader} 刚被隔开，客户端向它读取。',
       readIndex: '{leader} 被隔在一侧，{next} 已提交 {fresh}。客户端向 {leader} 读取。',
       lease: '{next} 已提交 {fresh}。客户端向 {leader} 发起租约读。能收到领导者消息的节点不理会候选人。',
-      leaseEarly: '{leader} 刚被隔开，客户端向它发起租约读。能收到领导者消息的节点不理会候选人。',
+      leaseEarly: '{leader} 刚被隔开，一个租约读在租约到期之前送到。能收到领导者消息的节点不理会候选人。',
+      expiredEarly: '{leader} 刚被隔开，一个租约读在租约到期之后送到。能收到领导者消息的节点不理会候选人。',
     },
     parts: { answer: '客户端收到什么回复' },
     words: { none: '暂时没有回复' },
@@ -55,6 +56,7 @@ export const challengeTexts: typeof en = {
       readIndex: '同样的情形，但不确认领导者身份',
       lease: '同样的情形，但不确认领导者身份',
       leaseEarly: '同样的情形，但不确认领导者身份',
+      expiredEarly: '同样的情形，但不确认领导者身份',
     },
   },
   'safe-read': {
