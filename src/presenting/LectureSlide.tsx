@@ -123,7 +123,7 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   // Servers arranged in rows get the slide's full width, unless the slide has `lines` to show beside them or its
   // picture sets `words`.
   const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
-  const isWhole = isWide || step.proof !== undefined || !showsStage(step);
+  const isWhole = isWide || !showsStage(step);
   return (
     <Overlays quiet={quiet}>
       {step.inPart && step.heading !== step.inPart.title && (

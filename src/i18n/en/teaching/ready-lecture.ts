@@ -417,7 +417,7 @@ const second: ReadyLectureText = {
       'We control the network and the timers.',
     ],
     'tour-2-assumption': [
-      'Try to make S4 the **first** later leader without “{word}”.',
+      'Try to make S4 the **first** new leader without “{word}”, which means that any before it have the entry.',
       'If there’s any such leader, one has the lowest term. So every earlier leader from term 2 on has the entry.',
     ],
     'tour-2-overlap': [
@@ -433,7 +433,7 @@ const second: ReadyLectureText = {
       'The vote moved S3 to term 3. A copy counts toward the commit only if it arrives before the vote.',
     ],
     'tour-2-still-has': [
-      'Even if we elect another leader first, S3 keeps “{word}”.',
+      'If we elect another leader before S4, that leader has “{word}”, so S3 keeps it.',
       'Only a conflicting entry could remove it, and any new leader before S4 has it. Why not elect S5? Then S5 would be the first without it, and the same list would apply.',
     ],
     'tour-2-fails': [
