@@ -289,6 +289,13 @@ test('a run still matches the plan without its bookmarks', () => {
   expect(lecture.session.state().improvised).toBe(true);
 });
 
+test('a window stays on script when the next slide’s run arrives before its position', async () => {
+  const plan = await chapterPlan('second-lecture');
+  const { store, session, index } = begin(plan, '#lecture=second-lecture&cue=tour-2-overlap');
+  store.openRun(structuredClone(plan.steps[index() + 1].run), 0);
+  expect(session.state().improvised).toBe(false);
+});
+
 test('it reaches a step without animation frames', () => {
   const lecture = begin(own, `${ownAddress}&cue=2`);
   lecture.session.controls.next();

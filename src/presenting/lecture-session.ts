@@ -184,15 +184,16 @@ export class LectureSession {
     return { place, side: side as LectureState['side'], improvised: this.isImprovised() };
   }
 
-  /** Whether playback is heading to a step of another run, which is on the stage before the position moves. */
+  /** Whether playback is heading to a step of another run, whose time says nothing about the current step. */
   private isEnteringScene(): boolean {
     const { index, goal } = this.player.position();
     return goal !== null && this.plan.steps[goal].run !== this.plan.steps[index].run;
   }
 
+  /** Any slide's run is on script, because a window can get the run before the position, or after it. */
   private isImprovised(): boolean {
-    const { index, goal } = this.player.position();
-    return !this.runs.isSame(this.store.getState().session.run, this.plan.steps[goal ?? index].run);
+    const { run } = this.store.getState().session;
+    return !this.plan.steps.some((step) => this.runs.isSame(run, step.run));
   }
 
   private put(fields: Partial<LectureState>): void {
