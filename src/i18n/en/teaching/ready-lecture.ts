@@ -434,7 +434,7 @@ const second: ReadyLectureText = {
     ],
     'tour-2-still-has': [
       'If we elect another leader before S4, that leader has “{word}”, so S3 keeps it.',
-      'Only a conflicting entry could remove it, and any new leader before S4 has it. Why not elect S5? Then S5 would be the first without it, and the same list would apply.',
+      'Only a conflicting entry could remove it, and any new leader before S4 has it. Why not elect S5? Then S5 would be the first without it, and the same argument would apply.',
     ],
     'tour-2-fails': [
       'S3 votes no, because S4’s log is less up-to-date than its own.',
@@ -692,7 +692,7 @@ const second: ReadyLectureText = {
     'tour-2-voter':
       'If S3 votes before its copy arrives, S4 wins. But S3 then rejects “{word}” from term 2, so it was never committed, and the win doesn’t count.',
     'tour-2-still-has':
-      'You elect S2, but only a conflicting entry could remove “{word}”, and any new leader before S4 has it. Electing S5 would make S5 the first, facing this same list.',
+      'You elect S2, but only a conflicting entry could remove “{word}”, and any new leader before S4 has it. Electing S5 would make S5 the first, facing the same obstacles.',
     'tour-2-winner':
       'One option is a log that ends in **term 2**, like S3’s, and is at least as long. But S4 rejects “jam” until the entries before it match S1’s, so “jam” brings “{word}” along.',
   },
