@@ -22,6 +22,7 @@ function errorOf(...lines: string[]) {
 
 const CASES: readonly (readonly [meant: string, typed: readonly string[], before?: string])[] = [
   ['crash S2 S3', ['stop S2 and S3', 'S2 and S3 fail', 'S2 和 S3 挂了']],
+  ['crash all', ['power outage', 'all servers lose power', '全部断电']],
   ['restart S2 S3', ['revive S2, S3', 'S2 and S3 are back', 'S2 和 S3 上线'], 'crash S2 S3'],
   ['crash S2 S3\nrestart S2 S3', ['reboot S2 and S3', 'S2 and S3 reboot']],
   ['wipe S2 S3', ['erase S2 and S3', 'S2 and S3 lose their data']],
@@ -69,8 +70,16 @@ test.for(CASES)('the suggestions that should mean %j do', ([meant, typed, before
   }
 });
 
+const WITHOUT_FSYNC = ['no fsync', 'fsync off', '不用 fsync'];
+
+test.each(WITHOUT_FSYNC)('the suggestion for %j turns that rule off', (line) => {
+  const [{ run }] = lessonOrThrow(`${suggestionFor(line)}\nservers 3`).scenes;
+  expect(run.config.options.off).toEqual(['ackBeforeFsync']);
+});
+
 test('every suggestion has a case', () => {
-  const used = CASES.flatMap(([, typed]) => typed.map((line) => REWORDINGS.find(([words]) => words.test(line))));
+  const lines = [...CASES.flatMap(([, typed]) => typed), ...WITHOUT_FSYNC];
+  const used = lines.map((line) => REWORDINGS.find(([words]) => words.test(line)));
   expect(REWORDINGS.filter((one) => !used.includes(one)).map(([, line]) => line)).toEqual([]);
 });
 

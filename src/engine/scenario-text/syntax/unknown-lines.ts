@@ -26,6 +26,8 @@ const CLIENT = '(?:(?:the |a )?client )?';
 export const REWORDINGS = Object.entries({
   '(?:stop|fail|shut ?down|take down) MANY': 'crash $1',
   'MANY (?:stops?|fails?|failed|crashed|died|(?:is|are|shuts?) down)': 'crash $1',
+  '(?:a )?power (?:outage|cut|failure|loss)|all(?: servers)? lose power': 'crash all',
+  '(?:no|skip|disable|turn off) fsync|fsync (?:is )?off': 'without fsync-before-reply',
   '(?:start|recover|revive|bring back) MANY': 'restart $1',
   'MANY (?:restarted|recovered|(?:is|are) (?:back|up|back up))': 'restart $1',
   '(?:reboot MANY|MANY reboots?)': 'crash and restart $1$2',
@@ -65,6 +67,8 @@ export const REWORDINGS = Object.entries({
   'latency TIME': 'delay $1',
   '(delay|wait|heartbeat|timeout) (\\d{2,})': '$1 $2 ms',
   'MANY ?(?:挂掉?|死机|故障|停机|关机|下线)了?': '$1 宕机',
+  '(?:全部|所有节点|整个集群)?[断停掉]电了?': '全部宕机',
+  '(?:不用?|没有|禁用|跳过) ?fsync': '关闭 fsync-before-reply',
   'MANY ?(?:启动|上线|复活)了?': '$1 重启',
   'ONE ?(?:失联|掉线|断开)了?': '$1 断网',
   'ONE ?(?:重连|重新加入)了?': '$1 重新联网',
@@ -78,7 +82,8 @@ export const REWORDINGS = Object.entries({
   '等待?,? ?直到 ?(.+(?:当选|超时|回复|收到|提交))': '等到 $1',
   '设置 ?WRITE': '写入 $1',
 }).map(
-  ([words, line]) => [new RegExp(`^${words.replace(/[A-Z]{3,}/g, (slot) => `(${SLOTS[slot]})`)}$`, 'i'), line] as const,
+  ([words, line]) =>
+    [new RegExp(`^(?:${words.replace(/[A-Z]{3,}/g, (slot) => `(${SLOTS[slot]})`)})$`, 'i'), line] as const,
 );
 
 /** Whether a line starts with a verb, which distinguishes `partition 1 2 | 3 4 5` from a table row. */
@@ -186,10 +191,13 @@ const UNSAYABLE: Readonly<Record<UnsayableTopic, RegExp>> = {
   backup: /\bbackups?\b|^roll ?back\b|备份|^回滚/i,
   corruption: /\b(?:corrupt\w*|byzantine|lies?|forges?|tampers?|bit ?(?:flip|rot))\b|损坏|篡改|伪造|拜占庭|说谎/i,
   fullDisk: /\bdisk\b.*\bfull\b|\b(?:full|fills?)\b.*\bdisk\b|盘.*满/i,
-  learner: /\b(?:learner|non-?voter|witness|observer)s?\b|学习者|观察者|见证者/i,
+  learner: /\b(?:learner|non[- ]?vot(?:er|ing)|witness|observer)s?\b|[非无不]投票|学习者|观察者|见证者/i,
   groups: /\b(?:raft groups?|groups? \d|shards?|multi-?raft)\b|^groups?\b|分片/i,
   load: /^(?!.*(?:heartbeat|time ?out)).*\b(?:per second|every \d+ ?m?s)\b|每秒/i,
 };
+
+export const unsayableTopicOf = (text: string): UnsayableTopic | undefined =>
+  (Object.keys(UNSAYABLE) as UnsayableTopic[]).find((one) => UNSAYABLE[one].test(text.slice(0, LONGEST)));
 
 /**
  * How many characters of a line to examine for suggestions. A longer line is prose, and would make the patterns slow.
@@ -204,7 +212,7 @@ export function refuseLine(typed: string, otherwise?: ScenarioProblem): never {
   const text = excerpt(typed);
   const isSentence =
     /[.!?。]$/.test(typed) || start.split(' ').length > 7 || /(?:\p{sc=Han}\P{sc=Han}*){13}/u.test(start);
-  const topic = (Object.keys(UNSAYABLE) as UnsayableTopic[]).find((one) => UNSAYABLE[one].test(start));
+  const topic = unsayableTopicOf(start);
   if (topic !== undefined && !isSentence) refuse({ type: 'unsayable', text, topic });
   const forms = formsLike(start);
   const isOutcome = hint === null ? forms.length === 0 && ANY_OUTCOME.test(start) : narratesOutcome(start);

@@ -2,6 +2,7 @@
 import type { LogIndex } from '../../cluster-model';
 import { excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { TableEntry, TableRow } from '../scenario-types';
+import { unsayableTopicOf } from '../syntax/unknown-lines';
 import { COMMAND, parseCommand, serverNamed } from '../syntax/words';
 
 export const LEADER = 'leader|领导者|领导人';
@@ -78,7 +79,10 @@ const ROW_HEAD = /^[^:\t]+?(?=(?<! \d):|:\s|:$|\t|(?<=\)),? ?[\d[])/;
 
 function refuseToken(row: string, at: number, before: readonly Token[]): never {
   const head = ROW_HEAD.exec(row)?.[0] ?? '';
-  if (at < head.length && countOf(before, 'cell') === 0) refuse({ type: 'badName', text: excerpt(head) });
+  const isInName = at < head.length && countOf(before, 'cell') === 0;
+  const topic = unsayableTopicOf(isInName ? head : row.slice(at));
+  if (topic !== undefined) refuse({ type: 'unsayable', text: excerpt(row), topic });
+  if (isInName) refuse({ type: 'badName', text: excerpt(head) });
   return refuse({ type: 'badCell', text: excerpt(row.slice(at).split(/[\s,]/)[0]) });
 }
 

@@ -32,7 +32,7 @@ const UNSAYABLE: Readonly<Record<UnsayableTopic, string>> = {
   backup: 'The simulator has no backups. To erase a server’s disk, use “wipe”.',
   corruption: 'The simulator never corrupts data, and its servers never lie. To erase a server’s disk, use “wipe”.',
   fullDisk: 'Simulated disks never fill up, but you can stall one with “slow disk”.',
-  learner: 'Every member is a voter. To keep a server from starting elections, set its “priority” to 0.',
+  learner: 'Scenarios have no permanent nonvoters. To keep a server from starting elections, set its “priority” to 0.',
   groups: 'A scenario has a single Raft group. Use the sandbox to run several.',
   load: 'Clients send only the requests you list. For a batch, use a line like “write 5 entries”.',
 };
