@@ -7,6 +7,8 @@ import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type Drawing, drawStills } from '../../figure/draw-stills';
 import { formatInstant, formatPercent, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useScenarioName, useTexts } from '../../i18n';
+import type { StageMoment } from '../../picture/stage/stage-view';
+import type { AppStore } from '../../store';
 import { isComparing, latestViolationOf, useAppState, useAppStore } from '../../store';
 import { publicPageUrl } from '../../store/address/public-url';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -110,6 +112,11 @@ function TextCopies({ address }: ExportOptionsProps) {
   );
 }
 
+function exportedMomentOf(store: AppStore): StageMoment {
+  const moment = momentOf(store);
+  return { ...moment, view: { ...moment.view, marksViolation: true } };
+}
+
 function Pictures() {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
@@ -132,7 +139,7 @@ function Pictures() {
   const prepare: FilmingProps['prepare'] = async (trace, until) => {
     const violations = await findProtocolViolations(trace.run, until);
     const options = { ...(await lookOfPage()), texts: stage };
-    const { view, groups } = momentOf(store);
+    const { view, groups } = exportedMomentOf(store);
     return (time, since) => {
       const broken = latestViolationOf(violations, time);
       const caption = {
@@ -148,7 +155,7 @@ function Pictures() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: it reads the stage from the store, and these say when that changed.
   const draw = useCallback(
     async (look: PageLook) => {
-      const moment = momentOf(store);
+      const moment = exportedMomentOf(store);
       const { trace, time } = moment;
       if (isCaptioned) return (await prepare(trace, time))(time);
       const broken = latestViolationOf(await findProtocolViolations(trace.run, time), time);

@@ -2,6 +2,7 @@
 
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
 import type { DecisionView } from '../../../engine/trace/decision-evidence';
+import { violationsOf } from '../../../engine/trace/trace-violations';
 import { faded } from '../../marks/blend-marks';
 import { labelMarks, type Words } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
@@ -9,9 +10,10 @@ import { estimateTextWidth } from '../../primitives/geometry';
 import { outlineMarks } from '../../table/log-marks';
 import { claimMarks } from '../counts/claim-marks';
 import { sidesAmong } from '../layout/sides';
-import { decisionEvidenceCells, type ViolationLocation, violationLocationOf } from '../scene/decision-to-show';
+import { decisionEvidenceCells } from '../scene/decision-to-show';
 import { LINGER } from '../scene/effects';
 import type { StageScene } from '../scene/stage-scene';
+import { type ViolationLocation, violationToShow } from '../scene/violation-to-show';
 import { misappliedIn } from '../servers/machine-marks';
 import { disagreementMarks, stallMarks } from './harm-marks';
 
@@ -56,11 +58,11 @@ const showsVerdicts = (scene: StageScene): boolean =>
  * the picture already has a red label for what went wrong.
  */
 export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Mark[] {
-  const { frame, options, view, texts, time } = scene;
+  const { options, view, texts, time } = scene;
   const hasVerdicts = showsVerdicts(scene) && scene.detail === 'all';
   const owesHarm = view.isHarm === true && !isHarmMarked && time === scene.progress.until;
-  const tellsHarm = hasVerdicts || owesHarm || (options.isSpoken && !view.isQuestion);
-  const reported = tellsHarm && options.broken ? violationLocationOf(options.broken, { ...frame, time }) : null;
+  const tellsHarm = hasVerdicts || owesHarm || view.marksViolation || (options.isSpoken && !view.isQuestion);
+  const reported = tellsHarm ? reportedViolation(scene) : null;
   const violation = misappliedIn(scene) ?? reported;
   if (violation !== null) return [...claimMarks(scene, null), ...violationMarks(scene, violation)];
   const stall = owesHarm ? stallMarks(scene) : [];
@@ -80,6 +82,16 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
     return lineMarks(scene, { key: 'notice', text: texts.verdicts.commitsHidden, look: 'plain' });
   if (!view.notice) return networkNote(scene);
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
+}
+
+/**
+ * A lesson's step marks what broke while it played, and any other picture marks what broke at any time. The latest
+ * violation comes first, but it may not be one that the picture can show, as with a wrong answer to a client.
+ */
+function reportedViolation({ options: { broken }, trace, frame, time, view }: StageScene): ViolationLocation | null {
+  if (!broken) return null;
+  const since = (view.subject && view.playedFrom) ?? -1;
+  return violationToShow([broken, ...violationsOf(trace)], { ...frame, time }, since);
 }
 
 /** Whether the step's final picture needs the note line, to explain a server's decision or what went wrong. */

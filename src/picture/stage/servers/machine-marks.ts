@@ -11,10 +11,10 @@ import { mix } from '../../primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
 import { commandIn, entryMark } from '../../table/entry-marks';
 import type { StageLayout } from '../layout/stage-layout';
-import type { ViolationLocation } from '../scene/decision-to-show';
 import { CHANGE_STAYS } from '../scene/effects';
 import { stillAt } from '../scene/recent-history';
 import type { StageScene } from '../scene/stage-scene';
+import type { ViolationLocation } from '../scene/violation-to-show';
 import type { StageView } from '../stage-view';
 
 type Column = NonNullable<StageLayout['machines']>;
