@@ -64,7 +64,7 @@ test('a table is typed, clicked and asked about', async ({ page }) => {
       }),
     ),
   ).toBeVisible();
-  await expect(page.getByText(startingWith(en.example.impossible))).toBeVisible();
+  await expect(page.getByText(startingWith(en.stage.impossibleStart(false)))).toBeVisible();
 
   await editor.fill('S1: 3\nS2: 3 3 4\nS3: 3 3 5\n');
   await expect(page.getByText(possibleAfter(3))).toBeVisible();
@@ -176,7 +176,7 @@ test('a pasted table and a file lead to the editor', async ({ page }) => {
     clipboardData.setData('text/plain', 'S1: 3 / S2: 1 / S3: 4');
     document.body.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true }));
   });
-  await expect(page.getByText(startingWith(en.example.impossible))).toBeVisible();
+  await expect(page.getByText(startingWith(en.stage.impossibleStart(false)))).toBeVisible();
 
   await openPage(page);
   await openOwnLogs(page);

@@ -84,3 +84,34 @@ test('says what the linearizability check left out', () => {
   const { happened } = ask('#run=Af8CMwaQqGxqA-MBRL5_-JssN_GAjnC6p_GAlh0NfxjRSGks&t=935.587');
   expect(happened?.at(-1)).toMatchObject({ what: 'uncheckedRead', server: 'S2' });
 });
+
+const IMPOSSIBLE = 'S1: 1 4 4 |\nS2: 1 4 4\nS3: 1 5\ncrash S1\nS3 times out';
+
+test('answers for the whole story, although its last logs are possible', () => {
+  const { possible, table } = ask(IMPOSSIBLE, { step: 'last' });
+  expect(possible).toEqual({ answer: 'no', why: expect.stringMatching(/starts from.*entry 3 can’t be committed/) });
+  expect(ask(table).possible.answer).toBe('yes');
+});
+
+test.each([
+  ['wipe S2\ncrash S1\nelect S3', /loses its disk/],
+  ['crash S1\nS2 grants the vote\nS3 times out', /overridden/],
+])('doesn’t say yes below a violation that follows %j', (lines, why) => {
+  const text = `servers 3\nelect S1\nwrite k=7, only to S2\n${lines}`;
+  for (const { possible } of [ask(text), ask(text, { step: 'last' })])
+    expect(possible).toEqual({ answer: 'no', why: expect.stringMatching(why) });
+});
+
+test('with a rule off, gives the final logs, and lists a response before its server’s crash', () => {
+  const story = 'without fsync-before-reply\nservers 3\nelect S1\nwrite k=7\ncrash all\nrestart all\ncut S1\nelect S3';
+  const { table, notes, happened = [] } = ask(story);
+  expect(table).toBe('S1: 1:k←7, term 1, voted for S1\nS2: term 2, voted for S3\nS3: leader, term 2, voted for S3');
+  expect(notes).toEqual([]);
+  const rows = happened.map(({ server, what }) => `${server} ${what}`).join(', ');
+  expect(rows).toContain('S1 commits, S1 answers, S1 crashes, S2 crashes, S2 losesUnsaved');
+});
+
+test.each(['S4: 2, non-voter', 'S4: 2 (nonvoting)', 'S4 (learner): 2', 'S4：2，无投票权'])(
+  'says that %j can’t be a nonvoter',
+  (row) => expect(() => ask(`${TABLE}\n${row}`)).toThrow('no permanent nonvoters'),
+);

@@ -10,10 +10,15 @@ import {
   type Happening,
   happeningsOf,
   hasCutLink,
+  logsOfFrame,
   type NotApplicable,
+  type Possibility,
+  possibilityOf,
+  possibilityOfStory,
   searchToEnd,
   tableOfFrame,
 } from './engine/log-questions';
+import { startingTableOf } from './engine/log-questions/impossible-start';
 import { type AnswerReport, reportOf } from './engine/log-questions/report';
 import { detectProtocol } from './engine/protocols/detect-protocol';
 import type { RaftOptions } from './engine/raft';
@@ -27,7 +32,7 @@ import {
   printTable,
 } from './engine/scenario-text';
 import { runFromText } from './engine/share/parse-run-text';
-import { type Run, runOfRaftGroup } from './engine/sim';
+import { type Microseconds, type Run, runOfRaftGroup } from './engine/sim';
 import { frameAt } from './engine/trace/frame-at';
 import type { Frame } from './engine/trace/frame-types';
 import { createTrace } from './engine/trace/trace-operations';
@@ -50,7 +55,7 @@ export interface AskOptions {
 export interface AskReport extends AnswerReport {
   /** Describes which table the answers are about. */
   readonly about: string;
-  /** That table, in scenario syntax. Empty if one of its rows is impossible or the questions don't apply. */
+  /** That table, in scenario syntax. Empty if one of its rows is impossible or its logs can't be listed. */
   readonly table: string;
   /** Notes on what was ignored, ambiguous or assumed. If a line can't be run, they include its error. */
   readonly notes: readonly string[];
@@ -86,20 +91,33 @@ type Told = Pick<AskReport, 'about' | 'notes' | 'happened'>;
 
 const NO_ANSWERS = { table: '', electable: [], servers: [], entries: [] };
 
-function judge(table: LogTable | NotApplicable, told: Told, texts: Texts): AskReport {
+/** @param story the answer for the story that leads to the table, which takes the place of the table's own */
+function judge(table: LogTable | NotApplicable, told: Told, texts: Texts, story: Possibility | null = null): AskReport {
   if (typeof table === 'string') {
-    const why = texts.notApplicable[table];
+    const why = story === null ? texts.notApplicable[table] : texts.possibility(story);
     if (!told.happened?.length) throw new RangeError(why);
-    return { ...told, ...NO_ANSWERS, possible: { answer: 'unknown', why } };
+    return { ...told, ...NO_ANSWERS, possible: { answer: story?.answer ?? 'unknown', why } };
   }
   const { notes } = told;
   const assumed = assumedTermsOf(table);
+  const answers = searchToEnd(answerLogQuestions(table));
   return {
     ...told,
     table: printTable(table),
     notes: assumed.length === 0 ? notes : [...notes, texts.assumed(assumed)],
-    ...reportOf(searchToEnd(answerLogQuestions(table)), texts),
+    ...reportOf({ ...answers, possible: story ?? answers.possible }, texts),
   };
+}
+
+/** Judges the cluster at a time after its run has left the starting table. */
+function judgeRun(run: Run, time: Microseconds, start: LogTable | null, told: Told, texts: Texts): AskReport {
+  const frame = frameAt(createTrace(run), time);
+  const table = tableOfFrame(frame);
+  const story = table === 'ruleOff' ? null : possibilityOfStory(run, time, start && searchToEnd(possibilityOf(start)));
+  if (typeof table !== 'string')
+    return judge(table, { ...told, notes: [...told.notes, ...ignoredIn(frame, texts)] }, texts, story);
+  const logs = logsOfFrame(frame);
+  return { ...judge(table, told, texts, story), table: typeof logs === 'string' ? '' : printTable(logs) };
 }
 
 function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskReport {
@@ -126,12 +144,13 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   const typed = typedTable(scene.table, run.config.options);
   const notes = notesOfLesson(compiled.value, STEP_IDS).map(texts.note);
   const told = { notes, ...(scene.end > 0 && { happened: happeningsOf(run, at) }) };
-  if (step === undefined)
-    return judge(typed, { about: at > tableAt ? texts.about.start : texts.about.table, ...told }, texts);
-  const frame = frameAt(createTrace(run), at);
-  const about = step === 'last' ? texts.about.end : texts.about.step(step);
-  const later = at === tableAt ? typed : tableOfFrame(frame);
-  return judge(later, { about, ...told, notes: [...notes, ...ignoredIn(frame, texts)] }, texts);
+  const about = typeof step === 'number' ? texts.about.step(step) : texts.about.end;
+  // Without answers about the starting table, the final logs are what the reader came for.
+  if (at > tableAt && (step !== undefined || typeof typed === 'string'))
+    return judgeRun(run, at, typeof typed === 'string' ? null : typed, { about, ...told }, texts);
+  if (step !== undefined) return judge(typed, { about, ...told }, texts);
+  const story = scene.hasImpossibleStart ? null : possibilityOfStory(run, at, null);
+  return judge(typed, { about: at > tableAt ? texts.about.start : texts.about.table, ...told }, texts, story);
 }
 
 /** Notes about what the answers ignore. */
@@ -148,10 +167,6 @@ function askRun(text: string, texts: Texts): AskReport {
   if (!read.ok) throw new RangeError(read.error);
   const run = runOfRaftGroup(read.value.run, 1) as Run;
   const time = read.value.time ?? 0;
-  const frame = frameAt(createTrace(run), time);
-  return judge(
-    tableOfFrame(frame),
-    { about: texts.about.instant, notes: ignoredIn(frame, texts), happened: happeningsOf(run, time) },
-    texts,
-  );
+  const told = { about: texts.about.instant, notes: [], happened: happeningsOf(run, time) };
+  return judgeRun(run, time, startingTableOf(run), told, texts);
 }

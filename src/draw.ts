@@ -28,7 +28,12 @@ export function drawLesson(lesson: Lesson, { step, ...given }: DrawOptions): str
   const { steps, stillOf, options, stepAt } = prepare(lesson, given);
   if (step === 'all') {
     const stills = steps.map((one) => stillOf(one, one.question?.sentence ? wordsOf(one) : one.sentence.text));
-    return drawStills(stills, options).svg;
+    const quiet = options.texts.impossibleStart(false);
+    const isRepeat = (i: number) => stills[i].warning === quiet && stills[i - 1]?.warning === quiet;
+    return drawStills(
+      stills.map((one, i) => (isRepeat(i) ? { ...one, warning: '' } : one)),
+      options,
+    ).svg;
   }
   return drawStills([stillOf(stepAt(step))], options).svg;
 }

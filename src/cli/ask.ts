@@ -73,7 +73,7 @@ function linesOf(report: AskReport, texts: typeof ASK_TEXTS.en): string[] {
     lines.length === 0 ? [] : ['', question, ...lines.map((line) => `  ${line}`.trimEnd())];
   const story = possible.story?.trimEnd().split('\n') ?? [];
   return [
-    ...section(about, table === '' ? notes : [...table.split('\n'), ...notes]),
+    ...(table === '' ? notes.flatMap((note) => ['', note]) : section(about, [...table.split('\n'), ...notes])),
     ...section(
       texts.happened.title,
       events.length === 0 ? [] : aligned([texts.happened.columns, ...skipped, ...events]),

@@ -1,7 +1,7 @@
 /** Draws a link or a saved run for `raftarium draw`. */
 import { type DrawOptions, SEQUENCE_TEXTS } from '../draw';
-import { findProtocolViolations } from '../engine/protocols/find-violations';
-import { loadAllProtocols } from '../engine/protocols/kit-registry';
+import { hasImpossibleStart } from '../engine/log-questions/impossible-start';
+import { loadAllProtocols, protocolKitOf } from '../engine/protocols/kit-registry';
 import { type Lesson, lessonOfRun } from '../engine/scenario-text';
 import { timeInName } from '../engine/share/link-time-format';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
@@ -18,7 +18,7 @@ import { planSequence, sequenceAt } from '../picture/sequence/build-sequence';
 import { mermaidText } from '../picture/sequence/mermaid-text';
 import { SequenceReader } from '../picture/sequence/sequence-reader';
 import { raftGroupLetter } from '../picture/stage/group-columns';
-import { latestViolationOf } from '../steps/safety-status';
+import { latestViolationOf, violationsOf } from '../steps/safety-status';
 import { pictureOfRun } from '../steps/step-stage';
 import { runInText, USER_CODE_ERROR } from './trace';
 
@@ -61,15 +61,17 @@ export async function drawRun(
   { run, time, group }: RunToDraw,
   { format, language = 'en', theme = 'auto', width }: DrawOptions & { readonly format: 'cluster' | 'svg' | 'mermaid' },
 ): Promise<string> {
-  const trace = createTrace(run);
+  const trace = createTrace(run, await protocolKitOf(run).loadMonitor());
   extendTrace(trace, time);
-  const violations = await findProtocolViolations(run, time);
+  const violations = violationsOf(trace);
   const { rulesOff, switches } = language === 'zh' ? chineseDialogs : englishDialogs;
   const off = rulesOffUntil(run, time).map((id) => switches[id]?.name ?? id);
-  const warning = off.length === 0 ? '' : rulesOff(off);
+  const texts = figureTextsIn(language).stage;
+  const start = hasImpossibleStart(run) ? texts.impossibleStart(violations.length > 0) : '';
+  const warning = off.length === 0 ? start : rulesOff(off);
   if (format === 'cluster') {
     const still = { trace, time, view: pictureOfRun(run), broken: latestViolationOf(violations, time), warning };
-    return drawStills([still], { texts: figureTextsIn(language).stage, theme, width }).svg;
+    return drawStills([still], { texts, theme, width }).svg;
   }
   const reader = new SequenceReader(trace, SEQUENCE_TEXTS[language], undefined, storyOfRun(run));
   const sequence = sequenceAt({ ...planSequence(reader, time, undefined, violations), group }, time);

@@ -1,9 +1,10 @@
 /** `raftarium draw FILE`: writes a scenario or a run as SVG, PNG, or Mermaid text. */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { ASK_TEXTS } from '../ask';
 import { fileErrorMessage } from '../class-server/file-errors';
 import { requireOptional } from '../class-server/optional-package';
 import { type DrawOptions, drawLesson, drawLessonSequence, drawLessonSteps, lessonIn } from '../draw';
-import { isRunText, isScenarioText } from '../engine/scenario-text';
+import { isAboutDisks, isRunText, isScenarioText, notesOfLesson } from '../engine/scenario-text';
 import { okResult } from '../engine/utils';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
 import { drawRun, readRunToDraw } from './draw-run';
@@ -102,6 +103,9 @@ export async function main(argv: string[]): Promise<number> {
     }
     const lesson = given?.lesson ?? lessonIn(text, options);
     if (length.value > 0) return refuse('--for works only with a link or a saved run; for a scenario, use --step');
+    // The picture of a story that loses nothing would suggest that fsync doesn't matter.
+    for (const note of notesOfLesson(lesson, {}).filter(isAboutDisks))
+      process.stderr.write(`${ASK_TEXTS[language].note(note)}\n`);
     if (step === 'each') {
       for (const one of drawLessonSteps(lesson, options))
         await save(`${out?.slice(0, -4)}-${one.step}${out?.slice(-4)}`, one.svg);

@@ -19,7 +19,8 @@ import { StageDrawing } from '../picture/stage/Stage';
 import { StageDescription } from '../picture/stage/StageDescription';
 import { browserAnimationFrames } from '../steps/animation-clock';
 import type { TextStep } from '../steps/scenario-steps';
-import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
+import { stillOfStep } from '../steps/step-stage';
+import { warningOfStep } from '../steps/step-warning';
 import { violationAt } from '../steps/violation-at';
 import { announceChangesRef } from '../ui/announcer';
 import { useSize } from '../ui/useSize';
@@ -135,8 +136,8 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
       aria-label={title ?? texts.stage.name}
       onKeyDown={onKeyDown}
     >
-      {player.steps.some((one) => ruleOffNoteOf(one, texts.stage)) && (
-        <p className="figure__off">{ruleOffNoteOf(step, texts.stage)}</p>
+      {player.steps.some((one) => warningOfStep(one, texts.stage, true)) && (
+        <FigureWarning player={player} step={step} texts={texts} />
       )}
       <FigureStage
         player={player}
@@ -182,6 +183,17 @@ function describe(step: TextStep, { steps, isLive }: FigurePlayer, texts: Scenar
   const { situation, subject } = describeMarks(stillOfStep(step, steps), { texts: texts.stage });
   const { join, sentence } = texts.stage.verdicts.spoken;
   return join([...place.map(sentence), ...situation, ...subject]);
+}
+
+function FigureWarning({
+  player,
+  step,
+  texts,
+}: Pick<FigureStageProps, 'player' | 'texts'> & { readonly step: TextStep }) {
+  const hasViolation = () => violationAt(player.picture().trace, player.picture().time) !== null;
+  const isBroken = useSyncExternalStore(player.subscribe, hasViolation, hasViolation);
+  const className = step.hasImpossibleStart && !isBroken ? 'figure__off is-quiet' : 'figure__off';
+  return <p className={className}>{warningOfStep(step, texts.stage, isBroken)}</p>;
 }
 
 interface FigureStageProps {

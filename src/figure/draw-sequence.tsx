@@ -26,7 +26,10 @@ export function drawSequence(sequence: Sequence, options: Omit<DrawingOptions, '
   );
   const linesOf = (text: string, fill: string) =>
     text ? wrapText(text, width - 2 * MARGIN, 12).map((line) => ({ line, fill })) : [];
-  const footer = [...linesOf(warning, 'var(--fault)'), ...linesOf(keyOf(sequence, true), 'var(--ink-3)')];
+  const footer = [
+    ...linesOf(warning, sequence.isFaulty ? 'var(--fault)' : 'var(--ink-2)'),
+    ...linesOf(keyOf(sequence, true), 'var(--ink-3)'),
+  ];
   const bottom = NAMES_HEIGHT + layout.height;
   const drawn = (
     <g transform={`translate(0 ${MARGIN})`}>

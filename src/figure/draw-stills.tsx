@@ -2,6 +2,7 @@
 
 import type { ReactNode } from 'react';
 import type { Violation } from '../engine/invariants/safety-property';
+import { rulesOffUntil } from '../engine/trace/rules-off';
 import { textMark } from '../picture/marks/label';
 import { MarkView } from '../picture/marks/MarkView';
 import { boxOfMark } from '../picture/marks/mark-box';
@@ -87,8 +88,16 @@ export function lineAt(x: number, y: number, text: string, style?: Partial<TextM
   return { ...textMark({ key: `line ${x} ${y}`, text, look: 'plain' }, x, y - font * 0.34, font, 'start'), ...style };
 }
 
-const warningAt = (x: number, y: number, { warning }: Still) =>
-  warning ? [lineAt(x + MARGIN, y, warning, { look: 'fault' })] : [];
+/** A warning is red only if something is wrong. An impossible start alone isn't. */
+export const warningLookOf = ({ broken, trace, time }: Still) =>
+  broken || rulesOffUntil(trace.run, time).length > 0 ? 'fault' : 'quiet';
+
+/** @param y the baseline of the last line */
+function warningAt(x: number, y: number, still: Still, width: number): TextMark[] {
+  const look = warningLookOf(still);
+  const lines = linesOf(still.warning ?? '', (width - 2 * MARGIN) / WIDER);
+  return lines.map((line, i) => lineAt(x + MARGIN, y - (lines.length - 1 - i) * SENTENCE.leading, line, { look }));
+}
 
 /** @param moreHeight the height to add to a figure's usual height */
 export function layOut(still: Still, { texts, width = USUAL_WIDTH, height: given }: DrawingOptions, moreHeight = 0) {
@@ -102,7 +111,10 @@ export function layOut(still: Still, { texts, width = USUAL_WIDTH, height: given
   });
   const boxes = [...marks.flatMap(boxesOf), ...cuts.flatMap(({ a, b }) => [boxAround(a, 4), boxAround(b, 4)])];
   const { x, y } = around(boxes);
-  return { still: drawn, marks, box: around([...boxes, ...warningAt(x, y - MARGIN, still).flatMap(boxesOf)]) };
+  const warning = warningAt(x, y - MARGIN, still, width);
+  // Bold Arial is wider still.
+  const room = warning.flatMap(boxesOf).map((box) => ({ ...box, width: box.width * WIDER * WIDER }));
+  return { still: drawn, marks, warning, box: around([...boxes, ...room]) };
 }
 
 type Panel = ReturnType<typeof layOut>;
@@ -129,17 +141,20 @@ export const viewsOf = (marks: readonly Mark[]) => marks.map((mark) => <MarkView
 function drawPanels(panels: readonly Panel[], options: DrawingOptions): Drawing {
   const { width } = panels[0].box;
   let height = -SENTENCE.gap;
-  const drawn = panels.map(({ still, marks, box }) => {
+  const drawn = panels.map(({ still, marks, warning, box }) => {
     const top = height + SENTENCE.gap;
     const lines = linesOf(still.sentence ?? '', width - 2 * MARGIN);
     height = top + box.height + heightOfLines(lines.length);
+    const heading = warning.map(({ text, look }, i) =>
+      lineAt(box.x + MARGIN, box.y + (i + 1) * SENTENCE.leading, text, { look }),
+    );
     const said = lines.map((text, i) =>
       lineAt(box.x + MARGIN, box.y + box.height + SENTENCE.font + i * SENTENCE.leading, text),
     );
     return (
       <g key={top} transform={`translate(${-box.x} ${top - box.y})`}>
         {viewsOf(marks)}
-        {viewsOf([...warningAt(box.x, box.y + SENTENCE.leading, still), ...said])}
+        {viewsOf([...heading, ...said])}
       </g>
     );
   });

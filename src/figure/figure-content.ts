@@ -6,7 +6,8 @@ import { voiceOf } from '../steps/lesson-voice';
 import { withOpenings } from '../steps/parts';
 import { stepsOfLesson, type TextStep } from '../steps/scenario-steps';
 import { SILENCE, type StepPicture } from '../steps/step';
-import { ruleOffNoteOf, stillOfStep } from '../steps/step-stage';
+import { stillOfStep } from '../steps/step-stage';
+import { warningOfStep } from '../steps/step-warning';
 import { stepsBehindTurn } from '../steps/turns';
 import { violationAt } from '../steps/violation-at';
 
@@ -51,7 +52,8 @@ export function stageHeightOfSteps(steps: readonly TextStep[]): number {
 
 export function stillOfFigure(step: TextStep, steps: readonly TextStep[], texts: StageTexts) {
   const still = stillOfStep(step, steps);
-  return { ...still, broken: violationAt(still.trace, still.time), warning: ruleOffNoteOf(step, texts) };
+  const broken = violationAt(still.trace, still.time);
+  return { ...still, broken, warning: warningOfStep(step, texts, broken !== null) };
 }
 
 /** A step's caption and question, with a line for each answer. */

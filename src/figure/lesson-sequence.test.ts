@@ -1,7 +1,8 @@
 import { resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { drawSequenceDiagram, type SequenceOptions } from '../draw';
+import { draw, drawSequenceDiagram, type SequenceOptions } from '../draw';
 import { compileScenario } from '../engine/scenario-text';
+import { figureTextsIn } from '../i18n/figure-texts';
 import { planSequence, sequenceAt } from '../picture/sequence/build-sequence';
 import { SequenceReader } from '../picture/sequence/sequence-reader';
 import { expectGoldenFile } from '../testing/golden';
@@ -127,4 +128,14 @@ test('the README shows today’s diagram', () => {
     resolve(import.meta.dirname, '../../docs/sequence.svg'),
     drawSequenceDiagram(text, { from: 1, width: 760 }),
   );
+});
+
+test('an impossible start is mentioned once, and not before a question, until safety breaks', () => {
+  const notesIn = (lines: string) =>
+    draw(`S1: 1 4 4 |\nS2: 1 4 4\nS3: 1 5\n${lines}`, { step: 'all', width: 2000 }).match(
+      /(?<=>)This run starts[^<]*/g,
+    );
+  const [quiet, loud] = [false, true].map(figureTextsIn('en').stage.impossibleStart);
+  expect(notesIn('> One.\ncrash S1\n> Two.\nS3 times out')).toEqual([quiet, loud]);
+  expect(notesIn('? Can this happen?\n- [ ] Yes\n- [x] No')).toBeNull();
 });

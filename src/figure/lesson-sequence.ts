@@ -8,7 +8,8 @@ import { CLIENTS, type Sequence, type SequenceRow, type SequenceStory } from '..
 import type { StageTexts } from '../picture/stage/stage-types';
 import { violationsOf } from '../steps/safety-status';
 import type { TextStep } from '../steps/scenario-steps';
-import { ruleOffNoteOf, traceOfStep } from '../steps/step-stage';
+import { traceOfStep } from '../steps/step-stage';
+import { warningOfStep } from '../steps/step-warning';
 import { violationAt } from '../steps/violation-at';
 import { stepsOfFigure } from './figure-content';
 
@@ -62,7 +63,10 @@ export function sequenceOfSteps(
 }
 
 /** A diagram shows the outcome, so it names the rules that are off even if a question would keep them secret. */
-export const warningOfScene = ({ run }: TextStep, texts: StageTexts): string => ruleOffNoteOf({ run }, texts);
+export function warningOfScene(step: TextStep, texts: StageTexts): string {
+  const { run, hasImpossibleStart, time } = step;
+  return warningOfStep({ run, hasImpossibleStart }, texts, violationAt(traceOfStep(step), time) !== null);
+}
 
 function withoutIdleClient(sequence: Sequence): Sequence {
   const { rows, columns } = sequence;

@@ -5,7 +5,8 @@ import { protocolIdOf } from '../engine/protocols/kit-registry';
 import { useTexts } from '../i18n';
 import { StageDrawing, type StageProps } from '../picture/stage/Stage';
 import { type StepMotion, showsStage } from '../steps/step';
-import { ruleOffNoteOf, stageAnimationOf, stillOfStep } from '../steps/step-stage';
+import { stageAnimationOf, stillOfStep } from '../steps/step-stage';
+import { warningOfStep } from '../steps/step-warning';
 import { violationAt } from '../steps/violation-at';
 import { ProtocolTextsProvider } from '../store/texts/ProtocolTextsProvider';
 import type { SlideStep } from './plan/lecture-plan';
@@ -59,7 +60,7 @@ function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPicturePro
     );
   }
   const broken = step.showsFaults && step.voice ? violationAt(still.trace, still.time) : null;
-  const note = step.showsFaults && ruleOffNoteOf(step, stage);
+  const note = step.showsFaults && warningOfStep(step, stage, broken !== null);
   const scale = Math.min(1, width / LEAST_WIDTH, still.view.arrangement === 'roles' ? height / ROLES_HEIGHT : 1);
   // A picture with a given height, such as a handout's, is too small for the proof's list.
   if (step.proof && given.height === undefined) {
@@ -85,7 +86,9 @@ function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPicturePro
         size={{ width, height: height - (note ? NOTE_HEIGHT : 0) }}
         scale={scale}
       />
-      {note && <span className="handout__off">{note}</span>}
+      {note && (
+        <span className={step.hasImpossibleStart && !broken ? 'handout__off quiet' : 'handout__off'}>{note}</span>
+      )}
     </div>
   );
 }

@@ -107,6 +107,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
    * one.
    */
   readonly hidesRules?: boolean;
+  /** Set if Raft can't reach the state that the step's run starts from. */
+  readonly hasImpossibleStart?: boolean;
   /** The default value to write, which the reader can replace with a word of their own. */
   readonly usualWord?: string;
   /**

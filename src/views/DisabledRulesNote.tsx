@@ -1,7 +1,8 @@
 import { DIALOG_TEXTS, useLocalizedResource, useTexts } from '../i18n';
-import type { Step } from '../steps/step';
 import { unnamedRuleOf } from '../steps/step-stage';
+import type { WarnedStep } from '../steps/step-warning';
 import { useAppState } from '../store';
+import { ImpossibleStartNote } from './ImpossibleStartNote';
 
 /** The names of rules, such as the disabled ones; null while they load, or if there are no rules. */
 export function useRuleNames(rules: readonly string[]): readonly string[] | null {
@@ -11,10 +12,13 @@ export function useRuleNames(rules: readonly string[]): readonly string[] | null
 
 interface DisabledRulesNoteProps {
   readonly className: string;
-  readonly step?: Pick<Step, 'voice' | 'hidesRules'>;
+  readonly step?: WarnedStep;
 }
 
-/** Warns that a run starts with rules turned off, and names them unless the step hides their names. */
+/**
+ * Warns that a run starts with rules turned off, and names them unless the step hides their names. With every rule on,
+ * it warns of an impossible start instead.
+ */
 export function DisabledRulesNote({ className, step = {} }: DisabledRulesNoteProps) {
   const off = useAppState(({ session }) => session.run.config.options.off);
   const isRaft = useAppState(({ session }) => session.trace.kit.hasRoles);
@@ -22,7 +26,7 @@ export function DisabledRulesNote({ className, step = {} }: DisabledRulesNotePro
   // The names of other protocols' rules are in a catalog that loads on demand.
   const names = useRuleNames(isRaft ? [] : off);
   const words = useLocalizedResource(isRaft || off.length === 0 ? null : DIALOG_TEXTS).data;
-  if (off.length === 0) return null;
+  if (off.length === 0) return <ImpossibleStartNote className={className} step={step} />;
   const named = isRaft ? stage.rulesOff(off) : names === null ? '\u00a0' : words?.rulesOff(names);
   return <p className={className}>{unnamedRuleOf(step, stage) ?? named}</p>;
 }

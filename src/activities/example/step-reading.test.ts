@@ -23,7 +23,7 @@ test('a step is described without the steps around it', () => {
   expect(readingOf('hold A to B')).toMatchInlineSnapshot(`"Messages from A to B are held."`);
   expect(readingOf('crash leader')).toMatchInlineSnapshot(`"A crashes."`);
   expect(readingOf('write x=1')).toMatchInlineSnapshot(
-    `"Client 1 asks A to write x←1. A, B, and C now have entry 2. A commits entry 2. A responds to client 1: done, value 1."`,
+    `"Client 1 asks A to write x←1. A, B, and C now have entry 2. A commits entry 2. Client 1 gets A’s response: done, value 1."`,
   );
   expect(readingOf('A sends heartbeats, only to B, until sent\nduplicate A to B')).toMatchInlineSnapshot(
     `"A sends heartbeats. Messages from A to B are duplicated."`,

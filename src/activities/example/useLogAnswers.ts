@@ -1,6 +1,6 @@
 /** Uses a worker to find out whether a table of logs is possible and which entries are safe. */
 import { useEffect, useState } from 'react';
-import { type LogAnswers, SEARCH_EFFORT } from '../../engine/log-questions';
+import { type LogAnswers, type Possibility, SEARCH_EFFORT } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
 import type { RunningJob, WorkerPool } from '../../workers';
 
@@ -57,3 +57,6 @@ export function useLogAnswers(table: LogTable | null): AnswerSearch | null {
 export function impossibilityIn(search: AnswerSearch | null) {
   return search?.phase === 'done' && search.answers.possible.answer === 'no' ? search.answers.possible : null;
 }
+
+export const withPossibility = (search: AnswerSearch | null, possible: Possibility | null): AnswerSearch | null =>
+  search?.phase === 'done' && possible !== null ? { ...search, answers: { ...search.answers, possible } } : search;

@@ -98,7 +98,7 @@ export function LessonScene(props: LessonSceneProps) {
           />
         )}
       </section>
-      {player.steps.some(({ run }) => run.config.options.off.length > 0) && (
+      {player.steps.some(({ run, hasImpossibleStart }) => run.config.options.off.length > 0 || hasImpossibleStart) && (
         <div className="tour__rules">
           <DisabledRulesNote className="tour__off" step={step} />
         </div>

@@ -26,7 +26,13 @@ export type Possibility =
       /** The story's last term, if every possible story needs a term later than any in the table; otherwise null. */
       readonly laterTerm: Term | null;
     }
-  | { readonly answer: 'no'; readonly reason: Impossibility; readonly cells: readonly LogCellRange[] }
+  | {
+      readonly answer: 'no';
+      readonly reason: Impossibility;
+      readonly cells: readonly LogCellRange[];
+      /** Set if the reason is about an earlier table, which the story started from. */
+      readonly isAboutStart?: true;
+    }
   | { readonly answer: 'unknown' };
 
 /** The term that we assume for servers whose term isn't in the table. */
@@ -75,7 +81,9 @@ export type Impossibility =
   | { readonly type: 'twoLeaders'; readonly servers: readonly string[]; readonly term: Term }
   | { readonly type: 'cannotLead'; readonly servers: readonly string[] }
   | { readonly type: 'voteAhead'; readonly server: string; readonly candidate: string; readonly term: Term }
-  | { readonly type: 'notCommitted'; readonly index: LogIndex };
+  | { readonly type: 'notCommitted'; readonly index: LogIndex }
+  /** The story breaks safety after a disk was wiped, a decision was overridden, or a rule was off. */
+  | { readonly type: 'wipe' | 'decide' | 'ruleWasOff' };
 
 export interface Candidate {
   readonly name: string;

@@ -1,6 +1,7 @@
 /** Checks that prove a table impossible without a search. */
 import type { ServerId } from '../cluster-model';
-import { type LogTable, termsOf } from '../scenario-text';
+import type { LogTable } from '../scenario-text/scenario-types';
+import { termsOf } from '../scenario-text/tables/assumed-terms';
 import type { LogCellRange } from '../trace/step-subject';
 import type { EntryId, Impossibility, Possibility } from './answer-types';
 import { beforeTerm, contains, getsVote, type LogNode, type LogTree, majorityOf } from './log-tree';
@@ -16,6 +17,9 @@ export const holdersOf = (tree: LogTree, entry: LogNode): ServerId[] =>
 
 export const cellsOf = (tree: LogTree, entries: readonly LogNode[]): LogCellRange[] =>
   entries.map((entry) => ({ servers: holdersOf(tree, entry), from: entry.index, to: entry.index }));
+
+export const contradictionIn = (table: LogTable, tree: LogTree): No | null =>
+  contradictionInLogs(table, tree) ?? contradictionInElections(tree) ?? contradictionInRoles(table);
 
 /**
  * Looks for logs that contradict each other. A term has at most one leader, which writes each of that term's entries
@@ -61,7 +65,7 @@ export function contradictionInLogs(table: LogTable, tree: LogTree): No | null {
  * every later election, or it would be gone, and that server denies its vote to a candidate whose log is behind
  * (§5.4.1).
  */
-export function contradictionInElections(tree: LogTree): No | null {
+function contradictionInElections(tree: LogTree): No | null {
   const servers = tree.logs.length;
   const starts = tree.entries.filter(({ term, parent }) => parent?.term !== term).sort((a, b) => a.term - b.term);
   for (const start of starts) {
@@ -77,7 +81,7 @@ export function contradictionInElections(tree: LogTree): No | null {
   return null;
 }
 
-export function contradictionInRoles(table: LogTable): No | null {
+function contradictionInRoles(table: LogTable): No | null {
   const { rows } = table;
   const terms = termsOf(table);
   const termOf = (row: (typeof rows)[number]) => terms[rows.indexOf(row)];

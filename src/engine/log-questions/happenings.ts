@@ -7,10 +7,10 @@ import { printCommand } from '../scenario-text/syntax/words';
 import {
   advanceCluster,
   createRaftCluster,
+  type Flight,
   isLinkCut,
   MILLISECOND,
   type Microseconds,
-  type Packet,
   type Run,
   type Transition,
 } from '../sim';
@@ -19,8 +19,8 @@ export type Deed =
   | { readonly what: 'timesOut' | 'leads' | 'follows' | 'crashes' | 'restarts' | 'pauses' | 'resumes' | 'losesDisk' }
   | { readonly what: 'votes' | 'refuses' | 'ignores' | 'grantsPreVote' | 'refusesPreVote'; readonly candidate: string }
   | { readonly what: 'commits' | 'takesSnapshot' | 'installsSnapshot'; readonly index: LogIndex }
-  /** The server deletes the entries from `index` through `last`. */
-  | { readonly what: 'deletes'; readonly index: LogIndex; readonly last: LogIndex }
+  /** The server deletes the entries from `index` through `last`, or crashes before they're on its disk. */
+  | { readonly what: 'deletes' | 'losesUnsaved'; readonly index: LogIndex; readonly last: LogIndex }
   /** The server rejects AppendEntries because the leader's term is stale or the consistency check fails. */
   | { readonly what: 'refusesOldLeader' | 'refusesEntries'; readonly leader: string }
   /** `next` is the new configuration during joint consensus. */
@@ -31,7 +31,7 @@ export type Deed =
   | { readonly what: 'readAwaitsMajority' | 'readAwaitsOwnTerm' }
   /** A client sends a request. For a read, `command` is the key. */
   | { readonly what: 'isAskedToWrite' | 'isAskedToRead'; readonly client: number; readonly command: string }
-  /** An answer reaches the client or is lost. */
+  /** The server sends an answer, which reaches the client or is lost. */
   | { readonly what: 'answers'; readonly client: number; readonly value: string | null }
   | { readonly what: 'redirects' | 'losesAnswer'; readonly client: number }
   /** The linearizability check skips a local read, or gives up on a key whose operations have too many orders. */
@@ -45,15 +45,17 @@ export type Happening = Deed & { readonly ms: number; readonly server: string; r
 export function happeningsOf(run: Run, until: Microseconds): Happening[] {
   const nameOf = (id: ServerId) => run.config.names?.[id - 1] ?? `S${id}`;
   const terms = run.config.initial?.map(({ currentTerm }) => currentTerm) ?? [];
-  const all: Happening[] = [];
+  const all: { readonly at: Microseconds; readonly row: Happening }[] = [];
+  /** The term in which each response to a client was sent, by the message's ID. */
+  const termsOfAnswers = new Map<number, Term>();
   const cluster = createRaftCluster(run);
   const monitor = createSafetyMonitor(cluster);
   const unreached: string[] = [];
   const isCut = (from: ServerId, to: ServerId) => from !== to && isLinkCut(cluster.network, from, to);
   advanceCluster(cluster, run, until, (transition) => {
     const { at, server, after, flight } = transition;
-    const tell = (id: ServerId, deed: Deed) =>
-      all.push({ ms: Math.round(at / MILLISECOND), server: nameOf(id), term: terms[id - 1] ?? 0, ...deed });
+    const tell = (id: ServerId, deed: Deed, time = at, term = terms[id - 1] ?? 0) =>
+      all.push({ at: time, row: { ms: Math.round(time / MILLISECOND), server: nameOf(id), term, ...deed } });
     if (server !== null && after !== null) {
       terms[server - 1] = after.currentTerm;
       for (const deed of deedsIn(transition, nameOf)) tell(server, deed);
@@ -65,7 +67,11 @@ export function happeningsOf(run: Run, until: Microseconds): Happening[] {
         unreached[id - 1] = `${others}`;
       }
     }
-    for (const [id, deed] of clientDeedsIn(transition)) tell(id, deed);
+    for (const { packet } of flightsIn(transition, 'send'))
+      if (packet.type === 'ClientResponse') termsOfAnswers.set(packet.id, terms[packet.from - 1]);
+    // A response is listed where it was sent, because its server may have crashed by the time it arrives.
+    for (const [id, deed, answer] of clientDeedsIn(transition))
+      tell(id, deed, answer?.sentAt, answer && termsOfAnswers.get(answer.packet.id));
     const skipped = monitor.gaps();
     for (const { property, servers } of monitor.observe(transition, cluster)) {
       tell(server ?? flight?.packet.from ?? servers[0], { what: 'breaks', property });
@@ -77,11 +83,11 @@ export function happeningsOf(run: Run, until: Microseconds): Happening[] {
     for (const key of abandonedKeys)
       if (!skipped.abandonedKeys.includes(key)) tell(asked(), { what: 'uncheckedKey', key });
   });
-  return all;
+  return all.sort((a, b) => a.at - b.at).map(({ row }) => row);
 }
 
-const packetsIn = ({ events }: Transition, type: 'send' | 'lose'): Packet[] =>
-  events.flatMap((event) => (event.type === type ? event.flight.packet : []));
+const flightsIn = ({ events }: Transition, type: 'send' | 'lose'): Flight[] =>
+  events.flatMap((event) => (event.type === type ? event.flight : []));
 
 export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => string): Generator<Deed> {
   const { kind, before, after, rules, events, flight } = transition;
@@ -92,6 +98,8 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
   }
   if ((before.status === 'crashed') !== (after.status === 'crashed')) {
     yield { what: after.status === 'crashed' ? 'crashes' : 'restarts' };
+    const index = firstDeletedIndex(before.log, after.log);
+    if (index <= before.log.index) yield { what: 'losesUnsaved', index, last: before.log.index };
     return;
   }
   if (before.status !== after.status) yield { what: after.status === 'paused' ? 'pauses' : 'resumes' };
@@ -120,7 +128,7 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
       yield { what: 'refusesOldLeader', leader: nameOf(from) };
     }
   }
-  for (const packet of packetsIn(transition, 'send')) {
+  for (const { packet } of flightsIn(transition, 'send')) {
     const candidate = nameOf(packet.to);
     if (packet.type === 'RequestVoteResponse') yield { what: packet.voteGranted ? 'votes' : 'refuses', candidate };
     if (packet.type === 'PreVoteResponse')
@@ -141,19 +149,21 @@ function firstDeletedIndex(before: Log, after: Log): LogIndex {
   return index + 1;
 }
 
-export function* clientDeedsIn(transition: Transition): Generator<[ServerId, Deed]> {
-  const heard = transition.kind === 'deliver' ? transition.flight?.packet : null;
-  if (heard?.type === 'ClientResponse') {
-    const { from, to: client, answer } = heard;
+export function* clientDeedsIn(transition: Transition): Generator<[ServerId, Deed, answer?: Flight]> {
+  const heard = transition.kind === 'deliver' ? transition.flight : null;
+  if (heard?.packet.type === 'ClientResponse') {
+    const { from, to: client, answer } = heard.packet;
     yield [
       from,
       answer.type === 'done' ? { what: 'answers', client, value: answer.value } : { what: 'redirects', client },
+      heard,
     ];
   }
-  for (const { type, from, to } of packetsIn(transition, 'lose')) {
-    if (type === 'ClientResponse') yield [from, { what: 'losesAnswer', client: to }];
+  for (const lost of flightsIn(transition, 'lose')) {
+    const { type, from, to } = lost.packet;
+    if (type === 'ClientResponse') yield [from, { what: 'losesAnswer', client: to }, lost];
   }
-  for (const packet of packetsIn(transition, 'send')) {
+  for (const { packet } of flightsIn(transition, 'send')) {
     if (packet.type !== 'ClientRequest') continue;
     const { operation, client } = packet.command;
     const isRead = operation.type === 'read' || operation.type === 'get';

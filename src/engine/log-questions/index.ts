@@ -6,13 +6,13 @@ import { candidatesOf } from './candidates';
 import { contradictionInLogs } from './contradictions';
 import { fatesOf } from './fates';
 import { LogTree } from './log-tree';
-import { possibilityOf } from './possibility';
+import { possibilityOf, possibilityOfStory } from './possibility';
 
 export * from './answer-types';
 export { type Happening, happeningsOf } from './happenings';
 export { storyText } from './stories';
-export { hasCutLink, type NotApplicable, tableOfFrame } from './table-of-run';
-export { candidatesOf, fatesOf, possibilityOf };
+export { hasCutLink, logsOfFrame, type NotApplicable, tableOfFrame } from './table-of-run';
+export { candidatesOf, fatesOf, possibilityOf, possibilityOfStory };
 
 /** Answers all three questions. The result is deterministic. */
 export function* answerLogQuestions(table: LogTable): Search<LogAnswers> {

@@ -1,32 +1,18 @@
 /** Decides whether Raft can reach the state in a table, and gives a history or a reason. */
+import { findViolations } from '../invariants/safety-monitor';
 import { type LogTable, termsOf } from '../scenario-text';
+import type { Microseconds, Run } from '../sim';
 import type { LogCellRange } from '../trace/step-subject';
 import type { Possibility, Search } from './answer-types';
-import {
-  cellsOf,
-  contradictionInElections,
-  contradictionInLogs,
-  contradictionInRoles,
-  entryIdOf,
-  holdersOf,
-  type No,
-  no,
-} from './contradictions';
-import { type HistoryBounds, HistorySearch, type Round } from './history-search';
-import { beforeTerm, contains, type LogNode, LogTree, majorityOf, prefixOf } from './log-tree';
+import { cellsOf, contradictionIn, entryIdOf, holdersOf, type No, no } from './contradictions';
+import { boundsOf, CLAIMS, firstHistory, type History, knownCommitted } from './history-bounds';
+import { HistorySearch } from './history-search';
+import { brokenAssumptionOf } from './impossible-start';
+import { beforeTerm, type LogNode, LogTree } from './log-tree';
 import { historyStory } from './stories';
 
-/** What a table states apart from its logs. */
-const CLAIMS = ['terms', 'leaders', 'commits'] as const;
-type Claim = (typeof CLAIMS)[number];
-
-interface History {
-  readonly rounds: readonly Round[];
-  readonly bounds: HistoryBounds;
-}
-
 export function* possibilityOf(table: LogTable, tree = new LogTree(table)): Search<Possibility> {
-  const plain = contradictionInLogs(table, tree) ?? contradictionInElections(tree) ?? contradictionInRoles(table);
+  const plain = contradictionIn(table, tree);
   if (plain !== null) return plain;
   const search = new HistorySearch(tree);
   const found = yield* firstHistory(search, boundsOf(table, tree, CLAIMS));
@@ -43,6 +29,18 @@ export function* possibilityOf(table: LogTable, tree = new LogTree(table)): Sear
     after: table.firstIndex - 1,
     laterTerm: last > Math.max(...termsOf(table)) ? last : null,
   };
+}
+
+/**
+ * The answer for a whole story up to a time, if it isn't Raft's doing. Its last logs may well be possible, but a "yes"
+ * below a safety violation would read as a verdict on Raft. Null if the answer about the logs can stand.
+ *
+ * @param start the answer about the table that the story starts from, if it has been left behind
+ */
+export function possibilityOfStory(run: Run, time: Microseconds, start: Possibility | null): No | null {
+  if (start?.answer === 'no') return { ...no(start.reason), isAboutStart: true };
+  const reason = brokenAssumptionOf(run, time);
+  return reason !== null && findViolations(run, time).length > 0 ? no({ type: reason }) : null;
 }
 
 const lastTermOf = ({ rounds }: History) => rounds.at(-1)?.term ?? 0;
@@ -100,61 +98,4 @@ function* simplifications(table: LogTable): Generator<readonly [LogTable, No]> {
     rest = { ...rest, rows: rest.rows.with(server, { ...row, log }) };
     yield [rest, copy >= 0 ? lacks(server, tree.logs[server], null) : lacks(server, base, term)];
   }
-}
-
-function* firstHistory(search: HistorySearch, all: readonly HistoryBounds[]): Search<History | 'none' | 'unknown'> {
-  let result: 'none' | 'unknown' = 'none';
-  for (const bounds of all) {
-    const rounds = yield* search.find(bounds);
-    if (typeof rounds !== 'string') return { rounds, bounds };
-    if (rounds === 'unknown') result = rounds;
-  }
-  return result;
-}
-
-/** The alternative sets of constraints under which the table's claims can hold, starting with the earliest terms. */
-function boundsOf(table: LogTable, tree: LogTree, claims: readonly Claim[]): HistoryBounds[] {
-  const { rows } = table;
-  const terms = termsOf(table);
-  const highest = Math.max(...terms);
-  const isBound = claims.includes('terms') && rows.some((row) => row.term !== undefined || row.votedFor !== undefined);
-  // Each election after the last entry's term settles at least one server's log, so only a few later terms need to be
-  // tried.
-  const tops = Array.from({ length: isBound ? 1 : rows.length + 2 }, (_, i) => highest + i);
-  return tops.flatMap((top) => {
-    // The history must end with each leader in its own term, because a run starts that way. A candidate's term has had
-    // no leader yet, so its history ends one term earlier.
-    const lastTerms = rows.map(({ leader, candidate }, i) =>
-      isBound || (leader && claims.includes('leaders')) ? terms[i] - (candidate ? 1 : 0) : top,
-    );
-    const votes = rows.map(({ votedFor, candidate }) =>
-      isBound && !candidate && votedFor !== undefined ? votedFor && votedFor - 1 : undefined,
-    );
-    const named = rows.flatMap(({ leader }, i) => (leader ? [[lastTerms[i], i] as const] : []));
-    const leaders = new Map(claims.includes('leaders') ? named : []);
-    const commits = claims.includes('commits') ? possibleCommits(table, tree, lastTerms) : [tree.root];
-    return commits.map((committed) => ({ lastTerms, votes, leaders, committed }));
-  });
-}
-
-const knownCommitted = ({ rows }: LogTable, tree: LogTree): LogNode[] =>
-  rows.map(({ committed }, i) => prefixOf(tree.logs[i], tree.root.index + committed));
-
-/**
- * The entries whose commit in their own term (§5.4.2) would explain what the table marks as committed with `|`. The
- * root if it marks nothing.
- */
-function possibleCommits(table: LogTable, tree: LogTree, lastTerms: readonly number[]): LogNode[] {
-  const known = knownCommitted(table, tree);
-  const [last] = known.toSorted((a, b) => b.index - a.index);
-  if (known.some((entry) => !contains(last, entry))) return [];
-  if (last === tree.root) return [last];
-  const latest = Math.min(...lastTerms.filter((_, i) => known[i] === last));
-  return tree.entries.filter(
-    (entry) =>
-      contains(entry, last) &&
-      (entry === last || entry.parent?.term !== entry.term) &&
-      entry.term <= latest &&
-      holdersOf(tree, entry).length >= majorityOf(known.length),
-  );
 }

@@ -13,14 +13,19 @@ const LONG_LOG = 30;
 /** How many entries of that shared prefix are still shown. */
 const CONTEXT = 3;
 
-/** The logs, terms, votes, and leaders in a frame of a Raft run. Messages in flight count as lost. */
-export function tableOfFrame({ servers, options, firstVoters, firstIndex }: Frame): LogTable | NotApplicable {
+/** The table of a frame, if the questions apply to it. */
+export function tableOfFrame(frame: Frame): LogTable | NotApplicable {
+  const { servers, options, firstVoters } = frame;
   if (servers.some(({ stored }) => stored !== null) || options.batchMax === undefined) return 'otherProtocol';
   if (options.off.length > 0) return 'ruleOff';
   if (firstVoters.length < servers.length || servers.some(({ configurationIndex }) => configurationIndex > 0)) {
     return 'membersChange';
   }
-  if (options.priorities?.includes(0)) return 'priorities';
+  return options.priorities?.includes(0) ? 'priorities' : logsOfFrame(frame);
+}
+
+/** The logs, terms, votes, and leaders in a frame of a Raft run. Messages in flight count as lost. */
+export function logsOfFrame({ servers, firstIndex }: Frame): LogTable | NotApplicable {
   const longest = Math.max(...servers.map(({ log }) => log.index));
   const first = longest - firstIndex < LONG_LOG ? firstIndex : Math.max(firstIndex, settledUpTo(servers) + 1 - CONTEXT);
   if (longest - first >= SCENARIO_LIMITS.entries || first > SCENARIO_LIMITS.firstIndex) return 'tooLong';

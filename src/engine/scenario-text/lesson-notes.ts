@@ -118,9 +118,11 @@ function unknownPlace(place: string, chapters: StepIds): Omit<ReadingNote, 'line
   return { type: 'unknownStep', text: place, hint: near === null ? undefined : `${chapter}/${near}` };
 }
 
+export const isAboutDisks = ({ type }: ReadingNote): boolean => type === 'disksFinished' || type === 'luckyWrite';
+
 /** Leaves out the note on why a crash did no harm if the scene does break safety. */
 const notesOfScene = ({ notes, run, end }: CompiledScenario): ReadingNote[] =>
-  notes.filter(({ type }) => (type !== 'disksFinished' && type !== 'luckyWrite') || !findViolations(run, end).length);
+  notes.filter((note) => !isAboutDisks(note) || findViolations(run, end).length === 0);
 
 /** The notes for all scenes, in line order. The engine doesn't know the chapters, so the caller passes them in. */
 export function notesOfLesson({ scenes }: Lesson, chapters: StepIds): ReadingNote[] {

@@ -337,6 +337,8 @@ export interface ScenarioStep extends Omit<ParsedStep, 'instructions' | 'view' |
 export interface CompiledScenario
   extends Pick<ParsedScenario, 'line' | 'title' | 'isSecondCase' | 'table' | 'notes' | 'buttons' | 'figure'> {
   readonly run: Run;
+  /** Set if Raft can't reach the scene's table. */
+  readonly hasImpossibleStart?: true;
   /**
    * Whether the scenario gives exact times or has a `wait until` line, so that the clock and the timers' values matter.
    */

@@ -2,6 +2,7 @@
 
 import type { Violation } from '../../engine/invariants/safety-property';
 import type { Microseconds } from '../../engine/sim';
+import { rulesOffUntil } from '../../engine/trace/rules-off';
 import { arrangeRows } from './arrange-rows';
 import { repeatFolds } from './repeated-events';
 import { routineFolds } from './routine-messages';
@@ -94,7 +95,8 @@ export function planSequence(
   const isInStory = (id: number) =>
     id <= voters || reader.events.some((event) => 'column' in event && event.column === id);
   const hiddenServers = sides.filter((_, i) => !servers.includes(i + 1) && isInStory(i + 1)).length;
-  return { ...wording, columns, start, rows, since, until, hasGaps, knowsLogs, hiddenServers };
+  const isFaulty = violations.some(({ at }) => at <= until) || rulesOffUntil(trace.run, until).length > 0;
+  return { ...wording, columns, start, rows, since, until, hasGaps, knowsLogs, hiddenServers, isFaulty };
 }
 
 /** An election that's drawn above a fold has its tally above it too, even if it's the fold that ends the election. */

@@ -177,6 +177,8 @@ export interface Sequence extends SequenceWording {
   readonly knowsLogs: boolean;
   /** How many servers the author's focus leaves out. */
   readonly hiddenServers: number;
+  /** Whether a rule is off or safety is violated. */
+  readonly isFaulty: boolean;
   /** Set for a scenario whose author gave no times, so that the simulator's own would only distract. */
   readonly hidesTimes?: boolean;
   /** The Raft group's letter, if the run has several groups. */

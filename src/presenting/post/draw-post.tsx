@@ -4,7 +4,16 @@
  */
 import type { ReactNode } from 'react';
 import type { SentenceSpan } from '../../engine/scenario-text';
-import { around, type Drawing, fileOf, layOut, lineAt, linesOf, viewsOf } from '../../figure/draw-stills';
+import {
+  around,
+  type Drawing,
+  fileOf,
+  layOut,
+  lineAt,
+  linesOf,
+  viewsOf,
+  warningLookOf,
+} from '../../figure/draw-stills';
 import type { Box } from '../../picture/primitives/geometry';
 import { framesOfPost, openingOf, type Post, type PostStill, stillsOfPost } from './post-stills';
 
@@ -67,14 +76,14 @@ function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--i
   return { height: lines.length * VOICE.leading, drawn: lines };
 }
 
-function labelOf(text: string, width: number, font: number, look: 'strong' | 'fault'): Block {
+function labelOf(text: string, width: number, font: number, look: 'strong' | 'fault' | 'quiet'): Block {
   const leading = Math.round(font * 1.4);
   const lines = linesOf(text, (width * 15) / font);
   const drawn = viewsOf(lines.map((line, row) => lineAt(0, font + row * leading, line, { font, look })));
   return { height: lines.length * leading, drawn };
 }
 
-const warningOf = ({ warning = '' }: PostStill, width: number) => labelOf(warning, width, 14, 'fault');
+const warningOf = (still: PostStill, width: number) => labelOf(still.warning ?? '', width, 14, warningLookOf(still));
 
 const laidOut = (still: PostStill, { texts }: Post, width: number) =>
   layOut(

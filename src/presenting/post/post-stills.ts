@@ -7,7 +7,8 @@ import { readingTimeOf } from '../../steps/pacing';
 import type { TextStep } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { planAnimation, sampleAnimation } from '../../steps/step-animation';
-import { ruleOffNoteOf, stageAnimationOf, stillOfStep } from '../../steps/step-stage';
+import { stageAnimationOf, stillOfStep } from '../../steps/step-stage';
+import { warningOfStep } from '../../steps/step-warning';
 import type { SlideStep } from '../plan/lecture-plan';
 import { keyStepsOfPost, type PostPart, violationOf } from './post-steps';
 
@@ -38,7 +39,7 @@ function stillOf(step: SlideStep, among: readonly SlideStep[], post: Post, hides
   return {
     ...stillOfStep(step, among),
     broken: violationOf(step),
-    warning: step.showsFaults ? ruleOffNoteOf({ ...step, hidesRules }, post.texts) : '',
+    warning: step.showsFaults ? warningOfStep({ ...step, hidesRules }, post.texts, violationOf(step) !== null) : '',
     sentence: spans.map(({ text }) => text).join(''),
     spans,
     animation: null,

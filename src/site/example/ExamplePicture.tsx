@@ -9,9 +9,9 @@ import {
   tableAtStep,
 } from '../../activities/example/preview';
 import { StepReading } from '../../activities/example/StepReading';
-import { impossibilityIn, useLogAnswers } from '../../activities/example/useLogAnswers';
+import { impossibilityIn, useLogAnswers, withPossibility } from '../../activities/example/useLogAnswers';
 import { useTableEditor } from '../../activities/example/useTableEditor';
-import { hasCutLink } from '../../engine/log-questions';
+import { hasCutLink, possibilityOfStory } from '../../engine/log-questions';
 import {
   continueRun,
   isImpossibleRow,
@@ -35,6 +35,7 @@ import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon, onSingleClick } from '../../ui';
 import { announceChangesRef } from '../../ui/announcer';
 import { useLatest } from '../../ui/useLatest';
+import { ImpossibleStartNote } from '../../views/ImpossibleStartNote';
 import { LiveStage } from '../../views/LiveStage';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
 import { useSandboxContext } from '../../views/useSandboxContext';
@@ -156,7 +157,11 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const isCut = useMemo(() => hasCutLink(frameAt(traceOfStep(step), step.time)), [step]);
   const typedSearch = useLogAnswers(typeof typed === 'string' ? null : typed);
   const ownSearch = useLogAnswers(typeof asked === 'string' || asked === typed ? null : asked);
-  const search = asked === typed ? typedSearch : ownSearch;
+  const start = typedSearch?.phase === 'done' ? typedSearch.answers.possible : null;
+  const ofStory = useMemo(() => possibilityOfStory(step.run, step.time, start), [step, start]);
+  // The answer about later logs waits for the one about the start, which may replace it.
+  const isLater = asked !== typed && typedSearch?.phase !== 'searching';
+  const search = isLater ? withPossibility(ownSearch, ofStory) : typedSearch;
   // If an error leaves the text with no preview of its own, hide the answers, which describe an earlier version.
   const isOutdated = onTable === null && detour === null;
   const impossible = isOutdated ? null : impossibilityIn(typedSearch);
@@ -297,7 +302,12 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
       <div className="example__notices" role="status">
         {isAsking ? null : <CurrentViolationBadge brief />}
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
-        {impossible === null || isAsking || detour !== null ? null : <p>{words.impossible}</p>}
+        {isOutdated || isAsking || detour !== null ? null : (
+          <ImpossibleStartNote
+            className=""
+            step={{ hasImpossibleStart: impossible !== null || scenario.hasImpossibleStart }}
+          />
+        )}
       </div>
       {isOutdated || isAsking || detour !== null ? null : <StepReading step={steps[narratedIndex]} />}
       {isOutdated || isAsking ? null : <Happenings step={step} />}

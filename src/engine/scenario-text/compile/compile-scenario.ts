@@ -1,4 +1,5 @@
 /** Compiles a scenario's text into a run and a list of steps, each at a point in that run. */
+import { hasImpossibleStart } from '../../log-questions/impossible-start';
 import { diskWithout, stateWithout } from '../../protocols/raft/without-rule';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
@@ -96,7 +97,7 @@ function lessonOf(typed: string, requested: CompilerVersion): Lesson {
       const compiled = compileScene(scene, steps, recorder);
       events += recorder.cluster.transitions;
       atLine(scene.line, () => withinLimit('events', events));
-      return compiled;
+      return hasImpossibleStart(compiled.run, scene.table) ? { ...compiled, hasImpossibleStart: true } : compiled;
     }),
   );
   return { ...lesson, scenes };

@@ -83,6 +83,8 @@ const stage = {
   /** Names the rules of Raft that are off. */
   rulesOff: (ids: readonly string[]): string =>
     `Not Raft: ${ids.map((id) => `“${ruleNames[id as RuleName] ?? id}”`).join(', ')} ${ids.length > 1 ? 'are' : 'is'} turned off`,
+  impossibleStart: (isBroken: boolean): string =>
+    `This run starts from a state that Raft could never reach${isBroken ? ', so the violation isn’t a flaw in Raft' : ''}.`,
   /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }: MarkedMessage): string =>
     `${messageSymbolNames[kind]} from ${server(from)} to ${server(to)}, term ${term}` +

@@ -42,11 +42,20 @@ function impossibility(reason: Impossibility): string {
       return `${reason.server} has voted for ${reason.candidate} in term ${reason.term}, but ${reason.candidate} hasn’t reached that term.`;
     case 'notCommitted':
       return `The logs are possible, but entry ${reason.index} can’t be committed. Committing requires a majority to store an entry from the leader’s current term, and every later leader would then have that entry.`;
+    case 'wipe':
+      return 'A server loses its disk in this story, and Raft’s guarantees assume that disks never lose data.';
+    case 'decide':
+      return 'A decision is overridden in this story, and Raft’s guarantees assume that every server follows the rules.';
+    case 'ruleWasOff':
+      return 'A rule was off earlier in this run, and Raft’s guarantees depend on all of its rules.';
   }
 }
 
 function possibility(found: Possibility): string {
-  if (found.answer === 'no') return `No. ${impossibility(found.reason)}`;
+  if (found.answer === 'no') {
+    const start = found.isAboutStart ? 'This story starts from a table that Raft could never reach. ' : '';
+    return `${found.reason.type === 'wipe' ? 'Not under Raft’s assumptions' : 'No'}. ${start}${impossibility(found.reason)}`;
+  }
   if (found.answer === 'unknown')
     return 'Unknown. The search reached its limit before it could find a way to produce these logs or rule one out.';
   if (found.laterTerm !== null) {
@@ -141,6 +150,10 @@ export function happening(event: Deed): string {
       return event.index === event.last
         ? `deletes entry ${event.index}`
         : `deletes entries ${event.index} to ${event.last}`;
+    case 'losesUnsaved':
+      return event.index === event.last
+        ? `loses entry ${event.index}, which wasn’t on its disk yet`
+        : `loses entries ${event.index} to ${event.last}, which weren’t on its disk yet`;
     case 'refusesEntries':
       return `tells ${event.leader} that their logs don’t match`;
     case 'refusesOldLeader':
@@ -154,9 +167,9 @@ export function happening(event: Deed): string {
     case 'isCutOff':
       return event.others.length === 0 ? 'is reconnected' : `is partitioned from ${listOf(event.others)}`;
     case 'isAskedToWrite':
-      return `gets a request from client ${event.client} to write ${event.command || 'an entry'}`;
+      return `is asked by client ${event.client} to write ${event.command || 'an entry'}`;
     case 'isAskedToRead':
-      return `gets a request from client ${event.client} to read ${event.command}`;
+      return `is asked by client ${event.client} to read ${event.command}`;
     case 'answers':
       return `responds to client ${event.client}: done, ${event.value === null ? 'no value' : `value ${event.value}`}`;
     case 'redirects':

@@ -19,7 +19,6 @@ export const exampleTexts = {
   skip: { label: 'Skip this step', hint: 'The step is hidden, but its actions still run.', line: 'skip' },
   undo: 'Undo',
   unreadable: 'This link is broken or doesn’t contain a scenario. Check that you copied all of it.',
-  impossible: 'Raft could never produce this table. You can still run it, but Raft’s guarantees may not hold.',
   backToExample: 'Back to your example',
   reading: stepReadingTexts,
   actions: {

@@ -10,6 +10,8 @@ function effect(one: StepEffect): string {
     case 'deed':
       if ('command' in one.deed)
         return `Client ${one.deed.client} asks ${who} to ${one.deed.what === 'isAskedToRead' ? 'read' : 'write'} ${one.deed.command || 'an entry'}.`;
+      if (one.deed.what === 'answers')
+        return `Client ${one.deed.client} gets ${who}’s response: done, ${one.deed.value === null ? 'no value' : `value ${one.deed.value}`}.`;
       return `${who} ${happening(one.deed)}.`;
     case 'votes':
       return `${who} vote${s} for ${one.candidate}.`;

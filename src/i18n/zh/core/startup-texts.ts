@@ -55,6 +55,8 @@ const stage: Stage = {
   labels: lessonLabels,
   rulesOff: (ids) =>
     `不是 Raft：少了规则${ids.map((id) => `“${ruleNames[id as keyof typeof ruleNames] ?? id}”`).join('、')}`,
+  impossibleStart: (isBroken) =>
+    `这次运行的初始状态在 Raft 中不可能出现${isBroken ? '，所以安全性被破坏并不是 Raft 的缺陷' : ''}。`,
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }) =>
     `${messageSymbolNames[kind]}，从 ${server(from)} 到 ${server(to)}，任期 ${term}` +
     `${entries > 0 ? `，${entries} 个条目` : ''}${isDoomed ? '，将会丢失' : ''}`,

@@ -32,6 +32,12 @@ function impossibility(reason: Impossibility): string {
       return `${reason.server} 在任期 ${reason.term} 投给了 ${reason.candidate}，可 ${reason.candidate} 还没到这个任期。`;
     case 'notCommitted':
       return `日志本身是可能的，但条目 ${reason.index} 不会是已提交的。提交需要领导者把本任期的条目复制到多数派，此后每位领导者都会有它。`;
+    case 'wipe':
+      return '这里有节点丢了磁盘，而 Raft 的保证以磁盘不丢数据为前提。';
+    case 'decide':
+      return '这里有节点的决定被改掉了，而 Raft 的保证以每个节点都遵守规则为前提。';
+    case 'ruleWasOff':
+      return '这次运行曾经关闭过规则，而 Raft 的保证离不开任何一条规则。';
   }
 }
 
@@ -54,6 +60,8 @@ export function happening(event: Deed): string {
       return `提交条目 ${event.index}`;
     case 'deletes':
       return `删除条目 ${event.index}${event.index === event.last ? '' : ` 到 ${event.last}`}`;
+    case 'losesUnsaved':
+      return `丢失还没落盘的条目 ${event.index}${event.index === event.last ? '' : ` 到 ${event.last}`}`;
     case 'refusesEntries':
       return `告诉 ${event.leader} 日志对不上`;
     case 'refusesOldLeader':
@@ -73,7 +81,7 @@ export function happening(event: Deed): string {
     case 'isAskedToRead':
       return `客户端 ${event.client} 向它请求读取 ${event.command}`;
     case 'answers':
-      return `客户端 ${event.client} 收到回复：完成，${event.value === null ? '没有值' : `值为 ${event.value}`}`;
+      return `回复客户端 ${event.client}：完成，${event.value === null ? '没有值' : `值为 ${event.value}`}`;
     case 'redirects':
       return `告诉客户端 ${event.client} 自己不是领导者`;
     case 'losesAnswer':
@@ -129,7 +137,10 @@ export const answerTexts: typeof english = {
   questions: { possible: '这种情况可能出现吗？', candidates: '下一次选举谁能当选？', entries: '哪些条目是安全的？' },
   fateNames: { safe: '安全', doomed: '注定丢失', open: '还说不准', unknown: '未能判定' },
   possibility(found) {
-    if (found.answer === 'no') return `不可能。${impossibility(found.reason)}`;
+    if (found.answer === 'no') {
+      const start = found.isAboutStart ? '最开始的那张表，Raft 就走不到。' : '';
+      return `${found.reason.type === 'wipe' ? '在 Raft 的假设下' : ''}不可能。${start}${impossibility(found.reason)}`;
+    }
     if (found.answer === 'unknown') return '没有找到。搜索已到上限，既没找到经过，也没能证明不可能。';
     if (found.laterTerm !== null)
       return `可能，但之后还得有选举：要一直进行到任期 ${found.laterTerm}，而它没有留下条目。`;

@@ -18,7 +18,6 @@ export const exampleTexts: typeof english = {
   skip: { label: '跳过这一步', hint: '这一步不再显示，但其中的事照样发生。', line: '跳过' },
   undo: '撤销',
   unreadable: '链接已损坏，或者其中的运行不是用文本写的。',
-  impossible: 'Raft 走不到这张表。它照样能运行，但 Raft 的保证可能不再成立。',
   backToExample: '回到你的例子',
   reading: stepReadingTexts,
   actions: {

@@ -9,7 +9,9 @@ function effect(one: StepEffect): string {
     case 'deed':
       if ('command' in one.deed)
         return `客户端 ${one.deed.client} 请求 ${who} ${one.deed.what === 'isAskedToRead' ? '读取' : '写入'}${one.deed.command ? ` ${one.deed.command}` : '一个条目'}。`;
-      return `${one.deed.what === 'answers' ? '' : `${who} `}${happening(one.deed)}。`;
+      if (one.deed.what === 'answers')
+        return `客户端 ${one.deed.client} 收到 ${who} 的回复：完成，${one.deed.value === null ? '没有值' : `值为 ${one.deed.value}`}。`;
+      return `${who} ${happening(one.deed)}。`;
     case 'votes':
       return `${who} 投票给 ${one.candidate}。`;
     case 'stores':

@@ -1,0 +1,48 @@
+import { useEffect, useReducer } from 'react';
+import type { Run } from '../engine/sim';
+import { useTexts } from '../i18n';
+import { tellsImpossibleStart, type WarnedStep } from '../steps/step-warning';
+import { useAppState, useLatestViolation } from '../store';
+
+/** The verdict on each run's initial states, which the reader's actions don't change. */
+const verdicts = new WeakMap<object, boolean>();
+
+/**
+ * Whether the page's run starts from a state that Raft can't reach. False until the check has loaded. Our own scenarios
+ * and lessons have possible starts, so they don't load it.
+ *
+ * @param mayBeOurs whether a run without a scenario's text is one of ours
+ */
+export function useImpossibleStart(mayBeOurs = false): boolean {
+  const run = useAppState(({ session: { run, scenario } }) =>
+    run.text === undefined && (mayBeOurs || scenario !== null) ? null : (run as Run),
+  );
+  const initial = run?.config.initial;
+  const [, update] = useReducer((count: number) => count + 1, 0);
+  useEffect(() => {
+    if (!run || !initial || verdicts.has(initial)) return;
+    import('../engine/log-questions/impossible-start').then(
+      ({ hasImpossibleStart }) => {
+        if (!verdicts.has(initial)) verdicts.set(initial, hasImpossibleStart(run));
+        update();
+      },
+      () => undefined,
+    );
+  }, [run, initial]);
+  return Boolean(initial && verdicts.get(initial));
+}
+
+interface ImpossibleStartNoteProps {
+  readonly className: string;
+  /** The step of a lesson or an exercise. The sandbox has none. */
+  readonly step?: WarnedStep;
+}
+
+/** Says so if the run's start is impossible. The note is quiet unless safety has been violated. */
+export function ImpossibleStartNote({ className, step }: ImpossibleStartNoteProps) {
+  const { stage } = useTexts();
+  const isBroken = useLatestViolation() !== null;
+  const hasImpossibleStart = useImpossibleStart(step !== undefined) || step?.hasImpossibleStart;
+  if (!tellsImpossibleStart({ ...step, hasImpossibleStart }, isBroken)) return null;
+  return <p className={isBroken ? className : `${className} is-quiet`}>{stage.impossibleStart(isBroken)}</p>;
+}
