@@ -130,3 +130,18 @@ for (const address of ['#scenario=replication&t=500', '#protocol=paxos&scenario=
     await expect(page).toHaveURL(/#run=AQBAAP-4&t=600$/);
   });
 }
+
+test('a bookmarked run is listed after a reload and New cluster, and Back returns to it', async ({ page }) => {
+  await openPage(page, '#run=AQBAAP-4&t=600');
+  await page.keyboard.press('m');
+  await expect(page).not.toHaveURL(/AQBAAP-4/);
+  const bookmarked = page.url();
+  await page.reload();
+  await chooseFromMenu(page, en.app.few.more, en.commands.newCluster.label);
+  await page.getByRole('button', { name: en.panels.newCluster.create }).click();
+  await chooseFromMenu(page, en.app.header.menu, en.commands.branches.label);
+  await expect(page.getByRole('heading', { name: en.playback.branches.elsewhere })).toBeVisible();
+  await page.goBack();
+  await expect(page.getByText(en.playback.branches.bookmarks(1))).toBeVisible();
+  await expect(page).toHaveURL(bookmarked);
+});

@@ -114,3 +114,15 @@ test('a reload keeps a comparison with a branch, and what the reader did to both
   await expect(serverIn(page, branch, 3)).toHaveAccessibleName(inState('crashed'));
   await expect(serverIn(page, branch, 2)).not.toHaveAccessibleName(inState('crashed'));
 });
+
+test('a reload in a comparison keeps the rows, and the time that closing returns to @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, `${LAGGING}&t=2000`);
+  await chooseFromMenu(page, en.app.tools.label, en.app.few.arrange.rows);
+  await goTo(page, `${LAGGING}&compare=noElectionRestriction`);
+  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
+  await page.reload();
+  await expect(page.locator('.compare .stage-svg.is-rows')).toHaveCount(2);
+  await page.getByRole('button', { name: comparison.close }).click();
+  await expect.poll(() => timeInAddress(page)).toBe(2000);
+});

@@ -131,7 +131,8 @@ test('a recording opens at its mistake, plays, cannot be changed, and makes way 
   await expect(page.getByText(en.recordingImport.badge(null))).toBeVisible();
   await page.keyboard.press('End');
   await expect(serverLocator(page, 1)).toHaveAccessibleName(serverLabel(1, 'leader', 2));
-  await page.getByRole('button', { name: en.recordingImport.back }).click();
+  await page.goBack();
+  await expect(page.getByText(en.recordingImport.badge(null))).toHaveCount(0);
   await waitForPaint(page);
   expect(await pageState(page)).toBe(before);
 });

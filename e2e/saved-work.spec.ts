@@ -119,6 +119,8 @@ test('Exit returns to the reader’s time instead of the slide’s, even after a
   const exit = page.getByRole('link', { name: en.lecture.leave });
   await expect(exit).toBeAttached();
   await page.keyboard.press('Home');
+  // Chromium drops the history state if the URL changes while a reload is starting.
+  await expect(page).toHaveURL(/&cue=1&t=0&/);
   await page.reload();
   await exit.press('Enter');
   await expect(page).toHaveURL(/#run=AQBAAP-4&t=612$/);
