@@ -14,7 +14,7 @@ import {
   type RunBranch,
   type SessionBranches,
 } from '../../store';
-import { nameOf, newBranchId } from '../../store/branch-list';
+import { branchNumber, nameOf, newBranchId } from '../../store/branch-list';
 import { restoreQueue } from './restore-queue';
 
 /** The open run's fields are at the top level, and every `run` is encoded as in a link. */
@@ -29,8 +29,15 @@ export interface Tree extends SessionBranches {
 }
 
 const NAME = /^[A-Z\d]{1,6}$/;
-/** Earlier versions numbered each run's temporary branches from 1, so those IDs aren't unique. */
+/** IDs below this were stored without `createdAt`, so they're only unique within their tree. */
 const OLD_ID_MAX = 1e9;
+
+/** In this format, `id` numbers a tree's branches from 1, and `createdAt` is the ID that a branch has for life. */
+const serializeName = (branch: BranchName) => ({
+  ...nameOf(branch),
+  id: Math.max(0, branchNumber(branch)),
+  createdAt: branch.id,
+});
 
 const serializeRun = ({ run, scenario, group, waiting, leftAt, seen }: StoredRun) => ({
   run: encodeAnyRun(run),
@@ -45,10 +52,10 @@ export function serializeTree({ session, view: { comparison }, playback }: AppSt
   const { branches, current, savedAs, trace } = session;
   return {
     ...serializeRun({ ...session, leftAt: playback.time, seen: trace.horizon }),
-    current,
+    current: current && serializeName(current),
     savedAs,
     branches: branches.map((branch) => ({
-      ...nameOf(branch),
+      ...serializeName(branch),
       ...serializeRun(branch),
       // Bookmarks are somebody's work too.
       isKept: branch.isKept || branch.run.bookmarks !== undefined,
@@ -108,7 +115,7 @@ const readQueue = (value: unknown): readonly QueuedAction[] =>
 
 export function readName(value: unknown): BranchName | null {
   if (!isRecord(value)) return null;
-  const { id, name, title } = value;
+  const { createdAt: id = value.id, name, title } = value;
   if (!isCount(id, Number.MAX_SAFE_INTEGER) || typeof name !== 'string' || !NAME.test(name)) return null;
   const isNamed = typeof title === 'string';
   return {

@@ -321,6 +321,8 @@ test('branches that were numbered from 1 in each run open with their comparison,
   const state = reopened(`#run=${crashed}&t=900`).getState();
   expect(state.session.branches.map(({ run }) => run.actions.length)).toEqual([3, 4]);
   expect(comparedBranch(state)).toMatchObject({ name: 'A', id: state.session.branches[0].id });
-  expect(state.session.branches[0].id).toBeGreaterThan(2);
+  const { id } = state.session.branches[0];
+  expect(id).toBeGreaterThan(2);
+  expect(JSON.parse(sessionStorage['raftarium.branches']).branches[0]).toMatchObject({ id: 1, createdAt: id });
   expect(keptOf(reopened(`#run=${crashed}&t=900`).getState().session)).toEqual(keptOf(state.session));
 });
