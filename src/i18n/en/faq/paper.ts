@@ -23,9 +23,9 @@ export const faqTexts = {
   'leader-completeness': {
     ask: 'What is Leader Completeness?',
     answer:
-      'An entry that’s committed in one term is in the log of every leader in later terms. An entry is committed once the leader that created it has replicated it to a majority in that same term, and that commits all earlier entries too. A candidate also needs a majority, so at least one of its voters has the entry, and that server won’t vote for a log that’s less up-to-date than its own. If the candidate’s log ends in a later term, it came from a leader that already had the entry.',
+      'A new leader is never missing an entry that was committed before its term. An entry is committed once the leader that created it has replicated it to a majority in that same term, and that commits all earlier entries too. A candidate also needs a majority, so at least one of its voters has the entry, and that server won’t vote for a log that’s less up-to-date than its own. If the candidate’s log ends in a later term, it came from a leader that already had the entry.',
     tryIt: 'Restart S1 and S2, then crash S4. Does the next leader have “tea”?',
-    also: 'leader completeness, leader completeness property, committed entries survive, figure 3',
+    also: 'leader completeness, leader completeness property, committed entries survive, can a new leader be missing a committed entry, figure 3',
   },
   'state-machine-safety': {
     ask: 'What is State Machine Safety?',

@@ -30,9 +30,9 @@ export const faqTexts = {
   'broken-link': {
     ask: 'Only the link between two servers is broken. Why does the whole cluster suffer?',
     answer:
-      'A follower that can’t hear the leader starts elections, and its higher term reaches the leader through a server that’s connected to both. The leader steps down, and writes have to wait. This can repeat until the server in the middle wins. On November 2, 2020, a partially failed switch did this to an etcd cluster at Cloudflare. The cluster couldn’t accept writes for several minutes, and the resulting failovers degraded the API for six and a half hours. PreVote prevents the problem, because a server that can still hear the leader won’t support a challenger.',
+      'A follower that loses its link to a healthy leader starts elections to take over, and its higher term reaches the leader through a server that’s connected to both. The leader steps down, and writes have to wait. This can repeat until the server in the middle wins. On November 2, 2020, a partially failed switch did this to an etcd cluster at Cloudflare. The cluster couldn’t accept writes for several minutes, and the resulting failovers degraded the API for six and a half hours. PreVote prevents the problem, because a server that can still hear the leader won’t support a challenger.',
     tryIt: 'Keep playing and count the elections. Then turn on PreVote in Rules. Do they stop?',
-    also: 'partial partition, partial connectivity, one link down, two nodes cannot reach or talk to each other, non-transitive network, bridge, triangle, faulty switch, Cloudflare outage 2020, omission fault, leadership bounces back and forth',
+    also: 'partial partition, partial connectivity, one link down, follower loses its link to the leader, two nodes cannot reach or talk to each other, non-transitive network, bridge, triangle, faulty switch, Cloudflare outage 2020, omission fault, leadership bounces back and forth',
   },
   'many-elections': {
     ask: 'How many leader elections are normal?',
