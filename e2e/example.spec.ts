@@ -294,3 +294,16 @@ test('an example downloads as PNG, as a GIF that loops, and as a video that can 
   expect(seen.seconds).toBeGreaterThan(3);
   expect(gif.bytes.includes('NETSCAPE2.0\x03\x01\x00\x00')).toBe(true);
 });
+
+test('a counterexample from an impossible table says so after it leaves the editor', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, exampleAddress('S1: 1 4 4 |\nS2: 1 4 4\nS3: 1 5\ncrash S1\nS3 times out'));
+  const note = page.getByText(en.stage.impossibleStart(true));
+  await button(page, en.example.actions.read).click();
+  await expect(page).toHaveURL(/#story=own/);
+  await expect(note).toBeVisible();
+  await button(page, en.pages.story.takeOver).click();
+  await expect(page).toHaveURL(/#run=/);
+  await page.reload();
+  await expect(note).toBeVisible();
+});
