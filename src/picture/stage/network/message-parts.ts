@@ -391,6 +391,8 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
   const { mark } = kit.appearanceOf(message);
   if (mark === 'granted' || mark === 'denied') return [verdicts.answers[mark]];
   const { origin } = journey;
-  const isOutdated = origin?.answer === 'no' && origin.asker === message.to && origin.evidence?.type === 'numbers';
+  // A leader that steps down has compared terms too, but its reply is about its log.
+  const blamesTerm = origin?.evidence?.type === 'numbers' && origin.question.type !== 'stepDown';
+  const isOutdated = mark === 'rejected' && blamesTerm && origin.asker === message.to;
   return isOutdated && 'term' in message && scene.shows('terms') ? [verdicts.newerTerm(Number(message.term))] : [];
 }
