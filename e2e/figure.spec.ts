@@ -275,8 +275,8 @@ test('the Embed page makes an embed without narration, and one of logs alone', {
   await expect(embed.locator('.embed__text')).toBeHidden();
   await page.getByRole('checkbox', { name: en.embedBuilder.view.cluster, exact: true }).uncheck();
   await expect(code).toContainText('views=log');
-  await expect(embed.locator('.log-row')).toHaveCount(5);
-  await expect(embed.locator('.stage-svg')).toHaveCount(0);
+  await expect(embed.locator('.embed__logs [data-server]')).toHaveCount(5);
+  await expect(embed.locator('.embed__stage')).toHaveCount(0);
 });
 
 test('a React app changes and removes figures, also in a frame, and a broken one leaves it standing', async ({

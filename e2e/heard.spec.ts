@@ -7,6 +7,7 @@ import {
   expect,
   goTo,
   linkTo,
+  openAt,
   playAtRealSpeed,
   presetSettings,
   quietRun,
@@ -289,4 +290,15 @@ test('a comparison announces the outcome on each side', async ({ page }) => {
   await page.locator('.rule-consequence').first().getByRole('link').click();
   const heard = await heardUntil(page, matching(comparison.harm(lost)));
   expect(heard.join(' ')).toContain(comparison.spared.writeCommitted('x←1'));
+});
+
+test('a busy, playing picture exposes only its servers, under names that stay the same', async ({ page }) => {
+  await openAt(page, quietRun(3, 5, 100), 600);
+  const picture = page.locator('.stage-svg');
+  await page.locator('#stage').press('Space');
+  await expect(picture.getByRole('button')).toHaveCount(5);
+  const exposed = await picture.ariaSnapshot();
+  await expect.poll(() => displayedTime(page)).toBeGreaterThan(900);
+  await expect(picture.locator('[data-message]').first()).toBeAttached();
+  expect(await picture.ariaSnapshot()).toBe(exposed);
 });

@@ -76,12 +76,14 @@ export function findFalseRows(sequence: Sequence, trace: Trace): string[] {
   );
   const flights = new Map(launched.map((flight) => [flight.key, flight]));
   const first = clusterAt(trace, 0);
-  const { initial, firstIndex = 1 } = trace.run.config as Partial<RunConfig>;
+  const { initial, firstIndex = 1, voters } = trace.run.config as Partial<RunConfig>;
   const start = first.hosts.map((host, i) => ({
     log: trace.kit.viewOf(host, first, 0).log,
     commitIndex: firstIndex - 1 + (initial?.[i]?.committed ?? 0),
   }));
-  const facts = { transitions, launched, start };
+  const logs = (trace.run.text === undefined && initial?.slice(0, voters || undefined).map(({ log }) => log)) || [];
+  const shared = logs[0]?.findLastIndex((term, i) => logs.every((log) => log[i] === term)) ?? -1;
+  const facts = { transitions, launched, start, shared: shared + 1 };
   const delivered = new Map(
     transitions.map((transition) => [transition.kind === 'deliver' && transition.flight?.key, transition]),
   );

@@ -34,6 +34,8 @@ export interface RunFacts {
   readonly transitions: readonly Transition[];
   readonly launched: readonly Flight[];
   readonly start: readonly { readonly log: Log; readonly commitIndex: number }[];
+  /** How many entries a built-in scenario's voters all start with, which were committed before it began. */
+  readonly shared: number;
 }
 
 /** The value of a key after the longest prefix of a log that any server had applied before a time. */

@@ -10,7 +10,8 @@ export const isLeading = ({ before, after }: Transition): boolean =>
   after?.role === 'leader' || (before?.role === 'leader' && before.currentTerm === after?.currentTerm);
 
 /** Whether this entry of a log was committed in the initial state, or by a leader before a transition. */
-function wasCommitted(log: Log, index: number, seq: number, { transitions, start }: RunFacts): boolean {
+function wasCommitted(log: Log, index: number, seq: number, { transitions, start, shared }: RunFacts): boolean {
+  if (index <= shared) return true;
   const { term, command } = entryAt(log, index) ?? {};
   const states = [...start, ...transitions.flatMap((one) => (one.seq < seq && isLeading(one) && one.after) || [])];
   return states.some((state) => {

@@ -28,9 +28,9 @@ function valuesOf(scene: StageScene, { values, status }: ServerView): string[] |
 
 export function accessibleNameOf(scene: StageScene, server: ServerView, state: StageServerState): string {
   const { texts, view } = scene;
-  // A name that changed with every entry would flood a screen reader during playback.
-  const isPlaying = scene.progress.until === null;
-  const [log, values] = isPlaying ? [] : [logOf(scene, server), valuesOf(scene, server)];
+  // While clients keep writing, a name that changed with every entry would flood a screen reader.
+  const isBusy = scene.progress.until === null && scene.frame.clients.some(({ interval }) => interval > 0);
+  const [log, values] = isBusy ? [] : [logOf(scene, server), valuesOf(scene, server)];
   const entries = log && texts.verdicts.log(log.isAbridged ? ['…', ...log.entries] : log.entries, log.commit);
   const note = view.notes?.[server.id - 1] ?? entries ?? '';
   return describeServer(
