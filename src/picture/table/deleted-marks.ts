@@ -44,8 +44,17 @@ export function deletedMarks(scene: StageScene): Mark[] {
   ).flatMap((deletion, i, all) => {
     const { server, at, entries } = deletion;
     // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows.
-    const isLoss = scene.view.subject !== undefined && entries.some((entry) => isHarm(scene, server, entry, at));
-    const place = placeBesideRow(scene, server.id, at, logs, taken, scene.view.isHarm || isLoss ? MIN_HEIGHT : 0);
+    const isLost = entries.some((entry) => isHarm(scene, server, entry, at));
+    const isLoss = scene.view.subject !== undefined && isLost;
+    const place = placeBesideRow(
+      scene,
+      server.id,
+      at,
+      logs,
+      taken,
+      scene.view.isHarm || isLoss ? MIN_HEIGHT : 0,
+      isLost,
+    );
     if (place.height >= MIN_HEIGHT) taken.push(place.y);
     // If several servers lose the same committed entry at once, one label is enough.
     const isRepeated =
@@ -82,7 +91,7 @@ function marksOf(
   const isFault = (entry: Entry) => isHarm(scene, server, entry, at);
   const pushed = clamp(scene.effect(at) * 1.3);
   const hasRoom = height >= MIN_HEIGHT;
-  const afterLog = hasRoom ? [] : placesAfterLog(scene, id, gone, logs);
+  const afterLog = hasRoom ? [] : placesAfterLog(scene, id, gone.some(isFault) ? gone.filter(isFault) : gone, logs);
   const cells = gone.map((entry): EntryMark => {
     const column = scene.columnOf(entry) ?? 0;
     const from = { ...scene.slot(id, column), width: scene.columns.width(column), height: logs.cellHeight };
@@ -166,6 +175,7 @@ function placeBesideRow(
   { cellHeight, table }: LogsLayout,
   taken: readonly number[],
   leastHeight: number,
+  isLost: boolean,
 ) {
   const { layout, viewBox } = scene;
   const { y, free = 1 } = layout.seats[id - 1].log;
@@ -174,7 +184,7 @@ function placeBesideRow(
   const { line } = layout.sizes;
   const sender = senderAt(scene, id, at);
   // Prefer to draw a lost entry below its row. Above, it would seem to have fallen out of the previous row.
-  const away = leastHeight === 0 && (layout.seats[(sender ?? 0) - 1]?.log.y ?? 0) > y ? -1 : 1;
+  const away = leastHeight === 0 && !isLost && (layout.seats[(sender ?? 0) - 1]?.log.y ?? 0) > y ? -1 : 1;
   const places = [away, -away].map((side) => {
     const edge = y + (side * cellHeight) / 2;
     const isOuter = table.rows.filter((row) => scene.isSeated(row)).at(side < 0 ? 0 : -1) === id;
@@ -233,7 +243,9 @@ function placesAfterLog(scene: StageScene, id: ServerId, gone: readonly Entry[],
   if (!scene.view.isNarrated && scene.view.deletedAt === undefined) return [];
   const { note: font } = scene.layout.sizes;
   const { verdicts } = scene.texts;
-  const limit = scene.limitOfRow(id) - estimateTextWidth(verdicts.changes.deleted, font) - MARGIN;
+  // The entry that the page is explaining matters more than the word after it.
+  const word = scene.view.deletedAt === undefined ? estimateTextWidth(verdicts.changes.deleted, font) + MARGIN : 0;
+  const limit = scene.limitOfRow(id) - word;
   const writes = gone.filter(({ command }) => command.type === 'client');
   let { x: right, y } = scene.endOf(id);
   return (writes.length > 0 ? writes : gone).flatMap((entry) => {

@@ -3,6 +3,7 @@
  * disagree.
  */
 import { mode } from 'd3';
+import type { ServerId } from '../../../engine/cluster-model';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { faded } from '../../marks/blend-marks';
 import { labelMarks } from '../../marks/label';
@@ -49,6 +50,12 @@ export function stallMarks(scene: StageScene): Mark[] {
   ];
 }
 
+export function redCircle({ layout }: StageScene, id: ServerId): Mark {
+  const [{ x, y }, r] = [layout.seats[id - 1], layout.r + 2];
+  const box = { x, y, r, width: 2 * r, height: 2 * r };
+  return { ...box, type: 'box', key: `harm value ${id}`, layer: LAYER.notes, look: 'broken', opacity: 1 };
+}
+
 /**
  * When servers are shown only as copies of a value and a step ends with different values, this marks the ones that
  * differ.
@@ -61,24 +68,7 @@ export function disagreementMarks(scene: StageScene): readonly Mark[] {
   const heldBy = ({ values }: ServerView) => [...values].join();
   const running = scene.servers.filter(({ status, values }) => status === 'up' && values.size > 0);
   const usual = running[mode(running, (one) => running.findIndex((other) => heldBy(other) === heldBy(one)))];
-  const r = layout.r + 2;
-  const outlines = running
-    .filter((server) => heldBy(server) !== heldBy(usual))
-    .map(({ id }): Mark => {
-      const { x, y } = layout.seats[id - 1];
-      return {
-        type: 'box',
-        key: `harm value ${id}`,
-        layer: LAYER.notes,
-        look: 'broken',
-        x,
-        y,
-        r,
-        width: 2 * r,
-        height: 2 * r,
-        opacity: 1,
-      };
-    });
+  const outlines = running.filter((server) => heldBy(server) !== heldBy(usual)).map(({ id }) => redCircle(scene, id));
   if (outlines.length === 0) return [];
   const words = { key: 'harm', text: texts.verdicts.disagree, look: 'fault', font: layout.sizes.word } as const;
   return faded([...outlines, ...labelMarks(scene.note, [{ parts: [words] }], layout.sizes)], progress.settle);

@@ -15,7 +15,7 @@ import { LINGER } from '../scene/effects';
 import type { StageScene } from '../scene/stage-scene';
 import { type ViolationLocation, violationToShow } from '../scene/violation-to-show';
 import { misappliedIn } from '../servers/machine-marks';
-import { disagreementMarks, stallMarks } from './harm-marks';
+import { disagreementMarks, redCircle, stallMarks } from './harm-marks';
 
 /** If a step isn't about a specific server, it shows only decisions this recent, which belong to its last event. */
 const LAST_EVENT: Microseconds = MILLISECOND;
@@ -73,6 +73,7 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
   }
   const said = [
     ...disagreementMarks(scene),
+    ...(view.wrongServers ?? []).map((id) => redCircle(scene, id)),
     ...(view.wrongEntries ?? []).flatMap((cell) => outlineMarks(scene, 'violation outline', cell, 'broken')),
     ...claimMarks(scene, scene.note),
     ...(hasVerdicts ? verdictMarks(scene) : []),
