@@ -63,7 +63,7 @@ export function chooseChecks(changed: readonly string[], sources: ReadonlyMap<st
       .flatMap((bundle) => matches(bundle, /^(\w+)/g));
     const keys = [...aliases, ...exported.map((name) => name.replace(/Texts$/, ''))];
     const name = new RegExp(
-      `\\b(${[...exported, ...bundles].join('|')})\\b|(\\ben|\\bzh|exts|\\))\\.(${keys.join('|')})\\b`,
+      `\\b(${[...exported, ...bundles].join('|')})\\b|(\\b(en|zh)(\\.\\w+)?|exts|\\))\\.(${keys.join('|')})\\b`,
     );
     const users =
       exported.length === 0 ? [] : files.filter((file) => /^src\/(?!i18n)/.test(file) && name.test(sourceOf(file)));
