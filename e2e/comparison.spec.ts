@@ -19,7 +19,14 @@ const LAGGING = '#run=AQBQaG3Bq4wAACAhvkT4GMAe';
 const RETURNING = '#run=Af8CMwaQVL2cQ8GAJc4';
 
 const { comparison } = en.dialogs;
-const LOST = { type: 'lostWrite', at: 0, write: { client: 1, serial: 1, text: 'x←1' }, isByHand: true } as const;
+const LOST = {
+  type: 'lostWrite',
+  at: 0,
+  write: { client: 1, serial: 1, text: 'x←1' },
+  isByHand: true,
+  index: 2,
+  term: 1,
+} as const;
 const WITHOUT = comparison.title('noElectionRestriction', '', false);
 
 const side = (page: Page, title: string) => page.getByRole('region', { name: title, exact: true });
@@ -49,6 +56,35 @@ test('Rules names what the run depended on, and its link plays the run beside th
   await expect(page).not.toHaveURL(/compare/);
 });
 
+test('after a lucky crash, Rules offers a near miss that fits a phone and leaves the run alone', async ({ page }) => {
+  const CRASHED = '#run=AUH0EDPWogCbOg&t=900';
+  const story = { type: 'tie', server: 2, rival: 3, left: 38_000, hasWon: true } as const;
+  const harm = { type: 'twoLeaders', at: 0, servers: [2, 3], term: 2 } as const;
+  const { nearMiss } = comparison;
+  await page.setViewportSize({ width: 390, height: 664 });
+  await emulateReducedMotion(page);
+  await openPage(page, CRASHED);
+  await page.getByRole('button', { name: en.proposal.rules }).click();
+  await expect(page.locator('.near-miss')).toContainText(nearMiss.ifNot({ story, rule: 'voteTwice', harm }));
+  const link = page.getByRole('link', { name: nearMiss.see });
+  await expect(link).toBeInViewport({ ratio: 1 });
+  await link.click();
+  const [withRule, without] = [true, false].map((isOn) => side(page, comparison.title('voteTwice', '', isOn)));
+  await expect(withRule).toContainText(comparison.spared.oneLeader(2, 3));
+  await expect(without).toContainText(comparison.harm(harm));
+  for (const part of [
+    page.getByRole('heading', { name: nearMiss.whatIf(story) }),
+    page.getByText(nearMiss.really(story)),
+  ])
+    await expect(part).toBeInViewport({ ratio: 1 });
+  await page.getByRole('button', { name: nearMiss.back }).click();
+  await expect(page).toHaveURL(new RegExp(`${CRASHED}$`));
+
+  await goTo(page, `${CRASHED}&compare=voteTwice&luck=t5at432`);
+  await expect(page.getByText(en.notices.badLink({ part: 'luck', error: null }))).toBeVisible();
+  await expect(page.locator('.compare')).toHaveCount(0);
+});
+
 test('on a phone, the offer to replay with PreVote shows two rings, and Back returns @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await emulateReducedMotion(page);
@@ -76,6 +112,12 @@ test('Why? offers the comparison after a denied vote, and the image shows both s
   await page.getByRole('button', { name: 'SVG' }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
   for (const text of [comparison.yours, WITHOUT, comparison.harm(LOST)]) expect(svg).toContain(text);
+});
+
+test('acting in a comparison says where the later actions went @slow', async ({ page }) => {
+  await goTo(page, `${LAGGING}&t=700&compare=noElectionRestriction`);
+  await page.getByRole('button', { name: en.app.few.crash(4) }).click();
+  await expect(side(page, comparison.yours)).toContainText(comparison.notes.dropped('A'));
 });
 
 test('two branches use the same screen, and closing it returns to where the reader was @slow', async ({ page }) => {
@@ -122,7 +164,7 @@ test('a reload in a comparison keeps the rows, and the time that closing returns
   await goTo(page, `${LAGGING}&compare=noElectionRestriction`);
   await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
   await page.reload();
-  await expect(page.locator('.compare .stage-svg.is-rows')).toHaveCount(2);
   await page.getByRole('button', { name: comparison.close }).click();
   await expect.poll(() => timeInAddress(page)).toBe(2000);
+  await expect(page.locator('.stage-svg.is-rows')).toHaveCount(1);
 });

@@ -283,7 +283,14 @@ test('a step is told as it is shown: the words that the servers hold, and nothin
 
 test('a comparison announces the outcome on each side', async ({ page }) => {
   const { comparison } = en.dialogs;
-  const lost = { type: 'lostWrite', at: 0, write: { client: 1, serial: 1, text: 'x←1' }, isByHand: true } as const;
+  const lost = {
+    type: 'lostWrite',
+    at: 0,
+    write: { client: 1, serial: 1, text: 'x←1' },
+    isByHand: true,
+    index: 2,
+    term: 1,
+  } as const;
   await recordAnnouncements(page);
   await goTo(page, '#run=AQBQaG3Bq4wAACAhvkT4GMAe&t=2021.996');
   await page.getByRole('button', { name: en.proposal.rules }).click();

@@ -15,6 +15,7 @@ export {
 } from './guided-search';
 export { allFeaturesChaosRun, chaosRun, faultFreeRun } from './raft/chaos-runs';
 export { measureRuleCost, type RuleCostComparison } from './raft/measure-rule-cost';
+export type { NearMiss } from './raft/near-miss';
 export { findNeededRules, type NeededRule, type NeededRules } from './raft/needed-rules';
 export { supportsRandomFuzzing } from './raft/raft-only-searches';
 export { runGeneratorToEnd } from './run-generator-task';

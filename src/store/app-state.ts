@@ -177,10 +177,16 @@ export interface ViewState {
   readonly comparison: Comparison | null;
 }
 
+export interface SwitchedRule {
+  readonly rule: string;
+  /** For a near miss, the bad luck that both sides get, as it's written in a link. */
+  readonly luck?: string;
+}
+
 /** What's shown beside the reader's run: the same run with one rule switched, or the branch with this ID. */
 export type ComparedWith =
-  | { readonly rule: string; readonly branch?: never }
-  | { readonly branch: number; readonly rule?: never };
+  | (SwitchedRule & { readonly branch?: never })
+  | { readonly branch: number; readonly rule?: never; readonly luck?: never };
 
 export type Comparison = ComparedWith & {
   /** The reader's run when the comparison opened. What they've done since then applies to both sides. */
@@ -293,7 +299,7 @@ export type NoticeContent =
   | { readonly type: 'offerPlay' };
 
 /** The part of a link that is invalid. */
-export type InvalidLinkPart = 'link' | 'run' | 'time' | 'servers' | 'seed' | 'scenario' | 'compare';
+export type InvalidLinkPart = 'link' | 'run' | 'time' | 'servers' | 'seed' | 'scenario' | 'compare' | 'luck';
 
 /** Forward or backward in time. */
 export type TimeDirection = -1 | 1;

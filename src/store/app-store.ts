@@ -9,6 +9,7 @@ import {
   type NoticeContent,
   type PanelId,
   type StageSelection,
+  type SwitchedRule,
   type TimeDirection,
   type UserSettings,
   type ViewState,
@@ -144,7 +145,7 @@ const COMMANDS = {
    *
    * @param compare a rule, for a link that plays the run beside the same run with that rule switched
    */
-  address: (core: StoreInternals, compare?: string) =>
+  address: (core: StoreInternals, compare?: SwitchedRule) =>
     core.links === null || isImportedRecording(core.playhead.trace)
       ? null
       : runAddressAt(core, core.playhead.time, core.links, compare),

@@ -13,7 +13,7 @@ function comparing() {
   store.seek(2010 * MS);
   // The undone action becomes branch A.
   store.undo();
-  page.goTo(store.address('voteTwice') ?? '');
+  page.goTo(store.address({ rule: 'voteTwice' }) ?? '');
   const playFor = (frames: number) => {
     for (let i = 0; i < frames; i++) page.pass(50);
   };

@@ -18,6 +18,7 @@ import {
   newlyOpened,
   type RunSession,
   type ScenarioClimaxState,
+  type SwitchedRule,
 } from './app-state';
 import type { StoreEnvironment } from './environment-types';
 import type { LinkCodec } from './link-codec-type';
@@ -222,7 +223,7 @@ export function runAddressAt(
   { state, environment }: StoreInternals,
   time: Microseconds,
   links: LinkCodec,
-  compare?: string,
+  compare?: SwitchedRule,
 ): string {
   const { session, view, playback } = state.getState();
   const { run, scenario, group } = session;
@@ -239,7 +240,7 @@ export function runAddressAt(
     group,
     sideView: compare === undefined ? view.sideView : null,
     line,
-    compare: compare ?? comparison?.rule,
+    compare: compare ?? (comparison?.rule === undefined ? undefined : comparison),
     scenario: isWhole ? scenario : null,
   });
 }
@@ -311,5 +312,8 @@ export function replaceSession(
   const undoable = core.past.length > 0 || lastOwnAction(core, next) !== null;
   const { revision, watched, tree, saved } = state.getState().session;
   const session = { ...next, revision: revision + 1, watched, undoable, saved: next.tree === tree ? saved : [] };
-  state.setState(({ view }) => ({ session, view: endsComparison ? { ...view, comparison: null } : view }));
+  const { comparison } = state.getState().view;
+  // Bad luck is chosen for one run, and would mean something else in another.
+  const ends = endsComparison || (comparison?.luck !== undefined && !playsTheSame(comparison.run, next.run));
+  state.setState(({ view }) => ({ session, view: ends ? { ...view, comparison: null } : view }));
 }

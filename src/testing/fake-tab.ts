@@ -80,7 +80,7 @@ export async function openFakeTab(hash: string, session = new Map<string, string
     ],
     settle,
     follow: (link: string) => move(() => link === tab.hash || push(entryFor(link))),
-    compareWithRule: (rule: string) => tab.follow(store.address(rule) ?? ''),
+    compareWithRule: (rule: string, luck?: string) => tab.follow(store.address({ rule, luck }) ?? ''),
     back: () => move(() => (index = Math.max(0, index - 1))),
     forward: () => move(() => (index = Math.min(entries.length - 1, index + 1))),
     reload: () => {

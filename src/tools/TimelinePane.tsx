@@ -63,6 +63,8 @@ export function TimelinePicture({ compact = false }: { readonly compact?: boolea
   const rate = useAppState(({ playback }) => (playback.auto && compact ? SCRUBBER_RATE : playback.rate));
   const violation = useViolationToExplain();
   const isLooped = useAppState((state) => state.playback.loop !== null);
+  // A near miss doesn't show the reader's run, so that run's leaders would contradict the picture.
+  const isNearMiss = useAppState(({ view }) => view.comparison?.luck !== undefined);
   const height = compact ? COMPACT : (size?.height ?? 0);
   return (
     <div ref={box} className={compact ? 'time__picture time__picture--compact' : 'time__picture'}>
@@ -74,7 +76,7 @@ export function TimelinePicture({ compact = false }: { readonly compact?: boolea
           onSeek={(time) => store.seek(time)}
           height={height}
           compact={compact}
-          hasLandmarks
+          hasLandmarks={!isNearMiss}
           overlay={(axis, layout) => (
             <>
               <BookmarkFlags axis={axis} layout={layout} />

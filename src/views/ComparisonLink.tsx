@@ -1,14 +1,15 @@
 import { type ComponentProps, useMemo } from 'react';
 import { useAppState, useAppStore } from '../store';
 import { currentHash } from '../store/address/url-writer';
+import type { SwitchedRule } from '../store/app-state';
 import { parseRoute, withSandboxOrigin } from '../store/route';
 
 /** A link to this run beside the same run with one rule switched. Being a link, it lets Back close the comparison. */
-export function ComparisonLink({ rule, ...anchor }: { readonly rule: string } & ComponentProps<'a'>) {
+export function ComparisonLink({ rule, luck, ...anchor }: SwitchedRule & ComponentProps<'a'>) {
   const store = useAppStore();
   const session = useAppState((state) => state.session);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the store reads the run from the session.
-  const address = useMemo(() => store.address(rule), [store, rule, session]);
+  const address = useMemo(() => store.address({ rule, luck }), [store, rule, luck, session]);
   const route = parseRoute(currentHash());
   if (address === null) return null;
   return <a {...anchor} href={withSandboxOrigin(address, route?.page === 'play' ? route.back : null)} />;

@@ -20,20 +20,19 @@ const check = (actions: readonly RecordedAction[], rules: readonly string[], see
 
 test('a long run is checked only at its start, and says where that ended', () => {
   const late: RecordedAction = { at: 3600 * SECOND, action: { type: 'drop', message: 1 } };
-  const { needed, cut } = check([...LAGGING, late], ['noElectionRestriction']);
+  const { needed, cutAt } = check([...LAGGING, late], ['noElectionRestriction']);
   expect(needed).toMatchObject([{ rule: 'noElectionRestriction' }]);
-  expect(cut?.reason).toBe('long');
-  expect(cut?.at).toBeLessThan(120 * SECOND);
+  expect(cutAt).toBeLessThan(120 * SECOND);
 });
 
-test('no rule is blamed for a violation that the reader’s own run has too', () => {
+test('only the rule that’s off is blamed for a violation in the reader’s own run', () => {
   const off: RecordedAction = {
     at: 400_000,
     action: { type: 'setOptions', options: { ...config.options, off: ['noElectionRestriction'] } },
   };
   expect(check([off, ...LAGGING], ['noElectionRestriction', 'configJump'])).toMatchObject({
-    needed: [],
-    cut: { reason: 'broken' },
+    needed: [{ rule: 'noElectionRestriction', decision: { isOn: false } }],
+    broken: { off: ['noElectionRestriction'] },
   });
 });
 
@@ -44,6 +43,6 @@ test('a run with PreVote depends on it when a server comes back', () => {
   };
   expect(check([on, ...LAGGING], ['noPreVote', 'stickyLeader'])).toMatchObject({
     needed: [{ rule: 'noPreVote', harm: { type: 'deposed', leader: 4, by: 5 } }],
-    cut: null,
+    cutAt: null,
   });
 });

@@ -1,4 +1,5 @@
 import { useCallback } from 'react';
+import { isFault } from '../../engine/trace/faults';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, leadersOf } from '../../engine/trace/reach';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -7,13 +8,11 @@ import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
 import { hasSituations } from '../../views/why/narrate-situation';
 
-const FAULTS: readonly string[] = ['crash', 'partition', 'isolate', 'cut'];
-
 const RECOVERIES: readonly string[] = ['leader', 'heal', 'restart'];
 
 /** Whether the cluster has come through a failure and has one working leader again. */
 function hasRecovered({ run, marks }: Trace, frame: Frame): boolean {
-  const fault = run.actions.find(({ action }) => FAULTS.includes(action.type));
+  const fault = run.actions.find(isFault);
   if (fault === undefined || leadersOf(frame).length !== 1 || ableLeaderOf(frame) === undefined) return false;
   return marks.some(({ type, at }) => at > fault.at && at <= frame.time && RECOVERIES.includes(type));
 }

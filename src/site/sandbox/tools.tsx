@@ -138,6 +138,7 @@ export function useViewItems(): () => MenuItem[] {
   const { tools, few } = texts.app;
   const hasSafety = useAppState(({ view }) => view.panel === 'safety');
   const hasAlgorithm = useAppState(canShowAlgorithm);
+  const hasComparison = useAppState(isComparing);
   const offered = (usePageLayout().form === 'narrow' ? ON_PHONES : TOOLS).filter(
     (tool) => hasAlgorithm || tool !== 'algorithm',
   );
@@ -167,6 +168,7 @@ export function useViewItems(): () => MenuItem[] {
         id,
         label: few.arrange[id],
         checked: id === arrangement,
+        disabled: hasComparison,
         onSelect: () => arrange(id),
       }),
     ),

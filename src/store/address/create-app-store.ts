@@ -101,7 +101,10 @@ function openAddress(core: StoreInternals): void {
   if (address.fault !== null) showNotice(core, { type: 'badLink', ...address.fault });
   else if (compared === undefined) return;
   else if (!canSwitchRule(run, compared.rule)) showNotice(core, { type: 'badLink', part: 'compare', error: null });
-  else openComparison(core, { rule: compared.rule }, storedTime ?? (run === left ? leftAt : null), !compared.hasTime);
+  else {
+    const { hasTime, ...other } = compared;
+    openComparison(core, other, storedTime ?? (run === left ? leftAt : null), !hasTime);
+  }
 }
 
 /** Whether a link's run is the one that's open. */

@@ -10,7 +10,7 @@ import { parseRunLinkError, type RunLinkError } from '../../engine/share/link-er
 import { parseLinkTime } from '../../engine/share/link-time-format';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { AnyRun, Microseconds } from '../../engine/sim';
-import type { InvalidLinkPart, SideView } from '../app-state';
+import type { InvalidLinkPart, SideView, SwitchedRule } from '../app-state';
 import type { LinkCodec } from '../link-codec-type';
 import { SERVER_COUNT_RANGE } from '../new-cluster-run';
 import { ALGORITHM_ADDRESS } from '../route';
@@ -46,7 +46,7 @@ type Target =
 
 type Address = Target & {
   /** The rule that the link compares its run with. Without a time, the link plays the difference. */
-  readonly compared?: { readonly rule: string; readonly hasTime: boolean };
+  readonly compared?: SwitchedRule & { readonly hasTime: boolean };
 };
 
 /** What is wrong with a link. */
@@ -69,7 +69,8 @@ export function parseAddress(hash: string, links: Pick<LinkCodec, 'decodeRun'>):
   const fields = new URLSearchParams(text);
   const target = readTarget(fields, links);
   const rule = fields.get('compare');
-  return rule === null ? target : { ...target, compared: { rule, hasTime: fields.has('t') } };
+  const luck = fields.get('luck') ?? undefined;
+  return rule === null ? target : { ...target, compared: { rule, luck, hasTime: fields.has('t') } };
 }
 
 function readTarget(fields: URLSearchParams, { decodeRun }: Pick<LinkCodec, 'decodeRun'>): Target {

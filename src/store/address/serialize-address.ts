@@ -1,7 +1,7 @@
 import { parseScenarioName } from '../../engine/protocols/scenario-name';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import type { AnyRun, Microseconds } from '../../engine/sim';
-import type { SideView } from '../app-state';
+import type { SideView, SwitchedRule } from '../app-state';
 import type { LinkCodec } from '../link-codec-type';
 
 interface AddressOptions {
@@ -11,7 +11,7 @@ interface AddressOptions {
   readonly line?: string | null;
   readonly scenario?: string | null;
   /** The rule that's switched in the run beside this one. */
-  readonly compare?: string;
+  readonly compare?: SwitchedRule;
 }
 
 /** Builds the URL hash for a moment in a run. A non-Raft scenario is identified by its name alone. */
@@ -22,7 +22,8 @@ export function serializeAddress(
   { group = 1, sideView = null, line = null, scenario = null, compare }: AddressOptions = {},
 ): string {
   const view = sideView === null ? '' : `&view=${sideView}${line === null ? '' : `&line=${line}`}`;
-  const beside = compare === undefined ? view : `&compare=${compare}`;
+  const luck = compare?.luck === undefined ? '' : `&luck=${compare.luck}`;
+  const beside = compare === undefined ? view : `&compare=${compare.rule}${luck}`;
   const at = time === null ? '' : `&t=${formatLinkTime(time)}`;
   if (run.protocol !== undefined && scenario !== null)
     return `#protocol=${run.protocol}&scenario=${parseScenarioName(scenario).scenario}${at}${beside}`;

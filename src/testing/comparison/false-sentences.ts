@@ -22,7 +22,7 @@ const cellOf = ({ index, term, command }: Entry): Cell => ({
   request: JSON.stringify(command.type === 'client' ? [command.client, command.serial] : command),
 });
 
-function cellsOf(log: Entry | undefined): Cell[] {
+export function cellsOf(log: Entry | undefined): Cell[] {
   const cells: Cell[] = [];
   for (let entry = log; entry?.previous; entry = entry.previous) cells.push(cellOf(entry));
   return cells.reverse();
@@ -43,11 +43,11 @@ export function recordOf(run: Run, until: Microseconds) {
       : [],
   );
   const applied = transitions.flatMap(({ server, events }) =>
-    events.flatMap((event) => (event.type === 'apply' ? { ...cellOf(event.entry), server } : [])),
+    events.flatMap((event) => (event.type === 'apply' ? { ...cellOf(event.entry), server, value: event.value } : [])),
   );
   const answers = transitions.flatMap(({ events }) => events.filter((event) => event.type === 'return'));
   const servers = end.hosts.map(({ server, status }) => ({ ...server, status, cells: cellsOf(server.log) }));
-  return { transitions, wins, commits, applied, answers, servers };
+  return { run, transitions, wins, commits, applied, answers, servers };
 }
 
 export type RunRecord = ReturnType<typeof recordOf>;
@@ -111,7 +111,7 @@ const commitsEarly = ({ transitions }: RunRecord, id: number) =>
     );
   });
 
-const lostCommits = ({ commits, servers }: RunRecord) =>
+export const lostCommits = ({ commits, servers }: RunRecord) =>
   commits.filter(({ request }) => !servers.some(({ cells }) => cells.some((cell) => cell.request === request)));
 
 /** Pairs of logs, from any time, that share an index and term but differ up to there. */
@@ -171,6 +171,90 @@ const append =
   (test: (one: Handled) => boolean): Check =>
   (record, follower, leader) =>
     handled(record, 'AppendEntries', +follower, +leader).some(test);
+
+const snapshot =
+  (test: (one: Handled) => boolean): Check =>
+  (record, follower, leader) =>
+    handled(record, 'InstallSnapshot', +follower, +leader).some(test);
+const happened =
+  (test: (one: Transition) => boolean): Check =>
+  ({ transitions }, id) =>
+    transitions.some((one) => one.server === +id && test(one));
+const crash = (test: (before: State, after: State) => boolean) =>
+  happened(({ action, before, after }) => action?.type === 'crash' && !!before && !!after && test(before, after));
+const change = (test: (one: Transition) => boolean) =>
+  happened((one) => one.action?.type === 'changeMembers' && one.before?.role === 'leader' && test(one));
+const read = (test: (one: Transition) => boolean) =>
+  happened((one) => {
+    const packet = one.flight?.packet;
+    const isRead =
+      packet?.type === 'ClientRequest' &&
+      packet.command.operation.type === 'read' &&
+      packet.command.operation.mode !== 'stale';
+    return isRead && one.before?.role === 'leader' && test(one);
+  });
+const staleReply =
+  (isIgnored: boolean): Check =>
+  (record, id, sender) =>
+    happened(({ flight, before, rules }) => {
+      const packet = flight?.packet;
+      const isStale = packet && 're' in packet && packet.from === +sender && packet.term < (before?.currentTerm ?? 0);
+      return isStale === true && rules.includes('ignoreOlderResponse') === isIgnored;
+    })(record, id);
+
+type State = Handled['before'];
+
+const checkedBy = ({ packet }: Handled) => packet.prevLogIndex + (packet.entries as unknown as Entry[]).length;
+const commitsUnchecked = (one: Handled) => one.after.commitIndex > Math.max(one.before.commitIndex, checkedBy(one));
+const acknowledged = ({ reply }: Handled) => (reply && 'matchIndex' in reply ? reply.matchIndex : 0);
+const hasVotedInTerm = ({ packet, before }: Handled) => before.currentTerm === packet.term && before.votedFor !== null;
+const isUnfit = ({ packet, before }: Handled) =>
+  packet.lastIncludedIndex <= before.commitIndex ||
+  cellsOf(before.log)[packet.lastIncludedIndex - 1]?.term !== packet.lastIncludedTerm;
+const keepsAnyway = ({ packet, before, after }: Handled) =>
+  after.snapshot !== before.snapshot &&
+  (packet.lastIncludedIndex <= before.commitIndex || after.log.index > packet.lastIncludedIndex);
+const sendsWhileWriting = happened(({ events }) =>
+  ['write', 'send'].every((type) => events.some((one) => one.type === type)),
+);
+const hasOwnCommit = ({ before }: Transition) =>
+  !!before && cellsOf(before.log)[before.commitIndex - 1]?.term === before.currentTerm;
+const isChanging = ({ before }: Transition) =>
+  !!before &&
+  cellsOf(before.log)
+    .slice(before.commitIndex)
+    .some(({ text }) => text === 'configuration');
+const begins = ({ rules }: Transition) => rules.some((rule) => !rule.startsWith('refuse'));
+const answersAtOnce = ({ events }: Transition) =>
+  events.some((one) => one.type === 'send' && one.flight.packet.type === 'ClientResponse');
+const isOff = ({ servers }: RunRecord, rule: string) => servers[0].options.off.some((one) => one === rule);
+
+function isJump({ action, before }: Transition): boolean {
+  if (action?.type !== 'changeMembers' || action.joint) return false;
+  const all = [...action.voters, ...(before?.configuration.voters ?? [])];
+  return all.filter((id) => all.indexOf(id) === all.lastIndexOf(id)).length > 1;
+}
+
+const winsWithHalf = (record: RunRecord, id: number) =>
+  record.wins.some(({ server, after }) => {
+    const granted = handled(record, 'RequestVoteResponse', id).filter(
+      ({ packet, before }) => packet.voteGranted && packet.term === after?.currentTerm && before.role === 'candidate',
+    );
+    return (
+      server === id &&
+      2 * (new Set(granted.map(({ packet }) => packet.from)).size + 1) <= (after?.configuration.voters.length ?? 0)
+    );
+  });
+
+/** The two results of each request that a server applied at two indexes. */
+function valuesOfRetry({ applied }: RunRecord, id: string) {
+  const own = applied.filter(({ server, text }) => server === +id && text !== 'noop');
+  return own.flatMap((one) =>
+    own
+      .filter(({ request, index }) => request === one.request && index > one.index)
+      .map((two) => [one.value, two.value]),
+  );
+}
 
 const CHECKS: readonly (readonly [string, Check])[] = [
   [
@@ -276,7 +360,16 @@ const CHECKS: readonly (readonly [string, Check])[] = [
           ),
       ),
   ],
-  ['SERVER wouldn’t vote for SERVER, whose log was behind', vote((one) => isBehind(one) && !hasVote(one))],
+  [
+    'SERVER wouldn’t vote for SERVER, whose log was behind',
+    (record, voter, candidate) =>
+      ['RequestVote', 'PreVote'].some((type) =>
+        handled(record, type, +voter, +candidate).some(
+          (one) =>
+            isBehind(one) && !hasVote(one) && !(one.reply && 'voteGranted' in one.reply && one.reply.voteGranted),
+        ),
+      ),
+  ],
   ['SERVER voted for SERVER, whose log was behind', vote((one) => isBehind(one) && hasVote(one))],
   ['SERVER’s log didn’t match, so it rejected SERVER’s request', append((one) => isMismatch(one) && isRejected(one))],
   [
@@ -303,6 +396,110 @@ const CHECKS: readonly (readonly [string, Check])[] = [
   ],
   ['SERVER waited for acknowledgments', (record, id) => !commitsEarly(record, +id)],
   ['SERVER counted each request that it sent as an acknowledgment', (record, id) => commitsEarly(record, +id)],
+  [
+    'SERVER committed only what SERVER’s request had checked',
+    append((one) => one.packet.leaderCommit > checkedBy(one) && !commitsUnchecked(one)),
+  ],
+  ['SERVER committed an entry that SERVER’s request hadn’t checked', append(commitsUnchecked)],
+  [
+    'SERVER waited for more than half of the servers',
+    (record, id) => !winsWithHalf(record, +id) && !commitsEarly(record, +id),
+  ],
+  [
+    'SERVER took half of the servers for a majority',
+    (record, id) => winsWithHalf(record, +id) || commitsEarly(record, +id),
+  ],
+  ['SERVER wrote its vote to disk', crash((before, after) => before.votedFor !== null && after.votedFor !== null)],
+  [
+    'SERVER didn’t write its vote to disk',
+    crash((before, after) => before.votedFor !== null && after.votedFor === null),
+  ],
+  ['SERVER wrote its term to disk', crash((_, after) => after.currentTerm > 0)],
+  ['SERVER didn’t write its term to disk', crash((before, after) => before.currentTerm > 0 && after.currentTerm === 0)],
+  ['SERVER waited for its disk write to finish', (record, id) => !sendsWhileWriting(record, id)],
+  ['SERVER didn’t wait for its disk write to finish', (record, id) => sendsWhileWriting(record, id)],
+  [
+    'SERVER kept its vote when it heard from SERVER',
+    append((one) => hasVotedInTerm(one) && one.after.votedFor !== null),
+  ],
+  [
+    'SERVER cleared its vote when it heard from SERVER',
+    append((one) => hasVotedInTerm(one) && one.after.votedFor === null),
+  ],
+  [
+    'SERVER kept the entries that didn’t conflict with SERVER’s request',
+    append((one) => isAccepted(one) && one.after.log.index > checkedBy(one)),
+  ],
+  [
+    'SERVER deleted entries that didn’t conflict with SERVER’s request',
+    append(
+      (one) =>
+        one.before.log.index > checkedBy(one) &&
+        one.after.log.index === checkedBy(one) &&
+        !conflictsIn(one, one.before.log),
+    ),
+  ],
+  ['SERVER ignored SERVER’s reply from an older term', staleReply(true)],
+  ['SERVER counted SERVER’s reply from an older term', staleReply(false)],
+  ['SERVER wouldn’t change several voters in one step', change((one) => isJump(one) && !begins(one))],
+  ['SERVER began to change several voters in one step', change((one) => isJump(one) && begins(one))],
+  [
+    'SERVER wouldn’t change the membership before committing an entry from its own term',
+    change((one) => !hasOwnCommit(one) && !begins(one)),
+  ],
+  [
+    'SERVER began a membership change before committing an entry from its own term',
+    change((one) => !hasOwnCommit(one) && begins(one)),
+  ],
+  [
+    'SERVER wouldn’t begin a membership change while another was in progress',
+    change((one) => isChanging(one) && !begins(one)),
+  ],
+  ['SERVER began a membership change while another was in progress', change((one) => isChanging(one) && begins(one))],
+  ['SERVER wouldn’t answer a read until it knew that it was still the leader', read((one) => !answersAtOnce(one))],
+  [
+    'SERVER answered a read without checking that it was still the leader',
+    read((one) => answersAtOnce(one) && !one.rules.includes('readByLease')),
+  ],
+  [
+    'SERVER held a read until it could commit an entry from its own term',
+    read((one) => !hasOwnCommit(one) && one.rules.includes('readAwaitsOwnTerm')),
+  ],
+  [
+    'SERVER went ahead with a read before committing an entry from its own term',
+    read((one) => !hasOwnCommit(one) && !one.rules.includes('readAwaitsOwnTerm')),
+  ],
+  ['SERVER no longer relied on its lease', read((one) => one.rules.includes('beginRead'))],
+  [
+    'SERVER relied on its lease for too long',
+    (record, id) => read(answersAtOnce)(record, id) && wrongReads(record).length > 0,
+  ],
+  [
+    'SERVER recognized a retry and skipped it',
+    (record, id) => valuesOfRetry(record, id).some(([a, b]) => a === b) && !isOff(record, 'noDedup'),
+  ],
+  [
+    'SERVER applied a retried command again',
+    (record, id) => valuesOfRetry(record, id).length > 0 && isOff(record, 'noDedup'),
+  ],
+  ['SERVER checked SERVER’s snapshot against its own log', snapshot((one) => isUnfit(one) && !keepsAnyway(one))],
+  [
+    'SERVER installed SERVER’s snapshot without checking it against its own log',
+    snapshot((one) => isUnfit(one) && keepsAnyway(one)),
+  ],
+  [
+    'SERVER acknowledged only what SERVER’s request had checked',
+    append((one) => one.after.log.index > checkedBy(one) && acknowledged(one) === checkedBy(one)),
+  ],
+  [
+    'SERVER acknowledged entries that SERVER’s request hadn’t checked',
+    append((one) => acknowledged(one) > checkedBy(one)),
+  ],
+  [
+    'SERVER asked for pre-votes before increasing its term',
+    happened(({ before, after }) => after?.role === 'precandidate' && after.currentTerm === before?.currentTerm),
+  ],
+  ['SERVER ignored SERVER’s vote request', vote(({ packet, after }) => packet.term > after.currentTerm)],
 
   [
     '(\\S+) is committed and safe',
@@ -375,7 +572,7 @@ const hasReapplied = ({ applied }: RunRecord, key: string): boolean =>
 /** The sentences of a caption or a consequence that aren't true of the run. */
 export function falseSentences(text: string, record: RunRecord): string[] {
   return text
-    .replace(/^Without this, /, '')
+    .replace('Without this, ', '')
     .split(/\.(?: |$)/)
     .filter(Boolean)
     .filter((one) =>

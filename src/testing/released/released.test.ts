@@ -81,7 +81,7 @@ const ROUTES = {
   lab: '#lab #lab=figure-16',
   lecture: '#lecture=45-minutes',
   story: '#story=tour&cue=leader #story=own&run=AQ',
-  play: '#play #run=AQ #scenario=figure-8 #protocol=paxos #run=AQ&compare=noPreVote',
+  play: '#play #run=AQ #scenario=figure-8 #protocol=paxos #run=AQ&compare=noPreVote #run=AQ&compare=voteTwice&luck=t2at432.241',
 };
 
 test.each(Object.entries(ROUTES))('the released URLs of %s still lead there', (page, hashes) => {

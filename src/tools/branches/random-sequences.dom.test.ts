@@ -2,9 +2,10 @@
 import fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { type AnyRun, MILLISECOND } from '../../engine/sim';
+import { type AnyRun, MILLISECOND, type Run } from '../../engine/sim';
 import type { RunBranch } from '../../store';
 import { branchHere, savedBranches } from '../../store/saved-branches';
+import { rulesOf } from '../../testing/comparison/check-rules-panel';
 import { type FakeTab, openFakeTab } from '../../testing/fake-tab';
 import { runsOf } from '../../testing/seeded-sample';
 import { deleteListedBranch, openListedBranch, renameListedBranch } from './listed-branches';
@@ -14,6 +15,8 @@ const LINKS = [
   '#run=AQBANFvPFnY1AKlm&t=10000',
   '#run=AQBAAP-4&t=600',
   '#scenario=replication',
+  '#run=AUH0EDPWogCbOg&t=900',
+  '#run=AUD6kFPnfxNTYMiY&compare=countSentAsAcked&luck=w2at624',
 ];
 const RULES = ['noElectionRestriction', 'voteTwice'];
 
@@ -90,6 +93,12 @@ const STEPS = {
     rememberHome(tab, reader);
     return tab.compareWithRule(RULES[n % RULES.length]);
   },
+  compareNearMiss: (tab, reader) => {
+    const { nearMiss } = rulesOf(tab.session.run as Run);
+    if (nearMiss === null) return;
+    rememberHome(tab, reader);
+    return tab.compareWithRule(nearMiss.rule, nearMiss.luck);
+  },
   compareBranch: withBranch((tab, reader, branch) => {
     rememberHome(tab, reader);
     tab.store.compareWith({ branch: branch.id });
@@ -101,8 +110,9 @@ const STEPS = {
     if (home?.link === linkOf(tab.session))
       expect(tab.store.time(), 'closing returns to the reader’s time').toBe(home.time);
   },
-  keep: (tab) => {
-    const [other, { scenario }] = [tab.compared()?.run, tab.session];
+  keep: (tab, _, n) => {
+    const [runs, { scenario }] = [tab.compared(), tab.session];
+    const other = runs?.nearMiss && n % 2 === 0 ? runs.traces[0].run : runs?.run;
     if (other === undefined) return;
     tab.store.keepOtherRun(other);
     expect(tab.session.scenario, 'the kept run stays in its scenario').toBe(scenario);
@@ -151,7 +161,8 @@ function checkTemporaryBranches(tab: FakeTab, reader: Reader, step: StepName): v
 
 function screenOf(tab: FakeTab) {
   const runs = tab.compared();
-  return { own: linkOf(tab.session), other: runs && linkOf(runs), contrast: runs?.contrast };
+  expect(runs !== null, 'an open comparison has two runs to show').toBe(isComparing(tab));
+  return { own: linkOf(tab.session), sides: runs?.traces.map(linkOf), story: runs?.nearMiss, contrast: runs?.contrast };
 }
 
 /** A comparison with a branch has no link, so the new tab also gets this one's sessionStorage in that case. */

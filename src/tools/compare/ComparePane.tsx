@@ -1,65 +1,72 @@
 import './compare.css';
 import { useEffect, useMemo } from 'react';
 import { flushSync } from 'react-dom';
+import { lastActionTime } from '../../engine/sim';
+import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { estimateTextWidth } from '../../picture/primitives/geometry';
-import type { Arrangement } from '../../picture/stage/stage-view';
-import { latestViolationAt, useAppState, useAppStore } from '../../store';
+import { type AppState, branchesOf, latestViolationAt, useAppState, useAppStore } from '../../store';
 import { frameSourceAtPlayhead, useThrottledFrame } from '../../store/playback/synced-frame-source';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { announceRef } from '../../ui/announcer';
-import { usePageLayout } from '../../views/layout/layout-hooks';
 import { QuickActions } from '../../views/QuickActions';
 import { RunStage } from '../../views/RunStage';
 import { useCutGestures } from '../../views/useCutGestures';
 import { useStageMenu } from '../../views/useStageMenu';
-import type { ComparedRuns } from './compared-runs';
 import { sideView } from './side-view';
 import { useComparedRuns, useSideTitles } from './useComparison';
 import { noteOf, useSideCaption } from './useSideCaption';
 
-export interface ComparePaneProps {
-  readonly arrangement: Arrangement;
-}
-
 /** The reader's run and another one, side by side over one play head and one row of actions. */
-export function ComparePane({ arrangement }: ComparePaneProps) {
+export function ComparePane() {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).comparison;
   const runs = useComparedRuns();
   const isNew = useAppState(({ view }) => view.comparison?.isNew === true);
-  const isNarrow = usePageLayout().form === 'narrow';
-  const scene = runs?.contrast.scene;
+  const isNearMiss = useAppState(({ view }) => view.comparison?.luck !== undefined);
+  const { nearMiss, contrast } = runs ?? {};
+  const scene = contrast?.scene;
   useEffect(() => {
     if (isNew && scene !== undefined) store.playDifference(scene);
   }, [store, isNew, scene]);
+  useEffect(() => {
+    if (!isNearMiss || runs !== null) return;
+    store.closeComparison();
+    store.notify({ type: 'badLink', part: 'luck', error: null });
+  }, [store, isNearMiss, runs]);
   // The link or button that opened the comparison is gone.
   useEffect(() => focusStage(), []);
   return (
-    <main className="compare">
-      <section id="stage" className="compare__sides" aria-label={texts.region} tabIndex={-1}>
-        <div className="compare__tools">
-          <IconButton
-            label={texts.replay}
-            tip="end"
-            icon={<Icon name="again" />}
-            disabled={!scene}
-            onClick={() => store.playDifference(scene ?? null)}
-          />
-          <IconButton
-            label={texts.close}
-            tip="end"
-            icon={<Icon name="close" />}
-            onClick={leave(store.closeComparison)}
-          />
-        </div>
-        {runs !== null &&
-          !isNew &&
-          [0, 1].map((side) => <Side key={side} runs={runs} side={side} arrangement={isNarrow ? null : arrangement} />)}
-      </section>
-      <div className="sandbox__actions">
-        <QuickActions />
+    <main className={isNearMiss ? 'compare compare--near-miss' : 'compare'}>
+      {isNearMiss && (
+        <h2 className="compare__what-if" ref={announceRef}>
+          {nearMiss && texts.nearMiss.whatIf(nearMiss)}
+        </h2>
+      )}
+      <div className="compare__tools">
+        <IconButton
+          label={texts.replay}
+          tip="end"
+          icon={<Icon name="again" />}
+          disabled={!scene}
+          onClick={() => store.playDifference(scene ?? null)}
+        />
+        <IconButton label={texts.close} tip="end" icon={<Icon name="close" />} onClick={leave(store.closeComparison)} />
       </div>
+      <section id="stage" className="compare__sides" aria-label={texts.region} tabIndex={-1}>
+        {runs && !isNew && [0, 1].map((side) => <Side key={side} runs={runs} side={side} />)}
+      </section>
+      {/* The actions apply to the reader's run, and a near miss doesn't show that run. */}
+      {isNearMiss ? (
+        <div className="compare__really">
+          <p>{nearMiss && texts.nearMiss.really(nearMiss)}</p>
+          <Button onClick={leave(store.closeComparison)}>{texts.nearMiss.back}</Button>
+        </div>
+      ) : (
+        <div className="sandbox__actions">
+          <QuickActions />
+        </div>
+      )}
     </main>
   );
 }
@@ -76,14 +83,19 @@ const leave = (close: () => void) =>
     focusStage();
   });
 
+/** If the reader's last action replaced later ones, the name of the branch that still has them. */
+function branchWithDroppedActions({ view: { notice }, session }: AppState): string | null {
+  const kept = notice?.type === 'branchKept' ? branchesOf(session).find(({ id }) => id === notice.branch) : undefined;
+  return kept && lastActionTime(kept.run) >= lastActionTime(session.run) ? kept.name : null;
+}
+
 interface SideProps {
   readonly runs: ComparedRuns;
   /** 0 for the reader's run, and 1 for the other. */
   readonly side: number;
-  readonly arrangement: Arrangement | null;
 }
 
-function Side({ runs, side, arrangement }: SideProps) {
+function Side({ runs, side }: SideProps) {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).comparison;
   const { labeled } = useTexts().common;
@@ -91,8 +103,9 @@ function Side({ runs, side, arrangement }: SideProps) {
   const trace = runs.traces[side];
   const frame = useThrottledFrame(useMemo(() => frameSourceAtPlayhead(store, trace), [store, trace]));
   const caption = useSideCaption()(runs, side, frame);
-  const isOwn = side === 0;
-  const note = isOwn ? '' : noteOf(runs, frame.time, texts);
+  const isOwn = side === 0 && !runs.nearMiss;
+  const dropped = useAppState(branchWithDroppedActions);
+  const note = side === 1 ? noteOf(runs, frame.time, texts) : dropped === null ? '' : texts.notes.dropped(dropped);
   const selection = useAppState(({ view }) => (isOwn || view.selection?.type === 'server' ? view.selection : null));
   const { handlers, menu } = useStageMenu();
   const { ref, ...gestures } = useCutGestures();
@@ -100,7 +113,7 @@ function Side({ runs, side, arrangement }: SideProps) {
   const select: typeof handlers.onSelect = (target) => handlers.onSelect?.(target?.type === 'message' ? null : target);
   const openMenu: typeof handlers.onMenu = (target, anchor) =>
     target.type === 'server' && handlers.onMenu?.(target, anchor);
-  const keep = isOwn ? store.closeComparison : () => store.keepOtherRun(runs.run);
+  const keep = isOwn ? store.closeComparison : () => store.keepOtherRun(side === 0 ? trace.run : runs.run);
   return (
     <section className="compare__side" aria-label={title}>
       <header>
@@ -113,12 +126,10 @@ function Side({ runs, side, arrangement }: SideProps) {
         <RunStage
           title={title}
           trace={trace}
-          view={sideView(runs, side, frame.time, arrangement)}
+          view={sideView(runs, side, frame)}
           broken={latestViolationAt(trace, frame.time)}
-          selection={selection}
-          {...gestures}
-          {...handlers}
-          {...(!isOwn && { onSelect: select, onMenu: openMenu })}
+          {...(!runs.nearMiss && { selection, ...gestures, ...handlers })}
+          {...(!runs.nearMiss && !isOwn && { onSelect: select, onMenu: openMenu })}
         />
       </div>
       {menu}

@@ -65,14 +65,15 @@ export function ComparisonExport() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts follow the language, as `stage` does.
   const draw = useCallback(
     async (look: PageLook) => {
-      if (runs === null) throw new Error('The runs are still being simulated.');
+      if (!runs) throw new Error('The runs are still being simulated.');
       const sides = runs.traces.map((trace, side) => ({
         trace,
         time,
-        view: sideView(runs, side, time, 'ring'),
+        view: sideView(runs, side, frameAt(trace, time)),
         broken: latestViolationAt(trace, time),
         title: titles[side],
         lines: [
+          runs.nearMiss ? comparison.nearMiss.whatIf(runs.nearMiss) : '',
           captionOf(runs, side, frameAt(trace, time)),
           side === 0 ? '' : noteOf(runs, time, comparison),
           rulesOff(trace, time),

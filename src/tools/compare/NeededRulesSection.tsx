@@ -1,5 +1,8 @@
 import type { ReactNode } from 'react';
+import { isFault } from '../../engine/trace/faults';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import { useAppState } from '../../store';
+import { ComparisonLink } from '../../views/ComparisonLink';
 import type { NeededRulesState } from './useNeededRules';
 
 interface NeededRulesSectionProps {
@@ -9,30 +12,40 @@ interface NeededRulesSectionProps {
   readonly children: ReactNode;
 }
 
-/** The top of the Rules panel: the rules that this run depended on, and what the replays left unchecked. */
+/** The top of the Rules panel: the rules that this run depended on, almost needed, or was missing. */
 export function NeededRulesSection({ found, names, children }: NeededRulesSectionProps) {
-  const { needed: texts, sentences } = useTexts(DIALOG_TEXTS).comparison;
+  const { needed: texts, nearMiss: luck, sentences } = useTexts(DIALOG_TEXTS).comparison;
   const { labeled, list } = useTexts().common;
   const { sentence } = useTexts().stage.verdicts.spoken;
+  const hasFaults = useAppState(({ session }) => session.run.actions.some(isFault));
   const isEmpty = names.length === 0;
-  if (found.phase === 'none') return null;
+  const { nearMiss = null, broken = null, cutAt = null } = found.phase === 'done' ? found : {};
+  // If nothing has failed, the question has no point unless a rule turns up anyway.
+  if (found.phase === 'none' || (isEmpty && !hasFaults && broken === null)) return null;
+  const title = nearMiss ? luck.title : broken && !isEmpty ? texts.missing : texts.title;
   const status = () => {
     if (found.phase === 'failed') return texts.failed(found.reason);
     if (found.phase !== 'done') return texts.checking;
-    const cut = found.cut === null ? [] : [texts.cut[found.cut.reason](found.cut.at)];
-    if (!isEmpty) return sentences([...cut, texts.unchecked]);
-    return sentences(found.cut === null ? [texts.none, texts.suggestion] : [...cut, texts.noneSoFar]);
+    if (broken !== null) return texts.broken(broken.at);
+    if (nearMiss !== null) return sentences([luck.really(nearMiss.story), luck.ifNot(nearMiss)]);
+    const cut = cutAt === null ? [] : [texts.cut(cutAt)];
+    return sentences([...cut, isEmpty ? texts.none : texts.unchecked]);
   };
   return (
     <section className="needed-rules">
-      <h3>{texts.title}</h3>
+      <h3>{title}</h3>
       {children}
-      <p className="quiet" role="status">
-        {found.phase === 'done' && !isEmpty && (
-          <span className="unseen">{sentence(labeled(texts.title, list(names.map((name) => `“${name}”`))))} </span>
+      <p className={nearMiss ? 'near-miss' : 'quiet'} role="status">
+        {found.phase === 'done' && !isEmpty && !nearMiss && (
+          <span className="unseen">{sentence(labeled(title, list(names.map((name) => `“${name}”`))))} </span>
         )}
         {status()}
       </p>
+      {nearMiss && (
+        <ComparisonLink rule={nearMiss.rule} luck={nearMiss.luck} className="button button--primary">
+          {luck.see}
+        </ComparisonLink>
+      )}
     </section>
   );
 }

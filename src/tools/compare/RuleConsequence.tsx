@@ -1,18 +1,25 @@
 import { useId } from 'react';
+import { isRuleOn } from '../../engine/protocols/rule-state';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import type { NeededRule } from '../../lab';
+import { useAppState } from '../../store';
 import { ComparisonLink } from '../../views/ComparisonLink';
+import { useRuleName } from './useRuleName';
 
-/** What would have happened in the reader's run without a rule, and the link that shows it. */
-export function RuleConsequence({ rule, harm, name }: NeededRule & { readonly name: string }) {
-  const { needed } = useTexts(DIALOG_TEXTS).comparison;
+/** What a rule decided in the reader's run and what happens without it, with the link that shows both. */
+export function RuleConsequence({ rule, harm, decision }: NeededRule) {
+  const { comparison } = useTexts(DIALOG_TEXTS);
   const { labeled } = useTexts().common;
+  const name = useRuleName()(rule);
+  const isOn = useAppState(({ session }) => isRuleOn(session.run, rule));
   const id = useId();
+  const outcome = isOn ? comparison.needed.consequence(harm) : comparison.harm(harm);
+  const label = isOn ? comparison.needed.seeWithout : comparison.needed.seeWith;
   return (
     <p className="rule-consequence">
-      <span id={id}>{needed.consequence(harm)}</span>{' '}
-      <ComparisonLink rule={rule} aria-label={labeled(needed.seeWithout, name)} aria-describedby={id}>
-        {needed.seeWithout}
+      <span id={id}>{comparison.sentences(decision ? [comparison.decision(decision), outcome] : [outcome])}</span>{' '}
+      <ComparisonLink rule={rule} aria-label={labeled(label, name)} aria-describedby={id}>
+        {label}
       </ComparisonLink>
     </p>
   );

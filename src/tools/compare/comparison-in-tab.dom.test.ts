@@ -84,6 +84,38 @@ describe('a comparison with a branch', () => {
   });
 });
 
+describe('a near miss', () => {
+  const [CRASHED, LUCK] = ['#run=AUH0EDPWogCbOg&t=900', 't2at432.241'];
+
+  async function nearMiss(): Promise<FakeTab> {
+    const tab = await open(CRASHED);
+    await tab.compareWithRule('voteTwice', LUCK);
+    return tab;
+  }
+
+  test('survives a reload, and leaves the reader’s run and time as they were', async () => {
+    const tab = await nearMiss();
+    await tab.reload();
+    expect(tab.hash).toBe(`#run=AUH0EDPWogCbOg&t=463.681&compare=voteTwice&luck=${LUCK}`);
+    tab.store.closeComparison();
+    expect([tab.hash, namesIn(tab)]).toEqual([CRASHED, []]);
+  });
+
+  test('keeps the reader’s run as a branch when they keep the side that has the rule', async () => {
+    const tab = await nearMiss();
+    const { run } = tab.session;
+    tab.store.keepOtherRun(tab.compared()!.traces[0].run);
+    expect(tab.session.run.actions.map(({ action }) => action.type)).toEqual(['crash', 'expireTimer']);
+    expect(tab.branches()).toMatchObject([{ run }]);
+  });
+
+  test('ends when the reader’s run changes', async () => {
+    const tab = await nearMiss();
+    crash(tab, 2);
+    expect([isComparing(tab.store.getState()), tab.hash.includes('luck')]).toEqual([false, false]);
+  });
+});
+
 test('Undo after a rename lists the branch once', async () => {
   const tab = await branched();
   addBookmark(tab);

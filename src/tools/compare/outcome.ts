@@ -2,16 +2,16 @@
 import type { ServerId, Term } from '../../engine/cluster-model';
 import { SECOND } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
+import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
+import { protectsLeader } from '../../engine/trace/compare/contrast';
 import { hasWrite, isByHand, type RunHarm } from '../../engine/trace/compare/harm';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import { violationsOf } from '../../engine/trace/trace-violations';
 import type { DialogTexts, NoticeTexts } from '../../i18n';
-import { serverName } from '../../i18n/server-display-names';
 import { committedEntries } from '../../picture/logs/committed-entries';
 import { propertyTextsOf, whatBroke } from '../../store/texts/violation-text';
-import type { ComparedRuns } from './compared-runs';
 
 /** How long after the other run's leader was deposed an attempt in this run still counts as the same disruption. */
 const LATEST_ATTEMPT = 2 * SECOND;
@@ -25,16 +25,15 @@ export interface OutcomeTexts extends Pick<NoticeTexts, 'safety'> {
  * neither has.
  */
 export function outcomeOf(runs: ComparedRuns, side: number, frame: Frame, texts: OutcomeTexts): string {
-  const { harms, decision, scene } = runs.contrast;
+  const { harms, decisions, scene } = runs.contrast;
   const { comparison } = texts;
   // Once a later term has begun, a sentence about who won this one no longer describes the picture.
   if (harms.some((harm) => harm?.type === 'twoLeaders' && isPastTerm(harm.term, frame, scene?.end))) return '';
   const sentences: string[] = [];
-  const run = side === runs.withRule ? 'withRule' : 'withoutRule';
-  if (decision !== null && frame.time >= decision.at && [run, 'both'].includes(decision.madeIn)) {
-    const say = comparison.decisions[run][decision.rule];
-    sentences.push(say(serverName(decision.server), serverName(decision.sender)));
-  }
+  const decision = decisions[side];
+  // The outcome of a disruption already says what the servers did.
+  if (decision !== null && frame.time >= decision.at && !protectsLeader(decision.rule))
+    sentences.push(comparison.decision(decision));
   const [own, avoided] = [harms[side], harms[1 - side]];
   if (own !== null && frame.time >= own.at)
     sentences.push(own.type === 'violation' ? whatBroke(own.violation, texts) : comparison.harm(own));

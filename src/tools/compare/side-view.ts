@@ -1,11 +1,16 @@
-import { entryAt } from '../../engine/cluster-model';
+/** Decides how each side of a comparison is drawn, and how its harm is marked. */
+import { entryAt, type LogIndex, type ServerId } from '../../engine/cluster-model';
 import { isSameCommand } from '../../engine/invariants/safety-property';
 import type { Microseconds } from '../../engine/sim';
+import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import { isInTheLogs } from '../../engine/trace/compare/contrast';
-import { clusterAt, transitionAt } from '../../engine/trace/trace-operations';
-import type { RaftTrace } from '../../engine/trace/trace-types';
-import type { Arrangement, StagePart, StageView } from '../../picture/stage/stage-view';
-import type { ComparedRuns } from './compared-runs';
+import type { RunHarm } from '../../engine/trace/compare/harm';
+import type { Frame } from '../../engine/trace/frame-types';
+import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
+import { violationsOf } from '../../engine/trace/trace-violations';
+import { violationToShow } from '../../picture/stage/scene/violation-to-show';
+import type { StagePart, StageView } from '../../picture/stage/stage-view';
 
 /** Whether a client sends a request in either run from this time on, by hand or automatically. */
 const hasRequestsSince = ({ traces }: ComparedRuns, time: Microseconds): boolean =>
@@ -28,50 +33,83 @@ function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
   return hasRequestsSince(runs, scene?.start ?? 0);
 }
 
-/** The two entries that a side's harm is about, for as long as the logs still show what's wrong with them. */
-function wrongEntriesOf({ traces, contrast }: ComparedRuns, side: number, time: Microseconds) {
-  const harm = contrast.harms[side];
-  if ((harm?.type !== 'differentCommands' && harm?.type !== 'differentLogs') || time < harm.at) return undefined;
-  const { index } = harm;
-  const servers = harm.type === 'differentLogs' ? harm.servers : [harm.server, harm.other ?? harm.server];
-  const { hosts } = clusterAt(traces[side] as RaftTrace, time);
-  const [one, other] = servers.map((id) => entryAt(hosts[id - 1].server.log, index));
-  if (!one || !other) return undefined;
-  const isShown =
-    harm.type === 'differentLogs'
-      ? one.term === harm.term && other.term === harm.term
-      : one.term !== other.term || !isSameCommand(one.command, other.command);
-  return isShown ? servers.map((server) => ({ server, index })) : undefined;
+type HarmMarks = Pick<StageView, 'safe' | 'wrongEntries' | 'wrongServers'>;
+
+/** Where the frame still shows the violation that a harm describes. */
+function shownBy({ at }: RunHarm, trace: Trace, frame: Frame) {
+  const violations = violationsOf(trace).filter((one) => one.at === at);
+  return violationToShow(violations, frame, -1) ?? { servers: [], index: 0 };
 }
 
-/**
- * How to draw one side.
- *
- * @param arrangement the sandbox's arrangement, or null if there's only room for the ring or the logs
- */
-export function sideView(
-  runs: ComparedRuns,
-  side: number,
-  time: Microseconds,
-  arrangement: Arrangement | null,
-): StageView {
-  const { harms, decision, scene } = runs.contrast;
-  const lost = harms.find((harm) => harm?.type === 'lostWrite');
-  const deletion = lost ?? (decision?.rule === 'truncateConflict' && side === runs.withRule ? decision : undefined);
-  // The captions mention the deleted entries, so they stay in the picture.
-  const deletedAt = deletion && deletion.at <= time ? deletion.at : undefined;
-  const wrongEntries = wrongEntriesOf(runs, side, time);
-  const shared = { isNarrated: true, showsPoorLinks: true, deletedAt, wrongEntries };
-  const ringAlone: StageView = { ...shared, arrangement: 'ring', without: ['logs', 'values', 'client'] };
-  if (!isAboutLogs(runs, time) && (arrangement === null || (arrangement === 'ring' && !hasRequestsSince(runs, 0))))
-    return ringAlone;
-  if (arrangement !== null) return { ...shared, arrangement };
-  const without: StagePart[] = harms.some((harm) => harm?.type === 'wrongAnswer') ? [] : ['client'];
+const cells = ({ servers, index }: { readonly servers: readonly ServerId[]; readonly index: LogIndex }): HarmMarks => ({
+  wrongEntries: servers.map((server) => ({ server, index })),
+});
+
+const entriesAt = ({ servers }: Frame, ids: readonly ServerId[], index: LogIndex) =>
+  ids.map((id) => entryAt(servers[id - 1].log, index));
+
+type Marker<Harm> = (harm: Harm, trace: Trace, frame: Frame) => HarmMarks;
+
+/** The marks for each kind of harm, for as long as the picture still shows it. */
+const MARKS: { readonly [Type in RunHarm['type']]: Marker<Extract<RunHarm, { type: Type }>> } = {
+  // The stage draws a deleted entry in red if it was committed, but by now no server may remember that.
+  lostWrite: ({ index, term }) => ({ safe: [{ index, term }] }),
+  leaderLosesEntries: ({ at, leader }, trace, frame) => ({
+    wrongServers: frame.servers[leader - 1].term === transitionAt(trace, at)?.after?.currentTerm ? [leader] : [],
+  }),
+  twoLeaders: (harm, trace, frame) => ({ wrongServers: shownBy(harm, trace, frame).servers }),
+  missingEntry: (harm, trace, frame) => cells(shownBy(harm, trace, frame)),
+  violation: (harm, trace, frame) => ({ wrongServers: shownBy(harm, trace, frame).servers }),
+  differentCommands: ({ server, other, index }, _, frame) => {
+    if (other === null) return cells({ servers: [server], index });
+    const [one, two] = entriesAt(frame, [server, other], index);
+    const isSame = one && two && one.term === two.term && isSameCommand(one.command, two.command);
+    // A server keeps what it has applied, even if its log is repaired.
+    return one && two && !isSame ? cells({ servers: [server, other], index }) : { wrongServers: [server, other] };
+  },
+  differentLogs: ({ servers, index, term }, _, frame) =>
+    entriesAt(frame, servers, index).every((entry) => entry?.term === term) ? cells({ servers, index }) : {},
+  wrongAnswer: ({ at }, trace) => ({ wrongServers: [transitionAt(trace, at)?.flight?.packet.from ?? []].flat() }),
+  deposed: ({ leader }, _, { servers }) => ({ wrongServers: servers[leader - 1].role === 'leader' ? [] : [leader] }),
+};
+
+function deletionOf({ contrast: { harms, decisions } }: ComparedRuns, side: number): Microseconds | undefined {
+  const [harm, decision] = [harms[side], decisions[side]];
+  if (harm?.type === 'lostWrite' || harm?.type === 'leaderLosesEntries') return harm.at;
+  return decision?.rule === (decision?.isOn ? 'noTruncate' : 'overTruncate') ? decision.at : undefined;
+}
+
+/** How to draw one side. There's room for only the ring or the logs, so it's whichever shows the difference. */
+export function sideView(runs: ComparedRuns, side: number, frame: Frame): StageView {
+  const { harms, scene } = runs.contrast;
+  const [{ time }, trace, harm] = [frame, runs.traces[side], harms[side]];
+  const marks = harm !== null && harm.at <= time ? (MARKS[harm.type] as Marker<RunHarm>)(harm, trace, frame) : {};
+  // A deletion that either caption mentions stays in the picture. Both sides make room for it from the start.
+  const deletedAt = deletionOf(runs, side) ?? deletionOf(runs, 1 - side);
+  const shared = { ...marks, deletedAt, isNarrated: true, showsPoorLinks: true };
+  // At the outcome, messages would cover the servers and entries that the comparison rests on.
+  const isOutcome = time === scene?.end && harms.some((one) => one?.type === 'twoLeaders' || isInTheLogs(one));
+  const without: StagePart[] = isOutcome ? ['messages'] : [];
+  if (!isAboutLogs(runs, time))
+    return { ...shared, arrangement: 'ring', without: [...without, 'logs', 'values', 'client'] };
+  if (harms.every((one) => one?.type !== 'wrongAnswer')) without.push('client');
   // On a phone, the end of a row has room for its deleted entries only if nothing else is there.
-  if (deletion) without.push('values');
-  if (wrongEntries || (deletedAt && transitionAt(runs.traces[side], deletedAt)?.rules.includes('truncateConflict')))
-    without.push('tallies');
-  // Between such close rows, a message would cover the entries that the comparison rests on.
-  if (time === scene?.end && harms.some(isInTheLogs)) without.push('messages');
-  return { ...shared, arrangement: 'rows', without };
+  if (harms.some(isInTheLogs)) without.push('values');
+  if (harms.some((one) => isInTheLogs(one) && one?.type !== 'missingEntry')) without.push('tallies');
+  const hasNotes =
+    frame.options.stickyLeader || trace.run.actions.some(({ action }) => action.type === 'changeMembers');
+  if (deletedAt !== undefined && hasNotes) without.push('captions');
+  const entries = Math.max(longestLogOf(runs), ...frame.servers.map(({ log }) => log.index));
+  return { ...shared, arrangement: 'rows', without, entries };
+}
+
+const longestLogs = new WeakMap<ComparedRuns, number>();
+
+/** Both sides make room for the same number of entries, so that their columns match and stay put during the scene. */
+function longestLogOf(runs: ComparedRuns): number {
+  const { start = 0, end = 0 } = runs.contrast.scene ?? {};
+  const lengths = () =>
+    runs.traces.flatMap((trace) => transitionsBetween(trace, start, end).map(({ after }) => after?.log?.index ?? 0));
+  if (!longestLogs.has(runs)) longestLogs.set(runs, Math.max(0, ...lengths()));
+  return longestLogs.get(runs) ?? 0;
 }

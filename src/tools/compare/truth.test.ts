@@ -1,47 +1,41 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
+import { resolveScenarioByName, scenarioIdsOf } from '../../content/scenario-registry';
 import { createSafetyMonitor } from '../../engine/invariants';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { type Run, SECOND } from '../../engine/sim';
+import { compareRuns } from '../../engine/trace/compare/compared-runs';
+import { SAFETY_RULES } from '../../engine/trace/compare/rule-decisions';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { findNeededRules, runGeneratorToEnd } from '../../lab';
-import { falseSentences, recordOf } from '../../testing/comparison/false-sentences';
+import { checkRulesPanel, phoneMarksOf, rulesOf, sidesOf } from '../../testing/comparison/check-rules-panel';
+import { falseSentences } from '../../testing/comparison/false-sentences';
 import { messyRun } from '../../testing/comparison/messy-run';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { en } from '../../testing/wording';
-import { compareRuns } from './compared-runs';
-import { outcomeOf } from './outcome';
 import { sideView } from './side-view';
 
-const texts = { comparison: en.dialogs.comparison, safety: en.safety };
+const scenarioRun = (id: string) => resolveScenarioByName(id)?.run as Run;
 
-const neededIn = (run: Run) => runGeneratorToEnd(findNeededRules, { run, group: 1, seen: 0 }).needed;
-
-function captionsOf(run: Run, rule: string, later = 0) {
-  const runs = compareRuns(run, 1, createTrace(run, createSafetyMonitor) as Trace, { rule });
-  const time = (runs.contrast.scene?.end ?? 0) + later;
-  const sides = runs.traces.map((trace, side) => ({
-    caption: outcomeOf(runs, side, frameAt(trace, time), texts),
-    record: recordOf(trace.run as Run, time),
-  }));
-  return { runs, sides };
-}
-
-test.each(sampleUnlessFull(range(1, 151), 8))('every consequence and caption is true in messy run %i', (seed) => {
+test.each(sampleUnlessFull(range(1, 151), 6))('every sentence and mark is true in messy run %i', (seed) => {
   const run = messyRun(seed);
-  const needed = neededIn(run);
-  for (const { rule, harm } of needed) {
-    const { runs, sides } = captionsOf(run, rule);
-    expect(runs.contrast.harms[1], rule).toEqual(harm);
-    expect(falseSentences(texts.comparison.needed.consequence(harm), sides[1].record), rule).toEqual([]);
-    expect(sides[1].caption).toContain(texts.comparison.harm(harm));
-  }
+  // The shorter run is likelier to have a near miss.
+  checkRulesPanel({ ...run, actions: run.actions.slice(0, 2 + (seed % 5)) });
+  const { needed } = checkRulesPanel(run);
   for (const rule of new Set([...needed.map(({ rule }) => rule), 'noPreVote', 'stickyLeader']))
     for (const later of [0, 700_000])
-      for (const { caption, record } of captionsOf(run, rule, later).sides)
+      for (const { caption, record } of sidesOf(run, rule, { later }).sides)
         expect(falseSentences(caption, record), rule).toEqual([]);
+});
+
+test.each(sampleUnlessFull(scenarioIdsOf('raft'), 6))('every sentence and mark is true in the scenario %s', (id) => {
+  checkRulesPanel(scenarioRun(id));
+});
+
+test.each(SAFETY_RULES)('a run that breaks without %s lists that rule alone, with its cause and its mark', (rule) => {
+  const { needed, broken, nearMiss } = checkRulesPanel(scenarioRun(`break-${rule}`));
+  expect([needed, broken?.off, nearMiss]).toMatchObject([[{ rule, decision: { isOn: false } }], [rule], null]);
 });
 
 function runOf(link: string): Run {
@@ -51,21 +45,18 @@ function runOf(link: string): Run {
 }
 
 describe.each([
-  [
-    'a follower is cut off',
-    'AQBQaG3Bq4wAACAhvkT4GMAe',
-    ['noElectionRestriction', 'noConsistencyCheck', 'lastTermOnly'],
-  ],
-  ['both sides of a partition get writes', 'AQBQiG3Bq4LAAAEBDfOuYEBFWZPgwGRp', ['noTruncate', 'countSentAsAcked']],
+  ['a follower is cut off', 'AQBQaG3Bq4wAACAhvkT4GMAe', ['noElectionRestriction', 'noConsistencyCheck']],
+  ['both sides of a partition get writes', 'AQBQiG3Bq4LAAAEBDfOuYEBFWZPgwGRp', ['countSentAsAcked', 'noTruncate']],
   ['the leader crashes', 'AQBQiUnBqQENsNQA7VzAgIqYagFgOY8', ['voteTwice']],
   ['the old leader is asked to read', 'Ad7ML9KQ1C5QFCofBYtB8YCOnz8Y0WR9-MaHC98Y0GDVnw', ['readLocal']],
 ])('when %s', (_, link, rules) => {
   const run = runOf(link);
 
-  test('the run depends on these rules', () => expect(neededIn(run).map(({ rule }) => rule)).toEqual(rules));
+  test('the run depends on these rules, with a lost write first and no rule that’s part of another', () =>
+    expect(rulesOf(run).needed.map(({ rule }) => rule)).toEqual(rules));
 
   test('the checker rejects each side’s sentences for the other side', () => {
-    const [own, other] = captionsOf(run, rules[0]).sides;
+    const [own, other] = sidesOf(run, rules[0]).sides;
     const sentencesOf = (caption: string) => caption.split(/\.(?: |$)/).filter(Boolean);
     expect(falseSentences(other.caption, other.record)).toEqual([]);
     expect(falseSentences(other.caption, own.record)).toEqual(sentencesOf(other.caption));
@@ -80,7 +71,7 @@ test.each([
   'S4 is still the leader.',
   'Without this, everything catches fire.',
 ])('the checker rejects the planted sentence “%s”', (planted) => {
-  const { record } = captionsOf(runOf('AQBQaG3Bq4wAACAhvkT4GMAe'), 'noElectionRestriction').sides[1];
+  const { record } = sidesOf(runOf('AQBQaG3Bq4wAACAhvkT4GMAe'), 'noElectionRestriction').sides[1];
   expect(falseSentences(planted, record)).toHaveLength(1);
 });
 
@@ -88,7 +79,7 @@ describe('when both sides of a partition get writes', () => {
   const run = runOf('AQBQiG3Bq4LAAAEBDfOuYEBFWZPgwGRp');
 
   test('the captions say that the leader counted what it had only sent', () => {
-    const [own, other] = captionsOf(run, 'countSentAsAcked').sides;
+    const [own, other] = sidesOf(run, 'countSentAsAcked').sides;
     const [waited, counted] = [
       'S4 waited for acknowledgments',
       'S4 counted each request that it sent as an acknowledgment',
@@ -100,9 +91,10 @@ describe('when both sides of a partition get writes', () => {
   });
 
   test('the two entries that were applied at one index are outlined, once that has happened', () => {
-    const { runs } = captionsOf(run, 'noTruncate');
+    const { runs } = sidesOf(run, 'noTruncate');
     const { start, end } = runs.contrast.scene!;
-    const outlined = (side: number, time: number) => sideView(runs, side, time, 'ring').wrongEntries;
+    const outlined = (side: number, time: number) =>
+      sideView(runs, side, frameAt(runs.traces[side], time)).wrongEntries;
     expect(outlined(1, end)).toEqual([
       { server: 4, index: 2 },
       { server: 3, index: 2 },
@@ -112,16 +104,16 @@ describe('when both sides of a partition get writes', () => {
 });
 
 test.each([
-  ['lengthOnly', 'S3 voted for S2, whose log was behind.'],
+  ['lengthOnly', 'S5 voted for S2, whose log was behind.'],
   ['countSentAsAcked', 'S1 counted each request that it sent as an acknowledgment.'],
 ])('without %s, the caption says how two entries came to be applied at one index', (rule, cause) => {
-  const { sides } = captionsOf(runOf('AehKtQ6Q6GJng-MBRFMIvghgAA-MBHGXp6-MBLFfqsMAAG0a_RY-Uw'), rule);
+  const { sides } = sidesOf(runOf('AehKtQ6Q6GJng-MBRFMIvghgAA-MBHGXp6-MBLFfqsMAAG0a_RY-Uw'), rule);
   expect(sides[1].caption).toContain(cause);
   for (const { caption, record } of sides) expect(falseSentences(caption, record)).toEqual([]);
 });
 
 test('with two leaders in one term, the captions name a voter that both of them counted', () => {
-  const { sides } = captionsOf(runOf('AQBQiUnBqQENsNQA7VzAgIqYagFgOY8'), 'voteTwice');
+  const { sides } = sidesOf(runOf('AQBQiUnBqQENsNQA7VzAgIqYagFgOY8'), 'voteTwice');
   expect(sides[1].caption).toMatch(/^S[12] voted a second time, for S5\. S3 and S5 both/);
 });
 
@@ -129,14 +121,14 @@ describe('after a comparison of two leaders in one term', () => {
   const run = runOf('AcFACzSRCGNxIAwl36AoUBq_iBAAB8YCOQAAdwpq66g37qybjE_xgJbAeYo');
 
   test('the outcome gives way once a later term has a leader', () => {
-    expect(captionsOf(run, 'voteTwice').sides[0].caption).toContain('Nobody has won term 3');
-    expect(captionsOf(run, 'voteTwice', 150_000).sides[0].caption).toBe('');
+    expect(sidesOf(run, 'voteTwice').sides[0].caption).toContain('Nobody has won term 3');
+    expect(sidesOf(run, 'voteTwice', { later: 150_000 }).sides[0].caption).toBe('');
   });
 
-  test('a phone shows the logs once the reader sends a write', () => {
-    const { runs } = captionsOf(run, 'voteTwice');
+  test('the logs are shown once the reader sends a write', () => {
+    const { runs } = sidesOf(run, 'voteTwice');
     const times = [runs.contrast.scene!.end, run.actions.at(-1)!.at];
-    expect(times.map((time) => sideView(runs, 0, time, null).arrangement)).toEqual(['ring', 'rows']);
+    expect(times.map((time) => sideView(runs, 0, frameAt(runs.traces[0], time)).arrangement)).toEqual(['ring', 'rows']);
   });
 });
 
@@ -154,10 +146,35 @@ test('a comparison doesn’t depend on how far the reader’s run has been simul
 });
 
 test('the logs are drawn if a client writes, even if no action started it', () => {
-  const hasLogs = (link: string) => {
-    const { runs } = captionsOf(runOf(link), 'noElectionRestriction');
-    return (['ring', null] as const).map((one) => !sideView(runs, 0, 400_000, one).without?.includes('logs'));
+  const arrangementOf = (link: string) => {
+    const { runs } = sidesOf(runOf(link), 'noElectionRestriction');
+    return sideView(runs, 0, frameAt(runs.traces[0], 400_000)).arrangement;
   };
-  expect(hasLogs('AQDXhwskAK9f')).toEqual([true, true]);
-  expect(hasLogs('AQBAAP-4')).toEqual([false, false]);
+  expect(['AQDXhwskAK9f', 'AQBAAP-4'].map(arrangementOf)).toEqual(['rows', 'ring']);
 });
+
+test('each rule’s row has its own sentence', () => {
+  const { needed } = checkRulesPanel(runOf('AQQRKbczAgIbQy9-LaEtxG5l8xNcHQEVlAr-Nj7whVJdARwYrnlAuZQ'));
+  const leads = needed.map(({ decision }) => decision && en.dialogs.comparison.decision(decision));
+  expect(new Set(leads).size).toBe(needed.length);
+  expect(needed.length).toBeGreaterThan(4);
+});
+
+test.each([
+  [
+    'acceptStaleLeader',
+    'AfDFePbQqNX2x8YCioq5fgmKmH_GAjrB1H_jAS1R736yHw',
+    'S5 accepted S3’s request from an older term.',
+    5,
+  ],
+  ['overTruncate', 'AQLQ6U6cDQENpP0hBkmSAisxkEgI7YmRGANsg6ltEgJK6Aw', 'S2 deleted entries that didn’t conflict', 2],
+])(
+  'without %s, the caption names the server that deleted an entry, and the picture shows it',
+  (rule, link, cause, id) => {
+    const { caption, moment } = sidesOf(runOf(link), rule).sides[1];
+    expect(caption).toContain(cause);
+    expect(phoneMarksOf(moment).filter(({ key }) => new RegExp(`^cell ${id} .* deleted$`).test(key))).toMatchObject([
+      { opacity: 1 },
+    ]);
+  },
+);

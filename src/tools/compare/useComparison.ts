@@ -1,51 +1,56 @@
 /** Reads the comparison from the store. */
 import { useMemo } from 'react';
-import { isRuleOn, optionOfRule } from '../../engine/protocols/rule-state';
+import { isRuleOn } from '../../engine/protocols/rule-state';
+import { type ComparedRuns, compareNearMiss, compareRuns } from '../../engine/trace/compare/compared-runs';
 import type { Trace } from '../../engine/trace/trace-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { type AppState, comparedBranch, useAppState, useAppStore } from '../../store';
 import { shallowEqual } from '../../store/shallow-equal';
 import { useBranchName } from '../branches/useBranchName';
-import { type ComparedRuns, compareRuns } from './compared-runs';
+import { useRuleName } from './useRuleName';
 
 /** The latest result for each of the reader's traces, because the pane and the export both ask for it. */
-const known = new WeakMap<Trace, { readonly inputs: readonly unknown[]; readonly runs: ComparedRuns }>();
+const known = new WeakMap<Trace, { readonly inputs: readonly unknown[]; readonly runs: ComparedRuns | null }>();
 
+/** Null if there's no comparison, or if its link names bad luck that doesn't fit the run. */
 export function comparedRunsOf(state: AppState): ComparedRuns | null {
   const { run, trace, group } = state.session;
   const { comparison } = state.view;
   const branch = comparedBranch(state)?.run;
   const other = comparison?.rule
-    ? { rule: comparison.rule }
+    ? { rule: comparison.rule, luck: comparison.luck }
     : branch && comparison && { branch, before: comparison.run };
   if (!other) return null;
   const inputs = [run, group, ...Object.values(other)];
   const cached = known.get(trace);
   if (cached !== undefined && shallowEqual(cached.inputs, inputs)) return cached.runs;
-  const runs = compareRuns(run, group, trace, other);
+  const runs =
+    comparison?.luck === undefined
+      ? compareRuns(run, group, trace, other)
+      : compareNearMiss(trace, comparison.rule, comparison.luck);
   known.set(trace, { inputs, runs });
   return runs;
 }
 
-/** Null until the safety monitor has loaded and a link's time has been simulated. */
-export function useComparedRuns(): ComparedRuns | null {
+/** Undefined until the safety monitor has loaded and a link's time has been simulated. */
+export function useComparedRuns(): ComparedRuns | null | undefined {
   const store = useAppStore();
   return useAppState((state) =>
-    state.session.trace.companion === null || store.goal() !== null ? null : comparedRunsOf(state),
+    state.session.trace.companion === null || store.goal() !== null ? undefined : comparedRunsOf(state),
   );
 }
 
 /** The titles of the two sides, the reader's first. */
 export function useSideTitles(): readonly string[] {
-  const { comparison: texts, switches, options } = useTexts(DIALOG_TEXTS);
+  const { comparison: texts } = useTexts(DIALOG_TEXTS);
   const nameOf = useBranchName();
   const rule = useAppState(({ view }) => view.comparison?.rule);
   const branch = useAppState(comparedBranch);
-  const run = useAppState(({ session }) => session.run);
-  const option = rule === undefined ? undefined : optionOfRule(rule);
-  const other =
-    rule === undefined
-      ? branch && texts.branch(nameOf(branch), branch.waiting.length)
-      : texts.title(rule, option ? options[option] : switches[rule].name, !isRuleOn(run, rule));
-  return useMemo(() => [texts.yours, other ?? ''], [texts, other]);
+  const isOn = useAppState(({ session }) => rule !== undefined && isRuleOn(session.run, rule));
+  const isNearMiss = useAppState(({ view }) => view.comparison?.luck !== undefined);
+  const label = useRuleName();
+  const titled = (has: boolean) => (rule === undefined ? '' : texts.title(rule, label(rule), has));
+  const own = isNearMiss ? titled(isOn) : texts.yours;
+  const other = branch ? texts.branch(nameOf(branch), branch.waiting.length) : titled(!isOn);
+  return useMemo(() => [own, other], [own, other]);
 }

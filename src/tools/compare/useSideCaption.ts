@@ -1,9 +1,9 @@
+import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import { DIALOG_TEXTS, type DialogTexts, EXPLANATION_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
 import { useNarrator } from '../../views/explain/load-narrator';
 import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
-import type { ComparedRuns } from './compared-runs';
 import { outcomeOf } from './outcome';
 
 /** Returns a function that captions one side with its outcome, or else with the sandbox's usual narration. */
@@ -19,7 +19,8 @@ export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Fram
     const hasMovedOn = runs.traces[0].run.actions.some(({ at }) => at > since && at <= frame.time);
     const outcome = hasMovedOn ? '' : outcomeOf(runs, side, frame, { comparison, safety });
     if (outcome !== '') return outcome;
-    if (hasSituations(trace)) return narrateSituation(trace, frame, { texts, narrator, isOwn: side === 0 }).says;
+    if (hasSituations(trace))
+      return narrateSituation(trace, frame, { texts, narrator, isOwn: side === 0 && !runs.nearMiss }).says;
     const latest = transitionAt(trace, frame.time);
     return latest === null ? '' : texts.pane.sentence(narrator.step(trace, latest));
   };

@@ -17,6 +17,7 @@ import { FailureLink } from '../algorithm/FailureLink';
 import { NeededRulesSection } from '../compare/NeededRulesSection';
 import { RuleConsequence } from '../compare/RuleConsequence';
 import { useNeededRules } from '../compare/useNeededRules';
+import { useRuleName } from '../compare/useRuleName';
 import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
 import { Fold } from './Fold';
 import { NumericOptions, OptionSwitch, SnapshotOption } from './RaftOptionFields';
@@ -67,11 +68,8 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   });
   const hasOptions = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setOptions'));
   const asksFor = (name: OnOffOption) => task.toLowerCase().includes(optionWords[name].toLowerCase());
-  const { found, listed } = useListedRules(all);
-  const nameOf = (id: string) => {
-    const option = optionOfRule(id);
-    return option ? optionWords[option] : switches[id].name;
-  };
+  const { found, listed } = useListedRules();
+  const nameOf = useRuleName();
   const row = (id: string) => {
     const [option, name] = [optionOfRule(id), nameOf(id)];
     const needed = found.phase === 'done' ? found.needed.find(({ rule }) => rule === id) : undefined;
@@ -80,7 +78,7 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
       <div key={id} ref={id === first || (option && asksFor(option)) ? scrollIntoViewRef : undefined}>
         {option ? <OptionSwitch name={option} /> : <Rule id={id} on={!off.includes(id)} onChange={toggle} />}
         {needed ? (
-          <RuleConsequence {...needed} name={name} />
+          <RuleConsequence {...needed} />
         ) : (
           <RuleFoot id={id} name={name} scenario={counterexampleScenarioIdFor(protocol, id)} onClose={onClose} />
         )}
@@ -136,16 +134,23 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   );
 }
 
-/** The rules that the run depended on. One stays listed after the reader turns it off, so that its switch doesn't move. */
-function useListedRules(all: readonly string[]) {
+/**
+ * The rules that the run depended on or, if it violates safety, the ones that are off. A rule stays listed after the
+ * reader turns it off, so that its switch doesn't move.
+ */
+function useListedRules() {
   const found = useNeededRules();
   const [listed, setListed] = useState<readonly string[]>([]);
-  const order = [...CORE_RULES, ...all, 'stickyLeader'];
-  const added = (found.phase === 'done' ? found.needed : [])
-    .map(({ rule }) => rule)
-    .filter((rule) => !listed.includes(rule))
-    .sort((a, b) => order.indexOf(a) - order.indexOf(b));
-  if (added.length > 0) setListed([...listed, ...added]);
+  if (found.phase === 'done') {
+    const next = [
+      ...new Set([
+        ...(found.broken ? [] : listed),
+        ...found.needed.map(({ rule }) => rule),
+        ...(found.broken?.off ?? []),
+      ]),
+    ];
+    if (String(next) !== String(listed)) setListed(next);
+  }
   return { found, listed };
 }
 

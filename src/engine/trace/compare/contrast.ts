@@ -7,19 +7,18 @@ import { clusterAt, forkTrace, transitionsBetween } from '../trace-operations';
 import type { Trace } from '../trace-types';
 import { findDisruption, findHarm, type RunHarm } from './harm';
 import { aftermathOf, replay, timeoutAt } from './replay';
-import { findRuleDecision, type RuleDecision } from './rule-decisions';
+import { findRuleDecisions, LEADER_RULES, type RuleDecision } from './rule-decisions';
 
-/** The rules that keep a leader in place, rather than keeping the cluster safe. */
-export const protectsLeader = (rule: string): boolean => rule === 'noPreVote' || rule === 'stickyLeader';
+export const protectsLeader = (rule: string): boolean => LEADER_RULES.some((one) => one === rule);
 
 export const isInTheLogs = (harm: RunHarm | null): boolean =>
-  harm?.type === 'lostWrite' || harm?.type === 'differentCommands' || harm?.type === 'differentLogs';
+  harm !== null && !['twoLeaders', 'deposed', 'wrongAnswer', 'violation'].includes(harm.type);
 
 export interface Contrast {
   /** What goes wrong in each run, the reader's first. */
   readonly harms: readonly (RunHarm | null)[];
-  /** The switched rule's decision that matters, or null if there's none to point to. */
-  readonly decision: RuleDecision | null;
+  /** The decision that led to each run's outcome, or null if there's none to point to. */
+  readonly decisions: readonly (RuleDecision | null)[];
   /** The stretch to show, or null if no server or client does anything different up to `comparedUntil`. */
   readonly scene: ContrastScene | null;
   /** Infinity if the runs are identical. */
@@ -40,10 +39,11 @@ export interface ContrastScene {
  *
  * @param traces the reader's run and the other one, both with their safety monitors. Neither is extended.
  * @param rule the rule that's switched in the other run, or null if it's a branch
+ * @param looksFurther whether to search past the aftermath of the last action if nothing has turned up by then
  */
-export function contrastOf(traces: readonly Trace[], rule: string | null): Contrast {
+export function contrastOf(traces: readonly Trace[], rule: string | null, looksFurther = true): Contrast {
   const from = earliestDivergenceTime(traces[0].run, traces[1].run);
-  if (!Number.isFinite(from)) return { harms: [null, null], decision: null, scene: null, comparedUntil: from };
+  if (!Number.isFinite(from)) return { harms: [null, null], decisions: [null, null], scene: null, comparedUntil: from };
   const shared = forkTrace(traces[0], traces[1].run);
   const both = traces.map(({ run }) => forkTrace(shared, run));
   const acted = Math.max(...both.map(({ run }) => lastActionTime(run)));
@@ -51,7 +51,7 @@ export function contrastOf(traces: readonly Trace[], rule: string | null): Contr
   const soon = contrastUntil(both, rule, from, acted, acted + aftermathOf(both[0]));
   const isFound = rule === null ? soon.scene !== null : soon.harms.some((harm) => harm !== null);
   // On a lossy network, a rule may first matter long after the last action.
-  return isFound ? soon : contrastUntil(both, rule, from, acted, RUN_LIMITS.time);
+  return isFound || !looksFurther ? soon : contrastUntil(both, rule, from, acted, RUN_LIMITS.time);
 }
 
 function contrastUntil(
@@ -74,18 +74,20 @@ function contrastUntil(
   const harm = harms[both.indexOf(without)] ?? harms[both.indexOf(withRule)];
   const partings = partingsOf(both, from, harm?.at ?? comparedUntil);
   const parting = harm === null ? partings[0] : (partings.at(-1) ?? harm.at);
-  if (parting === undefined) return { harms, decision: null, scene: null, comparedUntil };
+  if (parting === undefined) return { harms, decisions: [null, null], scene: null, comparedUntil };
   const timeout = timeoutAt(own, parting);
   const { latency } = clusterAt(own, parting).network.quality;
   // Entries that are still in flight would cover the logs that show the harm.
   const landing = isInTheLogs(harm) ? latency.max - latency.min : 0;
   const end = harm ? harm.at + landing : Math.min(comparedUntil, Math.max(parting, acted) + 2 * timeout);
-  // A decision can take a round trip or two to change what a server stores.
-  const decision =
-    rule === null ? null : findRuleDecision(rule, [withRule, without], parting - timeout / 2, harm?.at ?? end, harm);
-  const decidedAt = Math.min(parting, decision?.at ?? parting);
+  // Without a harm to trace back, look near the parting. A decision can take a round trip or two to show.
+  const since = harm === null ? parting - timeout / 2 : from;
+  const found =
+    rule === null ? [null, null] : findRuleDecisions(rule, [withRule, without], since, harm?.at ?? end, harm);
+  const decisions = withRule === own ? found : found.toReversed();
+  const decidedAt = harm?.type === 'deposed' ? parting : (found[1]?.at ?? Math.min(parting, found[0]?.at ?? parting));
   const start = Math.max(0, decidedAt - latency.max);
-  return { harms, decision, scene: { start, decidedAt, end }, comparedUntil };
+  return { harms, decisions, scene: { start, decidedAt, end }, comparedUntil };
 }
 
 /** What a transition leaves visible of its server, or of the client that it answers. */

@@ -20,7 +20,7 @@ export interface RequestName {
 /** The facts of each kind of harm. A null `write` stands for an entry that isn't a client's write, such as a no-op. */
 export interface HarmFacts {
   /** A leader committed the write, and no server has it anymore. `isByHand` is false for an automatic client's write. */
-  lostWrite: { readonly write: RequestName; readonly isByHand: boolean };
+  lostWrite: { readonly write: RequestName; readonly isByHand: boolean; readonly index: LogIndex; readonly term: Term };
   twoLeaders: { readonly servers: readonly ServerId[]; readonly term: Term };
   /** A leader doesn't have an entry that was committed in an earlier term. */
   missingEntry: { readonly leader: ServerId; readonly index: LogIndex; readonly write: string | null };
@@ -122,7 +122,7 @@ function lostWrite(trace: RaftTrace, from: Microseconds, end: Microseconds): Raf
       const write = writeOf(entry);
       if (write === null || ![...committed.values()].some((log) => log !== null && holds(log, entry))) continue;
       if ([...logs, ...finalLogs].some((log) => hasWrite(log, write))) continue;
-      return { type: 'lostWrite', at, write, isByHand: isByHand(trace, write) };
+      return { type: 'lostWrite', at, write, isByHand: isByHand(trace, write), index: entry.index, term: entry.term };
     }
   }
   return null;

@@ -1,144 +1,159 @@
-/** Finds the events in which a rule that can be switched off decides something. */
-import { entryAt, type Log, type ServerId, termAt } from '../../cluster-model';
-import type { RuleId, RuleSwitch } from '../../raft';
+/** Finds the event in which a rule, or its absence, decided how a run turned out. */
+import type { ServerId } from '../../cluster-model';
+import { LIVENESS_RULES, RULE_SWITCHES, type RuleId, type RuleSwitch } from '../../raft';
 import { isUpToDate } from '../../raft/log';
-import type { AnyTransition, Microseconds } from '../../sim';
-import type { ServerSummary } from '../../sim/raft-types';
-import { clusterAt, transitionAt, transitionsBetween } from '../trace-operations';
+import { type AnyTransition, advanceCluster, type Microseconds, type Transition } from '../../sim';
+import { clusterAt, traceObserverAt, transitionAt, transitionsBetween } from '../trace-operations';
 import type { RaftTrace, Trace } from '../trace-types';
-import { hasWrite, type RunHarm } from './harm';
+import { violationsOf } from '../trace-violations';
+import type { RunHarm } from './harm';
 
-interface Decision {
-  /** The switches that take this decision away. */
-  readonly switches: readonly RuleSwitch[];
-  /** The message that the decision is about. */
-  readonly on: string;
-  /** What the server does instead. */
-  readonly instead: readonly RuleId[];
-}
+export type SafetyRule = Exclude<RuleSwitch, (typeof LIVENESS_RULES)[number]>;
 
-const ACCEPTS: readonly RuleId[] = ['appendEntries', 'acceptHeartbeat', 'keepEntries'];
+export const SAFETY_RULES = RULE_SWITCHES.filter(
+  (rule): rule is SafetyRule => !LIVENESS_RULES.some((one) => one === rule),
+);
 
-const DECISIONS = {
-  refuseSecondVote: {
-    switches: ['voteTwice', 'noPersistVote', 'sameTermClearsVote'],
-    on: 'RequestVote',
-    instead: ['grantVote'],
-  },
-  refuseStaleLog: {
-    switches: ['noElectionRestriction', 'lengthOnly', 'lastTermOnly'],
-    on: 'RequestVote',
-    instead: ['grantVote'],
-  },
-  failConsistencyCheck: { switches: ['noConsistencyCheck'], on: 'AppendEntries', instead: ACCEPTS },
-  truncateConflict: { switches: ['noTruncate'], on: 'AppendEntries', instead: ['keepEntries'] },
-  refuseOlderTerm: { switches: ['acceptStaleLeader'], on: 'AppendEntries', instead: ACCEPTS },
-  holdBackOldTerm: { switches: ['commitOldTerm'], on: 'AppendEntriesResponse', instead: ['commitByCounting'] },
-} as const satisfies Partial<Record<RuleId, Decision>>;
+/** The rules that keep a leader in place, rather than keeping the cluster safe. */
+export const LEADER_RULES = ['noPreVote', 'stickyLeader'] as const;
 
-type MessageRule = keyof typeof DECISIONS;
+export type DecidingRule = SafetyRule | (typeof LEADER_RULES)[number];
 
-/** Waiting for acknowledgments is a decision too, but no event of the run that has the rule marks it. */
-export type DecidingRule = MessageRule | 'awaitAcknowledgments';
-
-const decisionsIn = ({ rules, flight }: AnyTransition) =>
-  (Object.keys(DECISIONS) as MessageRule[]).filter(
-    (rule) => rules.includes(rule) && flight?.packet.type === DECISIONS[rule].on,
-  );
-
-/** The switches of the rules that acted in this event. */
-export const switchesThatActed = (transition: AnyTransition): readonly RuleSwitch[] =>
-  decisionsIn(transition).flatMap((rule) => DECISIONS[rule].switches);
-
-/** A decision that `server` made about a message from `sender`. */
+/** What `server` did because the rule was on or off. `sender` is 0 unless it was handling another server's message. */
 export interface RuleDecision {
   readonly rule: DecidingRule;
+  readonly isOn: boolean;
   readonly at: Microseconds;
   readonly server: ServerId;
   readonly sender: ServerId;
-  /** The run in which it's made. In `both`, the same server faces the same choice at once and decides differently. */
-  readonly madeIn: 'withRule' | 'withoutRule' | 'both';
 }
 
+/** The rules whose work shows in an event, each with what the event reports and the message that it handles. */
+const REPORTED: { readonly [Rule in DecidingRule]?: readonly [RuleId, string | undefined] } = {
+  voteTwice: ['refuseSecondVote', 'RequestVote'],
+  noElectionRestriction: ['refuseStaleLog', 'RequestVote'],
+  lengthOnly: ['refuseStaleLog', 'RequestVote'],
+  lastTermOnly: ['refuseStaleLog', 'RequestVote'],
+  noConsistencyCheck: ['failConsistencyCheck', 'AppendEntries'],
+  noTruncate: ['truncateConflict', 'AppendEntries'],
+  acceptStaleLeader: ['refuseOlderTerm', 'AppendEntries'],
+  commitOldTerm: ['holdBackOldTerm', 'AppendEntriesResponse'],
+  noPreVote: ['askPreVote', undefined],
+  stickyLeader: ['ignoreWhileLed', 'RequestVote'],
+};
+
+/** The switches of the rules that acted in this event. */
+export const switchesThatActed = ({ rules, flight }: AnyTransition): string[] =>
+  Object.entries(REPORTED).flatMap(([rule, [id, on]]) =>
+    rules.includes(id) && flight?.packet.type === on ? rule : [],
+  );
+
 /**
- * The rule's first decision between two times. It prefers one that both runs face, and among those, one that leads to
- * the harm.
+ * The decisions that set two runs apart between two times, in the run with the rule and in the run without it.
+ *
+ * @param harm what goes wrong in the run without the rule
  */
-export function findRuleDecision(
-  rule: string,
-  [withRule, without]: readonly Trace[],
+export function findRuleDecisions(
+  named: string,
+  traces: readonly Trace[],
   from: Microseconds,
   until: Microseconds,
   harm: RunHarm | null,
-): RuleDecision | null {
-  if (rule === 'countSentAsAcked' && harm !== null)
-    return findEarlyCommit(harm, withRule as RaftTrace, without as RaftTrace, from, until);
-  const found = transitionsBetween(withRule, from, until).flatMap((transition) =>
-    decisionsIn(transition).flatMap((deciding): RuleDecision | [] => {
-      const { switches, instead }: Decision = DECISIONS[deciding];
-      const { at, server, flight, before } = transition;
-      if (!switches.some((one) => one === rule) || server === null || flight === null) return [];
-      const twin = transitionAt(without, at);
-      const isReversed =
-        twin?.at === at &&
-        twin.server === server &&
-        twin.flight?.sentAt === flight.sentAt &&
-        twin.before?.log?.index === before?.log?.index &&
-        !twin.rules.includes(deciding) &&
-        instead.some((one) => twin.rules.includes(one));
-      return { rule: deciding, at, server, sender: flight.packet.from, madeIn: isReversed ? 'both' : 'withRule' };
-    }),
-  );
-  const inBoth = found.filter(({ madeIn }) => madeIn === 'both');
-  // Two candidates may also vote for each other, but the story is the voter that both of them counted.
-  const forSecondLeader = ({ server, sender }: RuleDecision) =>
-    harm?.type === 'twoLeaders' && sender === transitionAt(without, harm.at)?.server && !harm.servers.includes(server);
-  const isAboutVotes = harm !== null && DECISIONS.refuseStaleLog.switches.some((one) => one === rule);
-  return (
-    inBoth.find(forSecondLeader) ??
-    inBoth[0] ??
-    (isAboutVotes ? findStaleVote(without as RaftTrace, from, until) : null) ??
-    found[0] ??
-    null
-  );
+): (RuleDecision | null)[] {
+  const rule = [...SAFETY_RULES, ...LEADER_RULES].find((one) => one === named);
+  if (rule === undefined || !traces[0].kit.hasListing) return [null, null];
+  const [withRule, without] = traces as RaftTrace[];
+  const acted = transitionsBetween(withRule, from - 1, until).filter((one) => switchesThatActed(one).includes(rule));
+  const twinOf = ({ at, server, flight }: Transition, trace: RaftTrace) => {
+    const twin = transitionAt(trace, at);
+    return twin?.at === at && twin.server === server && twin.flight?.sentAt === flight?.sentAt ? twin : undefined;
+  };
+  const find = (): (Transition | undefined)[] => {
+    if (rule === 'noPreVote' || rule === 'stickyLeader')
+      return [acted.findLast((one) => harm?.type === 'deposed' && [one.server, senderIn(one)].includes(harm.by))];
+    const violation = violationsOf(without).find(({ at }) => at >= from);
+    if (harm === null || violation === undefined) {
+      const reversed = acted.find((one) => ACCEPTS.some((id) => twinOf(one, without)?.rules.includes(id)));
+      const twin = reversed && twinOf(reversed, without);
+      return twin && !switchesThatActed(twin).includes(rule) ? [reversed, twin] : [acted[0]];
+    }
+    const misstep = sharedVoter(rule, without, harm, from) ?? lastChance(without, rule, true, from, violation.at);
+    const twin = misstep && twinOf(misstep, withRule);
+    return [
+      twin && acted.includes(twin) ? twin : (lastChance(withRule, rule, false, from, violation.at) ?? acted.at(-1)),
+      misstep,
+    ];
+  };
+  const found = find();
+  return [true, false].map((isOn, side) => {
+    const event = found[side];
+    return event?.server ? { rule, isOn, at: event.at, server: event.server, sender: senderIn(event) } : null;
+  });
 }
 
-/** The first vote that helps a candidate win although its log is behind the voter's. */
-function findStaleVote(without: RaftTrace, from: Microseconds, until: Microseconds): RuleDecision | null {
-  const reigns = without.spans.flat().filter((span) => span.role === 'leader' && span.from <= until);
-  for (const { at, server, flight, before, rules } of transitionsBetween(without, from, until)) {
-    const packet = flight?.packet;
-    if (packet?.type !== 'RequestVote' || server === null || before === null || !rules.includes('grantVote')) continue;
-    const isBehind = !isUpToDate(packet.lastLogTerm, packet.lastLogIndex, before.log);
-    if (isBehind && reigns.some(({ server, term }) => server === packet.from && term === packet.term))
-      return { rule: 'refuseStaleLog', at, server, sender: packet.from, madeIn: 'withoutRule' };
+/** What a server does instead when one of the rules in `REPORTED` is off. */
+const ACCEPTS: readonly RuleId[] = ['grantVote', 'appendEntries', 'acceptHeartbeat', 'keepEntries', 'commitByCounting'];
+
+const senderIn = ({ flight }: Transition): ServerId =>
+  flight === null || flight.packet.type === 'ClientRequest' ? 0 : flight.packet.from;
+
+/**
+ * The last event before which switching the rule still changes whether safety is violated by `until`. Switching it just
+ * after that event doesn't, which proves that the event mattered and that it depended on the rule.
+ */
+function lastChance(trace: RaftTrace, rule: SafetyRule, isOn: boolean, from: Microseconds, until: Microseconds) {
+  // Comparing only lengths also denies votes that Raft would grant, but that isn't what breaks safety.
+  const events = transitionsBetween(trace, from - 1, until).filter(
+    (one) => rule !== 'lengthOnly' || judgesStaleLog(one),
+  );
+  const changesOutcome = (i: number) => isSafeIfSwitched(trace, rule, isOn, events[i].at - 1, until) === isOn;
+  if (events.length === 0 || !changesOutcome(0)) return undefined;
+  let [early, late] = [0, events.length];
+  while (late - early > 1) {
+    const middle = (early + late) >> 1;
+    if (changesOutcome(middle)) early = middle;
+    else late = middle;
   }
-  return null;
+  return events[early];
 }
 
-/** The moment when a leader commits the harm's entry by counting a server that doesn't have it. */
-function findEarlyCommit(
-  harm: RunHarm,
-  withRule: RaftTrace,
-  without: RaftTrace,
-  from: Microseconds,
-  until: Microseconds,
-): RuleDecision | null {
-  const isCommitted = ({ log, commitIndex }: ServerSummary) =>
-    harm.type === 'lostWrite'
-      ? hasWrite(entryAt(log, commitIndex) ?? log, harm.write)
-      : 'index' in harm && commitIndex >= harm.index;
-  const { at, server, after } =
-    transitionsBetween(without, from, until).find(
-      ({ before, after }) => before !== null && after?.role === 'leader' && isCommitted(after) && !isCommitted(before),
-    ) ?? {};
-  if (at === undefined || !server || !after) return null;
-  const index = after.commitIndex;
-  const hasEntry = (log: Log) => termAt(log, index) === after.currentTerm;
-  const { hosts } = clusterAt(without, at);
-  const { matchIndex } = hosts[server - 1].server;
-  const missing = hosts.find(({ server: { id, log } }) => matchIndex[id] >= index && !hasEntry(log));
-  const twin = clusterAt(withRule, at).hosts[server - 1].server;
-  if (missing === undefined || twin.role !== 'leader' || !hasEntry(twin.log) || twin.commitIndex >= index) return null;
-  return { rule: 'awaitAcknowledgments', at, server, sender: missing.server.id, madeIn: 'both' };
+function judgesStaleLog({ flight, before, rules }: Transition): boolean {
+  const packet = flight?.packet;
+  if (packet?.type !== 'RequestVote' || !rules.some((id) => id === 'grantVote' || id === 'refuseStaleLog'))
+    return false;
+  return before !== null && !isUpToDate(packet.lastLogTerm, packet.lastLogIndex, before.log);
+}
+
+/** Switches the rule in a copy of the cluster, because one more action could delay the events after it. */
+function isSafeIfSwitched(trace: RaftTrace, rule: SafetyRule, isOn: boolean, after: Microseconds, until: Microseconds) {
+  const companion = traceObserverAt(trace, after)?.clone() ?? null;
+  const cluster = trace.kit.copy(clusterAt(trace, after));
+  const switchRule = () => {
+    const others = cluster.options.off.filter((one) => one !== rule);
+    cluster.options = { ...cluster.options, off: isOn ? others : [...others, rule] };
+    for (const { server } of cluster.hosts) server.options = cluster.options;
+  };
+  switchRule();
+  advanceCluster(cluster, trace.run, until, (transition) => {
+    companion?.observe(transition, cluster);
+    if (transition.action?.type === 'setOptions') switchRule();
+  });
+  return violationsOf({ ...trace, companion }).every(({ at }) => at <= after);
+}
+
+/** Two candidates may also vote for each other, but the story is the voter that both of them counted. */
+function sharedVoter(rule: SafetyRule, trace: RaftTrace, harm: RunHarm, from: Microseconds) {
+  if (rule !== 'voteTwice' || harm.type !== 'twoLeaders') return undefined;
+  const { hosts } = clusterAt(trace, harm.at);
+  const isCounted = (id: ServerId) => harm.servers.every((one) => hosts[one - 1].server.votesGranted.includes(id));
+  return transitionsBetween(trace, from - 1, harm.at).find(
+    ({ server, before, after }) =>
+      server !== null &&
+      !harm.servers.includes(server) &&
+      isCounted(server) &&
+      [before, after].every(
+        (state) => state?.currentTerm === harm.term && harm.servers.includes(state.votedFor ?? 0),
+      ) &&
+      before?.votedFor !== after?.votedFor,
+  );
 }

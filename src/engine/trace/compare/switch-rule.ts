@@ -30,7 +30,7 @@ const SENDS = ['clientRequest', 'retryRequest', 'expireTimer', 'askVote', 'chang
  * The microsecond closest to `time`, going in one direction, in which nothing else happens. Anywhere else, one more
  * action would delay an event, and with it everything that follows.
  */
-function freeTimeFrom(time: Microseconds, direction: 1 | -1, { actions }: AnyRun, trace: Trace): Microseconds {
+export function freeTimeFrom(time: Microseconds, direction: 1 | -1, { actions }: AnyRun, trace: Trace): Microseconds {
   const lookahead = createLookaheadTrace(trace);
   let free = time;
   while (transitionAt(lookahead, free)?.at === free || actions.some(({ at }) => at === free)) free += direction;

@@ -1,7 +1,8 @@
 /** Texts for the rules that a run depended on, and for two runs side by side. */
+import type { LuckFacts, LuckStory, TestedRule } from '../../../engine/trace/compare/bad-luck';
 import type { HarmFacts, RaftHarm } from '../../../engine/trace/compare/harm';
-import type { DecidingRule } from '../../../engine/trace/compare/rule-decisions';
-import { formatInstant } from '../../format-numbers';
+import type { DecidingRule, RuleDecision, SafetyRule } from '../../../engine/trace/compare/rule-decisions';
+import { formatDuration, formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
 const { capital, server, servers } = commonPhrases;
@@ -49,27 +50,157 @@ const harms: { readonly [Type in keyof HarmFacts]: (facts: HarmFacts[Type], tens
 const clause = (harm: RaftHarm, isPast: boolean): string =>
   harms[harm.type](harm as never, (present, past) => (isPast ? past : present));
 
-type DecisionTexts = Readonly<Record<DecidingRule, (server: string, sender: string) => string>>;
-
-const withRule: DecisionTexts = {
-  refuseSecondVote: (voter, candidate) => `${voter} had already voted, so it denied ${candidate} its vote.`,
-  refuseStaleLog: (voter, candidate) => `${voter} wouldn’t vote for ${candidate}, whose log was behind.`,
-  failConsistencyCheck: (follower, leader) => `${follower}’s log didn’t match, so it rejected ${leader}’s request.`,
-  truncateConflict: (follower, leader) => `${follower} deleted what conflicted with ${leader}’s log.`,
-  refuseOlderTerm: (follower, leader) => `${follower} rejected ${leader}’s request from an older term.`,
-  holdBackOldTerm: (leader) => `${leader} wouldn’t commit an entry from an earlier term by counting its replicas.`,
-  awaitAcknowledgments: (leader) => `${leader} waited for acknowledgments.`,
+/** What a server does because a rule is on, and what it does instead if the rule is off. */
+export type DecisionTexts = {
+  readonly [Rule in DecidingRule]: (
+    server: string,
+    sender: string,
+  ) => Rule extends SafetyRule ? [string, string] : [string];
 };
 
-const withoutRule: DecisionTexts = {
-  refuseSecondVote: (voter, candidate) => `${voter} voted a second time, for ${candidate}.`,
-  refuseStaleLog: (voter, candidate) => `${voter} voted for ${candidate}, whose log was behind.`,
-  failConsistencyCheck: (follower, leader) =>
+const staleVote = (voter: string, candidate: string): [string, string] => [
+  `${voter} wouldn’t vote for ${candidate}, whose log was behind.`,
+  `${voter} voted for ${candidate}, whose log was behind.`,
+];
+
+const decisions: DecisionTexts = {
+  voteTwice: (voter, candidate) => [
+    `${voter} had already voted, so it denied ${candidate} its vote.`,
+    `${voter} voted a second time, for ${candidate}.`,
+  ],
+  noElectionRestriction: staleVote,
+  lengthOnly: staleVote,
+  lastTermOnly: staleVote,
+  commitOldTerm: (leader) => [
+    `${leader} wouldn’t commit an entry from an earlier term by counting its replicas.`,
+    `${leader} committed an entry from an earlier term by counting its replicas.`,
+  ],
+  noConsistencyCheck: (follower, leader) => [
+    `${follower}’s log didn’t match, so it rejected ${leader}’s request.`,
     `${follower} accepted ${leader}’s request, although its log didn’t match.`,
-  truncateConflict: (follower, leader) => `${follower} kept an entry that conflicted with ${leader}’s log.`,
-  refuseOlderTerm: (follower, leader) => `${follower} accepted ${leader}’s request from an older term.`,
-  holdBackOldTerm: (leader) => `${leader} committed an entry from an earlier term by counting its replicas.`,
-  awaitAcknowledgments: (leader) => `${leader} counted each request that it sent as an acknowledgment.`,
+  ],
+  commitNoMin: (follower, leader) => [
+    `${follower} committed only what ${leader}’s request had checked.`,
+    `${follower} committed an entry that ${leader}’s request hadn’t checked.`,
+  ],
+  acceptStaleLeader: (follower, leader) => [
+    `${follower} rejected ${leader}’s request from an older term.`,
+    `${follower} accepted ${leader}’s request from an older term.`,
+  ],
+  quorumHalf: (id) => [
+    `${id} waited for more than half of the servers.`,
+    `${id} took half of the servers for a majority.`,
+  ],
+  noPersistVote: (id) => [`${id} wrote its vote to disk.`, `${id} didn’t write its vote to disk.`],
+  noPersistTerm: (id) => [`${id} wrote its term to disk.`, `${id} didn’t write its term to disk.`],
+  ackBeforeFsync: (id) => [
+    `${id} waited for its disk write to finish.`,
+    `${id} didn’t wait for its disk write to finish.`,
+  ],
+  sameTermClearsVote: (follower, leader) => [
+    `${follower} kept its vote when it heard from ${leader}.`,
+    `${follower} cleared its vote when it heard from ${leader}.`,
+  ],
+  noTruncate: (follower, leader) => [
+    `${follower} deleted what conflicted with ${leader}’s log.`,
+    `${follower} kept an entry that conflicted with ${leader}’s log.`,
+  ],
+  overTruncate: (follower, leader) => [
+    `${follower} kept the entries that didn’t conflict with ${leader}’s request.`,
+    `${follower} deleted entries that didn’t conflict with ${leader}’s request.`,
+  ],
+  countSentAsAcked: (leader) => [
+    `${leader} waited for acknowledgments.`,
+    `${leader} counted each request that it sent as an acknowledgment.`,
+  ],
+  countStaleReplies: (id, sender) => [
+    `${id} ignored ${sender}’s reply from an older term.`,
+    `${id} counted ${sender}’s reply from an older term.`,
+  ],
+  configJump: (leader) => [
+    `${leader} wouldn’t change several voters in one step.`,
+    `${leader} began to change several voters in one step.`,
+  ],
+  configBeforeNoop: (leader) => [
+    `${leader} wouldn’t change the membership before committing an entry from its own term.`,
+    `${leader} began a membership change before committing an entry from its own term.`,
+  ],
+  configOverlap: (leader) => [
+    `${leader} wouldn’t begin a membership change while another was in progress.`,
+    `${leader} began a membership change while another was in progress.`,
+  ],
+  readLocal: (leader) => [
+    `${leader} wouldn’t answer a read until it knew that it was still the leader.`,
+    `${leader} answered a read without checking that it was still the leader.`,
+  ],
+  readNoNoop: (leader) => [
+    `${leader} held a read until it could commit an entry from its own term.`,
+    `${leader} went ahead with a read before committing an entry from its own term.`,
+  ],
+  leaseDrift: (leader) => [`${leader} no longer relied on its lease.`, `${leader} relied on its lease for too long.`],
+  noDedup: (id) => [`${id} recognized a retry and skipped it.`, `${id} applied a retried command again.`],
+  snapshotRules: (follower, leader) => [
+    `${follower} checked ${leader}’s snapshot against its own log.`,
+    `${follower} installed ${leader}’s snapshot without checking it against its own log.`,
+  ],
+  matchWholeLog: (follower, leader) => [
+    `${follower} acknowledged only what ${leader}’s request had checked.`,
+    `${follower} acknowledged entries that ${leader}’s request hadn’t checked.`,
+  ],
+  noPreVote: (id) => [`${id} asked for pre-votes before increasing its term.`],
+  stickyLeader: (id, sender) => [`${id} ignored ${sender}’s vote request.`],
+};
+
+/** For each kind of near miss, what really happened, the bad luck as a condition, and the bad luck as a title. */
+export type LuckTexts = {
+  readonly [Type in keyof LuckFacts]: (
+    server: string,
+    facts: LuckFacts[Type],
+  ) => { readonly really: string; readonly ifNot: string; readonly whatIf: string };
+};
+
+const timedOut = (times: number) => (times === 1 ? 'timed out' : 'timed out twice');
+
+const luck: LuckTexts = {
+  tie: (id, { rival, left, hasWon }) => ({
+    really: `In your run, ${server(rival)} timed out with ${formatDuration(left)} still left on ${id}’s timer${hasWon ? ', and it won the election' : ''}.`,
+    ifNot: 'If they had timed out together',
+    whatIf: `What if ${server(rival)} and ${id} had timed out together?`,
+  }),
+  behind: (id, { timeouts }) => ({
+    really: `In your run, ${id} fell behind, but it caught up before its timer ran out.`,
+    ifNot: `If it had ${timedOut(timeouts)} first`,
+    whatIf: `What if ${id} had ${timedOut(timeouts)} before catching up?`,
+  }),
+  absent: (id, { timeouts }) => ({
+    really: `In your run, ${id} missed nothing while it was away.`,
+    ifNot: `If it had missed a write and then ${timedOut(timeouts)}`,
+    whatIf: `What if ${id} had missed a write and then ${timedOut(timeouts)}?`,
+  }),
+  blip: (id, { rival, leader }) => ({
+    really: `In your run, ${server(leader)} had its majority back before any follower timed out.`,
+    ifNot: `If ${server(rival)} and ${id} had timed out together`,
+    whatIf: `What if ${server(rival)} and ${id} had timed out together?`,
+  }),
+  cutOff: (id) => ({
+    really: `In your run, no write reached ${id} while it was a leader without a majority.`,
+    ifNot: 'If one had',
+    whatIf: `What if a write had reached ${id} while it was cut off?`,
+  }),
+};
+
+const told = (story: LuckStory) => luck[story.type](server(story.server), story as never);
+
+/** What a rule prevents. */
+const PREVENTED: Readonly<Record<keyof HarmFacts, string>> = {
+  lostWrite: 'a lost write',
+  twoLeaders: 'two leaders in one term',
+  missingEntry: 'a leader that’s missing a committed entry',
+  differentCommands: 'servers from applying different entries',
+  differentLogs: 'the logs from diverging',
+  leaderLosesEntries: 'a leader from losing its entries',
+  wrongAnswer: 'a wrong answer to a client',
+  deposed: 'a needless election',
 };
 
 const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
@@ -86,29 +217,38 @@ export const comparisonTexts = {
     consequence: (harm: RaftHarm): string => `Without this, ${clause(harm, false)}.`,
     seeWithout: 'See your run without it',
     seeWith: 'See your run with it',
-    none: 'This run happens to stay safe without any one rule, but other runs won’t.',
-    noneSoFar: 'The part of this run that was checked happens to stay safe without any one rule.',
-    suggestion: 'Try this: partition the network, write, wait for a new leader, and then heal the network.',
+    none: 'No single rule decided whether this run stayed safe, but other runs depend on each of them.',
     unchecked: 'Most rules that affect only availability weren’t checked.',
-    cut: {
-      long: (at: number): string => `This run is long, so nothing after ${formatInstant(at)} was checked.`,
-      broken: (at: number): string =>
-        `Your own run violates a safety property at ${formatInstant(at)}, so only the part before that was checked.`,
-    },
+    cut: (at: number): string => `This run is long, so nothing after ${formatInstant(at)} was checked.`,
+    missing: 'Rules that this run was missing',
+    broken: (at: number): string =>
+      `Your run violates a safety property at ${formatInstant(at)}, so it can’t show what the rules that are on prevent.`,
+  },
+  nearMiss: {
+    title: 'A rule that this run almost needed',
+    really: (story: LuckStory): string => told(story).really,
+    ifNot: ({ story, rule, harm }: { story: LuckStory; rule: TestedRule; harm: RaftHarm }): string =>
+      `${told(story).ifNot}, ${NAMES[rule]} is what would have prevented ${PREVENTED[harm.type]}.`,
+    whatIf: (story: LuckStory): string => told(story).whatIf,
+    see: 'See it with and without the rule',
+    back: 'Back to your run',
   },
 
   region: 'Two runs side by side',
   /** @param queued how many of the branch's actions are waiting for a leader. A comparison doesn't run them. */
   branch: (name: string, queued: number): string => (queued === 0 ? name : `${name}, without its queued requests`),
   yours: 'Your run',
-  title: (rule: string, label: string, isOn: boolean): string =>
-    `${isOn ? 'With' : 'Without'} ${NAMES[rule] ?? `“${label}”`}`,
+  title: (rule: string, label: string, isOn: boolean): string => {
+    const name = NAMES[rule] ?? `“${label}”`;
+    return isOn ? (/^\w+ing /.test(name) ? capital(name) : `With ${name}`) : `Without ${name}`;
+  },
   keep: 'Keep this run',
   keepOf: (title: string): string => `Keep this run: ${title}`,
   replay: 'Replay the difference',
   close: 'Close the comparison',
 
-  decisions: { withRule, withoutRule },
+  decision: ({ rule, isOn, server: id, sender }: RuleDecision): string =>
+    decisions[rule](server(id), server(sender))[isOn ? 0 : 1] ?? '',
   harm: (harm: RaftHarm): string => {
     const text = clause(harm, true);
     // A server's custom name keeps its spelling.
@@ -139,6 +279,7 @@ export const comparisonTexts = {
   sentences: (sentences: readonly string[]): string => sentences.join(' '),
 
   notes: {
+    dropped: (branch: string): string => `Your later actions are now only in branch ${branch}.`,
     identical: 'The two runs are identical so far.',
     same: (until: number): string => `The servers do the same in both runs, at least until ${formatInstant(until)}.`,
     harmless: (until: number): string =>
