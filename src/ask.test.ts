@@ -115,3 +115,14 @@ test.each(['S4: 2, non-voter', 'S4: 2 (nonvoting)', 'S4 (learner): 2', 'S4：2�
   'says that %j can’t be a nonvoter',
   (row) => expect(() => ask(`${TABLE}\n${row}`)).toThrow('no permanent nonvoters'),
 );
+
+test('terms that were only assumed don’t turn a possible story into an impossible one', () => {
+  const text = 'S1: 1 2\nS2: 1 2\nS3: 1 3\nelect S3';
+  const { run, time } = readRun(text);
+  expect(ask(text).possible.answer).toBe('yes');
+  for (const { possible } of [ask(text, { step: 'last' }), ask(linkTo(run, time))]) {
+    expect(possible.answer).toBe('yes');
+    expect(possible.why).toMatch(/assumed for the starting table.*election in term 4/);
+  }
+  expect(ask(text.replace('1 3', '1 3, term 3'), { step: 'last' }).possible.answer).toBe('no');
+});

@@ -91,9 +91,12 @@ type Told = Pick<AskReport, 'about' | 'notes' | 'happened'>;
 
 const NO_ANSWERS = { table: '', electable: [], servers: [], entries: [] };
 
-/** @param story the answer for the story that leads to the table, which takes the place of the table's own */
-function judge(table: LogTable | NotApplicable, told: Told, texts: Texts, story: Possibility | null = null): AskReport {
+/** Given the answer about a table, returns the answer for the story that leads to it, if that takes its place. */
+type StoryAnswer = (own?: Possibility) => Possibility | null;
+
+function judge(table: LogTable | NotApplicable, told: Told, texts: Texts, ofStory?: StoryAnswer): AskReport {
   if (typeof table === 'string') {
+    const story = ofStory?.() ?? null;
     const why = story === null ? texts.notApplicable[table] : texts.possibility(story);
     if (!told.happened?.length) throw new RangeError(why);
     return { ...told, ...NO_ANSWERS, possible: { answer: story?.answer ?? 'unknown', why } };
@@ -105,7 +108,7 @@ function judge(table: LogTable | NotApplicable, told: Told, texts: Texts, story:
     ...told,
     table: printTable(table),
     notes: assumed.length === 0 ? notes : [...notes, texts.assumed(assumed)],
-    ...reportOf({ ...answers, possible: story ?? answers.possible }, texts),
+    ...reportOf({ ...answers, possible: ofStory?.(answers.possible) ?? answers.possible }, texts),
   };
 }
 
@@ -113,7 +116,8 @@ function judge(table: LogTable | NotApplicable, told: Told, texts: Texts, story:
 function judgeRun(run: Run, time: Microseconds, start: LogTable | null, told: Told, texts: Texts): AskReport {
   const frame = frameAt(createTrace(run), time);
   const table = tableOfFrame(frame);
-  const story = table === 'ruleOff' ? null : possibilityOfStory(run, time, start && searchToEnd(possibilityOf(start)));
+  const story: StoryAnswer = (own) =>
+    table === 'ruleOff' ? null : possibilityOfStory(run, time, start && searchToEnd(possibilityOf(start)), own);
   if (typeof table !== 'string')
     return judge(table, { ...told, notes: [...told.notes, ...ignoredIn(frame, texts)] }, texts, story);
   const logs = logsOfFrame(frame);
@@ -149,7 +153,7 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   if (at > tableAt && (step !== undefined || typeof typed === 'string'))
     return judgeRun(run, at, typeof typed === 'string' ? null : typed, { about, ...told }, texts);
   if (step !== undefined) return judge(typed, { about, ...told }, texts);
-  const story = scene.hasImpossibleStart ? null : possibilityOfStory(run, at, null);
+  const story = () => (scene.hasImpossibleStart ? null : possibilityOfStory(run, at, null));
   return judge(typed, { about: at > tableAt ? texts.about.start : texts.about.table, ...told }, texts, story);
 }
 

@@ -1,7 +1,8 @@
 /** Uses a worker to find out whether a table of logs is possible and which entries are safe. */
-import { useEffect, useState } from 'react';
-import { type LogAnswers, type Possibility, SEARCH_EFFORT } from '../../engine/log-questions';
+import { useEffect, useMemo, useState } from 'react';
+import { type LogAnswers, possibilityOfStory, SEARCH_EFFORT } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
+import type { Microseconds, Run } from '../../engine/sim';
 import type { RunningJob, WorkerPool } from '../../workers';
 
 export type AnswerSearch =
@@ -58,5 +59,14 @@ export function impossibilityIn(search: AnswerSearch | null) {
   return search?.phase === 'done' && search.answers.possible.answer === 'no' ? search.answers.possible : null;
 }
 
-export const withPossibility = (search: AnswerSearch | null, possible: Possibility | null): AnswerSearch | null =>
-  search?.phase === 'done' && possible !== null ? { ...search, answers: { ...search.answers, possible } } : search;
+/**
+ * The answers about a run's logs at a given time, where "Can this happen?" covers the whole story. They wait for the
+ * answer about the start, which may replace theirs.
+ */
+export function useStoryAnswers(table: LogTable | null, run: Run, time: Microseconds, ofStart: AnswerSearch | null) {
+  const search = useLogAnswers(table);
+  const [start, own] = [ofStart, search].map((one) => (one?.phase === 'done' ? one.answers.possible : null));
+  const possible = useMemo(() => own && (possibilityOfStory(run, time, start, own) ?? own), [run, time, start, own]);
+  if (ofStart?.phase === 'searching') return ofStart;
+  return search?.phase === 'done' && possible ? { ...search, answers: { ...search.answers, possible } } : search;
+}

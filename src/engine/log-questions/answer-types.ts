@@ -25,6 +25,8 @@ export type Possibility =
       readonly after: LogIndex;
       /** The story's last term, if every possible story needs a term later than any in the table; otherwise null. */
       readonly laterTerm: Term | null;
+      /** Set if the answer is about the table that a story started from, whose assumed terms or votes don't fit it. */
+      readonly isAboutStart?: true;
     }
   | {
       readonly answer: 'no';
@@ -79,6 +81,8 @@ export type Impossibility =
   /** The logs are possible in a history that ends in `term`, but not with the table's terms and votes. */
   | { readonly type: 'termsTooLow'; readonly term: Term }
   | { readonly type: 'twoLeaders'; readonly servers: readonly string[]; readonly term: Term }
+  /** The term has had a leader, but only these servers, which aren't a majority, have reached it. */
+  | { readonly type: 'tooFewInTerm'; readonly servers: readonly string[]; readonly term: Term }
   | { readonly type: 'cannotLead'; readonly servers: readonly string[] }
   | { readonly type: 'voteAhead'; readonly server: string; readonly candidate: string; readonly term: Term }
   | { readonly type: 'notCommitted'; readonly index: LogIndex }

@@ -93,6 +93,9 @@ function contradictionInRoles(table: LogTable): No | null {
     if (candidate !== undefined && termOf(candidate) < term) {
       return no({ type: 'voteAhead', server: row.name, candidate: candidate.name, term });
     }
+    const won = row.leader ? term : (row.log.at(-1)?.term ?? 0);
+    const servers = rows.flatMap((other) => (termOf(other) >= won ? other.name : []));
+    if (servers.length < majorityOf(rows.length)) return no({ type: 'tooFewInTerm', servers, term: won });
   }
   return null;
 }

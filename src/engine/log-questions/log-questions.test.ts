@@ -147,6 +147,11 @@ test('the answer says whether a table is possible, and why', () => {
   expect(answerTo('1, leader, term 1 / 1 1 / 1')).toMatchInlineSnapshot(
     `"No. The logs are possible, but not with S1 as leader. A leader has every entry from its own term, and its log was at least as up-to-date as its voters’ logs."`,
   );
+  expect(answerTo('1, leader, term 2 / 1, term 1 / 1, term 1')).toMatchInlineSnapshot(
+    `"No. Term 2 can’t have had a leader, because only S1 has reached it. A leader needs votes from a majority, and every voter moves to the candidate’s term."`,
+  );
+  expect(answerTo('1 3 / 1 / 1, term 2 / 1, term 1 / 1, term 1')).toContain('because only S1 and S2 have reached it');
+  expect(answerTo('1, leader, term 2 / 1, term 3 / 1, term 1')).toMatch(/^Yes/);
   expect(answerTo('1, leader / 1 1 / 1')).toMatchInlineSnapshot(
     `"Yes. Starting from empty logs, it takes 2 elections."`,
   );

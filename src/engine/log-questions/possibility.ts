@@ -36,11 +36,20 @@ export function* possibilityOf(table: LogTable, tree = new LogTree(table)): Sear
  * below a safety violation would read as a verdict on Raft. Null if the answer about the logs can stand.
  *
  * @param start the answer about the table that the story starts from, if it has been left behind
+ * @param own the answer about the last logs
  */
-export function possibilityOfStory(run: Run, time: Microseconds, start: Possibility | null): No | null {
+export function possibilityOfStory(
+  run: Run,
+  time: Microseconds,
+  start: Possibility | null,
+  own: Possibility | null = null,
+): Possibility | null {
   if (start?.answer === 'no') return { ...no(start.reason), isAboutStart: true };
   const reason = brokenAssumptionOf(run, time);
-  return reason !== null && findViolations(run, time).length > 0 ? no({ type: reason }) : null;
+  const isSafe = () => findViolations(run, time).length === 0;
+  if (reason !== null) return isSafe() ? null : no({ type: reason });
+  // The rules lead from one possible state to another, so this "no" can only be about what we assumed for the start.
+  return start?.answer === 'yes' && own?.answer === 'no' && isSafe() ? { ...start, isAboutStart: true } : null;
 }
 
 const lastTermOf = ({ rounds }: History) => rounds.at(-1)?.term ?? 0;

@@ -9,9 +9,9 @@ import {
   tableAtStep,
 } from '../../activities/example/preview';
 import { StepReading } from '../../activities/example/StepReading';
-import { impossibilityIn, useLogAnswers, withPossibility } from '../../activities/example/useLogAnswers';
+import { impossibilityIn, useLogAnswers, useStoryAnswers } from '../../activities/example/useLogAnswers';
 import { useTableEditor } from '../../activities/example/useTableEditor';
-import { hasCutLink, possibilityOfStory } from '../../engine/log-questions';
+import { hasCutLink } from '../../engine/log-questions';
 import {
   continueRun,
   isImpossibleRow,
@@ -156,12 +156,9 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const asked = useMemo(() => tableAtStep(step), [step]);
   const isCut = useMemo(() => hasCutLink(frameAt(traceOfStep(step), step.time)), [step]);
   const typedSearch = useLogAnswers(typeof typed === 'string' ? null : typed);
-  const ownSearch = useLogAnswers(typeof asked === 'string' || asked === typed ? null : asked);
-  const start = typedSearch?.phase === 'done' ? typedSearch.answers.possible : null;
-  const ofStory = useMemo(() => possibilityOfStory(step.run, step.time, start), [step, start]);
-  // The answer about later logs waits for the one about the start, which may replace it.
-  const isLater = asked !== typed && typedSearch?.phase !== 'searching';
-  const search = isLater ? withPossibility(ownSearch, ofStory) : typedSearch;
+  const later = typeof asked === 'string' || asked === typed ? null : asked;
+  const laterSearch = useStoryAnswers(later, step.run, step.time, typedSearch);
+  const search = asked === typed ? typedSearch : laterSearch;
   // If an error leaves the text with no preview of its own, hide the answers, which describe an earlier version.
   const isOutdated = onTable === null && detour === null;
   const impossible = isOutdated ? null : impossibilityIn(typedSearch);

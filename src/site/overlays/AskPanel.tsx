@@ -1,9 +1,11 @@
 /** Checks the paused sandbox's logs: whether they're possible, who can win an election, and which entries are safe. */
 import { useMemo, useState } from 'react';
 import { LogQuestions } from '../../activities/example/LogQuestions';
-import { impossibilityIn, useLogAnswers } from '../../activities/example/useLogAnswers';
+import { impossibilityIn, useLogAnswers, useStoryAnswers } from '../../activities/example/useLogAnswers';
 import { hasCutLink, tableOfFrame } from '../../engine/log-questions';
+import { startingTableOf } from '../../engine/log-questions/impossible-start';
 import { printTable } from '../../engine/scenario-text';
+import type { Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
@@ -35,7 +37,9 @@ function PausedCluster({ time }: { readonly time: number }) {
   const trace = useAppState(({ session }) => session.trace);
   const frame = useMemo(() => frameAt(trace, time), [trace, time]);
   const table = useMemo(() => tableOfFrame(frame), [frame]);
-  const search = useLogAnswers(typeof table === 'string' ? null : table);
+  const run = trace.run as Run;
+  const start = useMemo(() => (typeof table === 'string' ? null : startingTableOf(run)), [table, run]);
+  const search = useStoryAnswers(typeof table === 'string' ? null : table, run, time, useLogAnswers(start));
   const [pointed, setPointed] = useState<StepSubject | null>(null);
   if (typeof table === 'string') return <p>{notApplicable[table]}</p>;
   const entries = table.firstIndex - 1 + Math.max(...table.rows.map(({ log }) => log.length));

@@ -13,6 +13,7 @@ import { TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { ExamplePicture } from '../../site/example/ExamplePicture';
+import { AskPanel } from '../../site/overlays/AskPanel';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { StoreProvider } from '../../store/store-hooks';
 import { StagePane } from '../../views/StagePane';
@@ -97,6 +98,7 @@ async function verdictsOf(text: string): Promise<Record<string, Partial<Verdict>
     null,
     (host) => host.querySelector('.example__answers') !== null && host.querySelector('[aria-busy="true"]') === null,
   );
+  const panel = await verdictOfPage(<AskPanel />, link, (host) => host.querySelector('[aria-busy="true"]') === null);
   const asked = (given: string, step?: 'last'): Verdict => {
     const { possible, happened = [] } = ask(given, step && { step });
     return { isImpossible: possible.answer === 'no', isBroken: happened.some(({ what }) => what === 'breaks') };
@@ -115,6 +117,7 @@ async function verdictsOf(text: string): Promise<Record<string, Partial<Verdict>
     editor: editor.verdict,
     'the editor’s answer': { isImpossible: editor.shown.includes(`${en.answer.questions.possible}No.`) },
     sandbox: (await verdictOfPage(<StagePane view={{}} />, link, () => true)).verdict,
+    'the sandbox’s answer': { isImpossible: panel.shown.includes(`${en.answer.questions.possible}No.`) },
     ask: asked(text, 'last'),
     'ask about a link': asked(link),
     draw: ofPicture(draw(text)),
@@ -147,6 +150,7 @@ const EXAMPLES = [
   'S1: 3\nS2: 1\nS3: 4\ncrash S1',
   'S1: 2\nS2: 1\nS3: 1\nS1 times out',
   'S1: 2, term 2\nS2: 1\nS3: 1\nS1 times out',
+  'S1: 1 2\nS2: 1 2\nS3: 1 3\nelect S3',
   'without fsync-before-reply\nservers 3\nelect S1\nwrite k=7\ncrash all\nrestart all\nelect S3',
 ];
 

@@ -36,6 +36,8 @@ function impossibility(reason: Impossibility): string {
       return `These terms and votes are impossible. The logs themselves are possible, but they need elections up to term ${reason.term}.`;
     case 'twoLeaders':
       return `${listOf(reason.servers)} are each marked as the leader of term ${reason.term}. A server votes only once per term, so only one candidate can get a majority.`;
+    case 'tooFewInTerm':
+      return `Term ${reason.term} can’t have had a leader, because only ${listOf(reason.servers)} ${reason.servers.length === 1 ? 'has' : 'have'} reached it. A leader needs votes from a majority, and every voter moves to the candidate’s term.`;
     case 'cannotLead':
       return `The logs are possible, but not with ${listOf(reason.servers)} as leader. A leader has every entry from its own term, and its log was at least as up-to-date as its voters’ logs.`;
     case 'voteAhead':
@@ -58,6 +60,10 @@ function possibility(found: Possibility): string {
   }
   if (found.answer === 'unknown')
     return 'Unknown. The search reached its limit before it could find a way to produce these logs or rule one out.';
+  if (found.isAboutStart) {
+    const later = `Its logs take an election in term ${found.laterTerm}, so the terms from there on would be higher.`;
+    return `Yes, but not with the terms and votes that were assumed for the starting table.${found.laterTerm === null ? '' : ` ${later}`}`;
+  }
   if (found.laterTerm !== null) {
     return `Yes, but it takes a later election, in term ${found.laterTerm}, that leaves no entries behind.`;
   }

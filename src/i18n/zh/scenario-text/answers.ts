@@ -26,6 +26,8 @@ function impossibility(reason: Impossibility): string {
       return `给定的任期和投票对不上。只看日志是可能的，但选举要进行到任期 ${reason.term}。`;
     case 'twoLeaders':
       return `${listOf(reason.servers)} 都是任期 ${reason.term} 的领导者。每个节点在一个任期里只投一票，多数派只能有一个。`;
+    case 'tooFewInTerm':
+      return `任期 ${reason.term} 不可能选出过领导者，因为只有 ${listOf(reason.servers)} 到了这个任期。当选需要多数派的选票，而投票的节点都会进入候选人的任期。`;
     case 'cannotLead':
       return `日志本身是可能的，但领导者不会是 ${listOf(reason.servers)}。领导者拥有本任期的全部条目，当选时日志也不比多数派旧。`;
     case 'voteAhead':
@@ -142,6 +144,8 @@ export const answerTexts: typeof english = {
       return `${found.reason.type === 'wipe' ? '在 Raft 的假设下' : ''}不可能。${start}${impossibility(found.reason)}`;
     }
     if (found.answer === 'unknown') return '没有找到。搜索已到上限，既没找到经过，也没能证明不可能。';
+    if (found.isAboutStart)
+      return `可能，只是替初始表格假定的任期和投票对不上。${found.laterTerm === null ? '' : `要得到这些日志，选举得进行到任期 ${found.laterTerm}，所以此后的任期实际上会更大。`}`;
     if (found.laterTerm !== null)
       return `可能，但之后还得有选举：要一直进行到任期 ${found.laterTerm}，而它没有留下条目。`;
     const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
