@@ -11,7 +11,9 @@ type Draw = (moment: StageMoment, animation: StageAnimation | null, options: Sta
 
 const HEADING_HEIGHT = 42;
 const GUTTER = 8;
-const MIN_WIDTH = 110;
+const MIN_WIDTH = 96;
+/** Columns with little or no log stay this close, so that a row still reads as one machine. */
+const SPARSE_PITCH = 260;
 /** A narrower column has room only for the commands. */
 const MIN_WIDTH_FOR_VALUES = 200;
 
@@ -50,10 +52,12 @@ export function groupColumns(
 ): StagePicture {
   const { groups = [], time, view } = moment;
   const { selection, broken, size, ...shared } = options;
-  const pitch = (size.width + GUTTER) / groups.length;
+  const isSparse = view.without?.some((part) => part === 'logs' || part === 'indexes');
+  const pitch = Math.min((size.width + GUTTER) / groups.length, isSparse ? SPARSE_PITCH : Infinity);
+  const margin = (size.width + GUTTER - pitch * groups.length) / 2;
   const width = Math.floor(pitch - GUTTER);
   const columns = groups.map((trace, i) => {
-    const column: Column = { group: i + 1, isActive: trace === moment.trace, left: i * pitch, width };
+    const column: Column = { group: i + 1, isActive: trace === moment.trace, left: margin + i * pitch, width };
     const from = animation && { trace, time: animation.from.time, view: viewInColumn(animation.from.view, column) };
     const picture = draw({ trace, time, view: viewInColumn(view, column) }, from && { ...animation, from }, {
       ...shared,
@@ -66,7 +70,7 @@ export function groupColumns(
   const seats = picture.layout.seats.map((seat) => ({ ...seat, x: seat.x + left, y: seat.y + HEADING_HEIGHT }));
   const layout = { ...picture.layout, size, seats };
   const marks = [
-    ...machineMarks(layout),
+    ...machineMarks(layout, margin),
     ...columns.flatMap((column) => [...headingMarks(column, options), ...movedInto(column, column.picture.marks)]),
   ];
   return { ...picture, layout, marks: marks.sort((a, b) => a.layer - b.layer), viewBox: { x: 0, y: 0, ...size } };
@@ -76,7 +80,8 @@ export function groupColumns(
 function viewInColumn({ subject, without = [], ...view }: StageView, { group, isActive, width }: Column): StageView {
   return {
     ...view,
-    entries: view.entries && Math.max(3, view.entries),
+    entries: without.includes('indexes') ? view.entries : view.entries && Math.max(3, view.entries),
+    room: undefined,
     keyPrefix: keyPrefixOf(group),
     notice: undefined,
     playedFrom: isActive ? view.playedFrom : undefined,
@@ -113,7 +118,7 @@ const movedInto = ({ group, isActive, left }: Column, marks: readonly Mark[]): M
   }));
 
 /** A band behind each row shows that the row is one machine, which crashes for all groups at once. */
-const machineMarks = ({ seats, size, r }: StagePicture['layout']): Mark[] =>
+const machineMarks = ({ seats, size, r }: StagePicture['layout'], margin: number): Mark[] =>
   seats.map(({ y }, i) => ({
     type: 'box',
     key: `machine ${i}`,
@@ -122,7 +127,7 @@ const machineMarks = ({ seats, size, r }: StagePicture['layout']): Mark[] =>
     x: size.width / 2,
     y,
     r: 10,
-    width: size.width - 2,
+    width: size.width - 2 * margin - 2,
     height: 2 * r + 8,
     opacity: 1,
   }));

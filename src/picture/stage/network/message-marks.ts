@@ -107,13 +107,12 @@ function clientMessageMarks(
   const place = layout.clients[scene.clients.indexOf(client)];
   if (place === undefined || !scene.isSeated(server)) return [];
   const part = clientPart(scene, journey, packet);
-  if (layout.arrangement === 'ring' || place.label.grows !== 'both')
-    return travel(
-      scene,
-      journey,
-      { way: wayAlong(layout.wayOfClient(place, server, isRequest), part), parts: [part] },
-      light,
-    );
+  if (layout.arrangement === 'ring' || place.label.grows !== 'both') {
+    // Further along, a reply would rest beside another server and seem to come from it.
+    const rest = scene.view.isQuiet && !isRequest && layout.arrangement === 'ring' ? 0.3 : undefined;
+    const way = wayAlong(layout.wayOfClient(place, server, isRequest), part, rest);
+    return travel(scene, journey, { way, parts: [part] }, light);
+  }
   // For a client below the rows, route the message between the servers and their logs, with its label to the right.
   const x = Math.max(place.x, layout.seats[server - 1].log.x - layout.sizes.note / 2);
   const way = wayThroughTable(scene, isRequest ? null : server, isRequest ? server : null, x, !isRequest);

@@ -7,7 +7,8 @@ export function replyMarks(scene: StageScene): Mark[] {
   const { layout, frame, view, subject } = scene;
   if (layout.arrangement !== 'ring' || !subject.client || scene.shows('logs') || !scene.shows('roles')) return [];
   return scene.clients.flatMap((id, i): Mark | [] => {
-    const done = frame.clients[id - 1].recent.at(-1);
+    const { recent, pending } = frame.clients[id - 1];
+    const done = pending.length === 0 ? recent.at(-1) : undefined;
     const isNews = done?.status === 'ok' && done.finishedAt > (view.playedFrom ?? Infinity);
     if (!isNews || !scene.isSeated(done.target)) return [];
     const way = layout.wayOfClient(layout.clients[i], done.target, false);

@@ -33,11 +33,11 @@ export interface Way {
  * A path along a curve, getting as close to each end as the message's size allows. At the end of a step, a message
  * rests past the middle, where a broadcast has fanned out and opposing messages have passed each other.
  */
-export function wayAlong(curve: QuadraticCurve, { width, height }: Size): Way {
+export function wayAlong(curve: QuadraticCurve, { width, height }: Size, rest = 0.6): Way {
   const [dx, dy] = [Math.abs(curve.b.x - curve.a.x), Math.abs(curve.b.y - curve.a.y)];
   const margin = Math.min(0.5, (0.75 * width) / (dx + 1), (0.75 * height) / (dy + 1));
   const end = Math.min(0.86, 1 - margin);
-  return { curve, start: Math.max(0.08, margin * 0.6), end, restAt: (share) => Math.max(Math.min(0.6, end), share) };
+  return { curve, start: Math.max(0.08, margin * 0.6), end, restAt: (share) => Math.max(Math.min(rest, end), share) };
 }
 
 /** The current look of a message. Its parts are positioned relative to the point that moves along the path. */

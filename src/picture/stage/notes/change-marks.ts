@@ -150,8 +150,10 @@ function placeOf(
   // In a step about duplicate commands, "committed" would distract from "skipped".
   if (kind === 'committed' && scene.subject.serials) return null;
   const end = scene.atEnd();
-  // The end of the row may be needed to say what was deleted.
+  // The end of the row may be needed to say what was deleted or committed.
   if (index === undefined && end.deletionAt(server) !== null) return null;
+  const hasLogEvent = scene.changes.some((other) => other.server === server && isInLog(other));
+  if (index === undefined && scene.view.isQuiet && hasLogEvent) return null;
   const { log } = end.frame.servers[server - 1];
   const seat = layout.seats[server - 1];
   const [left, right] = [viewBox.x + half + 2, viewBox.x + viewBox.width - half - 2];

@@ -97,9 +97,11 @@ export function labeledChangesBetween(
       !(isEmpty && without.includes('indexes')),
   );
   const about = [...(subject.servers ?? []), ...(subject.cells ?? []).flatMap(({ servers }) => servers)];
-  const isBackground = (change: LabeledChange) =>
-    isInLog(change) ? !isDecisive(change) : isQuiet && (change.kind === 'refuses' || change.kind === 'timesOut');
-  const told = seen.filter((change) => about.length === 0 || about.includes(change.server) || !isBackground(change));
+  const told = seen.filter((change) => {
+    if (about.includes(change.server)) return true;
+    if (isQuiet && change.kind === 'refuses') return false;
+    return about.length === 0 || (isInLog(change) ? isDecisive(change) : !(isQuiet && change.kind === 'timesOut'));
+  });
   const named = told.some((change) => isDecisive(change) && isInLog(change))
     ? undefined
     : LESSER_IN_LOG.find((kind) => told.some((change) => change.kind === kind));

@@ -249,10 +249,15 @@ export class StageInstant {
     return length;
   }
 
+  /** Whether serial numbers go above the cells, where the indexes leave room for them, instead of after each command. */
+  private hasSerialsAbove(): boolean {
+    return !this.shows('keys') && this.shows('indexes');
+  }
+
   /** The long and short labels above an entry: its term, or its serial number if the step is about those. */
   headOf(holder: ServerView, entry: Entry): { readonly termText: string; readonly termNumber: string } {
     const { command } = entry;
-    if (this.subject.serials && !this.shows('keys') && command.type === 'client') {
+    if (this.subject.serials && this.hasSerialsAbove() && command.type === 'client') {
       const hasOthers = actionsOfType(this.trace.run, 'clientRequest').some(({ action }) => action.client > 1);
       const { client } = this.texts.verdicts;
       const textWith = (word: string) => `${hasOthers ? `${word}${command.client} ` : ''}#${command.serial}`;
@@ -272,7 +277,7 @@ export class StageInstant {
   labelOf(entry: Entry): string {
     const { command } = entry;
     if (command.type === 'client')
-      return this.requestLabel(command.operation, this.shows('keys') ? command.serial : undefined);
+      return this.requestLabel(command.operation, this.hasSerialsAbove() ? undefined : command.serial);
     if (command.type !== 'configuration') return logCommandLabel(command, this.texts.verdicts.noop);
     const before = configurationBefore(entry, this.frame.firstVoters);
     return configurationEntryLabel(command.configuration, before, this.texts.verdicts.change);
@@ -301,6 +306,9 @@ export class StageInstant {
     if (!this.shows('keys') && operation.type === 'put') return this.wordOf(operation.value) + number;
     if (!this.shows('keys') && isReading(operation)) return this.texts.verdicts.clientReads;
     if (!this.shows('keys') && operation.type === 'inc') return `+1${number}`;
+    if (!this.shows('keys') && operation.type === 'append') return `+${this.wordOf(operation.value)}${number}`;
+    if (!this.shows('keys') && operation.type === 'cas')
+      return `${this.wordOf(operation.expected ?? '∅')}→${this.wordOf(operation.value)}${number}`;
     const worded = 'value' in operation ? { ...operation, value: this.wordOf(operation.value) } : operation;
     const label = logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation: worded }, '');
     return `${this.view.keyPrefix ?? ''}${label}${number}`;

@@ -131,6 +131,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
     leader === null && !(view.isQuestion && frame.servers.some((one) => one.role === 'leader' && one.term === term));
   const isNews = () =>
     scene.shows('tallies') &&
+    !view.isQuiet &&
     // Hide a vote from an earlier term, which could be mistaken for a vote in the newer election.
     scene.atEnd().frame.servers.every((one) => one.term <= term || one.status === 'crashed') &&
     (isOpen || !scene.shows('logs'));
