@@ -1,6 +1,7 @@
 /** The chapters' captions, for browser tests. Load this file through Vite, which discovers the available languages. */
 
 import { CHAPTERS, chapterTextsId } from '../src/content/chapters';
+import { parseSentence } from '../src/engine/scenario-text/syntax/sentences';
 import { fillCaptionPlaceholders, LANGUAGES, loadChapterCaptions } from '../src/i18n';
 import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
 
@@ -21,4 +22,4 @@ export const fillCaptionText = (
   language: string,
   template: string,
   facts: Parameters<typeof fillCaptionPlaceholders>[1],
-): string => fillCaptionPlaceholders(template, facts, loadAllTextsSync(language).common);
+): string => parseSentence(fillCaptionPlaceholders(template, facts, loadAllTextsSync(language).common)).text;

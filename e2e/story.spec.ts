@@ -42,7 +42,7 @@ interface Said {
   readonly caption: string;
 }
 
-/** The texts of a chapter at each step. */
+/** The texts of a chapter at each step of its main path. */
 async function saidIn(id: string, language: Language): Promise<readonly Said[]> {
   const entry = CHAPTERS.find((one) => one.id === id);
   if (entry === undefined) throw new Error(`there is no chapter ${id}`);
@@ -51,14 +51,16 @@ async function saidIn(id: string, language: Language): Promise<readonly Said[]> 
   const steps = texts.captionsOf(language, chapterTextsId(chapter));
   const positions = locateSteps(chapter);
   if (!positions.ok) throw new Error(positions.error);
-  return positions.value.map((position) => ({
-    id: position.step.id,
-    caption: texts.fillCaptionText(
-      language,
-      steps[position.step.id].say,
-      captionValuesAt(position.step, clusterAtStep(chapter, position)),
-    ),
-  }));
+  return positions.value
+    .filter(({ step }) => !step.aside)
+    .map((position) => ({
+      id: position.step.id,
+      caption: texts.fillCaptionText(
+        language,
+        steps[position.step.id].say,
+        captionValuesAt(position.step, clusterAtStep(chapter, position)),
+      ),
+    }));
 }
 
 /** Lists the parts that are off screen, truncated, or overlapping. */
@@ -68,7 +70,7 @@ function layoutFaults(page: Page): Promise<string[]> {
     const { scrollWidth, scrollHeight } = document.documentElement;
     if (scrollHeight > innerHeight) faults.push(`the page scrolls down by ${scrollHeight - innerHeight}`);
     if (scrollWidth > innerWidth) faults.push(`the page scrolls sideways by ${scrollWidth - innerWidth}`);
-    const parts = ['.head', '.tour__sentence', '.controls', '.step-progress', '.try', '.tour__stage'];
+    const parts = ['.head', '.tour__sentence', '.controls', '.step-progress', '.tour__stage'];
     const boxes = parts.flatMap((part) => {
       const box = document.querySelector(part)?.getBoundingClientRect();
       return box === undefined ? [] : [{ part, box }];
@@ -273,15 +275,47 @@ test.describe('on a screen of 1280 × 720', () => {
     await expect(page.locator('.slide__caption')).toContainText(first.caption);
   });
 
-  test('on a projector, a long suggestion keeps clear of the timeline', async ({ page }) => {
+  test('on a projector, the offers at the end keep clear of the timeline', async ({ page }) => {
     await presetSettings(page, { theme: 'projector', language: 'zh-CN' });
     await page.setViewportSize({ width: 1280, height: 720 });
     await openPage(page, '#story=consistency-check');
     await page.keyboard.press('End');
     await expect(page.getByRole('button', { name: zh.tour.exercises })).toBeVisible();
-    const bottom = await page.locator('.try').evaluate((ways) => ways.getBoundingClientRect().bottom);
+    const bottom = await page
+      .getByRole('button', { name: zh.tour.exercises })
+      .evaluate((ways) => ways.getBoundingClientRect().bottom);
     const top = await page.getByRole('slider').evaluate((line) => line.getBoundingClientRect().top);
     expect(top - bottom).toBeGreaterThanOrEqual(4);
+  });
+
+  test('a chapter offers the basics, a task, and the steps that it skipped', async ({ page }) => {
+    await emulateReducedMotion(page);
+    const said = await saidIn('reads', 'en');
+    await openPage(page, '#story=reads');
+    await expect(page.getByRole('link', { name: en.tour.basics(titleOf('tour-3/read')) })).toBeVisible();
+    await page.keyboard.press('End');
+    await expectStep(page, said[said.length - 1], said.length - 1);
+    await page.getByRole('button', { name: en.pages.story.tryIt }).click();
+    await expect(page.getByRole('main')).toContainText(en.readsChapter.tryIt);
+    await page.goBack();
+    await chooseFromMenu(page, en.tour.explore, en.tour.skippedSteps);
+    await expect(page).toHaveURL(/#story=reads&cue=log-append$/);
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuemax', '27');
+    // Stepping onto the main path doesn't hide the other skipped steps.
+    await page.keyboard.press('ArrowRight');
+    await expect(page).toHaveURL(/cue=log-done$/);
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '3');
+  });
+
+  test('Raft’s glossary opens in its own chapters, but not in those of other protocols', async ({ page }) => {
+    await openPage(page, '#story=reads&cue=lease');
+    await expect(caption(page).getByRole('button', { name: 'lease' })).toBeVisible();
+    for (const step of ['two-phase-commit&cue=neither', 'zab&cue=better', 'paxos&cue=promise']) {
+      await page.goto('about:blank');
+      await openPage(page, `#story=${step}`);
+      await expect(caption(page)).not.toBeEmpty();
+      await expect(caption(page).getByRole('button', { name: /^(?!S\d)/ })).toHaveCount(0);
+    }
   });
 
   test('a link to a missing chapter or step explains the problem', async ({ page }) => {

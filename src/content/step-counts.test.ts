@@ -10,7 +10,7 @@ import { TOURS } from './tours/catalog';
 
 const HEAD = `// Written by \`npm run golden -- step-counts\`. Do not edit.
 
-/** The number of steps in each tour and chapter, used to tell whether a reader has finished it. */
+/** The number of the step that ends each tour and chapter, used to tell whether a reader has finished it. */
 export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> = {`;
 
 const lineOf = (id: string, counts: string) => `  ${id.includes('-') ? `'${id}'` : id}: { ${counts} },`;
@@ -22,7 +22,7 @@ test('the counts of steps are those of the tours and chapters', async () => {
   });
   const chapters = CHAPTERS.map(async ({ id, load }) => {
     const { chapter } = await load();
-    return lineOf(id, `steps: ${chapter.acts.flatMap(({ steps }) => steps).length}`);
+    return lineOf(id, `steps: ${chapter.acts.flatMap(({ steps }) => steps).findLastIndex(({ aside }) => !aside) + 1}`);
   });
   const lines = await Promise.all([...tours, ...chapters]);
   expectGoldenFile(join(import.meta.dirname, 'step-counts.ts'), [HEAD, ...lines, '};'].join('\n'));

@@ -1,6 +1,6 @@
 // Written by `npm run golden -- step-counts`. Do not edit.
 
-/** The number of steps in each tour and chapter, used to tell whether a reader has finished it. */
+/** The number of the step that ends each tour and chapter, used to tell whether a reader has finished it. */
 export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> = {
   tour: { steps: 75 },
   'tour-2': { steps: 130 },
@@ -14,7 +14,7 @@ export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> =
   'consistency-check': { steps: 12 },
   'repairing-logs': { steps: 13 },
   'election-restriction': { steps: 16 },
-  'earlier-terms': { steps: 22 },
+  'earlier-terms': { steps: 18 },
   partition: { steps: 15 },
   'leader-crashes': { steps: 29 },
   reads: { steps: 27 },

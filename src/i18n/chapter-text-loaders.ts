@@ -41,8 +41,8 @@ export interface ChapterCaptions {
   readonly steps: Readonly<Record<string, StepText>>;
   /** Translations of the words that this chapter's servers store, for the picture. */
   readonly words?: Readonly<Record<string, string>>;
-  /** For chapters that compare protocols: how each of them fares, by step and protocol. */
-  readonly each?: Readonly<Record<string, Readonly<Record<string, string>>>>;
+  /** For chapters that compare protocols: how each of them fares, by part and protocol. */
+  readonly outcomes?: Readonly<Record<string, Readonly<Record<string, string>>>>;
   /** The texts for the chapter's diagrams, if it has any. */
   readonly figures?: FigureTexts;
 }

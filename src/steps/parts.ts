@@ -15,6 +15,12 @@ export function partsOf<S extends Step>(steps: readonly S[]): readonly Part<S>[]
   return starts.map(({ id, title, at }, i) => ({ id, title, steps: steps.slice(at, starts[i + 1]?.at) }));
 }
 
+/** A chapter's steps without its asides. If an aside begins a part, the part's first remaining step takes its title. */
+export const mainPathOf = (steps: readonly Step[]): readonly Step[] =>
+  partsOf(steps).flatMap(({ title, steps: all }) =>
+    all.filter(({ isAside }) => !isAside).map((step, i) => (i === 0 ? { ...step, part: title } : step)),
+  );
+
 /** The sentence that opens a part, or the one that closes it by stating the rule that the part taught. */
 export interface PartSentence<S extends Step> {
   readonly type: 'opening' | 'rule';

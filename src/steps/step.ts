@@ -1,6 +1,6 @@
 /** The lesson step format shared by pages, embeds, lectures, phones, slides, handouts, videos, and figures. */
 
-import type { Chapter, ChapterFigure, LocatedStep, SideBySideRun } from '../content/chapters';
+import type { Chapter, ChapterFigure, SideBySideRun } from '../content/chapters';
 import type { ProofWay } from '../content/proof';
 import type { RuleSwitch } from '../engine/raft';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
@@ -74,7 +74,6 @@ export type StepFigure =
   | {
       readonly type: 'verdicts';
       readonly chapter: Chapter;
-      readonly positions: readonly LocatedStep[];
       readonly captions: ChapterCaptions;
     };
 
@@ -89,6 +88,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly question?: StepQuestion;
   /** For a screen that introduces or sums up a part of a lesson, the ID of the adjacent step. */
   readonly standsAt?: string;
+  /** Whether a chapter's main path skips the step. */
+  readonly isAside?: boolean;
   /** Whether the step continues the story in a new run, in which case it isn't announced as a new example. */
   readonly isSequel?: boolean;
   /** The time to play this step's run from if the previous step has another run. By default, the player cuts to it. */
@@ -135,13 +136,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly heading?: string;
   /** A figure shown instead of the cluster. The run isn't played on the way into or out of it. */
   readonly figure?: StepFigure;
-  /** Runs of several protocols, side by side in place of `run`, with a caption for each protocol. */
-  readonly together?: {
-    readonly runs: readonly SideBySideRun[];
-    readonly each: Readonly<Record<string, string>>;
-    /** When the chart of client wait times starts, which may be before the first step. */
-    readonly from?: Microseconds;
-  };
+  /** Runs of several protocols, side by side in place of `run`. */
+  readonly together?: readonly SideBySideRun[];
 }
 
 /** A text slide that lists the lines of its sentence. */
@@ -159,6 +155,8 @@ export interface Story {
   readonly steps: readonly Step[];
   /** A chapter's suggestion of what to try after taking over. */
   readonly tryIt?: string;
+  /** The key of the course part that teaches what a chapter takes for granted. */
+  readonly basics?: string;
   /** Custom title and list slides that replace the generated ones, and the steps that an instructor can skip. */
   readonly deck?: {
     readonly subtitle: string;

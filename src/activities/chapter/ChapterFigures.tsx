@@ -7,7 +7,7 @@ import { ProtocolDiagramFigure } from './ProtocolDiagramFigure';
 import type { ProtocolComparisonProps } from './side-by-side/ProtocolComparison';
 import type { ProtocolComparisonResultsProps } from './side-by-side/ProtocolComparisonResults';
 
-interface ChapterFiguresProps extends Omit<ProtocolComparisonProps, 'runs' | 'each'> {
+interface ChapterFiguresProps extends Omit<ProtocolComparisonProps, 'runs'> {
   readonly step: Step;
   readonly comparisons?: {
     readonly Runs: ComponentType<ProtocolComparisonProps>;
@@ -18,7 +18,7 @@ interface ChapterFiguresProps extends Omit<ProtocolComparisonProps, 'runs' | 'ea
 /** Renders the figure that replaces the stage in some steps. */
 export function ChapterFigures({ step, comparisons = LAZY_COMPARISONS, ...layout }: ChapterFiguresProps) {
   const { figure, together } = step;
-  if (figure === undefined) return together && <comparisons.Runs {...together} {...layout} />;
+  if (figure === undefined) return together && <comparisons.Runs runs={together} {...layout} />;
   if (figure.type === 'verdicts') return <comparisons.Results {...figure} onOpen={layout.onOpen} />;
   return figure.type === 'table' ? <ComparisonTable {...figure} /> : <ProtocolDiagramFigure {...figure} />;
 }

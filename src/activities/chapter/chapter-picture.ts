@@ -1,12 +1,12 @@
 /** How the stage shows a step of a chapter. */
 import {
   type Chapter,
+  type ChapterLook,
   type LocatedStep,
-  runOfChapterAct,
   TEACHABLE_PICTURE_SYMBOLS,
   type TeachablePictureSymbol,
 } from '../../content/chapters';
-import type { StagePart } from '../../picture/stage/stage-view';
+import type { StagePart, StepSubject } from '../../engine/trace/step-subject';
 import type { StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 
@@ -35,31 +35,42 @@ const wordCrashesAsShutdowns: StepPicture['wording'] = ({ verdicts, ...texts }) 
   verdicts: { ...verdicts, changes: { ...verdicts.changes, crashes: verdicts.shutdown.stops } },
 });
 
+/** The parts that a quiet picture leaves out, unless the step is about them. */
+function idlePartsOf({ timers, value, client }: StepSubject = {}): StagePart[] {
+  const isAbout = { timers, values: value, client, unaware: false, tallies: false, verdicts: false, clock: false };
+  return (Object.keys(isAbout) as (keyof typeof isAbout)[]).filter((part) => !isAbout[part]);
+}
+
 /** Chooses what the stage shows for a step. `words` is left empty, and `stepsOfChapter` adds the localized labels. */
 export function pictureOfChapterStep(chapter: Chapter, { step, act, index }: LocatedStep): StepPicture {
-  const stage = step.stage ?? chapter.stage;
-  const hasLogs = chapter.logs || chapter.words === true || stage !== undefined;
-  const usual = pictureOfRun(runOfChapterAct(chapter, act).run, chapter.logs);
+  const { logs = true, showsAll, words } = chapter;
+  const { scenario, hidesCommands, stopsGracefully } = chapter.acts[act];
+  const looks: readonly ChapterLook[] = [chapter, chapter.acts[act], step];
+  const stage = looks.findLast((look) => look.stage)?.stage;
+  const hasLogs = logs || words === true || stage !== undefined;
   const unintroduced = unintroducedSymbolsAt(chapter, index);
-  const isRows = stage === undefined ? usual.arrangement === 'rows' : stage !== 'ring';
-  const { hidesCommands, stopsGracefully } = chapter.acts[act];
+  const isRows = stage === undefined ? pictureOfRun(scenario.run, logs).arrangement === 'rows' : stage !== 'ring';
+  const hasNoClient = !(hasLogs || chapter.client || step.about?.client);
+  const usual: readonly StagePart[] = [
+    ...unintroduced.flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
+    ...(hasLogs ? [] : (['logs', 'values'] as const)),
+    ...(showsAll ? (hasNoClient ? (['client'] as const) : []) : idlePartsOf(step.about)),
+    ...(words ? (['indexes', 'keys'] as const) : []),
+    ...(hidesCommands ? (['values'] as const) : []),
+  ];
   return {
     arrangement: isRows ? 'rows' : 'ring',
     focus: step.focus,
-    isChosen: hasLogs && step.without !== undefined,
+    isChosen: hasLogs && (!showsAll || step.without !== undefined),
+    isQuiet: !showsAll,
     keepsHues: !unintroduced.includes('term'),
     showsNext: stage === 'next',
     hidesCommands,
     wording: stopsGracefully ? wordCrashesAsShutdowns : undefined,
-    words: chapter.words ? {} : undefined,
-    without: [
-      ...unintroduced.flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
-      ...(hasLogs ? [] : (['logs', 'values'] as const)),
-      ...(hasLogs || chapter.client || step.about?.client ? [] : (['client'] as const)),
-      ...(chapter.words ? (['indexes', 'keys'] as const) : []),
-      ...(hidesCommands ? (['values'] as const) : []),
-      ...(chapter.without ?? []),
-      ...(step.without ?? []),
-    ],
+    words: words ? {} : undefined,
+    without: looks.reduce(
+      (hidden, { shows = [], without = [] }) => [...hidden.filter((part) => !shows.includes(part)), ...without],
+      usual,
+    ),
   };
 }

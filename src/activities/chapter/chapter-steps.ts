@@ -10,8 +10,9 @@ import {
   sideBySideRunsOfAct,
   tryItValuesAt,
 } from '../../content/chapters';
+import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { type ChapterCaptions, fillCaptionPlaceholders, type Texts, tryItTextAtStep } from '../../i18n';
-import { plainSentence, SILENCE, type Step } from '../../steps/step';
+import { SILENCE, type Step } from '../../steps/step';
 import { pictureOfChapterStep } from './chapter-picture';
 
 /** Converts a step of a chapter's script to a `Step`, without its texts. */
@@ -19,17 +20,20 @@ export function stepOfLocated(chapter: Chapter, position: LocatedStep): Step {
   const { step, time, since, act } = position;
   const { run, id: scenario } = runOfChapterAct(chapter, act);
   const scene = chapter.acts[act];
+  // A quiet step ends with messages in flight only if it waits for them or is about them.
+  const hasMessages = chapter.showsAll || step.pause !== undefined || step.about?.client || step.about?.heartbeats;
   return {
     id: step.id,
+    isAside: step.aside,
     run,
     time,
     sentence: SILENCE,
     scenario,
     group: raftGroupOfStep(step),
-    about: { since, ...step.about },
+    about: { since, ...(!hasMessages && { messages: false }), ...step.about },
     picture: pictureOfChapterStep(chapter, position),
     point: () => step.point?.(clusterAtStep(chapter, position)) ?? null,
-    together: scene.sideBySide && { runs: sideBySideRunsOfAct(scene), each: {}, from: scene.scenario.from },
+    together: scene.sideBySide && sideBySideRunsOfAct(scene),
   };
 }
 
@@ -38,17 +42,18 @@ export function stepsOfChapter(chapter: Chapter, captions: ChapterCaptions, { co
   const found = locateSteps(chapter);
   if (!found.ok) throw new Error(`The story has no moment for ${found.error}.`);
   const positions = found.value;
+  const last = positions.findLast(({ step }) => !step.aside);
   const figureOf = (figure: ChapterFigure): Step['figure'] =>
     figure.type === 'verdicts'
-      ? { ...figure, chapter, positions, captions }
+      ? { ...figure, chapter, captions }
       : captions.figures && { ...figure, words: captions.figures };
   return positions.map((position) => {
     const { id, part, section, question: details, tryAt, figure } = position.step;
     const { say, predict, next, ask } = captions.steps[id];
     const step = stepOfLocated(chapter, position);
     const facts = captionValuesAt(position.step, clusterAtStep(chapter, position));
-    const fill = (template: string) => plainSentence(fillCaptionPlaceholders(template, facts, common));
-    const tryIt = tryItTextAtStep(captions, id, position.index + 1 === positions.length) ?? undefined;
+    const fill = (template: string) => parseSentence(fillCaptionPlaceholders(template, facts, common));
+    const tryIt = tryItTextAtStep(captions, id, position === last) ?? undefined;
     return {
       ...step,
       picture: { ...pictureOfChapterStep(chapter, position), ...(chapter.words && { words: captions.words ?? {} }) },
@@ -64,7 +69,6 @@ export function stepsOfChapter(chapter: Chapter, captions: ChapterCaptions, { co
       tryIt: tryIt && fillCaptionPlaceholders(tryIt, tryItValuesAt(chapter, positions, position), common),
       tryAt,
       figure: figure && figureOf(figure),
-      together: step.together && { ...step.together, each: captions.each?.[id] ?? {} },
     };
   });
 }

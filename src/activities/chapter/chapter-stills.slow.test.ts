@@ -1,15 +1,31 @@
 import { describe, expect, test } from 'vitest';
-import { LANGUAGES } from '../../i18n';
+import { LANGUAGES, type Language } from '../../i18n';
+import { mainPathOf } from '../../steps/parts';
+import { LISTED_CHAPTERS } from '../../store/texts/listed-chapters';
 import {
   LANDSCAPE_STAGE,
   LAPTOP_STAGE,
   PHONE_STAGE,
+  SHORT_PHONE_STAGE,
   STAGED_CHAPTER_IDS,
+  stepsOfChapter,
   stillsOfChapter,
+  stillsOfSteps,
 } from '../../testing/pictures/chapter-films';
 import { findCoveredMarks, findHiddenLabels, findStruckCaptions } from '../../testing/pictures/find-covered-marks';
 import { findFalseCounts } from '../../testing/pictures/find-false-counts';
 import { findMiscounts } from '../../testing/pictures/find-miscounts';
+
+const faultsOf = (stills: Awaited<ReturnType<typeof stillsOfSteps>>, language: Language) =>
+  stills.flatMap((still) =>
+    [
+      ...findCoveredMarks(still),
+      ...findHiddenLabels(still.marks),
+      ...findStruckCaptions(still.marks),
+      ...findFalseCounts(still.marks),
+      ...findMiscounts(still.sentence, language, still.marks),
+    ].map((fault) => `${still.id} at ${still.layout.size.width}: ${fault}`),
+  );
 
 describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
   test.each(LANGUAGES)(
@@ -20,23 +36,21 @@ describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
         stills
           .filter(({ marks }) => marks.some(({ key, type }) => type === 'text' && /^(verdict|violation)/.test(key)))
           .map((still) => still.id);
-      const faultsOf = (stills: typeof laptop, size: typeof PHONE_STAGE) =>
-        stills.flatMap((still) =>
-          [
-            ...findCoveredMarks(still),
-            ...findHiddenLabels(still.marks),
-            ...findStruckCaptions(still.marks),
-            ...findFalseCounts(still.marks),
-            ...findMiscounts(still.sentence, language, still.marks),
-          ].map((fault) => `${still.id} at ${size.width}: ${fault}`),
-        );
       const landscape = await stillsOfChapter(id, language, LANDSCAPE_STAGE);
-      expect([
-        ...faultsOf(laptop, LAPTOP_STAGE),
-        ...faultsOf(phone, PHONE_STAGE),
-        ...faultsOf(landscape, LANDSCAPE_STAGE),
-      ]).toEqual([]);
+      expect([...faultsOf(laptop, language), ...faultsOf(phone, language), ...faultsOf(landscape, language)]).toEqual(
+        [],
+      );
       expect(verdictsOf(phone)).toEqual(verdictsOf(laptop));
     },
   );
+});
+
+describe.each(LISTED_CHAPTERS.filter(({ together }) => !together))('the main path of $id', ({ id }) => {
+  test.each(LANGUAGES)('in %s, no word is covered and no count is false, even on a short phone', async (language) => {
+    const steps = mainPathOf(await stepsOfChapter(id, language));
+    const stills = await Promise.all(
+      [LAPTOP_STAGE, SHORT_PHONE_STAGE].map((size) => stillsOfSteps(steps, language, size)),
+    );
+    expect(faultsOf(stills.flat(), language)).toEqual([]);
+  });
 });

@@ -1,6 +1,12 @@
 import { groups } from 'd3';
 import { expect, test } from 'vitest';
-import { PHONE_STAGE, stillOfChapter, stillsOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
+import {
+  PHONE_STAGE,
+  stillOfChapter,
+  stillsOfChapter,
+  wholeStateAt,
+  wordsOf,
+} from '../../testing/pictures/chapter-films';
 import { findHiddenLabels } from '../../testing/pictures/find-covered-marks';
 import { findMiscounts } from '../../testing/pictures/find-miscounts';
 import { en, verdictOf } from '../../testing/wording';
@@ -14,7 +20,8 @@ test('a step draws its claim in place of the latest verdict', async () => {
   expect(await wordsAt('election-restriction', 'wins')).toEqual(
     expect.arrayContaining([card.hold(card.entries(3, 3)), card.votedFor(3), card.inBothMajorities([2, 3])]),
   );
-  expect(await wordsAt('earlier-terms', 'd')).toContain(card.comparison(5, 2, 'term', '3 > 2'));
+  const compared = await marksAt('earlier-terms', 'd', { claim: { type: 'lastEntries', server: 5, others: [2] } });
+  expect(wordsOf(compared)).toContain(card.comparison(5, 2, 'term', '3 > 2'));
   const few = (await wordsAt('partition', 'few')).join(' | ');
   expect(few).toContain(`${card.ofAll(2, 5)} | ${card.majority(false)}`);
   expect(few).not.toMatch(/stores/);
@@ -105,8 +112,7 @@ test('a client stands on the side of the server that it asks', async () => {
 test.each([
   ['paxos', 'rivals', []],
   ['repairing-logs', 'refused', []],
-  ['repairing-logs', 'leader', ['tally 1 votes']],
-  ['viewstamped-replication', 'kept', ['tally 2 copies 1']],
+  ['election-restriction', 'result', ['tally 1 votes']],
 ])('at %s/%s, no tally of an earlier round is left', async (chapter, stepId, tallies) => {
   const marks = await marksAt(chapter, stepId);
   expect(marks.flatMap(({ type, key }) => (type === 'strip' ? key.split(' @')[0] : []))).toEqual(tallies);
@@ -120,23 +126,29 @@ test.each([
   ['viewstamped-replication', 'logs', 1],
   ['two-phase-commit', 'crash', 0],
 ])('at %s/%s, every copy of the write has solid %i', async (chapter, stepId, solid) => {
-  const marks = await marksAt(chapter, stepId);
+  const marks = await wholeStateAt(chapter, stepId);
   const entries = marks.filter((mark) => mark.type === 'entry');
   expect(new Set(entries.filter(({ label }) => label === 'x=5').map((entry) => entry.solid))).toEqual(new Set([solid]));
 });
 
 test.each([
-  ['staying-calm', 'deposed', verdictOf(1, { type: 'stepDown' })],
   ['staying-calm', 'hold', verdictOf(1, { type: 'redirect', leader: null })],
   ['staying-calm', 'abandon', verdictOf(1, { type: 'handOver', heir: null })],
-  ['staying-calm', 'wanted', verdictOf(1, { type: 'handOver', heir: 3 })],
   ['staying-calm', 'never', verdictOf(5, { type: 'abstain' })],
-  ['paxos', 'adopt', verdictOf(5, { type: 'adopt', value: 'x=5', own: 'x=7' })],
-  ['two-phase-commit', 'recover', verdictOf(1, { type: 'transaction' }, 'no')],
   ['two-phase-commit', 'torn', verdictOf(4, { type: 'transaction' }, 'no')],
 ])('the verdict at %s/%s is its subject: %s', async (chapter, stepId, verdict) => {
   expect((await wordsAt(chapter, stepId)).join(' ')).toContain(verdict);
 });
+
+test.each(['leader-crashes/some-twice', 'reads/lease', 'members/joint-half', 'staying-calm/deposed'])(
+  '%s has no timer, commit bar, old vote, or verdict, because it isn’t about them',
+  async (address) => {
+    const [chapter, stepId] = address.split('/');
+    const marks = await marksAt(chapter, stepId);
+    expect(marks.filter(({ key }) => /^(timer|commit|verdict)/.test(key)).map(({ key }) => key)).toEqual([]);
+    expect(wordsOf(marks).join()).not.toContain('voted');
+  },
+);
 
 test('entries that depose a leader do not bounce off it', async () => {
   expect(await messagesAt('partition', 'refuse')).toContain(card.newerTerm(2));
@@ -166,7 +178,7 @@ test('several groups stand side by side, each with its leader and its own keys',
   const still = (await stillsOfChapter('many-groups', 'en')).find(({ id }) => id === 'spread');
   const leaders = still?.marks.flatMap((mark) => (mark.type === 'server' && mark.look === 'leader' ? mark.name : []));
   expect(leaders).toEqual(['S1', 'S2', 'S4']);
-  expect(await wordsAt('many-groups', 'spread')).toEqual(expect.arrayContaining(['a/x = 1', 'b/x = 7']));
+  expect(await wordsAt('many-groups', 'spread')).toEqual(expect.arrayContaining(['keys a/…', 'keys b/…']));
 });
 
 test('a side that lies between the servers of another is seated apart, behind one cut', async () => {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Mark } from '../../picture/marks/mark-types';
 import { boxAround, boxesOverlap } from '../../picture/primitives/geometry';
-import { stillOfChapter, wordsOf } from '../../testing/pictures/chapter-films';
+import { stillOfChapter, wholeStateAt, wordsOf } from '../../testing/pictures/chapter-films';
 import { findFalseCounts } from '../../testing/pictures/find-false-counts';
 import { en, facts, verdictOf } from '../../testing/wording';
 
@@ -14,21 +14,22 @@ const card = en.decisionCard;
 const [oldConfig, newConfig] = card.halves;
 
 test.each([
-  ['reads/index-yes', [card.stillLeader, card.ofAll(3, 5), card.majority(true)]],
-  ['reads/cut-few', [card.stillLeader, card.ofAll(2, 5), card.majority(false)]],
+  ['reads/index-yes', [card.stillLeader, `${card.ofAll(3, 5)}: ${card.majority(true)}`]],
+  ['reads/cut-few', [card.stillLeader, `${card.ofAll(2, 5)}: ${card.majority(false)}`]],
   ['reads/lease-over', [card.lease(null)]],
-  ['reads/old', [verdictOf(1, { type: 'read' })]],
-  ['reads/off-broken', [`✕ ${card.clientResult('ok', '1')}`, card.butIs('x = 2')]],
-  ['reads/cut-done', ['x?', card.clientResult('ok', '2')]],
+  ['reads/old', [card.clientResult('ok', 'milk')]],
+  ['reads/off-broken', [`✕ ${card.clientResult('ok', 'milk')}`, card.insteadOf('tea')]],
+  ['reads/cut-done', [card.clientResult('ok', 'tea')]],
   ['snapshots/take', [card.snapshot({ index: 6, term: 1 })]],
   ['snapshots/late', [verdictOf(3, facts({ type: 'install' }), 'no', 1)]],
   ['members/joint-half', [oldConfig, card.ofAll(1, 3), card.majority(false)]],
-  ['members/joint-half', [newConfig, card.ofAll(2, 3), card.majority(true), card.counted(3, [1, 4, 5])]],
+  ['members/joint-half', [newConfig, card.ofAll(2, 3), card.majority(true)]],
   ['members/one-entry', [card.change.add([4])]],
   ['members/wait-second', [card.reason({ type: 'changeOpen' }, null)]],
-  ['replacing-servers/fails', [card.ofAll(2, 4), card.majority(false), card.counted('running', [1, 2])]],
+  ['replacing-servers/fails', [card.running, `${card.ofAll(2, 4)}: ${card.majority(false)}`]],
+  ['lost-quorum/lacks', [card.lost]],
   ['slow-disks/waits', [card.stuck(true, 4)]],
-  ['what-clients-do/numbered', ['x++ #1', 'x++ #1']],
+  ['what-clients-do/numbered', ['+1 #1', '+1 #1']],
   ['what-clients-do/once', [card.skipped]],
   ['consistency-check/step', [card.progress(5, 6, 0)]],
 ])('%s says %j', async (step, words) => {
@@ -44,7 +45,7 @@ test('a lease runs out before any follower would vote', async () => {
   expect(lease).toBeLessThan(Math.min(...followers));
 });
 
-test.each(['earlier-terms/d-all', 'repairing-logs/f', 'tour-2/conflict', 'tour-2/figure-8'])(
+test.each(['earlier-terms/d-all', 'tour-2/conflict', 'tour-2/figure-8'])(
   'in %s, deleted entries stay in sight',
   async (step) => {
     const entries = (await marksAt(step)).filter((mark) => mark.type === 'entry');
@@ -60,13 +61,17 @@ test.each(['earlier-terms/d-all', 'repairing-logs/f', 'tour-2/conflict', 'tour-2
   },
 );
 
+test('where deleted entries have no room, they are listed', async () => {
+  expect(wordsOf(await marksAt('repairing-logs/f'))).toContain('2, 2, 2, 3, 3, 3, 3, 3: deleted');
+});
+
 test('only the loss of a committed entry is named as harm', async () => {
   expect(wordsOf(await marksAt('tour-2/figure-8'))).toContain(en.decisionCard.lost);
   expect(wordsOf(await marksAt('tour-2/conflict'))).not.toContain(en.decisionCard.lost);
 });
 
 test('the check finds a count that belongs to another entry than the one it stands beside', async () => {
-  const marks = await marksAt('members/joint-begin', { claim: undefined });
+  const marks = await wholeStateAt('members', 'joint-begin', { claim: undefined });
   expect(wordsOf(marks).join(' | ')).toMatch(/old config \| 1 of 3 .* new config \| 0 of 3/);
   expect(findFalseCounts(marks)).toEqual([]);
   const all = (mark: Mark): Mark =>

@@ -32,6 +32,7 @@ export const STORY_CACHE = createLazyCache(async (language, key = ''): Promise<S
     title: contents[chapter.id].title,
     steps: stepsOfChapter(chapter, captions, texts),
     tryIt: captions.tryIt,
+    basics: chapter.basics,
   };
 });
 

@@ -18,6 +18,7 @@ import {
   stillOfChapter,
   stillsOfChapter,
   stillsOfTour,
+  wholeStateAt,
   wordsOf,
 } from '../../testing/pictures/chapter-films';
 import { findStruckCaptions } from '../../testing/pictures/find-covered-marks';
@@ -133,7 +134,7 @@ test('a step never merges the entries of a short log, even if their commands don
 test('two-phase commit’s tally speaks of neither an election nor a majority', async () => {
   const words = (await stillsOfChapter('two-phase-commit', 'en')).flatMap(({ marks }) => wordsOf(marks));
   expect(words.join()).not.toMatch(/majority|voted for/);
-  expect(words).toEqual(expect.arrayContaining(['4 of 4: unanimous', '1 of 4: not unanimous']));
+  expect(words).toEqual(expect.arrayContaining(['4 of 4: unanimous']));
 });
 
 test('in Paxos, a chosen value keeps its ballot’s color, in the logs and in messages', async () => {
@@ -154,7 +155,7 @@ test.each([
 });
 
 test('a commit bar stays above a caption that runs under the log', async () => {
-  const { marks } = await stillOfChapter('members', 'joint-commit');
+  const marks = await wholeStateAt('members', 'joint-commit');
   expect(findStruckCaptions(marks)).toEqual([]);
   const lowered = marks.map((mark) => (mark.type === 'commitBar' ? { ...mark, y: mark.y + 8 } : mark));
   expect(findStruckCaptions(lowered)).not.toEqual([]);

@@ -28,7 +28,7 @@ interface LessonSceneProps extends Pick<LiveStageProps, 'view'> {
   /** Replaces the default stage. */
   readonly picture?: ReactNode;
   /** Renders the caption, for a page that explains the terms in it. */
-  readonly Words?: ComponentType<{ readonly sentence: Sentence }>;
+  readonly Words?: ComponentType<{ readonly sentence: Sentence; readonly step: Step }>;
   /** Whether a step has a special layout. The captions of such steps don't affect the size of the others. */
   readonly isApart?: (step: Step) => boolean;
   /** Shown above the caption. */
@@ -83,7 +83,7 @@ export function LessonScene(props: LessonSceneProps) {
   // The focus moves to a question's answers when its step has played, which would cut off a screen reader midsentence.
   const isHeld = question !== undefined && position.goal !== null;
   const caption = useSentenceInView(usualWord === undefined ? id + sentence.text : id);
-  const usual = <Words sentence={{ ...sentence, spans }} />;
+  const usual = <Words sentence={{ ...sentence, spans }} step={step} />;
   return (
     <div className="tour__main" lang={voice?.language}>
       <section className={`tour__stage${handlers.onCut ? ' is-cutting' : ''}`} aria-label={app.regions.stage}>

@@ -30,5 +30,8 @@ const requestsUntil = ({ actions }: AnyRun, time = Number.POSITIVE_INFINITY) =>
  */
 export function hiddenAfterTakeOver({ picture, run, time }: Step, taken: AnyRun): readonly StagePart[] {
   const needed = requestsUntil(taken) > requestsUntil(run, time) ? [...NEEDED, ...NEEDED_FOR_A_WRITE] : NEEDED;
-  return picture?.without?.filter((part) => !needed.includes(part)) ?? [];
+  const hidden = picture?.without?.filter((part) => !needed.includes(part)) ?? [];
+  if (!picture?.isQuiet) return hidden;
+  // A chapter's tasks rely on values, tallies, and indexes, so only the logs beside a ring of Raft servers stay hidden.
+  return hidden.filter((part) => part === 'logs' && picture.arrangement === 'ring' && run.protocol === undefined);
 }

@@ -5,6 +5,7 @@
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyRun, Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
 import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
+import type { PartKey } from '../course';
 import type { ClusterAtStep } from './cluster-at-step';
 import type { ProtocolDiagram } from './protocol-diagram';
 
@@ -12,36 +13,45 @@ import type { ProtocolDiagram } from './protocol-diagram';
 export const TEACHABLE_PICTURE_SYMBOLS = ['role', 'message', 'vote', 'timer', 'term'] as const;
 export type TeachablePictureSymbol = (typeof TEACHABLE_PICTURE_SYMBOLS)[number];
 
-export interface Chapter {
-  /** Identifies the chapter in links and texts. */
-  readonly id: string;
-  /**
-   * Whether the stage shows logs. Setting `words` or `stage` also turns them on. `client` says whether the stage shows
-   * a client even without logs.
-   */
-  readonly logs: boolean;
-  readonly client: boolean;
+/**
+ * Changes to the picture, for a chapter, an act, or a step. The most specific one wins. By default, the picture is
+ * quiet: it has timers, values, and the client only if the step's `about` names them, and no tallies or verdicts.
+ */
+export interface ChapterLook {
   /**
    * The arrangement. By default, Raft's logs go in rows and everything else in a ring. `next` adds nextIndex to the
    * rows.
    */
   readonly stage?: 'logs' | 'next' | 'ring';
+  readonly shows?: readonly StagePart[];
+  readonly without?: readonly StagePart[];
+}
+
+export interface Chapter extends ChapterLook {
+  /** Identifies the chapter in links and texts. */
+  readonly id: string;
+  /** Set to false to hide the logs, unless `words` or `stage` is set. */
+  readonly logs?: boolean;
+  /** Whether to draw the cluster's whole state in every step, as the unlisted chapters do. */
+  readonly showsAll?: true;
+  /** With `showsAll`, whether the stage shows a client even without logs. */
+  readonly client?: boolean;
+  /** The key of the course part that teaches what this chapter takes for granted. */
+  readonly basics?: PartKey;
   /** The ID of the chapter's texts, if it differs from `id`. */
   readonly captions?: string;
-  /** Whether each server shows the word that it stores. */
+  /** Whether values are drawn as the words in the chapter's texts, without keys, indexes, or no-ops. */
   readonly words?: boolean;
   /**
    * The symbols that readers know from earlier chapters, which defaults to all. Others are hidden until a step
    * introduces them.
    */
   readonly knows?: readonly TeachablePictureSymbol[];
-  /** The parts of the picture that every step leaves out. */
-  readonly without?: readonly StagePart[];
   /** The chapter's runs, in order. */
   readonly acts: readonly ChapterAct[];
 }
 
-export interface ChapterAct {
+export interface ChapterAct extends ChapterLook {
   /** The run to show. Its ID is null if it isn't a listed scenario. */
   readonly scenario: ActRun;
   /** Runs of other protocols with the same failure, shown side by side. */
@@ -68,11 +78,13 @@ export interface SideBySideRun {
 }
 
 /** A moment at which the chapter stops. */
-export interface ChapterStep {
+export interface ChapterStep extends ChapterLook {
   /** Identifies the step in links and texts. It must be unique within the chapter. */
   readonly id: string;
   /** Starts a new part of the chapter with this ID. Each part is a segment of the timeline. */
   readonly part?: string;
+  /** Takes the step off the main path. Links to it, embeds, and lectures still show the whole chapter. */
+  readonly aside?: true;
   /**
    * Matches the first suitable transition after the previous step. If several protocols are shown, give a matcher for
    * each relevant one by its ID, and the step stops at the latest match.
@@ -97,14 +109,8 @@ export interface ChapterStep {
   readonly tryAt?: string;
   /** The symbols that this step introduces. */
   readonly introduces?: readonly TeachablePictureSymbol[];
-  /** The arrangement of this step, if it is not the chapter's. */
-  readonly stage?: 'logs' | 'next' | 'ring';
   /** The servers to draw. By default, all of them are drawn. */
   readonly focus?: StepFocus;
-  /** The parts of the picture that this step leaves out. */
-  readonly without?: readonly StagePart[];
-  /** Set to include each protocol's outcome at this step in the chapter's `verdicts` figure. */
-  readonly verdict?: true;
   /** What the caption is about, in every language. Defaults to the whole cluster. */
   readonly about?: StepSubject;
   /** The server or message to select. */
@@ -125,7 +131,7 @@ export type ChapterFigure =
     }
   /** A comparison of several protocols as a table. */
   | { readonly type: 'table' }
-  /** Each protocol's outcome at the steps that set `verdict`. */
+  /** Each protocol's outcome in each part of the chapter. */
   | { readonly type: 'verdicts' };
 
 /** Whether a transition is the one to find, given the cluster right after it. */

@@ -3,6 +3,7 @@
  * true.
  */
 import { describe, expect, test } from 'vitest';
+import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { clientRequestUpdate } from '../../engine/trace/explain/detect-server-changes';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import {
@@ -15,6 +16,8 @@ import {
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers';
 import { findContradictedClaims } from '../../testing/teaching/find-false-caption-claims';
+import { lastClientRequestAt } from '../protocols/chapter-helpers';
+import { COMPARED_PROTOCOLS } from '../protocols/comparison-runs';
 import { findScenario } from '../scenarios';
 import { THUMBNAIL_STEPS } from '../thumbnail-steps';
 import { READY_LECTURES, TOURS } from '../tours/catalog';
@@ -37,7 +40,10 @@ import {
 const STEPS_MAX = 30;
 /** A Han character is twice as wide as a letter. */
 const isWide = (text: string) => /\p{sc=Han}/u.test(text);
-const captionMax = (text: string) => (isWide(text) ? 72 : 160);
+/** A listed chapter has the tours' limit. */
+const captionMax = (text: string, { showsAll }: Chapter) => (isWide(text) ? 72 : showsAll ? 160 : 140);
+/** The most times that a caption may name a server before the reader loses track. */
+const NAMES_MAX = 5;
 /** The suggestion to try something may be a little longer than a caption. */
 const tryMax = (text: string) => (isWide(text) ? 80 : 180);
 
@@ -67,6 +73,7 @@ for (const chapter of chapters) {
   describe(chapterTextsId(chapter), async () => {
     const positions = positionsOf(chapter);
     const steps = positions.map((position) => ({ position, at: clusterAtStep(chapter, position) }));
+    const last = positions.findLast(({ step }) => !step.aside) ?? positions[0];
     const toTryValues = positions.map((position) => tryItValuesAt(chapter, positions, position));
 
     test('all steps are found in order, and there are not too many', () => {
@@ -113,7 +120,7 @@ for (const chapter of chapters) {
       } of steps) {
         expect(at.ids, step.id).toEqual(expect.arrayContaining([...(step.about?.servers ?? [])]));
         for (const { servers, to } of step.about?.cells ?? []) {
-          expect(chapter.logs || chapter.words, step.id).toBe(true);
+          expect(chapter.logs !== false || chapter.words || step.stage !== undefined, step.id).toBe(true);
           expect(
             servers.filter((id) => at.view(id).log.index < to),
             step.id,
@@ -131,17 +138,13 @@ for (const chapter of chapters) {
         const parts = positions.flatMap(({ step }) => step.part ?? []);
         expect(Object.keys(words.parts)).toEqual(parts);
         expect(words.tryIt.trim()).not.toBe('');
-        const verdicts = positions.filter(({ step }) => step.verdict).map(({ step }) => step.id);
-        expect(Object.keys(words.each ?? {})).toEqual(verdicts);
         const asked = positions.flatMap(({ step }) => words.steps[step.id].ask ?? []);
         expect([0, parts.length]).toContain(asked.length);
         for (const ask of asked) expect(ask.length, ask).toBeLessThanOrEqual(tryMax(ask));
       });
 
       test(`${language}: what it says to try can be done where it says so, and not on many steps in a row`, () => {
-        const tasks = steps.map(({ position }) =>
-          tryItTextAtStep(words, position.step.id, position.index + 1 === positions.length),
-        );
+        const tasks = positions.map((position) => tryItTextAtStep(words, position.step.id, position === last));
         expect(tasks.filter((task, i) => task !== null && task === tasks[i - 1])).toEqual([]);
         for (const [i, { position }] of steps.entries()) {
           const taken = stepToOpenInSandbox(positions, position);
@@ -206,6 +209,7 @@ for (const chapter of chapters) {
           expect(right).toBe(english.steps[position.step.id].predict?.right);
           expect(options[right]).toBeDefined();
           expect(positions[position.index + 1].act, 'the same run answers').toBe(position.act);
+          expect(positions[position.index + 1].step.aside && !position.step.aside, 'the answer is skipped').toBeFalsy();
           const asked = [question, ...options].join(' ');
           expect(fillCaptionPlaceholders(asked, captionValuesAt(position.step, at), common)).not.toMatch(/[{}]/);
         }
@@ -213,11 +217,12 @@ for (const chapter of chapters) {
 
       for (const { position, at } of steps) {
         test(`${language}: ${position.step.id} takes its facts from the state, and is short`, () => {
-          const { say, tryIt } = words.steps[position.step.id];
+          const { say, tryIt, predict } = words.steps[position.step.id];
           const facts = captionValuesAt(position.step, at);
-          const said = fillCaptionPlaceholders(say, facts, common);
+          const said = parseSentence(fillCaptionPlaceholders(say, facts, common)).text;
           expect(said).not.toMatch(/[{}]|[一二三四五六七八九] /);
-          expect(said.length, said).toBeLessThanOrEqual(captionMax(said));
+          expect(said.length, said).toBeLessThanOrEqual(captionMax(said, chapter));
+          if (!chapter.showsAll) expect(said.match(/S\d/g)?.length ?? 0, said).toBeLessThanOrEqual(NAMES_MAX);
           // A run that was written for the chapter determines who does what, so its captions may name servers and
           // numbers.
           const isPlanned = chapter.acts[position.act].scenario.id === null;
@@ -227,7 +232,7 @@ for (const chapter of chapters) {
           expect(toTry).not.toMatch(/[{}]/);
           expect(toTry.length).toBeLessThanOrEqual(tryMax(toTry));
           const own = Object.keys(position.step.facts?.(at) ?? {});
-          const unused = own.filter((name) => !`${say} ${tryIt ?? ''}`.includes(`{${name}}`));
+          const unused = own.filter((name) => !`${say} ${tryIt} ${predict?.question}`.includes(`{${name}}`));
           expect(unused, 'facts that nobody reads').toEqual([]);
         });
       }
@@ -235,7 +240,7 @@ for (const chapter of chapters) {
 
     test('where the closing task is to write, no write that was lost comes back by itself', async () => {
       if (!/\bwrite\b/i.test((await loadChapterCaptions('en', chapterTextsId(chapter))).tryIt)) return;
-      const taken = stepToOpenInSandbox(positions, positions[positions.length - 1]);
+      const taken = stepToOpenInSandbox(positions, last);
       const { run } = runOfChapterAct(chapter, taken.act);
       const trace = createTrace({ ...run, actions: run.actions.filter(({ at }) => at <= taken.time) } as typeof run);
       const again = transitionsBetween(trace, taken.time, taken.time + 2 * run.config.clients.timeout)
@@ -281,6 +286,30 @@ test('the list of chapters matches the chapters, with a title for each in all la
       ...READY_LECTURES,
       ...CHAPTERS.map(({ id }) => id),
     ]);
+  }
+});
+
+test('the table of outcomes says what became of each request', async () => {
+  const chapter = newest.find(({ id }) => id === 'same-trouble')!;
+  const { outcomes = {} } = await loadChapterCaptions('en', chapter.id);
+  /** What each word claims about the request, at the failure's verdict and once the failure is over. */
+  const CLAIMS: Readonly<Record<string, string>> = {
+    'Carries on': 'done done',
+    Blocks: 'waits refused',
+    Aborts: 'refused refused',
+    Waits: 'waits done',
+    'Slows down': 'waits done',
+  };
+  const verdicts = { dies: 'answered', splits: 'through', gone: 'nobody', slow: 'not-waiting' };
+  expect(Object.keys(outcomes)).toEqual(Object.keys(verdicts));
+  const positions = positionsOf(chapter);
+  for (const [part, stepId] of Object.entries(verdicts)) {
+    const verdict = positions.find(({ step }) => step.id === stepId)!;
+    const moments = [verdict, positions.findLast(({ act }) => act === verdict.act)!];
+    for (const id of COMPARED_PROTOCOLS) {
+      const statuses = moments.map((at) => lastClientRequestAt(clusterAtStep(chapter, at).of(id).cluster.clients));
+      expect(statuses.map((request) => request?.status).join(' '), `${part}: ${id}`).toBe(CLAIMS[outcomes[part][id]]);
+    }
   }
 });
 

@@ -2,6 +2,7 @@ export { CHAPTERS, chapterTextsId, findChapter } from './catalog';
 export {
   type Chapter,
   type ChapterFigure,
+  type ChapterLook,
   type SideBySideRun,
   type StepCaptionValues,
   type StepMatcher,

@@ -22,7 +22,7 @@ export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFa
     const { about, stage, without, hidesCommands, earlier = 0 } = at;
     const time = found.at - earlier;
     const step = { id: at.scenario, when: () => true, section: '', holds: () => true, about, stage, without };
-    const chapter = { id: at.scenario, logs: true, client: false, acts: [{ scenario, hidesCommands, steps: [step] }] };
+    const chapter: Chapter = { id: at.scenario, showsAll: true, acts: [{ scenario, hidesCommands, steps: [step] }] };
     return { chapter, position: { step, index: 0, act: 0, time, since: time, seq: found.seq } };
   }
   const entry = findChapter(at.chapter, at.stepId);

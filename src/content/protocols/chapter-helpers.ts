@@ -1,6 +1,6 @@
 /** Helpers for chapters on protocols other than Raft: runs that follow a plan, and requests to compare. */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
-import { type AnyProtocolTypes, MILLISECOND, type Microseconds, type SimulatedClient } from '../../engine/sim';
+import { type AnyProtocolTypes, MILLISECOND, type SimulatedClient } from '../../engine/sim';
 import type { ChapterAct } from '../chapters/chapter-types';
 import { initialRunOfPlan, performPlanSteps, type ScenarioPlan } from './scenario-plan';
 
@@ -21,20 +21,15 @@ export function chapterActRunOfPlan(
 export interface LastClientRequest {
   readonly value: string;
   readonly status: 'waits' | 'done' | 'refused';
-  /** How long the client waited for its response, or has waited so far. */
-  readonly waited: Microseconds;
 }
 
-export function lastClientRequestAt(
-  [client]: readonly Readonly<SimulatedClient<AnyProtocolTypes>>[],
-  time: Microseconds,
-): LastClientRequest | null {
+export function lastClientRequestAt([client]: readonly Readonly<
+  SimulatedClient<AnyProtocolTypes>
+>[]): LastClientRequest | null {
   const open = client.pending.at(-1);
-  if (open !== undefined) return { value: writtenIn(open), status: 'waits', waited: time - open.invokedAt };
+  if (open !== undefined) return { value: writtenIn(open), status: 'waits' };
   const last = client.recent.at(-1);
-  if (last === undefined) return null;
-  const { status, finishedAt, invokedAt } = last;
-  return { value: writtenIn(last), status: status === 'ok' ? 'done' : 'refused', waited: finishedAt - invokedAt };
+  return last === undefined ? null : { value: writtenIn(last), status: last.status === 'ok' ? 'done' : 'refused' };
 }
 
 const writtenIn = ({ operation }: { readonly operation: AnyProtocolTypes['operation'] }): string =>

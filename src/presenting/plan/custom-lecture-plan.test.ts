@@ -136,9 +136,9 @@ describe('a lecture with a name', () => {
     const { steps } = await planIn('en', { name: '', steps: chapters.flat() });
     expect(steps.length).toBe(chapters.flat().length);
     expect(new Set(steps.map(({ run }) => run.protocol))).toEqual(new Set([undefined, 'paxos', 'two-phase-commit']));
-    const together = steps.flatMap((step) => step.together ?? []);
+    const together = steps.flatMap((step) => (step.together ? [step.together] : []));
     expect(together).toHaveLength(chapters[2].length);
-    expect(new Set(together.map(({ runs }) => runs.length))).toEqual(new Set([4]));
+    expect(new Set(together.map((runs) => runs.length))).toEqual(new Set([4]));
     for (const [i, step] of steps.entries()) {
       if (steps[i + 1]?.run === step.run) expect(steps[i + 1].time).toBeGreaterThan(step.time);
     }

@@ -9,7 +9,7 @@ import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderContr
 import { resumedTurn, useSavedTurn } from '../../activities/reader/saved-turn';
 import { runToTakeOver } from '../../activities/reader/take-over';
 import { findChapter, type SideBySideRun } from '../../content/chapters';
-import { partEndingAt } from '../../content/course';
+import { findPart, partEndingAt } from '../../content/course';
 import { isTour } from '../../content/tours/catalog';
 import { hashText } from '../../engine/utils';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
@@ -22,8 +22,18 @@ import { useAppStore } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { navigate, replaceUrl } from '../../store/address/url-writer';
 import { storePlayback } from '../../store/playback/store-playback';
-import { type ChapterLink, chapterAddress, chapterLectureAddress, FIRST_VOTE, TOUR_ADDRESS } from '../../store/route';
+import {
+  type ChapterLink,
+  chapterAddress,
+  chapterLectureAddress,
+  FIRST_VOTE,
+  LOOKUP,
+  stepAddress,
+  TOUR_ADDRESS,
+} from '../../store/route';
 import { hasProgress, storedWord, storeWord } from '../../store/stored-keys';
+import { titleOfPart } from '../../store/texts/part-title';
+import { Button, Icon } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -31,9 +41,10 @@ import { LazyProofList, PickWayContext } from '../../views/proof/lazy-proof-list
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { usePageSitting } from '../activity/page-sitting';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
+import { linkItem } from '../shell/site-menu';
 import { ChapterShortcuts } from './ChapterShortcuts';
 import { listenToSwipes, useChapterKeys } from './chapter-keys-and-swipes';
-import { ChapterPicture, ChapterTask, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
+import { ChapterPicture, ChapterWords, knowsRoles, StepSource, TourWords } from './chapter-parts';
 import {
   ExerciseMenu,
   endsWithCode,
@@ -62,7 +73,8 @@ export const preloadFirstPicture = ({ steps }: Story, language: Language) =>
 
 export function StoryReader(props: StoryReaderProps) {
   const reading = readingOf(props.story, props.link);
-  return <Steps key={'part' in reading ? reading.part.key : reading.type} {...props} reading={reading} />;
+  const key = JSON.stringify({ ...reading, part: 'part' in reading && reading.part.key });
+  return <Steps key={key} {...props} reading={reading} />;
 }
 
 function Steps(props: StoryReaderProps & { readonly reading: Reading }) {
@@ -181,6 +193,11 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const source = step.source && <StepSource source={step.source} />;
   const [isLost] = useState(wanted < 0);
   const mayTakeOver = !isChapter || (knowsRoles(step) && step.together === undefined);
+  // The sandbox states the task, so here it's only offered.
+  const hasTask = mayTakeOver && step.tryIt !== undefined;
+  const basics = index === 0 && reading.type === 'chapter' && !wayBack ? findPart(story.basics ?? '') : undefined;
+  const skipped = story.steps.find(({ id, isAside }) => isAside && !player.steps.some((one) => one.id === id));
+  const whole = skipped && chapterAddress({ ...here, stepId: skipped.id });
   return (
     <div
       className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour${endedPart?.line ? ' has-rule' : ''}${step.code ? ' has-code' : ''}`}
@@ -206,8 +223,22 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
         >
           {endedPart && endsWithCode(endedPart) && <PartCode tour={story} part={endedPart.key} />}
           {isChapter && isLost && index === 0 && <p role="status">{pages.story.noSuchStep}</p>}
-          {isChapter && <ChapterTask step={step} />}
-          {isNarrow && source}
+          {basics && (
+            <a className="tour__offer" href={stepAddress(basics.key, LOOKUP)}>
+              {texts.basics(titleOfPart(basics, language))}
+            </a>
+          )}
+          {hasTask && (
+            <Button
+              className="tour__offer"
+              variant="plain"
+              icon={<Icon name="hand" size={18} />}
+              onClick={() => takeOver()}
+            >
+              {pages.story.tryIt}
+            </Button>
+          )}
+          {isNarrow && !(basics || hasTask || wayBack || isLast) && source}
           {wayBack && !isLast && (
             <a className="button" href={wayBack.address}>
               {wayBack.label}
@@ -219,7 +250,11 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
             <PartOffers part={endedPart} contents={contents} skip={isNarrow ? afterPart?.skip : undefined} />
           )}
           {challenges.length > 0 && (
-            <ExerciseMenu exercises={challenges} from={(wayBack && link.from) ?? `${story.id}/${step.id}`} />
+            <ExerciseMenu
+              exercises={challenges}
+              from={(wayBack && link.from) ?? `${story.id}/${step.id}`}
+              reading={whole ? [linkItem('whole', texts.skippedSteps, whole)] : []}
+            />
           )}
         </LessonScene>
       </main>
@@ -268,7 +303,7 @@ function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun)
   return (beside) => {
     store.pause();
     const here = player.steps[player.position().index];
-    const step = stepToTakeOver(player.steps, here);
+    const step = stepToTakeOver(story.steps, here);
     const { group = 1 } = step === here ? store.getState().session : step;
     const time = Math.max(0, (step === here ? store.time() : step.time) + (beside?.shift ?? 0));
     const back =

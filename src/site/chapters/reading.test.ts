@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { loadStory } from '../../activities/chapter/load-story';
-import { COURSE } from '../../content/course';
+import { COURSE, findPart } from '../../content/course';
 import { LANGUAGES, TOUR_TEXTS } from '../../i18n';
+import { LISTED_CHAPTERS } from '../../store/texts/listed-chapters';
 import { readingOf, stepsToRead } from './reading';
 
 async function idsAt(chapter: string, stepId: string | null, from?: string) {
@@ -29,6 +30,26 @@ test('a link to an aside shows it in its place, and the end of a part shows only
     'append-only piece commit-cap capped delete-all overtakes deletes-word only-conflict',
   );
 });
+
+test('a chapter skips its asides, and a link to one shows them all', async () => {
+  expect((await idsAt('same-trouble', null)).slice(0, 3)).toEqual(['dies', 'answered', 'splits']);
+  expect(await idsAt('same-trouble', 'answered')).not.toContain('back');
+  expect((await idsAt('same-trouble', 'back')).slice(0, 4)).toEqual(['dies', 'taken-over', 'answered', 'back']);
+});
+
+test.each(LISTED_CHAPTERS)('every step of $id opens by its name', async ({ id }) => {
+  const { steps, basics } = (await loadStory('en', id))!;
+  for (const step of steps) expect(await idsAt(id, step.id)).toContain(step.id);
+  expect(steps.filter(({ picture }) => !picture?.isQuiet)).toEqual([]);
+  if (basics !== undefined) expect(findPart(basics)).toBeDefined();
+});
+
+test.each(COURSE.flatMap(({ deeper }) => (deeper ? [deeper] : [])))(
+  'the range of the deeper chapter %s is on its main path',
+  async (id, ...ends) => {
+    expect(await idsAt(id, null)).toEqual(expect.arrayContaining(ends));
+  },
+);
 
 test('a deeper chapter has only what is new, after a sentence that sets its scene', async () => {
   expect(await idsAt('replicated-state', 'list-opening', 'tour/end')).toEqual([

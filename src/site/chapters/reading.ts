@@ -1,22 +1,26 @@
 /** Which steps of a story a link shows. */
 import { type CoursePart, isAside, partEndingAt, partWithStep } from '../../content/course';
 import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalog';
-import { stepSaying, withOpenings, withRules } from '../../steps/parts';
+import { mainPathOf, stepSaying, withOpenings, withRules } from '../../steps/parts';
 import { plainSentence, type Step, type Story } from '../../steps/step';
 import type { ChapterLink } from '../../store/route';
 
 export type Reading =
-  /** A lesson outside the course, or a whole chapter. */
-  | { readonly type: 'own' | 'chapter' }
+  /** A lesson outside the course. */
+  | { readonly type: 'own' }
+  /** A chapter's main path, or all of its steps for a link that points to an optional one. */
+  | { readonly type: 'chapter'; readonly isWhole: boolean }
   /** `course` is a tour without its optional steps. `whole-tour` includes them, for links that point to one. */
   | { readonly type: 'course' | 'whole-tour' }
   /** Optional reading offered at the end of a course part: its extra steps, or a chapter that goes into more depth. */
-  | { readonly type: 'asides' | 'deeper'; readonly part: CoursePart };
+  | { readonly type: 'asides'; readonly part: CoursePart }
+  | { readonly type: 'deeper'; readonly part: CoursePart; readonly isWhole: boolean };
 
-export function readingOf({ id }: Pick<Story, 'id'>, { stepId, from }: ChapterLink): Reading {
+export function readingOf({ id, steps }: Pick<Story, 'id' | 'steps'>, { stepId, from }: ChapterLink): Reading {
   if (id === null || isReadyLecture(id) || isFailureStory(id)) return { type: 'own' };
   const part = partEndingAt(from);
-  if (!isTour(id)) return part?.deeper?.[0] === id ? { type: 'deeper', part } : { type: 'chapter' };
+  const isWhole = steps.some((step) => step.isAside && step.id === stepId);
+  if (!isTour(id)) return part?.deeper?.[0] === id ? { type: 'deeper', part, isWhole } : { type: 'chapter', isWhole };
   if (!isAside(id, stepId)) return { type: 'course' };
   return part !== undefined && part === partWithStep(id, stepId) ? { type: 'asides', part } : { type: 'whole-tour' };
 }
@@ -33,7 +37,7 @@ export function stepsToRead(
     case 'own':
       return withOpenings(steps);
     case 'chapter':
-      return steps;
+      return reading.isWhole ? steps : mainPathOf(steps);
     case 'course':
       return withEndings(
         tour,
@@ -45,8 +49,9 @@ export function stepsToRead(
       return steps.filter((step) => reading.part.asides.includes(step.id));
     case 'deeper': {
       const [, first, last] = reading.part.deeper ?? [];
-      const [start, end] = [first, last].map((name) => steps.findIndex((step) => step.id === name));
-      const [at, ...rest] = steps.slice(start, end < 0 ? undefined : end + 1);
+      const path = reading.isWhole ? steps : mainPathOf(steps);
+      const [start, end] = [first, last].map((name) => path.findIndex((step) => step.id === name));
+      const [at, ...rest] = path.slice(start, end < 0 ? undefined : end + 1);
       const opening = stepSaying({ type: 'opening', id: `${at.id}-opening`, title: '', text: '', at });
       return [
         { ...opening, sentence: plainSentence(openings[tour]), tryIt: undefined },

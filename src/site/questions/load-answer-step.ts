@@ -5,15 +5,17 @@ import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../
 import type { ChapterStepRef, FaqIllustration } from '../../content/faq/faq-types';
 import { loadFaqIllustration } from '../../content/faq/load-faq-illustration';
 import { isBuiltInLesson } from '../../content/tours/catalog';
+import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { assert } from '../../engine/utils';
 import {
+  type ChapterCaptions,
   fillCaptionPlaceholders,
   type Language,
   loadChapterCaptions,
   loadTexts,
   SCENARIO_CLIMAX_TEXTS,
 } from '../../i18n';
-import { plainSentence, type Step } from '../../steps/step';
+import type { Step } from '../../steps/step';
 
 export interface AnswerStep {
   readonly step: Step;
@@ -42,36 +44,27 @@ async function loadStepOfTour(language: Language, { chapter, from, stepId }: Cha
 
 /** Simulates a chapter only up to the step that's needed, because the page is waiting for it. */
 async function loadSingleStep(language: Language, at: FaqIllustration): Promise<AnswerStep> {
-  const [{ chapter, position }, template, { common }] = await Promise.all([
+  const [{ chapter, position }, { say, words }, { common }] = await Promise.all([
     loadFaqIllustration(at),
     captionOf(language, at),
     loadTexts(language),
   ]);
   const facts = captionValuesAt(position.step, clusterAtStep(chapter, position));
+  const sentence = parseSentence(fillCaptionPlaceholders(say, facts, common));
   const { picture, ...rest } = stepOfLocated(chapter, position);
-  const step: Step = {
-    ...rest,
-    sentence: plainSentence(fillCaptionPlaceholders(template, facts, common)),
-    // A chapter hides the marks that it hasn't introduced yet. An answer shows them, but other hidden parts stay hidden.
-    picture: picture && {
-      ...picture,
-      words: undefined,
-      without: [
-        ...(picture.without?.includes('logs') ? (['logs', 'values'] as const) : []),
-        ...(chapter.without ?? []),
-        ...(position.step.without ?? []),
-      ],
-    },
-  };
+  const step = { ...rest, sentence, picture: picture && { ...picture, words } };
   return { step, steps: [], release: () => step };
 }
 
-async function captionOf(language: Language, at: FaqIllustration): Promise<string> {
+async function captionOf(
+  language: Language,
+  at: FaqIllustration,
+): Promise<{ say: string } & Pick<ChapterCaptions, 'words'>> {
   if ('scenario' in at) {
     const moments: Readonly<Record<string, { readonly sees: string }>> = await SCENARIO_CLIMAX_TEXTS.load(language);
-    return moments[at.scenario]?.sees ?? '';
+    return { say: moments[at.scenario]?.sees ?? '' };
   }
   const entry = findChapter(at.chapter, at.stepId);
-  const { steps } = await loadChapterCaptions(language, entry === null ? at.chapter : chapterTextsId(entry));
-  return steps[at.stepId].say;
+  const { steps, words } = await loadChapterCaptions(language, entry === null ? at.chapter : chapterTextsId(entry));
+  return { say: steps[at.stepId].say, words };
 }

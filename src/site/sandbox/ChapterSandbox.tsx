@@ -75,8 +75,18 @@ function TakenChapter({ story, step, children }: TakenChapterProps) {
 const ALWAYS_DRAWN: readonly StagePart[] = ['messages', 'tallies'];
 
 function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
-  const { without = [], ...view } = viewOfStep(stepToTakeOver(steps, step), steps);
-  return { ...view, subject: undefined, focus: null, without: without.filter((part) => !ALWAYS_DRAWN.includes(part)) };
+  const taken = stepToTakeOver(steps, step);
+  const { without = [], ...view } = viewOfStep(taken, steps);
+  const hidden = taken.picture?.isQuiet ? hiddenAfterTakeOver(taken, { ...taken.run, actions: [] }) : without;
+  // Rows have no room for everything that another protocol sends.
+  const arrangement = taken.run.protocol === undefined ? view.arrangement : 'ring';
+  return {
+    ...view,
+    arrangement,
+    subject: undefined,
+    focus: null,
+    without: hidden.filter((part) => !ALWAYS_DRAWN.includes(part)),
+  };
 }
 
 /** Shows the suggested task in the sandbox. If the task needs a leader, this first plays until one is elected. */
@@ -84,7 +94,7 @@ function useTask({ steps, tryIt: chapterTask = '' }: Story, step: Step): void {
   const store = useAppStore();
   const { app, pages } = useTexts();
   const { text, isForLeader } = useMemo(() => {
-    const last = steps[steps.length - 1];
+    const last = steps.findLast(({ isAside }) => !isAside) ?? step;
     const own = step.tryIt === chapterTask ? undefined : step.tryIt;
     // A step's own task comes first. Otherwise, the chapter's task applies at the step that `tryAt` names, or to any
     // working cluster if there's no `tryAt`.

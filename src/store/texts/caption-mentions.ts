@@ -1,7 +1,7 @@
 /** Finds the names of servers, entries and commands in a caption. */
 import type { StepSubject } from '../../engine/trace/step-subject';
 
-type CaptionPart =
+export type CaptionPart =
   | { readonly type: 'text'; readonly text: string }
   | { readonly type: 'server'; readonly text: string; readonly id: number }
   | { readonly type: 'entry'; readonly text: string };

@@ -1,5 +1,6 @@
 /** The still pictures and animations of chapters, as the stage draws them. */
 
+import { pairs } from 'd3';
 import { loadStory } from '../../activities/chapter/load-story';
 import { CHAPTERS } from '../../content/chapters';
 import { TOURS } from '../../content/tours/catalog';
@@ -9,6 +10,7 @@ import type { Mark } from '../../picture/marks/mark-types';
 import type { Size } from '../../picture/primitives/geometry';
 import { stagePicture } from '../../picture/stage/stage-picture';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
+import { mainPathOf } from '../../steps/parts';
 import type { Step } from '../../steps/step';
 import { type StepAnimation, sampleAnimation } from '../../steps/step-animation';
 import { isNewCluster, stageAnimationOf, stillOfStep } from '../../steps/step-stage';
@@ -21,6 +23,8 @@ export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }
 export const STAGED_CHAPTER_IDS = [...TOURS, ...CHAPTERS.filter(({ together }) => !together)].map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 1200, height: 480 };
 export const PHONE_STAGE: Size = { width: 374, height: 420 };
+/** The stage on a screen of 390 × 664, under a caption of four lines. */
+export const SHORT_PHONE_STAGE: Size = { width: 374, height: 370 };
 export const LANDSCAPE_STAGE: Size = { width: 506, height: 380 };
 
 const english = loadAllTextsSync('en');
@@ -45,7 +49,7 @@ export function filmOf(animation: StepAnimation, steps: readonly Step[], size: S
 }
 
 /**
- * Finds the problems in a chapter's animations.
+ * Finds the problems in a chapter's animations, including those that skip its asides.
  *
  * @param plan returns the animation between a step and the next
  * @param only the IDs of the steps to check, which defaults to all of them
@@ -56,13 +60,19 @@ export async function motionFaultsOfChapter(
   plan: (step: Step, next: Step) => StepAnimation,
   only?: readonly string[],
 ) {
-  const steps = await stepsOfChapter(id);
-  return steps.slice(1).flatMap((step, i) => {
+  const all = await stepsOfChapter(id);
+  const main = mainPathOf(all);
+  const skips = pairs(main).filter(([, next]) => all[all.findIndex((step) => step.id === next.id) - 1].isAside);
+  const moves = [
+    ...pairs(all).map((pair) => [...pair, all] as const),
+    ...skips.map((pair) => [...pair, main] as const),
+  ];
+  return moves.flatMap(([before, step, steps]) => {
     if (only?.includes(step.id) === false) return [];
     // Skip a step that switches to another cluster, or to or from a figure, because the new picture fades in after the
     // old one has gone.
-    if (step.figure || steps[i].figure || isNewCluster(steps[i], step)) return [];
-    const animation = plan(steps[i], step);
+    if (step.figure || before.figure || isNewCluster(before, step)) return [];
+    const animation = plan(before, step);
     return findMotionFaults(filmOf(animation, steps, size), animation.duration, size).map(
       (fault) => `${step.id}: ${fault}`,
     );
@@ -82,11 +92,17 @@ export async function stillsOfChapter(
   about: Step['about'] = {},
   only?: string,
 ) {
-  const [steps, texts, adapt] = await Promise.all([
-    stepsOfChapter(id, language),
-    loadTexts(language),
-    LAZY_PROTOCOL_TEXT_ADAPTER.load(language),
-  ]);
+  return stillsOfSteps(await stepsOfChapter(id, language), language, size, about, only);
+}
+
+export async function stillsOfSteps(
+  steps: readonly Step[],
+  language: Language,
+  size: Size,
+  about: Step['about'] = {},
+  only?: string,
+) {
+  const [texts, adapt] = await Promise.all([loadTexts(language), LAZY_PROTOCOL_TEXT_ADAPTER.load(language)]);
   return steps
     .filter((step) => step.figure === undefined && (only ?? step.id) === step.id)
     .map((step) => {
@@ -121,6 +137,15 @@ export async function stillOfChapter(chapter: string, step: string, about: Step[
   const [still] = await stillsOfChapter(chapter, 'en', size, about, step);
   if (still === undefined) throw new Error(`There is no step ${chapter}/${step}.`);
   return still;
+}
+
+/** Draws the moment of a step in rows, with everything that its quiet picture leaves out. */
+export async function wholeStateAt(chapter: string, stepId: string, about: Step['about'] = {}) {
+  const steps = (await stepsOfChapter(chapter)).map((step): Step => ({ ...step, picture: { arrangement: 'rows' } }));
+  const step = steps.find(({ id }) => id === stepId);
+  if (step === undefined) throw new Error(`There is no step ${chapter}/${stepId}.`);
+  const still = stillOfStep({ ...step, about: { ...step.about, ...about } }, steps);
+  return stagePicture(still, null, { size: LAPTOP_STAGE, texts: english.stage }).marks;
 }
 
 /** The text of these marks, in drawing order. */

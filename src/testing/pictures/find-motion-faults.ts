@@ -57,13 +57,15 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
 
 /**
  * A text still counts as present if it has moved to another line, or if a server's tally or change label has replaced
- * its caption.
+ * its caption, or a client's result its request.
  */
 function isPresent(key: string, visible: ReadonlyMap<string, Mark>, marks: readonly Mark[]): boolean {
   if (visible.has(key)) return true;
   const [name] = key.split(' @');
   const server = /^(?:state|standing) (\d+)/.exec(key)?.[1];
+  const result = name.startsWith('request ') ? visible.get(name.replace('request', 'result')) : undefined;
   return (
+    (result?.type === 'text' && result.look === 'strong') ||
     [...visible.keys()].some((other) => other.split(' @')[0] === name) ||
     marks.some((mark) => new RegExp(`^(tally|change \\w+) ${server} `).test(mark.key))
   );

@@ -80,6 +80,7 @@ export { chapterTitles as chapters } from '../../i18n/en/stories/contents';
 export { chapterCaptions as earlierTermsChapter } from '../../i18n/en/stories/earlier-terms';
 export { chapterCaptions as leaderElectionChapter } from '../../i18n/en/stories/leader-election';
 export { chapterCaptions as partitionChapter } from '../../i18n/en/stories/partition';
+export { chapterCaptions as readsChapter } from '../../i18n/en/stories/reads';
 export { chapterCaptions as whereRaftStandsChapter } from '../../i18n/en/stories/where-raft-stands';
 export { classPollTexts as classPoll } from '../../i18n/en/teaching/class-poll';
 export { downloadTexts as download } from '../../i18n/en/teaching/download';

@@ -6,7 +6,7 @@ import { protocolIdOf } from '../../../engine/protocols/kit-registry';
 import type { Microseconds } from '../../../engine/sim';
 import { frameAt } from '../../../engine/trace/frame-at';
 import { createTrace } from '../../../engine/trace/trace-operations';
-import { formatNumber, PROTOCOL_TEXTS, type ProtocolTexts, useTexts } from '../../../i18n';
+import { PROTOCOL_TEXTS, type ProtocolTexts, useTexts } from '../../../i18n';
 import { type FrameSource, staticFrameSource } from '../../../picture/stage/stage-types';
 import type { StageView } from '../../../picture/stage/stage-view';
 import { useAppStore } from '../../../store';
@@ -16,8 +16,6 @@ import { RunStage } from '../../../views/RunStage';
 
 export interface ProtocolComparisonProps {
   readonly runs: readonly SideBySideRun[];
-  /** A caption for each protocol, by its id. */
-  readonly each: Readonly<Record<string, string>>;
   /** The time to show. Defaults to the play head. */
   readonly at?: Microseconds;
   /** Opens a run in the sandbox. Without it, the names are plain text. */
@@ -25,7 +23,7 @@ export interface ProtocolComparisonProps {
 }
 
 /** Shows several protocols facing the same failure, each with the status of its client's request. */
-export function ProtocolComparison({ runs, each, at, onOpen }: ProtocolComparisonProps) {
+export function ProtocolComparison({ runs, at, onOpen }: ProtocolComparisonProps) {
   const words = useTexts(PROTOCOL_TEXTS);
   return (
     <div className="together">
@@ -34,7 +32,7 @@ export function ProtocolComparison({ runs, each, at, onOpen }: ProtocolCompariso
         const name = words.names[protocol as keyof typeof words.names];
         return (
           <ProtocolTextsProvider key={protocol} protocol={protocol}>
-            <ComparedRun run={run} at={at} words={words} name={name} caption={each[protocol] ?? ''}>
+            <ComparedRun run={run} at={at} words={words} name={name}>
               <ComparedProtocolName run={run} onOpen={onOpen} />
             </ComparedRun>
           </ProtocolTextsProvider>
@@ -62,7 +60,6 @@ interface OneProps extends Pick<ProtocolComparisonProps, 'at'> {
   readonly run: SideBySideRun;
   readonly words: ProtocolTexts;
   readonly name: string;
-  readonly caption: string;
   /** The heading of the run. */
   readonly children: ReactNode;
 }
@@ -75,13 +72,13 @@ export function comparedViewOf({ actions }: SideBySideRun['run']): StageView {
   const slow = actions.flatMap(({ action }) => (action.type === 'setDisk' ? action.server : []));
   return {
     arrangement: 'ring',
-    without: ['logs', 'values', 'client', 'tallies', 'verdicts', 'terms', 'captions'],
+    without: ['logs', 'values', 'client', 'tallies', 'verdicts', 'terms', 'captions', 'timers'],
     keepsHues: true,
     subject: { since: 0, messages: false, ...(slow.length > 0 && { servers: slow, disk: true }) },
   };
 }
 
-function ComparedRun({ run: { run, shift }, at, words, name, caption, children }: OneProps) {
+function ComparedRun({ run: { run, shift }, at, words, name, children }: OneProps) {
   const store = useAppStore();
   const trace = useMemo(() => createTrace(run), [run]);
   const view = useMemo(() => comparedViewOf(run), [run]);
@@ -97,22 +94,15 @@ function ComparedRun({ run: { run, shift }, at, words, name, caption, children }
       <div className="together__stage">
         <RunStage trace={trace} at={at} shift={shift} view={view} title={name} />
       </div>
-      <p className="together__verdict">{caption}</p>
     </section>
   );
 }
 
-/** Shows the status of the client's latest request. */
+/** Shows the status of the client's latest request. Its duration would only reflect this run's random timeouts. */
 function Request({ source, words }: { readonly source: FrameSource; readonly words: ProtocolTexts }) {
-  const { clients, time } = useThrottledFrame(source);
-  const request = lastClientRequestAt(clients, time);
+  const { clients } = useThrottledFrame(source);
+  const request = lastClientRequestAt(clients);
   if (request === null) return null;
-  const { value, status, waited } = request;
-  return (
-    <p className={`together__request is-${status}`}>
-      {words.requests[status](`x=${value}`, formatMilliseconds(waited))}
-    </p>
-  );
+  const { value, status } = request;
+  return <p className={`together__request is-${status}`}>{words.requests[status](`x=${value}`)}</p>;
 }
-
-export const formatMilliseconds = (time: Microseconds): string => formatNumber(Math.round(time / 1000));

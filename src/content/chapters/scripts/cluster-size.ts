@@ -5,7 +5,7 @@ import { electionCounterexamples } from '../../scenarios/shortest/elections';
 import { fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
-import { defineStep, serverHighlightTarget } from '../step-builders';
+import { defineStep, logCells } from '../step-builders';
 
 const without = (rule: RuleSwitch): Scenario => {
   const found = electionCounterexamples.find(({ breaking }) => breaking?.rule === rule);
@@ -16,24 +16,24 @@ const isOff = (at: ClusterAtStep, rule: string) => at.server(1).options.off.join
 
 export const chapter: Chapter = {
   id: 'cluster-size',
-  logs: true,
-  client: false,
+  basics: 'tour/kept',
+  without: ['terms', 'indexes'],
   acts: [
     {
       scenario: twoServersScenario,
+      without: ['logs'],
       steps: [
         defineStep('pair', on.action('crash', 1), '§5.2', {
           part: 'few',
-          facts: () => ({ dead: fact.servers(1), left: fact.servers(2) }),
-          about: { servers: [1, 2], claim: { type: 'members', of: [2], count: 'running' } },
+          about: { claim: { type: 'members', of: [2], count: 'running' } },
           holds: (at) => at.ids.length === 2 && at.crashed.join() === '1',
-          point: serverHighlightTarget(2),
         }),
         defineStep('worse', on.rule('electAgain', 2), '§5.2', {
+          aside: true,
           question: 'one-of-two',
           about: { servers: [2] },
+          shows: ['tallies'],
           holds: (at) => at.ids.length === 2 && at.majority === 2 && at.candidates.join() === '2',
-          point: serverHighlightTarget(2),
         }),
       ],
     },
@@ -49,47 +49,37 @@ export const chapter: Chapter = {
           '§5.3',
           {
             part: 'many',
-            question: 'cluster-size',
             pause: 'midway',
+            question: 'cluster-size',
             facts: (at) => ({ others: fact.count(at.ids.length - 1) }),
-            about: { servers: [1] },
+            about: { servers: [1], cells: [logCells([1], 2)] },
             holds: (at) => at.ids.length === 7 && at.majority === 4 && at.server(1).commitIndex < 2,
-            point: serverHighlightTarget(1),
           },
         ),
         defineStep('withstands', on.commit(3, 1), '§5.3', {
           question: 'cluster-size',
-          facts: (at) => ({
-            dead: fact.count(at.crashed.length),
-            value: fact.text(at.value(1, 'x') ?? ''),
-            few: fact.count(3),
-            some: fact.count(5),
-          }),
-
+          facts: (at) => ({ dead: fact.count(at.crashed.length), few: fact.count(3), some: fact.count(5) }),
           about: { claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => at.crashed.length === 3 && at.value(1, 'x') === '2',
-          point: serverHighlightTarget(1),
         }),
       ],
     },
     {
       scenario: without('voteTwice'),
+      shows: ['terms', 'tallies'],
+      without: ['logs'],
       steps: [
         defineStep('first', on.elected(1), '§5.2', {
           part: 'lies',
           facts: () => ({ liar: fact.servers(2) }),
           about: { servers: [2, 1] },
           holds: (at) => isOff(at, 'voteTwice') && at.leaders.join() === '1' && at.server(2).role === 'candidate',
-          point: serverHighlightTarget(1),
         }),
         defineStep('liar', on.elected(2), '§5.2; Figure 3', {
           question: 'malice',
-          facts: (at) => ({
-            both: fact.servers(...at.leaders.toSorted()),
-            need: fact.count(4),
-            liars: fact.count(1),
-          }),
+          facts: () => ({ need: fact.count(4), liars: fact.count(1) }),
           about: { servers: [1, 2] },
+          shows: ['verdicts'],
           holds: (at) => at.leaders.length === 2 && at.server(1).currentTerm === at.server(2).currentTerm,
         }),
       ],
@@ -102,23 +92,20 @@ export const chapter: Chapter = {
           facts: () => ({ other: fact.servers(3) }),
           about: { servers: [3, 1], disk: true },
           holds: (at) => isOff(at, 'ackBeforeFsync') && at.host(3).writeDoneAt > at.time && at.log(3).length === 1,
-          point: serverHighlightTarget(3),
         }),
         defineStep('forgotten', on.action('crash', 3), '§5.6', {
           question: 'lying-disk',
           facts: () => ({ dead: fact.servers(3) }),
           about: { servers: [3], disk: true, claim: { type: 'copies', server: 1, index: 1 } },
           holds: (at) => at.log(3).length === 0 && at.server(1).commitIndex === 1,
-          point: serverHighlightTarget(3),
         }),
         defineStep('gone', on.elected(2), '§5.4; Figure 3', {
-          tryAt: 'many',
           question: 'lying-disk',
+          tryAt: 'many',
           facts: () => ({ other: fact.servers(3) }),
-          about: { servers: [2, 3] },
-          without: ['tallies'],
+          about: { servers: [2, 3], cells: [logCells([1], 1)] },
+          shows: ['verdicts'],
           holds: (at) => at.leaders[0] === 2 && at.log(2).length === 0 && at.server(1).commitIndex === 1,
-          point: serverHighlightTarget(2),
         }),
       ],
     },

@@ -19,6 +19,7 @@ const refused = (at: ClusterAtStep) => {
 
 export const chapter: Chapter = {
   id: 'consistency-check',
+  showsAll: true,
   logs: true,
   client: false,
   stage: 'next',

@@ -13,6 +13,7 @@ const CRASH_AT = 2200 * MILLISECOND;
 
 export const chapter: Chapter = {
   id: 'election-timeouts',
+  showsAll: true,
   logs: false,
   client: true,
   acts: [

@@ -18,6 +18,7 @@ const votes = (at: ClusterAtStep, id: ServerId) => at.server(id).votesGranted.le
 
 export const chapter: Chapter = {
   id: 'leader-election',
+  showsAll: true,
   logs: false,
   client: false,
   acts: [

@@ -16,6 +16,7 @@ const countingRun = { ...run, actions: [...run.actions, ...toRecordedActions([46
 
 export const chapter: Chapter = {
   id: 'log-replication',
+  showsAll: true,
   logs: true,
   client: true,
   acts: [

@@ -5,6 +5,7 @@ import { defineStep, serverHighlightTarget } from '../step-builders';
 
 export const chapter: Chapter = {
   id: 'majorities',
+  showsAll: true,
   logs: true,
   client: true,
   acts: [

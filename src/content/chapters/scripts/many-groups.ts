@@ -1,11 +1,9 @@
-import type { ServerId } from '../../../engine/cluster-model';
 import { multiRaftScenario } from '../../scenarios';
 import { fact, ms, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
-import { defineStep, serverHighlightTarget } from '../step-builders';
+import { defineStep } from '../step-builders';
 
-const x = (at: ClusterAtStep, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
 /** The groups α, β and γ. */
 const [ALPHA, BETA, GAMMA] = [1, 2, 3];
 const leads = (at: ClusterAtStep, group: number) => at.group(group).leaders.join();
@@ -13,8 +11,8 @@ const running = (at: ClusterAtStep) => at.ids.filter((id) => at.host(id).status 
 
 export const chapter: Chapter = {
   id: 'many-groups',
-  logs: true,
-  client: false,
+  basics: 'tour/ready',
+  without: ['logs', 'indexes', 'terms'],
   acts: [
     {
       scenario: multiRaftScenario,
@@ -24,21 +22,21 @@ export const chapter: Chapter = {
           group: ALPHA,
           pause: ms(-8),
           facts: (at) => ({ groups: fact.count(at.groupCount) }),
+          about: { messages: false },
           holds: (at) => leads(at, ALPHA) === '1' && leads(at, BETA) === '2' && leads(at, GAMMA) === '2',
         }),
         defineStep('alpha', on.commit(2, 1), 'D§2.2', {
+          aside: true,
           group: ALPHA,
-          facts: (at) => ({ value: x(at, 1) }),
           about: { servers: [1] },
+          shows: ['logs'],
           holds: (at) => at.value(1, 'x') === '1' && [BETA, GAMMA].every((g) => at.group(g).log(1).length === 1),
-          point: serverHighlightTarget(1),
         }),
         defineStep('beta', on.commit(2, 2), 'D§2.2', {
           group: BETA,
-          facts: (at) => ({ value: x(at, 2), other: x(at.group(ALPHA), 1) }),
           about: { servers: [2] },
+          shows: ['logs'],
           holds: (at) => at.value(2, 'x') === '7' && at.group(ALPHA).value(1, 'x') === '1' && at.leaders.join() === '2',
-          point: serverHighlightTarget(2),
         }),
         defineStep('load', on.action('transfer'), 'D§3.10', {
           part: 'spread',
@@ -48,77 +46,61 @@ export const chapter: Chapter = {
           about: { servers: [2, 4] },
           holds: (at) =>
             at.server(2).transfer?.to === 4 && leads(at, BETA) === '2' && at.flights('TimeoutNow').length === 1,
-          point: (at) => ({ type: 'message', key: at.flights('TimeoutNow')[0].key }),
         }),
         defineStep('spread', on.elected(4), '§5.2; D§3.10', {
           group: GAMMA,
-          facts: (at) => ({
-            alpha: fact.servers(...at.group(ALPHA).leaders),
-            beta: fact.servers(...at.group(BETA).leaders),
-            betaTerm: fact.number(at.group(BETA).term),
-          }),
-          about: { servers: [4, 2, 1], timers: true },
+          about: { servers: [4] },
           holds: (at) =>
             leads(at, ALPHA) === '1' && leads(at, BETA) === '2' && at.leaders.join() === '4' && at.term === 2,
-          point: serverHighlightTarget(4),
         }),
         defineStep('crash', on.action('crash', 2), '§5.2', {
           part: 'crash',
           group: BETA,
-          facts: () => ({ dead: fact.servers(2) }),
           about: { servers: [2] },
           holds: (at) =>
             [ALPHA, BETA, GAMMA].every((g) => at.group(g).crashed.join() === '2') && at.leaders.length === 0,
-          point: serverHighlightTarget(2),
         }),
         defineStep('on', on.commit(3, 1), '§5.3', {
+          aside: true,
           group: ALPHA,
-          facts: (at) => ({ count: fact.count(running(at).length) }),
           about: { servers: [1] },
+          shows: ['logs'],
           holds: (at) => at.crashed.join() === '2' && at.leaders.join() === '1' && at.server(1).commitIndex === 3,
-          point: serverHighlightTarget(1),
         }),
         defineStep('wait', on.electionStart(3), '§5.2', {
+          aside: true,
           group: BETA,
-          facts: (at) => ({
-            gamma: fact.servers(...at.group(GAMMA).leaders),
-            gammaTerm: fact.number(at.group(GAMMA).term),
-          }),
-          about: { servers: [3, 4], timers: true },
+          about: { servers: [3] },
           holds: (at) =>
             at.leaders.length === 0 &&
             at.server(3).currentTerm === 2 &&
             leads(at, GAMMA) === '4' &&
             leads(at, ALPHA) === '1',
-          point: serverHighlightTarget(3),
         }),
         defineStep('won', on.elected(3), '§5.2', {
           group: BETA,
-          facts: () => ({ alpha: fact.servers(1), gamma: fact.servers(4) }),
-          about: { servers: [3, 1, 4] },
+          about: { servers: [3] },
           holds: (at) =>
             at.leaders.join() === '3' &&
             at.group(ALPHA).term === 1 &&
             [ALPHA, GAMMA].every((g) => at.group(g).candidates.length === 0),
-          point: serverHighlightTarget(3),
         }),
         defineStep('back', on.action('restart', 2), '§5.3', {
           part: 'back',
+          aside: true,
           group: BETA,
-          facts: (at) => ({ back: fact.servers(2), has: fact.number(at.server(2).log.index) }),
-          about: { servers: [2, 3] },
+          facts: () => ({ back: fact.servers(2) }),
+          about: { servers: [2] },
           holds: (at) =>
             [ALPHA, BETA, GAMMA].every((group) => at.group(group).server(2).role === 'follower') &&
             at.leaders.join() === '3' &&
             at.server(2).log.index < at.server(3).log.index,
-          point: serverHighlightTarget(2),
         }),
         defineStep('same', on.commit(3, 2), 'D§2.2', {
           group: BETA,
           facts: () => ({ back: fact.servers(2) }),
           about: { servers: [2] },
           holds: (at) => at.ids.every((id) => at.log(id).join() === '1,1,2') && running(at).length === 5,
-          point: serverHighlightTarget(2),
         }),
       ],
     },

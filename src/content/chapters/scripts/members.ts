@@ -8,9 +8,9 @@ import {
   slowNewcomerScenario,
 } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, StepCaptionValues } from '../chapter-types';
+import type { Chapter } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
-import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
+import { defineStep, logCells } from '../step-builders';
 
 const voters = (at: ClusterAtStep, id: ServerId) => at.server(id).configuration.voters;
 const next = (at: ClusterAtStep, id: ServerId) => at.server(id).configuration.next ?? [];
@@ -18,64 +18,53 @@ const next = (at: ClusterAtStep, id: ServerId) => at.server(id).configuration.ne
 const known = (at: ClusterAtStep, id: ServerId, index: LogIndex) =>
   at.ids.filter((other) => (at.server(id).matchIndex[other] ?? 0) >= index);
 const votes = (at: ClusterAtStep, id: ServerId) => at.server(id).votesGranted.toSorted();
-/** The servers that voted for a new leader, how many they are, and how many voters its configuration has. */
-const election = (at: ClusterAtStep, id: ServerId): StepCaptionValues => ({
-  voters: fact.servers(...votes(at, id)),
-  count: fact.count(votes(at, id).length),
-  of: fact.count(voters(at, id).length),
-});
 const isOff = (at: ClusterAtStep, rule: string) => at.server(1).options.off.join() === rule;
 
 export const chapter: Chapter = {
   id: 'members',
-  logs: true,
-  client: false,
+  basics: 'tour-3/swap',
+  without: ['terms'],
   acts: [
     {
       scenario: abruptMembershipChangeScenario,
       steps: [
         defineStep('jump-ask', on.action('changeMembers'), '§6, Figure 10', {
           part: 'jump',
-          facts: (at) => ({ old: fact.servers(...voters(at, 3)), fresh: fact.servers(4, 5) }),
-          about: { servers: [1, 2, 3, 4, 5], claim: { type: 'members', of: [3] } },
+          aside: true,
+          facts: (at) => ({ count: fact.count(voters(at, 3).length), fresh: fact.servers(4, 5) }),
+          about: { servers: [4, 5], claim: { type: 'members', of: [3] } },
           holds: (at) => isOff(at, 'configJump') && voters(at, 3).join() === '1,2,3' && at.leaders.join() === '3',
-          point: serverHighlightTarget(3),
         }),
         defineStep('jump-entry', on.rule('changeMember', 3), '§6, Figure 10', {
+          aside: true,
           facts: () => ({ rest: fact.servers(1, 2) }),
           about: { servers: [3, 1, 2], claim: { type: 'members', of: [1, 3] } },
           holds: (at) =>
             voters(at, 3).length === 5 && [1, 2].every((id) => voters(at, id).length === 3 && at.isPartitioned(3, id)),
-          point: serverHighlightTarget(3),
         }),
         defineStep('jump-old', on.elected(1), '§6, Figure 10', {
-          facts: (at) => election(at, 1),
-          about: { servers: [1, 2], claim: { type: 'members', of: [1], count: 'votes' } },
-          without: ['verdicts'],
+          aside: true,
+          facts: (at) => ({ count: fact.count(votes(at, 1).length), of: fact.count(voters(at, 1).length) }),
+          about: { servers: [1], claim: { type: 'members', of: [1], count: 'votes' } },
+          shows: ['terms'],
           holds: (at) => voters(at, 1).join() === '1,2,3' && votes(at, 1).join() === '1,2',
-          point: serverHighlightTarget(1),
         }),
         defineStep('jump-both', on.elected(4), '§6, Figure 10', {
-          facts: (at) => election(at, 4),
-          about: { servers: [4, 3, 5], claim: { type: 'overlap', of: [{ candidate: 1 }, { candidate: 4 }] } },
+          aside: true,
+          about: { servers: [4], claim: { type: 'overlap', of: [{ candidate: 1 }, { candidate: 4 }] } },
+          shows: ['terms', 'verdicts'],
           holds: (at) =>
             voters(at, 4).length === 5 &&
             votes(at, 4).join() === '3,4,5' &&
             [1, 4].every((id) => at.server(id).role === 'leader' && at.server(id).currentTerm === 2),
-          point: serverHighlightTarget(4),
         }),
         defineStep(
           'jump-told',
           on.condition(({ clients }) => clients.every(({ recent }) => recent.length === 1)),
           '§6, Figure 3',
           {
-            facts: (at) => ({
-              first: fact.number(1),
-              one: fact.text(at.lastReply(1)),
-              second: fact.number(2),
-              other: fact.text(at.lastReply(2)),
-              both: fact.servers(1, 4),
-            }),
+            aside: true,
+            facts: (at) => ({ one: fact.text(at.lastReply(1)), other: fact.text(at.lastReply(2)) }),
             about: { servers: [1, 4], client: true },
             holds: (at) => at.value(1, 'x') === '1' && at.value(4, 'x') === '2' && isOff(at, 'configJump'),
           },
@@ -87,126 +76,82 @@ export const chapter: Chapter = {
       steps: [
         defineStep('joint-learn', on.action('changeMembers'), '§6', {
           part: 'joint',
+          aside: true,
           pause: 'midway',
-          facts: (at) => ({
-            old: fact.servers(...voters(at, 1)),
-            fresh: fact.servers(...(at.server(1).catchUp?.newcomers ?? [])),
-          }),
-          about: { servers: [1, 2, 3, 4, 5] },
-          without: ['values', 'client'],
+          facts: (at) => ({ fresh: fact.servers(...(at.server(1).catchUp?.newcomers ?? [])) }),
+          about: { servers: [4, 5], messages: false },
           holds: (at) => voters(at, 1).join() === '1,2,3' && at.server(1).catchUp?.newcomers.join() === '4,5',
-          point: serverHighlightTarget(1),
         }),
         defineStep('joint-begin', on.rule('beginJoint', 1), '§6', {
-          facts: (at) => ({ old: fact.servers(...voters(at, 1)), fresh: fact.servers(...next(at, 1)) }),
-          about: { servers: [1, 2, 3, 4, 5], cells: [logCells([1], 3)], claim: { type: 'members', of: [1] } },
-          without: ['values', 'client'],
+          aside: true,
+          about: { servers: [1], cells: [logCells([1], 3)], claim: { type: 'members', of: [1] } },
           holds: (at) => voters(at, 1).join() === '1,2,3' && next(at, 1).join() === '3,4,5' && at.log(1).length === 3,
-          point: serverHighlightTarget(1),
         }),
         defineStep(
           'joint-half',
           on.condition(({ hosts }) => hosts[0].server.matchIndex[5] >= 3),
           '§6',
           {
-            facts: (at) => ({
-              known: fact.servers(...known(at, 1, 3)),
-              fresh: fact.servers(...next(at, 1)),
-              old: fact.servers(...voters(at, 1)),
-              entry: fact.number(3),
-            }),
-            about: {
-              servers: [1, 2, 3, 4, 5],
-              cells: [logCells([1, 4, 5], 3)],
-              claim: { type: 'members', of: [1], count: 3 },
-            },
-            without: ['values', 'client'],
+            aside: true,
+            about: { servers: [1], cells: [logCells([1], 3)], claim: { type: 'members', of: [1], count: 3 } },
             holds: (at) =>
               known(at, 1, 3).filter((id) => next(at, 1).includes(id)).length >= 2 &&
               known(at, 1, 3).filter((id) => voters(at, 1).includes(id)).length < 2 &&
               at.server(1).commitIndex === 2,
-            point: serverHighlightTarget(1),
           },
         ),
         defineStep('joint-commit', on.rule('leaveJoint', 1), '§6', {
-          facts: (at) => ({
-            known: fact.servers(...known(at, 1, 3)),
-            fresh: fact.servers(...voters(at, 1)),
-            entry: fact.number(3),
-          }),
-          about: {
-            servers: [1, 2, 3, 4, 5],
-            cells: [logCells([1, 2, 4, 5], 3)],
-            claim: { type: 'members', of: [1], count: 3 },
-          },
-          without: ['values', 'client'],
+          aside: true,
+          about: { servers: [1], cells: [logCells([1], 3)], claim: { type: 'members', of: [1], count: 3 } },
           holds: (at) =>
             at.server(1).commitIndex === 3 &&
             known(at, 1, 3).join() === '1,2,4,5' &&
             voters(at, 1).join() === '3,4,5' &&
             at.log(1).length === 4,
-          point: serverHighlightTarget(1),
         }),
         defineStep('joint-leave', on.rule('leaveCluster', 1), '§6', {
-          facts: (at) => ({
-            fresh: fact.servers(...voters(at, 1)),
-            entry: fact.number(at.server(1).commitIndex),
-          }),
-          about: { servers: [1, 3, 4, 5], cells: [logCells([1, 3, 4, 5], 4)] },
-          without: ['values', 'client'],
+          aside: true,
+          about: { servers: [1], cells: [logCells([1], 4)] },
           holds: (at) =>
             at.server(1).commitIndex === 4 && at.server(1).role === 'follower' && !voters(at, 1).includes(1),
-          point: serverHighlightTarget(1),
         }),
         defineStep('joint-lead', on.elected(3), '§6', {
-          facts: (at) => ({ fresh: fact.servers(...voters(at, 3)) }),
-          about: { servers: [3, 4, 5], claim: { type: 'members', of: [3], count: 'votes' } },
-          without: ['values', 'client', 'verdicts'],
+          aside: true,
+          about: { servers: [3], claim: { type: 'members', of: [3], count: 'votes' } },
           holds: (at) => at.leaders.join() === '3' && voters(at, 3).join() === '3,4,5',
-          point: serverHighlightTarget(3),
         }),
       ],
     },
     {
       scenario: addAServerScenario,
+      without: ['indexes'],
       steps: [
         defineStep('one-learn', on.action('changeMembers'), 'D§4.1, D§4.2.1', {
           part: 'one',
           pause: 'midway',
           facts: () => ({ fresh: fact.servers(4) }),
           about: { servers: [4] },
-          without: ['values', 'client'],
           holds: (at) => at.server(4).log.index === 0 && voters(at, 1).length === 3 && at.server(1).catchUp !== null,
-          point: serverHighlightTarget(4),
         }),
         defineStep('one-entry', on.rule('changeMember', 1), 'D§4.1, D§4.2.1', {
-          facts: (at) => ({
-            fresh: fact.servers(4),
-            before: fact.count(at.server(1).initial.voters.length),
-            after: fact.count(voters(at, 1).length),
-          }),
-          about: { servers: [1, 4], cells: [logCells([1], 4)], claim: { type: 'members', of: [1] } },
-          without: ['values', 'client'],
-          holds: (at) => at.server(1).matchIndex[4] === 3 && voters(at, 1).length === 4 && at.log(1).length === 4,
-          point: serverHighlightTarget(1),
+          facts: () => ({ fresh: fact.servers(4) }),
+          about: { servers: [4], cells: [logCells([1], 4)], claim: { type: 'members', of: [2, 1] } },
+          holds: (at) =>
+            at.server(1).matchIndex[4] === 3 &&
+            voters(at, 1).length === 4 &&
+            at.log(1).length === 4 &&
+            voters(at, 2).length === 3,
         }),
         defineStep('one-commit', on.commit(4, 1), 'D§4.1', {
-          facts: (at) => ({
-            count: fact.count(at.majority),
-            after: fact.count(voters(at, 1).length),
-            less: fact.count(2),
-            before: fact.count(3),
-          }),
-
+          facts: (at) => ({ count: fact.count(at.majority), after: fact.count(voters(at, 1).length) }),
           about: { cells: [logCells([1], 4)], claim: { type: 'members', of: [1], count: 4 } },
-          without: ['values', 'client'],
           holds: (at) => at.server(1).commitIndex === 4 && known(at, 1, 4).length === 3 && at.majority === 3,
-          point: serverHighlightTarget(1),
         }),
       ],
     },
     {
       scenario: slowNewcomerScenario,
+      without: ['indexes'],
       steps: [
         defineStep(
           'slow-round',
@@ -214,25 +159,17 @@ export const chapter: Chapter = {
           'D§4.2.1',
           {
             part: 'slow',
-            facts: (at) => ({
-              slow: fact.servers(4),
-              round: fact.number(at.server(1).catchUp?.round ?? 0),
-              target: fact.number(at.server(1).catchUp?.target ?? 0),
-              has: fact.number(at.server(1).matchIndex[4]),
-            }),
-            about: { servers: [4], cells: [logCells([1], 19, 20)] },
-            without: ['values', 'client', 'tallies'],
+            facts: () => ({ slow: fact.servers(4) }),
+            about: { servers: [4] },
             holds: (at) =>
               at.server(1).matchIndex[4] < (at.server(1).catchUp?.target ?? 0) && !voters(at, 1).includes(4),
-            point: serverHighlightTarget(4),
           },
         ),
         defineStep('slow', on.rule('giveUpCatchUp', 1), 'D§4.2.1', {
-          facts: () => ({ slow: fact.servers(4) }),
+          facts: () => ({ slow: fact.servers(4), rounds: fact.number(10) }),
           about: { servers: [1, 4] },
-          without: ['values', 'client'],
+          shows: ['verdicts'],
           holds: (at) => at.server(1).catchUp === null && voters(at, 1).join() === '1,2,3' && at.ids.length === 4,
-          point: serverHighlightTarget(1),
         }),
       ],
     },
@@ -241,63 +178,59 @@ export const chapter: Chapter = {
       steps: [
         defineStep('wait-early', on.rule('refuseEarlyChange', 1), 'D§4.1', {
           part: 'wait',
-          about: { servers: [1] },
+          about: { servers: [1], cells: [logCells([1], 1)] },
+          shows: ['verdicts'],
           holds: (at) => at.server(1).commitIndex === 0 && at.log(1).join() === '1' && voters(at, 1).length === 4,
-          point: serverHighlightTarget(1),
         }),
         defineStep('wait-second', on.rule('refuseSecondChange', 1), 'D§4.1', {
-          facts: () => ({ gone: fact.servers(4), fresh: fact.servers(5) }),
-          about: { servers: [1, 4, 5], cells: [logCells([1], 2)] },
+          about: { servers: [1], cells: [logCells([1], 2)] },
+          shows: ['verdicts'],
           holds: (at) => at.server(1).configurationIndex > at.server(1).commitIndex && voters(at, 1).join() === '1,2,3',
-          point: serverHighlightTarget(1),
         }),
       ],
     },
     {
       scenario: earlyMembershipChangeScenario,
+      without: ['indexes'],
       steps: [
         defineStep('early-add', on.append(2, 5), 'D§4.1', {
           part: 'early',
-          facts: (at) => ({ holders: fact.servers(...at.holders(2, 1)), fresh: fact.servers(5) }),
-          about: { servers: [1, 5], cells: [logCells([1, 5], 2)], claim: { type: 'copies', server: 1, index: 2 } },
+          facts: () => ({ fresh: fact.servers(5) }),
+          about: { servers: [1, 5], cells: [logCells([1, 5], 2)] },
           holds: (at) =>
             isOff(at, 'configBeforeNoop') && voters(at, 1).length === 5 && at.holders(2, 1).join() === '1,5',
-          point: serverHighlightTarget(1),
         }),
         defineStep('early-next', on.elected(2), 'D§4.1', {
-          facts: (at) => election(at, 2),
-          about: { servers: [2, 3, 4], claim: { type: 'members', of: [2], count: 'votes' } },
+          about: { servers: [2], claim: { type: 'members', of: [2], count: 'votes' } },
           holds: (at) => voters(at, 2).length === 4 && votes(at, 2).join() === '2,3,4' && at.log(2).join() === '1,2',
-          point: serverHighlightTarget(2),
         }),
         defineStep('early-remove', on.rule('changeMember', 2), 'D§4.1', {
+          aside: true,
           facts: () => ({ gone: fact.servers(1) }),
           about: { servers: [2, 1], cells: [logCells([2], 3)], claim: { type: 'members', of: [2] } },
           holds: (at) =>
             at.server(2).commitIndex < 2 && voters(at, 2).join() === '2,3,4' && isOff(at, 'configBeforeNoop'),
-          point: serverHighlightTarget(2),
         }),
         defineStep('early-commit', on.commit(3, 2), 'D§4.1', {
           facts: (at) => ({
-            known: fact.servers(...known(at, 2, 3)),
+            gone: fact.servers(1),
             count: fact.count(known(at, 2, 3).length),
             of: fact.count(voters(at, 2).length),
           }),
-          about: { servers: [2, 3], cells: [logCells([2, 3], 3)], claim: { type: 'members', of: [2], count: 3 } },
+          about: { servers: [2, 1], cells: [logCells([2, 3], 3)], claim: { type: 'members', of: [2], count: 3 } },
           holds: (at) => known(at, 2, 3).join() === '2,3' && at.server(2).commitIndex === 3,
-          point: serverHighlightTarget(2),
         }),
         defineStep('early-back', on.elected(1), 'D§4.1', {
-          facts: (at) => election(at, 1),
-          about: { servers: [1, 4, 5], claim: { type: 'members', of: [1], count: 'votes' } },
-          holds: (at) => votes(at, 1).join() === '1,4,5' && voters(at, 1).length === 5 && at.log(1).join() === '1,1,3',
-          point: serverHighlightTarget(1),
+          about: { servers: [1], claim: { type: 'members', of: [1], count: 'votes' } },
+          holds: (at) =>
+            votes(at, 1).join() === '1,4,5' &&
+            voters(at, 1).length === 5 &&
+            at.log(1).join() === '1,1,3' &&
+            at.holders(3, 2).join() === '2,3',
         }),
         defineStep('early-lost', on.rule('truncateConflict', 3), 'D§4.1', {
-          facts: () => ({ entry: fact.number(3), was: fact.servers(2) }),
-          about: { servers: [3, 1, 2] },
+          about: { servers: [1, 3] },
           holds: (at) => at.log(3).join() === '1,1,3' && (at.transition.before?.commitIndex ?? 0) === 3,
-          point: serverHighlightTarget(3),
         }),
         defineStep(
           'early-rule',
@@ -306,7 +239,7 @@ export const chapter: Chapter = {
           {
             tryAt: 'one-commit',
             facts: () => ({ other: fact.servers(2) }),
-            about: { servers: [2] },
+            about: { servers: [1, 2] },
             holds: (at) => at.ids.every((id) => voters(at, id).length === 5) && isOff(at, 'configBeforeNoop'),
           },
         ),

@@ -9,6 +9,7 @@ const everybody = (at: ClusterAtStep, word: string) => at.ids.every((id) => at.v
 export const chapter: Chapter = {
   id: 'replicated-state',
   captions: 'one-server',
+  showsAll: true,
   logs: false,
   client: false,
   words: true,

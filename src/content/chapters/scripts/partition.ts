@@ -8,6 +8,7 @@ const pending = (at: ClusterAtStep, client: number) => at.cluster.clients[client
 
 export const chapter: Chapter = {
   id: 'partition',
+  showsAll: true,
   logs: true,
   client: true,
   acts: [

@@ -27,8 +27,7 @@ const RIVALS = [
 
 export const chapter: Chapter = {
   id: 'paxos',
-  logs: true,
-  client: false,
+  without: ['indexes', 'logs'],
   acts: [
     {
       scenario: chapterActRunOfPlan('paxos', {
@@ -41,6 +40,7 @@ export const chapter: Chapter = {
           part: 'choose',
           when: on.action('clientRequest'),
           section: PAPER,
+          about: { client: true },
           holds: (at) => at.serversStoring('x=5').length === 0,
         },
         {
@@ -58,8 +58,8 @@ export const chapter: Chapter = {
           pause: 8000,
           section: PAPER,
           facts: (at) => ({ number: fact.number(Number(at.stateLabel(2).numbers[0])) }),
+          about: { servers: [1] },
           holds: (at) => at.who('promised').length === 4 && at.flights('Promise').length === 4,
-          point: (at) => ({ type: 'message', key: at.flights('Promise')[0].key }),
         },
         {
           id: 'propose',
@@ -75,6 +75,9 @@ export const chapter: Chapter = {
           when: on.rule('choose'),
           section: PAPER,
           about: { servers: [1] },
+          stage: 'logs',
+          shows: ['logs', 'tallies'],
+          without: ['captions'],
           holds: (at) => at.serversStoring('x=5').length >= 3,
         },
       ],
@@ -95,12 +98,15 @@ export const chapter: Chapter = {
           when: on.action('crash'),
           pause: 4000,
           section: PAPER,
-          facts: (at) => ({
-            dead: fact.servers(...at.who('crashed')),
-            holders: fact.count(at.serversStoring('x=5').length),
-          }),
-          about: { servers: [1] },
-          holds: (at) => at.who('crashed').join() === '1' && at.serversStoring('x=5', 'sure').length === 0,
+          facts: (at) => ({ dead: fact.servers(...at.who('crashed')) }),
+          about: { servers: [1], messages: false },
+          stage: 'logs',
+          shows: ['logs'],
+          without: ['commit', 'captions'],
+          holds: (at) =>
+            at.who('crashed').join() === '1' &&
+            at.serversStoring('x=5', 'sure').length === 0 &&
+            at.serversStoring('x=5').length === 5,
         },
         {
           id: 'late',
@@ -109,6 +115,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ late: fact.servers(5), number: numberOf(at, 5) }),
           about: { servers: [5], client: true },
+          without: ['commit'],
           holds: (at) => at.who('preparing').join() === '5',
         },
         {
@@ -118,6 +125,7 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: () => ({ late: fact.servers(5) }),
           about: { servers: [5] },
+          without: ['commit'],
           holds: (at) => at.flights('Promise', { to: 5 }).length === 3 && at.who('preparing').join() === '5',
         },
         {
@@ -127,12 +135,16 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: () => ({ late: fact.servers(5) }),
           about: { servers: [5], client: true },
+          without: ['commit'],
           holds: (at) => at.flights('Accept').length > 0 && at.who('proposing').join() === '5',
         },
         {
           id: 'again',
           when: on.rule('choose', 5),
           section: PAPER,
+          stage: 'logs',
+          shows: ['logs', 'tallies'],
+          without: ['captions'],
           holds: (at) => at.serversStoring('x=7').length === 0 && at.serversStoring('x=5', 'sure').join() === '5',
         },
       ],
@@ -143,10 +155,11 @@ export const chapter: Chapter = {
         {
           id: 'rivals',
           part: 'duel',
+          aside: true,
           when: on.rule('refuse'),
           pause: 8000,
           section: PAPER,
-          about: { servers: [1, 5], client: true, messages: false },
+          about: { servers: [1, 5], messages: false },
           holds: (at) => at.flights('Refuse').length > 0,
         },
         {
@@ -154,8 +167,7 @@ export const chapter: Chapter = {
           when: (({ at, rules }) => at > 700_000 && rules.includes('tryAgain')) satisfies on.TransitionMatcher,
           section: PAPER,
           facts: (at) => ({ number: numberOf(at, 5) }),
-          about: { servers: [1, 5], client: true },
-          without: ['tallies', 'verdicts'],
+          about: { servers: [1, 5] },
           holds: (at) => at.serversStoring('x=5', 'sure').length + at.serversStoring('x=7', 'sure').length === 0,
         },
       ],
@@ -170,6 +182,9 @@ export const chapter: Chapter = {
           section: PAPER,
           facts: (at) => ({ winner: fact.servers(at.transition.server ?? 0) }),
           about: { servers: [5] },
+          stage: 'logs',
+          shows: ['logs', 'tallies'],
+          without: ['captions'],
           holds: (at) => at.serversStoring('x=5', 'sure').length + at.serversStoring('x=7', 'sure').length > 0,
         },
       ],
@@ -195,12 +210,14 @@ export const chapter: Chapter = {
         },
         {
           id: 'slots',
-          stage: 'logs',
-          tryAt: 'propose',
           when: ((step) =>
             step.rules.includes('choose') &&
             decideEventsOf(step).some(({ id }) => id === '3')) satisfies on.TransitionMatcher,
           section: PAPER,
+          tryAt: 'propose',
+          stage: 'logs',
+          shows: ['logs'],
+          without: ['captions'],
           holds: (at) => ['x=1', 'x=2', 'x=3'].every((text) => at.serversStoring(text, 'sure').length > 0),
         },
       ],

@@ -13,9 +13,8 @@ import {
 import { fact, on } from '../../vocabulary';
 import type { Chapter, StepMatcher } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
-import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
+import { defineStep, logCells } from '../step-builders';
 
-const x = (at: ClusterAtStep, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
 const waiting = (at: ClusterAtStep, client = 1): Operation | undefined =>
   at.cluster.clients[client - 1].pending[0]?.operation;
 const isLeased = (at: ClusterAtStep, id: ServerId) => hasLease(at.server(id), hostClockTime(at.host(id), at.time));
@@ -38,13 +37,13 @@ const isCut = on.condition(({ network: { groups } }) => groups[0] !== groups[2])
 const isTwoSided = (at: ClusterAtStep) =>
   at.leaders.join() === '3,1' && at.isPartitioned(1, 3) && !at.isPartitioned(1, 2);
 
-/** A lease is about time, so these steps don't show the logs. */
-const ABOUT_LEASE = { stage: 'ring', without: ['logs', 'values'] } as const;
-
 export const chapter: Chapter = {
   id: 'reads',
-  logs: true,
-  client: true,
+  basics: 'tour-3/read',
+  words: true,
+  stage: 'ring',
+  shows: ['client'],
+  without: ['logs', 'terms'],
   acts: [
     {
       scenario: readsComparedScenario,
@@ -59,21 +58,24 @@ export const chapter: Chapter = {
           {
             part: 'log',
             pause: 'midway',
-            facts: () => ({ client: fact.number(1) }),
             about: { servers: [1], client: true },
+            stage: 'logs',
+            shows: ['logs'],
             holds: (at) => waiting(at)?.type === 'get' && at.client.pending[0].target === 1 && at.value(1, 'x') === '1',
           },
         ),
         defineStep('log-append', on.append(3, 1), '§8; D§6.4', {
+          aside: true,
           about: { servers: [1], cells: [logCells([1], 3)] },
+          stage: 'logs',
+          shows: ['logs'],
           holds: (at) => at.log(1).length === 3 && [2, 3, 4, 5].every((id) => at.log(id).length === 2),
-          point: serverHighlightTarget(1),
         }),
         defineStep('log-done', on.commit(3, 1), '§8; D§6.4', {
-          facts: (at) => ({ value: x(at, 1) }),
-          about: { servers: [1], client: true },
+          about: { cells: [logCells([1], 3)], client: true },
+          stage: 'logs',
+          shows: ['logs'],
           holds: (at) => at.server(1).commitIndex === 3 && at.holders(3, 1).length === 5 && at.leaders.join() === '1',
-          point: serverHighlightTarget(1),
         }),
         defineStep('index-note', on.rule('beginRead', 1), '§8; D§6.4', {
           part: 'index',
@@ -83,33 +85,23 @@ export const chapter: Chapter = {
             at.server(1).reads[0]?.index === 3 &&
             at.log(1).length === 3 &&
             at.flights('AppendEntries', { from: 1 }).length === 4,
-          point: serverHighlightTarget(1),
         }),
         defineStep('index-yes', on.rule('serveRead', 1), '§8; D§6.4', {
-          facts: (at) => ({
-            other: fact.servers(at.transition.flight?.packet.from ?? 0),
-            count: fact.count(confirmed(at, 1).length),
-            value: x(at, 1),
-          }),
-          about: { servers: [4, 1], client: true },
+          about: { servers: [1], client: true },
+          shows: ['tallies'],
           holds: (at) =>
             confirmed(at, 1).length === at.majority && at.server(1).reads.length === 0 && at.log(1).length === 3,
-          point: serverHighlightTarget(1),
         }),
         defineStep('lease', on.rule('readByLease', 1), 'D§6.4.1', {
           part: 'lease',
-          facts: (at) => ({ value: x(at, 1) }),
           about: { servers: [1], client: true },
           holds: (at) =>
             isLeased(at, 1) && at.server(2).options.stickyLeader && at.flights('AppendEntries').length === 0,
-          point: serverHighlightTarget(1),
         }),
         defineStep('stale', on.rule('readStale', 4), 'D§6.4', {
           part: 'stale',
-          facts: (at) => ({ own: fact.number(at.server(4).lastApplied), value: x(at, 4), newer: x(at, 1) }),
-          about: { servers: [4, 1], client: true },
+          about: { servers: [4], client: true, value: true },
           holds: (at) => at.value(4, 'x') === '1' && at.value(1, 'x') === '2' && at.server(1).lastApplied === 4,
-          point: serverHighlightTarget(4),
         }),
       ],
     },
@@ -118,44 +110,41 @@ export const chapter: Chapter = {
       steps: [
         defineStep('cut-asks', asks('readIndex', 1), 'D§6.4', {
           part: 'cut',
+          aside: true,
           pause: 'midway',
-          facts: (at) => ({
-            newer: x(at, 3),
-            old: fact.servers(1),
-            oldTerm: fact.number(at.server(1).currentTerm),
-            client: fact.number(1),
-          }),
-          about: { servers: [3, 1], client: true },
+          facts: () => ({ old: fact.servers(1) }),
+          about: { servers: [3, 1], client: true, value: true },
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
         }),
         defineStep('cut-waits', on.allOf(on.rule('beginRead', 1), isCut), 'D§6.4', {
+          aside: true,
           facts: () => ({ old: fact.servers(1) }),
-          about: { servers: [1], client: true },
+          about: { servers: [1], client: true, heartbeats: true },
           holds: (at) =>
             isTwoSided(at) && at.server(1).reads.length === 1 && at.isPartitioned(1, 4) && at.isPartitioned(1, 5),
-          point: serverHighlightTarget(1),
         }),
         defineStep(
           'cut-few',
           on.condition(({ hosts: [{ server }] }) => server.ackedStamp[2] >= server.reads[0]?.stamp),
           'D§6.4',
           {
-            facts: () => ({ old: fact.servers(1), reached: fact.servers(2), few: fact.count(2) }),
+            aside: true,
+            facts: () => ({ old: fact.servers(1), reached: fact.servers(2) }),
             about: { servers: [1, 2], client: true },
+            shows: ['tallies'],
             holds: (at) => isTwoSided(at) && at.view(1).leaderActivity?.confirmedBy.join() === '1,2',
-            point: serverHighlightTarget(1),
           },
         ),
         defineStep('cut-down', on.rule('leaderStepsDown', 1), '§5.1; D§6.4', {
-          facts: () => ({ client: fact.number(1) }),
-          about: { servers: [1], client: true },
+          aside: true,
+          about: { servers: [1] },
           holds: (at) => at.server(1).reads.length === 0 && !at.isPartitioned(1, 3) && waiting(at)?.type === 'read',
-          point: serverHighlightTarget(1),
         }),
         defineStep('cut-done', on.clientResponse(), 'D§6.4', {
-          facts: (at) => ({ client: fact.number(1), value: fact.text(at.lastReply()) }),
-          about: { servers: [3], client: true },
-          holds: (at) => at.leaders.join() === '3' && at.client.recent.at(-1)?.value === at.value(3, 'x'),
+          aside: true,
+          about: { servers: [3], client: true, value: true, messages: false },
+          holds: (at) =>
+            at.leaders.join() === '3' && at.client.recent.at(-1)?.value === at.value(3, 'x') && at.lastReply() === '2',
         }),
       ],
     },
@@ -164,14 +153,12 @@ export const chapter: Chapter = {
       steps: [
         defineStep('old', on.rule('readStale', 1), 'D§6.4', {
           part: 'old',
-          facts: (at) => ({ value: x(at, 1), newer: x(at, 3) }),
-          about: { client: true, servers: [1, 3] },
+          aside: true,
+          about: { servers: [1], client: true, value: true },
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
-          point: serverHighlightTarget(1),
         }),
         defineStep('old-told', on.clientResponse(), 'D§6.4', {
-          facts: (at) => ({ client: fact.number(1), value: fact.text(at.lastReply()) }),
-          about: { client: true },
+          about: { client: true, value: true, messages: false },
           holds: (at) => isTwoSided(at) && at.client.recent.at(-1)?.value === '1',
         }),
       ],
@@ -181,50 +168,43 @@ export const chapter: Chapter = {
       steps: [
         defineStep('leased', on.allOf(on.rule('readByLease', 1), isCut), 'D§6.4.1', {
           part: 'leased',
-          ...ABOUT_LEASE,
-          without: [...ABOUT_LEASE.without, 'tallies'],
-          facts: (at) => ({ value: x(at, 1) }),
           about: { client: true, servers: [1] },
           holds: (at) => isLeased(at, 1) && at.isPartitioned(1, 3) && at.leaders.join() === '1' && at.term === 1,
-          point: serverHighlightTarget(1),
         }),
         defineStep('lease-over', on.elected(3), 'D§6.4.1', {
-          ...ABOUT_LEASE,
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [3, 1] },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(3).options.stickyLeader,
-          point: serverHighlightTarget(3),
         }),
         defineStep('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {
-          ...ABOUT_LEASE,
-          without: [...ABOUT_LEASE.without, 'tallies'],
           facts: () => ({ old: fact.servers(1) }),
-          about: { servers: [1], client: true },
+          about: { servers: [1], client: true, heartbeats: true },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(1).reads.length === 1,
-          point: serverHighlightTarget(1),
         }),
       ],
     },
     {
       scenario: newLeaderReadScenario,
+      stage: 'logs',
+      shows: ['logs', 'indexes'],
       steps: [
         defineStep('new-waits', on.rule('readAwaitsOwnTerm', 2), '§8; D§6.4', {
           part: 'new',
-          facts: () => ({ old: fact.servers(1), entry: fact.number(2) }),
-          about: { servers: [2, 1], cells: [logCells([1, 2], 2)] },
+          aside: true,
+          facts: () => ({ entry: fact.number(2) }),
+          about: { servers: [2], cells: [logCells([2], 2)], commitIndex: true },
           holds: (at) => at.server(2).commitIndex === 1 && at.server(1).commitIndex === 2 && at.log(2).length === 3,
-          point: serverHighlightTarget(2),
         }),
         defineStep('new-own', on.commit(3, 2), '§8; D§6.4', {
-          about: { servers: [2], cells: [logCells([2], 3)] },
+          aside: true,
+          about: { servers: [2], cells: [logCells([2], 3)], commitIndex: true },
           holds: (at) => at.log(2)[2] === 2 && at.server(2).commitIndex === 3 && at.server(2).lastApplied === 3,
-          point: serverHighlightTarget(2),
         }),
         defineStep('new-done', on.rule('serveRead', 2), '§8; D§6.4', {
-          facts: (at) => ({ other: fact.servers(at.transition.flight?.packet.from ?? 0), value: x(at, 2) }),
-          about: { servers: [1, 2], client: true },
+          aside: true,
+          about: { servers: [2], client: true },
+          shows: ['tallies'],
           holds: (at) => confirmed(at, 2).length >= at.majority && at.value(2, 'x') === '1',
-          point: serverHighlightTarget(2),
         }),
       ],
     },
@@ -234,33 +214,29 @@ export const chapter: Chapter = {
         defineStep('follower-asks', on.rule('askReadIndex', 4), 'D§6.4', {
           part: 'follower',
           pause: 'midway',
-          facts: () => ({ client: fact.number(2) }),
-          about: { servers: [4, 1], client: true },
+          about: { servers: [4, 1], client: true, value: true },
           holds: (at) =>
             at.server(4).role === 'follower' &&
             at.flights('ReadIndex', { from: 4, to: 1 }).length === 1 &&
             at.value(4, 'x') === '1' &&
             at.value(1, 'x') === '2',
-          point: serverHighlightTarget(4),
         }),
         defineStep('follower-index', on.rule('sendReadIndex', 1), 'D§6.4', {
-          about: { servers: [1, 4], messages: false },
+          aside: true,
+          about: { servers: [1], value: true },
+          shows: ['tallies'],
           holds: (at) => at.server(1).commitIndex === 3 && confirmed(at, 1).length >= at.majority,
-          point: serverHighlightTarget(1),
         }),
         defineStep('follower-told', on.receive('AppendEntriesResponse', 1), 'D§6.4', {
           pause: 4 * MILLISECOND,
           facts: () => ({ reader: fact.servers(4) }),
-          about: { servers: [1, 4], messages: true },
+          about: { servers: [1, 4], value: true, messages: true },
           holds: (at) => at.flights('ReadIndexResponse', { from: 1, to: 4 }).length === 1,
         }),
         defineStep('follower-answers', on.rule('followerRead', 4), 'D§6.4', {
           question: 'follower-reads',
-          facts: (at) => ({ value: x(at, 4), entry: fact.number(at.server(4).lastApplied) }),
-          about: { servers: [4], client: true },
-          without: ['tallies'],
+          about: { servers: [4], client: true, value: true },
           holds: (at) => at.value(4, 'x') === '2' && at.server(4).lastApplied === 3 && at.server(4).role === 'follower',
-          point: serverHighlightTarget(4),
         }),
       ],
     },
@@ -269,11 +245,11 @@ export const chapter: Chapter = {
       steps: [
         defineStep('off', on.allOf(on.receive('ClientRequest', 1), isCut), 'D§6.4', {
           part: 'off',
-          facts: (at) => ({ old: fact.servers(1), value: x(at, 1) }),
-          about: { servers: [1, 3], client: true },
+          aside: true,
+          facts: () => ({ old: fact.servers(1) }),
+          about: { servers: [1, 3], client: true, value: true },
           holds: (at) =>
             isTwoSided(at) && at.server(1).options.off.join() === 'readLocal' && at.server(1).reads.length === 0,
-          point: serverHighlightTarget(1),
         }),
         defineStep(
           'off-broken',
@@ -282,13 +258,8 @@ export const chapter: Chapter = {
           ),
           'D§6.4',
           {
-            facts: (at) => ({
-              writer: fact.number(2),
-              newer: fact.text(at.lastReply(2)),
-              reader: fact.number(1),
-              value: fact.text(at.lastReply(1)),
-            }),
-            about: { client: true },
+            aside: true,
+            about: { client: true, value: true },
             holds: (at) =>
               at.client.recent.at(-1)?.value === '1' &&
               (at.cluster.clients[1].recent.at(-1)?.finishedAt ?? 0) < (at.client.recent.at(-1)?.invokedAt ?? 0),
@@ -296,6 +267,7 @@ export const chapter: Chapter = {
         ),
         defineStep('off-consul', on.action('heal'), 'D§6.4.1', {
           tryAt: 'stale',
+          about: { client: true, value: true, messages: false },
           holds: (at) =>
             at.leaders.join() === '3,1' && !at.isPartitioned(1, 3) && at.server(1).options.off.length === 1,
         }),

@@ -2,7 +2,7 @@ import { addBeforeRemoveScenario, allMembersLeaveScenario, removeBeforeAddScenar
 import { fact, on } from '../../vocabulary';
 import type { Chapter, StepCaptionValues } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
-import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
+import { defineStep } from '../step-builders';
 
 const members = (at: ClusterAtStep, id = 1) => at.server(id).configuration.voters;
 /** How many members the leader's configuration has, and how many make a majority. */
@@ -14,8 +14,9 @@ const running = (at: ClusterAtStep) => members(at).filter((id) => at.host(id).st
 
 export const chapter: Chapter = {
   id: 'replacing-servers',
-  logs: true,
-  client: false,
+  basics: 'tour-3/swap',
+  logs: false,
+  without: ['terms'],
   acts: [
     {
       scenario: addBeforeRemoveScenario,
@@ -25,15 +26,14 @@ export const chapter: Chapter = {
           facts: (at) => ({ ...count(at), dead: fact.servers(3) }),
           about: { servers: [3], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,3' && running(at) === 2,
-          point: serverHighlightTarget(3),
         }),
         defineStep('added', on.commit(3, 1), 'D§4.1', {
-          facts: (at) => ({ ...count(at), dead: fact.servers(3), fresh: fact.servers(4) }),
-          about: { servers: [4, 3], cells: [logCells([1], 3)], claim: { type: 'members', of: [1], count: 'running' } },
+          facts: (at) => ({ ...count(at), fresh: fact.servers(4) }),
+          about: { servers: [4], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,3,4' && at.crashed.join() === '3',
-          point: serverHighlightTarget(4),
         }),
         defineStep('fails', on.action('crash', 4), 'D§4.1', {
+          aside: true,
           facts: (at) => ({
             fresh: fact.servers(4),
             left: fact.count(running(at)),
@@ -41,13 +41,11 @@ export const chapter: Chapter = {
           }),
           about: { servers: [4], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,3,4' && running(at) === 2,
-          point: serverHighlightTarget(4),
         }),
         defineStep('stuck', on.rule('acceptCommand', 1), 'D§4.1', {
           question: 'replace-member',
-          about: { servers: [1], claim: { type: 'members', of: [1], count: 'running' } },
+          about: { client: true, messages: false, claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => at.server(1).commitIndex < at.server(1).log.index && running(at) < at.majority,
-          point: serverHighlightTarget(1),
         }),
       ],
     },
@@ -56,24 +54,21 @@ export const chapter: Chapter = {
       steps: [
         defineStep('removed', on.commit(3, 1), 'D§4.1', {
           part: 'remove',
-          facts: (at) => ({ ...count(at), dead: fact.servers(3) }),
-          about: { servers: [3], cells: [logCells([1], 3)], claim: { type: 'members', of: [1], count: 'running' } },
+          facts: (at) => ({ count: count(at).count, dead: fact.servers(3) }),
+          about: { servers: [3], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2' && at.crashed.join() === '3',
-          point: serverHighlightTarget(1),
         }),
         defineStep('joined', on.commit(4, 1), 'D§4.1', {
           question: 'dead-members',
           facts: (at) => ({ ...count(at), fresh: fact.servers(4) }),
-          about: { servers: [4], cells: [logCells([1], 4)], claim: { type: 'members', of: [1], count: 'running' } },
+          about: { servers: [4], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2,4' && at.majority === 2,
-          point: serverHighlightTarget(4),
         }),
         defineStep('goes-on', on.commit(5, 1), 'D§4.1', {
           question: 'replace-member',
-          facts: (at) => ({ fresh: fact.servers(4), value: fact.text(at.value(1, 'x') ?? '') }),
-          about: { servers: [4], claim: { type: 'members', of: [1], count: 'running' } },
+          facts: () => ({ fresh: fact.servers(4) }),
+          about: { servers: [4], client: true, claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => at.crashed.join() === '3,4' && at.value(1, 'x') === '2',
-          point: serverHighlightTarget(1),
         }),
       ],
     },
@@ -84,22 +79,19 @@ export const chapter: Chapter = {
         defineStep('leaves', on.commit(3, 1), 'D§4.1', {
           part: 'leave',
           question: 'leave-or-fail',
-          facts: (at) => ({ ...count(at), gone: fact.servers(3) }),
-          about: { servers: [3], cells: [logCells([1], 3)], claim: { type: 'members', of: [1] } },
+          about: { servers: [3], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2' && at.crashed.length === 0,
-          point: serverHighlightTarget(3),
         }),
         defineStep('alone', on.commit(5, 1), 'D§4.1', {
-          facts: (at) => ({ gone: fact.servers(2), value: fact.text(at.value(1, 'x') ?? '') }),
-          about: { servers: [2, 1], claim: { type: 'members', of: [1] } },
+          facts: () => ({ gone: fact.servers(2) }),
+          about: { servers: [2, 1], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1' && at.value(1, 'x') === '2' && at.holders(5, 1).join() === '1',
-          point: serverHighlightTarget(1),
         }),
         defineStep('last', on.action('crash', 1), 'D§4.1', {
+          aside: true,
           facts: () => ({ last: fact.servers(1) }),
           about: { servers: [1] },
           holds: (at) => at.crashed.join() === '1,2,3',
-          point: serverHighlightTarget(1),
         }),
         defineStep(
           'strangers',
@@ -109,15 +101,12 @@ export const chapter: Chapter = {
           ),
           'D§4.1',
           {
-            tryAt: 'dead',
             question: 'leave-or-fail',
-            facts: (at) => ({
-              one: fact.servers(2),
-              ones: fact.servers(...members(at, 2)),
-              other: fact.servers(3),
-              others: fact.servers(...members(at, 3)),
-            }),
-            about: { servers: [2, 1, 3], claim: { type: 'members', of: [2, 3], count: 'votes' } },
+            tryAt: 'dead',
+            facts: () => ({ one: fact.servers(2), other: fact.servers(3) }),
+            about: { servers: [2, 3], claim: { type: 'members', of: [2, 3], count: 'votes' } },
+            stage: 'logs',
+            without: ['logs'],
             holds: (at) =>
               at.candidates.join() === '2,3' && members(at, 2).join() === '1,2' && members(at, 3).join() === '1,2,3',
           },

@@ -9,6 +9,7 @@ const allServersHave = (at: ClusterAtStep, key: string, value: string) =>
 
 export const chapter: Chapter = {
   id: 'replicated-state',
+  showsAll: true,
   logs: true,
   client: true,
   acts: [

@@ -1,5 +1,5 @@
 import type { AnyTransition } from '../../../engine/sim';
-import { type LastClientRequest, lastClientRequestAt } from '../../protocols/chapter-helpers';
+import { lastClientRequestAt } from '../../protocols/chapter-helpers';
 import {
   COMPARED_PROTOCOLS,
   type ComparedFailure,
@@ -7,7 +7,7 @@ import {
   protocolComparisonRun,
 } from '../../protocols/comparison-runs';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, ChapterAct, StepCaptionValues } from '../chapter-types';
+import type { Chapter, ChapterAct } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
 
 /** The maximum time from the start of an act to its last step. */
@@ -39,14 +39,8 @@ const TAKEN_OVER = {
   raft: on.rule('winElection'),
 };
 
-const askedOf = (at: ClusterAtStep, id: ComparedProtocol): LastClientRequest | null => {
-  const { cluster, time } = at.of(id);
-  return lastClientRequestAt(cluster.clients, time);
-};
-const statuses = (at: ClusterAtStep) => COMPARED_PROTOCOLS.map((id) => askedOf(at, id)?.status).join(' ');
-const waitedIn = (at: ClusterAtStep, id: ComparedProtocol): number => Math.round((askedOf(at, id)?.waited ?? 0) / 1000);
-/** The longest wait of a client among the majority-based protocols. */
-const longest = (at: ClusterAtStep) => fact.number(Math.max(...MAJORITIES.map((id) => waitedIn(at, id))));
+const statuses = (at: ClusterAtStep) =>
+  COMPARED_PROTOCOLS.map((id) => lastClientRequestAt(at.of(id).cluster.clients)?.status).join(' ');
 
 /** Whether all five servers of every protocol still have the first write. */
 const keepsAll = (at: ClusterAtStep): boolean =>
@@ -56,8 +50,7 @@ const SOURCE = 'Gray & Lamport (2006)';
 
 export const chapter: Chapter = {
   id: 'same-trouble',
-  logs: true,
-  client: false,
+
   acts: [
     {
       ...together('leader-dies'),
@@ -74,6 +67,7 @@ export const chapter: Chapter = {
         },
         {
           id: 'taken-over',
+          aside: true,
           when: TAKEN_OVER,
           section: SOURCE,
           holds: (at) =>
@@ -82,16 +76,15 @@ export const chapter: Chapter = {
         },
         {
           id: 'answered',
-          verdict: true,
           when: all(MAJORITIES, answered),
           pause: 20_000,
           section: SOURCE,
-          facts: (at): StepCaptionValues => ({ wait: longest(at) }),
           holds: (at) =>
             statuses(at) === 'waits done done done' && at.of('two-phase-commit').who('inDoubt').length === 4,
         },
         {
           id: 'back',
+          aside: true,
           when: { 'two-phase-commit': answered },
           pause: 60_000,
           section: SOURCE,
@@ -110,11 +103,11 @@ export const chapter: Chapter = {
           part: 'splits',
           when: all(COMPARED_PROTOCOLS, on.action('partition')),
           section: SOURCE,
-          facts: (at) => ({ few: fact.count(sides(at)[0]), many: fact.count(sides(at)[1]) }),
           holds: (at) => sides(at).join() === '2,3',
         },
         {
           id: 'both-sides',
+          aside: true,
           when: { ...TAKEN_OVER, 'two-phase-commit': on.rule('abortOnSilence') },
           section: SOURCE,
           holds: (at) =>
@@ -123,7 +116,6 @@ export const chapter: Chapter = {
         },
         {
           id: 'through',
-          verdict: true,
           when: all(COMPARED_PROTOCOLS, answered),
           pause: 20_000,
           section: SOURCE,
@@ -131,6 +123,7 @@ export const chapter: Chapter = {
         },
         {
           id: 'heals',
+          aside: true,
           when: all(COMPARED_PROTOCOLS, on.action('heal')),
           pause: 200_000,
           section: SOURCE,
@@ -154,7 +147,6 @@ export const chapter: Chapter = {
         },
         {
           id: 'nobody',
-          verdict: true,
           when: { 'two-phase-commit': answered },
           pause: 200_000,
           section: SOURCE,
@@ -162,6 +154,7 @@ export const chapter: Chapter = {
         },
         {
           id: 'return',
+          aside: true,
           when: all(MAJORITIES, answered),
           pause: 20_000,
           section: SOURCE,
@@ -188,13 +181,9 @@ export const chapter: Chapter = {
         },
         {
           id: 'last',
-          verdict: true,
+          aside: true,
           when: { 'two-phase-commit': answered },
           section: SOURCE,
-          facts: (at) => ({
-            slow: fact.number(waitedIn(at, 'two-phase-commit')),
-            raft: fact.number(waitedIn(at, 'raft')),
-          }),
           holds: (at) => statuses(at) === 'done done done done',
         },
         {
@@ -202,8 +191,8 @@ export const chapter: Chapter = {
           part: 'beside',
           when: { 'two-phase-commit': on.rule('forget') },
           section: SOURCE,
-          figure: { type: 'verdicts' },
           holds: (at) => at.of('two-phase-commit').who('coordinator').length === 1,
+          figure: { type: 'verdicts' },
         },
       ],
     },

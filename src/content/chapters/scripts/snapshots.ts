@@ -4,7 +4,7 @@ import { entryAfterSnapshotKeptScenario, installSnapshotScenario, logsGrowScenar
 import { fact, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
-import { defineStep, logCells, serverHighlightTarget } from '../step-builders';
+import { defineStep, logCells } from '../step-builders';
 
 const x = (at: ClusterAtStep, id: ServerId) => fact.text(at.value(id, 'x') ?? '');
 /** The index of the last entry that a server has discarded. */
@@ -22,82 +22,67 @@ const sent = (at: ClusterAtStep) => {
 
 export const chapter: Chapter = {
   id: 'snapshots',
-  logs: true,
-  client: false,
+  basics: 'tour-3/grows',
+  without: ['terms'],
   acts: [
     {
       scenario: logsGrowScenario,
       steps: [
         defineStep('grow', on.commit(4, 1), '§7', {
           part: 'grow',
+          aside: true,
           facts: (at) => ({ value: x(at, 1), length: fact.count(held(at, 1)) }),
-          about: { servers: [1], cells: [logCells([1], 1, 4)], client: true },
+          about: { cells: [logCells([1], 1, 4)], value: true },
           holds: (at) => held(at, 1) === 4 && at.value(1, 'x') === '3' && at.host(1).store.values.size === 1,
-          point: serverHighlightTarget(1),
         }),
         defineStep('full', on.append(6, 2), '§7', {
-          facts: (at) => ({ length: fact.count(held(at, 1)) }),
-          without: ['verdicts'],
+          aside: true,
+          about: { value: true },
           holds: (at) => held(at, 1) === 6 && held(at, 2) === 6 && at.host(1).store.values.size === 1,
         }),
         defineStep('take', on.rule('takeSnapshot', 1), '§7', {
           part: 'take',
-          facts: (at) => ({ value: x(at, 1), dropped: fact.count(base(at, 1)) }),
-          about: { servers: [1], cells: [logCells([1], 6)] },
+          aside: true,
+          facts: (at) => ({ dropped: fact.count(base(at, 1)) }),
+          about: { servers: [1], cells: [logCells([1], 6)], value: true },
           holds: (at) => base(at, 1) === 6 && held(at, 1) === 0 && at.host(1).durable.snapshot === null,
-          point: serverHighlightTarget(1),
         }),
         defineStep(
           'last',
           on.condition(({ hosts }) => hosts[0].durable.snapshot !== null),
           '§7',
           {
-            facts: (at) => ({
-              index: fact.number(at.host(1).durable.snapshot?.last.index ?? 0),
-              of: fact.number(at.host(1).durable.snapshot?.last.term ?? 0),
-            }),
-            about: { cells: [logCells([1], 6)] },
+            aside: true,
+            about: { cells: [logCells([1], 6)], value: true },
+            shows: ['terms'],
             holds: (at) => at.host(1).durable.snapshot?.last.index === 6 && base(at, 2) === 0 && base(at, 3) === 0,
-            point: serverHighlightTarget(1),
           },
         ),
         defineStep('own', on.rule('takeSnapshot', 3), '§7', {
-          facts: () => ({ others: fact.servers(2, 3) }),
-          about: { servers: [2, 3] },
+          aside: true,
+          about: { servers: [2, 3], value: true },
           holds: (at) => at.ids.every((id) => base(at, id) === 6) && at.flights('InstallSnapshot').length === 0,
         }),
         defineStep('on', on.append(7, 2), '§7, §5.3', {
-          facts: (at) => ({
-            index: fact.number(base(at, 2)),
-            entry: fact.number(at.server(2).log.index),
-          }),
-          about: { servers: [2], cells: [logCells([2], 6, 7)] },
+          facts: (at) => ({ entry: fact.number(at.server(2).log.index) }),
+          about: { cells: [logCells([2], 7)], value: true },
           holds: (at) => base(at, 2) === 6 && held(at, 2) === 1,
-          point: serverHighlightTarget(2),
         }),
         defineStep('down', on.action('crash', 2), '§7', {
           part: 'restart',
           facts: () => ({ dead: fact.servers(2) }),
-          about: { servers: [2], cells: [logCells([2], 6, 7)] },
+          about: { servers: [2], cells: [logCells([2], 6, 7)], value: true },
           holds: (at) =>
             at.crashed.join() === '2' && at.host(2).durable.snapshot?.last.index === 6 && held(at, 2) === 1,
         }),
         defineStep('restart', on.action('restart', 2), '§7', {
-          facts: (at) => ({
-            back: fact.servers(2),
-            value: x(at, 2),
-            entry: fact.number(at.server(2).log.index),
-          }),
-          about: { servers: [2], cells: [logCells([2], 6, 7)] },
-          without: ['tallies'],
+          facts: (at) => ({ back: fact.servers(2), value: x(at, 2) }),
+          about: { servers: [2], cells: [logCells([2], 6)], value: true },
           holds: (at) => at.server(2).lastApplied === 6 && at.value(2, 'x') === '5' && held(at, 2) === 1,
-          point: serverHighlightTarget(2),
         }),
         defineStep('applied', on.commit(7, 2), '§7, §5.3', {
-          facts: (at) => ({ value: x(at, 2) }),
-          about: { servers: [2], cells: [logCells([2], 7)] },
+          about: { servers: [2], cells: [logCells([2], 7)], value: true },
           holds: (at) => at.ids.every((id) => at.value(id, 'x') === '6') && at.server(2).lastApplied === 7,
-          point: serverHighlightTarget(2),
         }),
       ],
     },
@@ -106,49 +91,36 @@ export const chapter: Chapter = {
       steps: [
         defineStep('behind', on.action('compact'), '§7', {
           part: 'behind',
-          facts: (at) => ({
-            late: fact.servers(3),
-            has: fact.number(at.server(3).log.index),
-            index: fact.number(base(at, 1)),
-          }),
-          about: { servers: [3, 1], cells: [logCells([1], 6), logCells([3], 1)] },
+          aside: true,
+          facts: () => ({ late: fact.servers(3) }),
+          about: { servers: [3, 1], cells: [logCells([1], 6)] },
           holds: (at) => at.crashed.join() === '3' && at.server(3).log.index === 1 && base(at, 1) === 6,
-          point: serverHighlightTarget(3),
         }),
         defineStep('send', on.allOf(on.send('InstallSnapshot', 1, 3), on.rule('sendSnapshot', 1)), '§7, Figure 13', {
           pause: 'midway',
-          facts: (at) => ({
-            late: fact.servers(3),
-            needed: fact.number(at.server(1).nextIndex[3]),
-            index: fact.number(sent(at)),
-          }),
-          about: { servers: [3, 1], cells: [logCells([1], 6)] },
-          stage: 'next',
+          facts: () => ({ late: fact.servers(3) }),
+          about: { servers: [3, 1] },
           holds: (at) => at.server(1).nextIndex[3] <= base(at, 1) && sent(at) === 6 && at.crashed.length === 0,
-          point: (at) => ({ type: 'message', key: snapshotFlight(at).key }),
         }),
         defineStep('install', on.rule('installSnapshot', 3), '§7, Figure 13', {
-          facts: (at) => ({ index: fact.number(base(at, 3)) }),
           about: { servers: [3], cells: [logCells([3], 6)] },
-          stage: 'next',
           holds: (at) => base(at, 3) === 6 && held(at, 3) === 0 && at.value(3, 'x') === at.value(1, 'x'),
-          point: serverHighlightTarget(3),
         }),
         defineStep('known', on.receive('InstallSnapshotResponse', 1), '§7, Figure 13', {
+          aside: true,
           facts: (at) => ({
             late: fact.servers(3),
             index: fact.number(at.server(1).matchIndex[3]),
             next: fact.number(at.server(1).nextIndex[3]),
           }),
-          about: { servers: [1, 3], cells: [logCells([1, 3], 6)] },
+          about: { servers: [1, 3] },
           stage: 'next',
           holds: (at) => at.server(1).matchIndex[3] === 6 && at.server(1).nextIndex[3] === 7,
-          point: serverHighlightTarget(1),
         }),
         defineStep('usual', on.append(7, 3), '§7, §5.3', {
+          aside: true,
           about: { servers: [3], cells: [logCells([3], 7)] },
           holds: (at) => base(at, 3) === 6 && held(at, 3) === 1 && base(at, 2) === 0,
-          point: serverHighlightTarget(3),
         }),
       ],
     },
@@ -158,27 +130,20 @@ export const chapter: Chapter = {
         defineStep('tail', on.send('InstallSnapshot', 1, 3), '§7, Figure 13', {
           part: 'tail',
           pause: 'midway',
-          facts: (at) => ({
-            other: fact.servers(3),
-            index: fact.number(sent(at)),
-            has: fact.number(at.server(3).log.index),
-          }),
-          about: { servers: [3, 1], cells: [logCells([1], 4), logCells([3], 5)] },
+          facts: (at) => ({ other: fact.servers(3), has: fact.number(at.server(3).log.index) }),
+          about: { servers: [3, 1], cells: [logCells([3], 5)] },
           holds: (at) => at.server(3).log.index === 5 && sent(at) === 4 && at.server(1).matchIndex[3] < 4,
-          point: (at) => ({ type: 'message', key: snapshotFlight(at).key }),
         }),
         defineStep('stays', on.rule('keepAfterSnapshot', 3), '§7, Figure 13', {
-          facts: (at) => ({ index: fact.number(base(at, 3)), kept: fact.number(at.server(3).log.index) }),
+          facts: (at) => ({ kept: fact.number(at.server(3).log.index) }),
           about: { servers: [3], cells: [logCells([3], 4, 5)] },
           holds: (at) => base(at, 3) === 4 && held(at, 3) === 1 && at.server(3).log.index === 5,
-          point: serverHighlightTarget(3),
         }),
         defineStep('late', on.rule('ignoreOldSnapshot', 3), '§7, Figure 13', {
           tryAt: 'applied',
-          facts: (at) => ({ known: fact.number(at.server(3).commitIndex) }),
           about: { servers: [3], cells: [logCells([3], 4)] },
+          shows: ['verdicts'],
           holds: (at) => at.server(3).commitIndex === 4 && base(at, 3) === 4 && at.cluster.network.cuts.includes(true),
-          point: serverHighlightTarget(3),
         }),
       ],
     },

@@ -18,6 +18,7 @@ const tie = (at: ClusterAtStep) =>
 
 export const chapter: Chapter = {
   id: 'split-votes',
+  showsAll: true,
   logs: false,
   client: false,
   acts: [

@@ -9,25 +9,21 @@ import {
 } from '../../scenarios';
 import { fact, ms, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
-import { defineStep, serverHighlightTarget } from '../step-builders';
+import { defineStep, logCells } from '../step-builders';
 
 export const chapter: Chapter = {
   id: 'staying-calm',
+  basics: 'tour/five',
   logs: false,
-  client: false,
   acts: [
     {
       scenario: noPreVoteScenario,
       steps: [
         defineStep('cut', on.action('isolate'), '§5.2; D§9.6', {
           part: 'returns',
-          facts: (at) => ({
-            away: fact.servers(5),
-            others: fact.count(at.ids.filter((id) => !at.isPartitioned(1, id)).length),
-          }),
-          about: { servers: [5, 1] },
+          facts: () => ({ away: fact.servers(5) }),
+          about: { servers: [5] },
           holds: (at) => at.isPartitioned(5, 1) && at.leaders.join() === '1' && !at.isPartitioned(1, 4),
-          point: serverHighlightTarget(5),
         }),
         defineStep(
           'grows',
@@ -37,10 +33,9 @@ export const chapter: Chapter = {
           ),
           '§5.2; D§9.6',
           {
-            about: { servers: [5, 1] },
+            about: { servers: [5], timers: true },
             holds: (at) =>
               at.server(5).currentTerm === 5 && at.server(1).currentTerm === 1 && at.leaders.join() === '1',
-            point: serverHighlightTarget(5),
           },
         ),
         defineStep(
@@ -51,29 +46,22 @@ export const chapter: Chapter = {
           ),
           '§5.4.1; D§9.6',
           {
+            aside: true,
             pause: 'midway',
-            facts: (at) => ({
-              own: fact.number(at.server(5).log.index),
-              theirs: fact.number(at.server(1).log.index),
-            }),
-            about: { servers: [5] },
-            stage: 'ring',
-            without: ['values', 'client'],
+            about: { servers: [5], cells: [logCells([1], 2)] },
+            stage: 'logs',
             holds: (at) => at.server(5).log.index === 1 && at.log(1).length === 2 && !at.isPartitioned(5, 1),
-            point: serverHighlightTarget(5),
           },
         ),
         defineStep('deposed', on.rule('leaderStepsDown', 1), '§5.1; D§9.6', {
-          about: { servers: [1, 5] },
+          about: { servers: [1] },
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 6 && at.server(1).role === 'follower',
-          point: serverHighlightTarget(1),
         }),
         defineStep('again', on.elected(3), '§5.2; D§9.6', {
+          aside: true,
           tryAt: 'cut',
           about: { servers: [3] },
-          without: ['verdicts'],
           holds: (at) => at.leaders.join() === '3' && at.server(3).currentTerm === 7,
-          point: serverHighlightTarget(3),
         }),
       ],
     },
@@ -83,9 +71,9 @@ export const chapter: Chapter = {
         defineStep('ask', on.rule('askPreVote', 5), 'D§9.6', {
           part: 'prevote',
           about: { servers: [5] },
+          shows: ['tallies'],
           holds: (at) =>
             at.server(5).role === 'precandidate' && at.server(5).currentTerm === 1 && at.server(5).options.preVote,
-          point: serverHighlightTarget(5),
         }),
         defineStep(
           'would',
@@ -95,22 +83,20 @@ export const chapter: Chapter = {
           ),
           'D§9.6',
           {
+            aside: true,
             pause: 'midway',
             about: { servers: [5] },
-            without: ['verdicts'],
             holds: (at) => at.flights('PreVote').length === 4 && !at.isPartitioned(5, 1) && at.term === 1,
           },
         ),
         defineStep('refuse', on.rule('refusePreVote', 3), 'D§9.6', {
           facts: () => ({ away: fact.servers(5) }),
-          about: { servers: [5, 3] },
+          about: { servers: [5, 3], messages: true },
           holds: (at) => at.term === 1 && at.server(3).leader === 1 && at.server(3).log.index > at.server(5).log.index,
-          point: serverHighlightTarget(3),
         }),
         defineStep('calm', on.rule('yieldToLeader', 5), 'D§9.6', {
-          about: { servers: [5, 1] },
+          about: { servers: [5] },
           holds: (at) => at.server(5).role === 'follower' && at.leaders.join() === '1' && at.term === 1,
-          point: serverHighlightTarget(5),
         }),
       ],
     },
@@ -120,13 +106,12 @@ export const chapter: Chapter = {
         defineStep('removed', on.commit(2, 1), 'D§4.2.3', {
           part: 'removed',
           facts: () => ({ gone: fact.servers(4) }),
-          stage: 'logs',
-          about: { servers: [4, 1], claim: { type: 'members', of: [1] } },
+          about: { servers: [4] },
           holds: (at) =>
             at.server(1).configuration.voters.length === 3 && at.server(4).configuration.voters.length === 4,
-          point: serverHighlightTarget(4),
         }),
         defineStep('stray', on.send('RequestVote', 4), 'D§4.2.3', {
+          aside: true,
           pause: 'midway',
           about: { servers: [4] },
           holds: (at) => at.flights('RequestVote').length === 3 && at.leaders.join() === '1',
@@ -134,9 +119,9 @@ export const chapter: Chapter = {
         defineStep('ignore', on.rule('ignoreWhileLed', 1), '§6; D§4.2.3', {
           facts: (at) => ({ gone: fact.servers(4), raised: fact.number(at.server(4).currentTerm) }),
           about: { servers: [4, 1] },
+          shows: ['verdicts'],
           holds: (at) =>
             at.server(1).role === 'leader' && at.server(1).currentTerm === 1 && at.server(4).currentTerm === 2,
-          point: serverHighlightTarget(4),
         }),
       ],
     },
@@ -145,27 +130,22 @@ export const chapter: Chapter = {
       steps: [
         defineStep('deaf', ({ action }) => action?.type === 'cut' && action.from === 3, 'D§6.2', {
           part: 'quorum',
-          facts: () => ({ others: fact.servers(2, 3) }),
-          about: { servers: [2, 3, 1] },
+          about: { servers: [1] },
           holds: (at) => at.cluster.network.cuts.filter((cut) => cut).length === 2 && at.leaders.join() === '1',
-          point: serverHighlightTarget(1),
         }),
         defineStep('unheard', on.send('AppendEntries', 1), 'D§6.2', {
+          aside: true,
           pause: 'midway',
-          facts: () => ({ others: fact.servers(2, 3) }),
-          about: { servers: [1, 2, 3], heartbeats: true },
+          about: { heartbeats: true, timers: true },
           holds: (at) => at.flights('AppendEntries').length === 2 && at.leaders.join() === '1',
         }),
         defineStep('lost', on.rule('quorumLost', 1), 'D§6.2', {
           about: { servers: [1] },
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 1 && at.server(1).options.checkQuorum,
-          point: serverHighlightTarget(1),
         }),
         defineStep('heard', on.elected(3), 'D§6.2', {
-          facts: () => ({ other: fact.servers(2), old: fact.servers(1) }),
-          about: { servers: [3, 2, 1], heartbeats: true },
+          about: { servers: [3] },
           holds: (at) => at.leaders.join() === '3' && at.server(3).votesGranted.toSorted().join() === '2,3',
-          point: serverHighlightTarget(3),
         }),
       ],
     },
@@ -178,25 +158,24 @@ export const chapter: Chapter = {
           facts: () => ({ heir: fact.servers(3) }),
           about: { servers: [1, 3] },
           holds: (at) => at.server(1).transfer?.to === 3 && at.server(1).matchIndex[3] === at.server(1).log.index,
-          point: (at) => ({ type: 'message', key: at.flights('TimeoutNow')[0].key }),
         }),
         defineStep('hold', on.rule('holdForTransfer', 1), 'D§3.10', {
+          aside: true,
           facts: () => ({ heir: fact.servers(3) }),
           about: { servers: [1, 3], client: true },
+          shows: ['verdicts'],
           holds: (at) =>
             at.server(1).transfer?.sent === true && at.server(1).log.index === 2 && at.client.pending.length > 0,
-          point: serverHighlightTarget(1),
         }),
         defineStep('stand', on.rule('electAtOnce', 3), 'D§3.10', {
+          aside: true,
           about: { servers: [3] },
           holds: (at) => at.server(3).role === 'candidate' && at.server(1).role === 'leader' && at.term === 2,
-          point: serverHighlightTarget(3),
         }),
         defineStep('handed', on.elected(3), 'D§3.10', {
-          facts: () => ({ old: fact.servers(1) }),
-          about: { servers: [3, 1] },
+          about: { servers: [3] },
+          shows: ['tallies'],
           holds: (at) => at.leaders.join() === '3' && at.server(1).votedFor === 3,
-          point: serverHighlightTarget(3),
         }),
       ],
     },
@@ -210,12 +189,11 @@ export const chapter: Chapter = {
           about: { servers: [3, 1], client: true, messages: false },
           holds: (at) =>
             at.server(1).transfer?.to === 3 && at.isPartitioned(1, 3) && at.flights('TimeoutNow').length === 0,
-          point: serverHighlightTarget(1),
         }),
         defineStep('abandon', on.rule('abandonTransfer', 1), 'D§3.10', {
           about: { servers: [1] },
+          shows: ['verdicts'],
           holds: (at) => at.server(1).transfer === null && at.server(1).role === 'leader' && at.isPartitioned(1, 3),
-          point: serverHighlightTarget(1),
         }),
       ],
     },
@@ -230,17 +208,16 @@ export const chapter: Chapter = {
             const { priorities } = at.server(1).options;
             return priorities[2] > priorities[0] && at.server(1).transfer?.to === 3;
           },
-          point: serverHighlightTarget(3),
         }),
         defineStep('never', on.rule('stayQuiet', 5), 'D§3.10', {
           tryAt: 'again',
-          about: { servers: [5] },
+          about: { servers: [5, 3] },
+          shows: ['verdicts'],
           holds: (at) =>
             at.leaders.join() === '3' &&
             at.server(5).options.priorities[4] === 0 &&
             at.server(3).votesGranted.includes(5) &&
             at.server(5).role === 'follower',
-          point: serverHighlightTarget(5),
         }),
       ],
     },

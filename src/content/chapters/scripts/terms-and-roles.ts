@@ -8,6 +8,7 @@ const isBack = on.condition(({ network, hosts }) => !network.isolated[1] && host
 
 export const chapter: Chapter = {
   id: 'terms-and-roles',
+  showsAll: true,
   logs: false,
   client: false,
   knows: ['role', 'message', 'vote'],

@@ -9,6 +9,7 @@ const voters = (at: ClusterAtStep, id: number) => [...at.server(id).votesGranted
 export const chapter: Chapter = {
   id: 'majorities',
   captions: 'two-sides',
+  showsAll: true,
   logs: false,
   client: false,
   words: true,

@@ -13,8 +13,7 @@ const EVERYBODY = [1, 2, 3, 4, 5];
 
 export const chapter: Chapter = {
   id: 'viewstamped-replication',
-  logs: true,
-  client: false,
+  without: ['indexes', 'logs'],
   acts: [
     {
       scenario: chapterActRunOfPlan('viewstamped-replication', {
@@ -30,6 +29,9 @@ export const chapter: Chapter = {
           },
         ],
       }),
+      stage: 'logs',
+      shows: ['logs'],
+      without: ['captions'],
       steps: [
         {
           id: 'next-in-line',
@@ -70,11 +72,12 @@ export const chapter: Chapter = {
         },
         {
           id: 'call',
+          aside: true,
           when: on.rule('startViewChange'),
           pause: 6000,
           section: PAPER,
           facts: (at) => ({ caller: fact.servers(...at.who('changingView')), next: fact.servers(2) }),
-          about: { servers: [3, 2, 4, 5] },
+          about: { servers: [3, 2] },
           holds: (at) => at.flights('StartViewChange').length > 0 && at.who('changingView').length === 1,
         },
         {
@@ -82,10 +85,7 @@ export const chapter: Chapter = {
           when: on.rule('doViewChange'),
           pause: 6000,
           section: PAPER,
-          facts: (at) => ({
-            view: fact.number(Number(at.stateLabel(3).numbers[0])),
-            next: fact.servers(2),
-          }),
+          facts: (at) => ({ view: fact.number(Number(at.stateLabel(3).numbers[0])), next: fact.servers(2) }),
           about: { servers: [2] },
           holds: (at) => at.flights('DoViewChange', { to: 2 }).length > 0 && at.stateLabel(3).numbers[0] === 1,
         },
@@ -99,6 +99,7 @@ export const chapter: Chapter = {
         },
         {
           id: 'kept',
+          aside: true,
           when: on.rule('commit', 2),
           section: PAPER,
           facts: (at) => ({ next: fact.servers(...at.who('leadsView')) }),
@@ -117,6 +118,7 @@ export const chapter: Chapter = {
         },
         {
           id: 'told',
+          aside: true,
           when: on.send('RecoveryResponse', 2),
           pause: 6000,
           section: PAPER,
@@ -129,8 +131,8 @@ export const chapter: Chapter = {
           id: 'recovered',
           when: on.rule('recovered', 1),
           section: PAPER,
-          facts: (at) => ({ back: fact.servers(1), next: fact.servers(...at.who('leadsView')) }),
-          about: { servers: [2, 1] },
+          facts: () => ({ back: fact.servers(1) }),
+          about: { servers: [1], cells: [logCells([1], 1)] },
           holds: (at) => at.who('backsUp').includes(1) && at.serversStoring('x=5').length === 5,
         },
       ],
@@ -156,9 +158,9 @@ export const chapter: Chapter = {
         },
         {
           id: 'like-raft',
-          tryAt: 'recovered',
           when: on.rule('repeatRecovery', 5),
           section: 'Ongaro & Ousterhout (2014)',
+          tryAt: 'recovered',
           holds: (at) => at.who('recovering').length === 5,
         },
       ],

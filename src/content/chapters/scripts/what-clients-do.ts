@@ -1,10 +1,9 @@
 import { conditionalPaymentScenario, duplicatePaymentScenario, exactlyOnceScenario } from '../../scenarios';
-import { fact, on } from '../../vocabulary';
+import { on } from '../../vocabulary';
 import type { Chapter, StepMatcher } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
 import { defineStep, logCells } from '../step-builders';
 
-const x = (at: ClusterAtStep, id = 1) => fact.text(at.value(id, 'x') ?? '');
 const everywhere = (at: ClusterAtStep, value: string) => at.ids.every((id) => at.value(id, 'x') === value);
 const status = (at: ClusterAtStep) => at.client.recent.at(-1)?.status;
 /** How many client commands are in the leader's log. */
@@ -19,17 +18,17 @@ const hasRefused: StepMatcher = ({ events }) =>
 
 export const chapter: Chapter = {
   id: 'what-clients-do',
-  logs: true,
-  client: true,
+  basics: 'tour-3/no-answer',
+  words: true,
+  shows: ['client', 'values'],
+  without: ['terms'],
   acts: [
     {
       scenario: duplicatePaymentScenario,
       steps: [
         defineStep('lost', on.action('drop'), '§8', {
           part: 'again',
-          facts: (at) => ({ value: x(at) }),
-
-          about: { servers: [1], client: true },
+          about: { cells: [logCells([1], 2)], client: true },
           holds: (at) => at.value(1, 'x') === '1' && at.client.pending.length === 1 && at.value(2, 'x') === null,
         }),
         defineStep(
@@ -37,20 +36,18 @@ export const chapter: Chapter = {
           on.condition(({ hosts }) => hosts.every(({ store }) => store.values.get('x') === '1')),
           '§2',
           {
+            aside: true,
             question: 'charged-once',
-            facts: (at) => ({ value: x(at) }),
             holds: (at) => everywhere(at, '1') && at.client.pending.length === 1,
           },
         ),
         defineStep('unknown', on.clientResponse('unknown'), '§8', {
           question: 'client-retries',
-          about: { client: true },
+          about: { client: true, messages: false },
           holds: (at) => status(at) === 'unknown' && everywhere(at, '1'),
         }),
         defineStep('twice', on.clientResponse(), '§8', {
-          facts: (at) => ({ value: x(at) }),
-
-          about: { servers: [1], cells: [logCells([1], 2, 3)], client: true },
+          about: { cells: [logCells([1], 2, 3)], client: true, messages: false },
           holds: (at) => at.value(1, 'x') === '2' && at.client.recent.length === 2,
         }),
       ],
@@ -60,15 +57,12 @@ export const chapter: Chapter = {
       steps: [
         defineStep('numbered', on.append(3, 1), '§8; D§6.3', {
           part: 'number',
-          facts: (at) => ({ client: fact.number(1), times: fact.count(times(at)) }),
-          about: { cells: [logCells([1], 2, 3)], client: true, serials: true },
+          about: { cells: [logCells([1], 2, 3)], client: true, serials: true, messages: false },
           holds: (at) => times(at) === 2 && at.value(1, 'x') === '1' && at.client.serial === 1,
         }),
         defineStep('once', on.clientResponse(), '§8; D§6.3', {
           question: 'charged-once',
-          facts: (at) => ({ value: x(at) }),
-
-          about: { cells: [logCells([1], 2, 3)], client: true, serials: true },
+          about: { cells: [logCells([1], 2, 3)], client: true, serials: true, messages: false },
           holds: (at) => times(at) === 2 && at.value(1, 'x') === '1' && status(at) === 'ok',
         }),
       ],
@@ -78,20 +72,18 @@ export const chapter: Chapter = {
       steps: [
         defineStep('if', on.clientResponse('unknown'), '§8', {
           part: 'condition',
-          about: { client: true },
+          about: { cells: [logCells([1], 2)], client: true, messages: false },
           holds: (at) => at.client.recent[0].operation.type === 'cas' && everywhere(at, '1'),
         }),
         defineStep('refused', hasRefused, '§8', {
           question: 'client-retries',
-          facts: (at) => ({ value: x(at) }),
+          about: { cells: [logCells([1], 3)], client: true, messages: false },
           holds: (at) => status(at) === 'fail' && at.value(1, 'x') === '1' && times(at) === 2,
         }),
         defineStep('outside', on.commit(3, 3), '§8', {
-          tryAt: 'unknown',
           question: 'charged-once',
-          facts: () => ({ servers: fact.servers(1, 2, 3) }),
-          about: { servers: [1, 2, 3], cells: [logCells([1, 2, 3], 2, 3)] },
-          without: ['verdicts'],
+          tryAt: 'unknown',
+          about: { cells: [logCells([1, 2, 3], 2)] },
           holds: (at) => at.server(3).lastApplied === 3 && everywhere(at, '1') && status(at) === 'fail',
         }),
       ],

@@ -21,6 +21,7 @@ const isHeldUp = (diagram: ProtocolDiagram, lane: string, from: number, to: numb
 
 export const chapter: Chapter = {
   id: 'where-raft-stands',
+  showsAll: true,
   logs: true,
   client: false,
   acts: [

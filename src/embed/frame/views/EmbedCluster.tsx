@@ -44,7 +44,7 @@ export function useEmbedView(): LiveStageProps['view'] {
   const viewAt = (step?: Step): Partial<StageView> => {
     const picture = step?.picture ?? usual;
     const without =
-      step && picture.words && !isUntouched
+      step && (picture.words || picture.isQuiet) && !isUntouched
         ? hiddenAfterTakeOver(step, run)
         : (picture.without ?? []).filter((part) => picture.isChosen || (part !== 'logs' && part !== 'values'));
     const shown = hasLogs

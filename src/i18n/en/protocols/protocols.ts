@@ -225,9 +225,9 @@ export const nonRaftProtocolTexts = {
   } as Readonly<Record<string, RuleSwitchTexts>>,
   /** The status of a client's request. */
   requests: {
-    waits: (write: string, ms: string) => `${write} pending, ${ms} ms`.trim(),
-    done: (write: string, ms: string) => `${write} done, ${ms} ms`.trim(),
-    refused: (write: string, ms: string) => `${write} rejected, ${ms} ms`.trim(),
+    waits: (write: string) => `${write} is waiting`,
+    done: (write: string) => `✓ ${write} done`,
+    refused: (write: string) => `✕ ${write} aborted`,
   },
   openRun: 'Take over this run',
   actionsDone: {

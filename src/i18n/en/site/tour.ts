@@ -19,7 +19,7 @@ const openings: Readonly<Record<string, string>> = {
   reads:
     'Checking with a majority is one way to serve a read. Real systems offer several, each with its own trade-off.',
   snapshots: 'A follower’s log may extend past the snapshot it receives. What happens to those extra entries?',
-  members: 'Many systems add or remove only one server at a time. That’s simpler, but it has its own pitfalls.',
+  members: 'Single-server changes are simpler than joint consensus, but they have pitfalls of their own.',
 };
 
 /** The texts that surround the captions of a tour, a chapter, or a lesson. */
@@ -49,6 +49,8 @@ export const tourTexts = {
   more: 'More',
   makeItYours: 'Edit a copy',
   chapter: (title: string) => `More on this: ${title}`,
+  basics: (title: string) => `Review the basics: ${title}`,
+  skippedSteps: 'See the steps we skipped',
   fromTheStart: 'New to Raft? Start the tour from the beginning',
   startAgain: 'Start over',
   backToAlgorithm: 'Back to the algorithm',

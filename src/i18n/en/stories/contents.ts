@@ -53,7 +53,7 @@ export const chapterTitles = {
   },
   'election-restriction': {
     title: 'Who can win: Figure 7',
-    about: 'A server with missing entries runs for leader. See why it can’t win and why that matters.',
+    about: 'Six voters compare their logs with the candidate’s. See why a longer log doesn’t always win.',
   },
   'earlier-terms': {
     title: 'Figure 8, panel by panel',
@@ -77,8 +77,7 @@ export const chapterTitles = {
   },
   members: {
     title: 'Single-server changes and their pitfalls',
-    about:
-      'Replace servers in a running cluster, using joint consensus or single-server changes. Includes a bug that went unnoticed for a year.',
+    about: 'Add or remove one server at a time, and see the bug that went unnoticed for a year.',
   },
   'staying-calm': {
     title: 'Stable leadership',

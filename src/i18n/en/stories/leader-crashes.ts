@@ -1,95 +1,94 @@
 export const chapterCaptions = {
   tryIt: 'Crash the leader at any point during a write. What could the client have heard by then?',
+  words: { 1: 'milk', a: 'tea' },
   parts: {
     before: '1. Before it arrives',
-    alone: '2. In the leader’s log only',
+    alone: '2. On the leader only',
     some: '3. On some followers',
-    all: '4. On every server, unacknowledged',
-    committed: '5. Committed, but only the leader knows',
-    answer: '6. Committed, but the reply is lost',
+    all: '4. On every server',
+    committed: '5. Just committed',
+    answer: '6. The reply is lost',
   },
   steps: {
     'before-crash': {
-      say: 'If the leader crashes mid-write, is the write lost? It depends on the timing. In the first case, {command} (“append a to x”) is still in flight when {dead} crashes.',
+      say: 'A client adds “tea” to a list. If the leader crashes, is that write lost? First, suppose that {dead} crashes before the request arrives.',
       ask: 'Ask the same two questions in each of the six cases: is the write lost, and what does the client know?',
     },
     'before-lead': {
-      say: '{leader} is elected. It knows nothing about the write, and the client is still waiting for the old leader.',
+      say: '{leader} wins. It knows nothing about the write, and the client is still waiting for the old leader.',
     },
-    'before-retry': { say: 'The client times out and retries. This time it asks {target}.' },
-    'before-done': { say: 'The write is applied exactly once, and x is {value}. The crash only cost some time.' },
+    'before-retry': { say: 'The client times out and retries with a different server.' },
+    'before-done': {
+      say: 'The client retries until it finds the new leader, which commits the write. The crash only cost some time.',
+    },
     'alone-append': {
-      say: 'In the second case, the command is entry {entry} in {leader}’s log. But {leader} is cut off, so no other server will get it.',
+      say: 'This time the write reaches {leader}’s log. But {leader} is cut off, so no other server will get it.',
     },
-    'alone-crash': { say: '{dead} crashes. The only copy is on its disk, and the client waits.' },
-    'alone-lead': {
-      say: '{leader} is elected and appends its own entry at index {entry}, the same index where the old leader stored the write.',
+    'alone-crash': {
+      say: 'The leader could also crash a moment later, while its own log has the only copy of the write.',
     },
+    'alone-lead': { say: '{leader} wins without ever having seen the write.' },
     'alone-done': {
-      say: 'The client retries, and the command is committed as entry {entry}. Now x is {value}.',
+      say: 'The new leader never saw that copy. The client retries, and the write commits as a new entry.',
       ask: 'Ask what happens to the copy on the crashed server’s disk. It gets deleted.',
     },
     'alone-gone': {
-      say: '{actor} restarts. Its old entry {entry} conflicts with the leader’s, so it’s deleted. That’s safe, because it was never committed.',
+      say: '{actor} restarts and deletes its old copy, which conflicts with the leader’s log. That’s safe, because that copy never committed.',
     },
-    'some-store': { say: 'In the third case, a partition lets entry {entry} reach {holder} but no other follower.' },
+    'some-store': { say: 'This time, a partition lets the write reach {holder} but no other follower.' },
     'some-crash': {
-      say: '{dead} crashes. {holder} has entry {entry}, and {others} don’t. Will it survive? That depends on who commits next.',
+      say: 'What if {dead} crashes when just one follower has the write? It may or may not survive, depending on which server commits next.',
       ask: 'Ask who could win here. Then take over and have a different server win and commit, which erases the entry.',
     },
     'some-lead': {
-      say: '{leader} wins, and it has entry {entry}. The entry still isn’t safe, because if {leader} crashed now, a server without it could win and overwrite it.',
+      say: '{leader} wins, and it has the entry. That still isn’t safe, because if {leader} crashed now, a server without it could win.',
       tryIt: 'Make S3 time out first. What happens to the entry?',
     },
     'some-commit': {
-      say: '{leader} commits its own entry {own}, which commits entry {entry} too. Now x is {value}, but the client doesn’t know that yet.',
+      say: 'Here the new leader has it. When {leader} commits its empty **no-op** entry, the write commits too, though the client doesn’t know that.',
     },
-    'some-twice': {
-      say: 'The client retries, and {leader} appends {command} again. Now the log has {times} copies of the command.',
-    },
+    'some-twice': { say: 'So the client retries, and {leader} appends the same command again.' },
     'some-once': {
-      say: 'Even so, x is still {value}. Each request has a serial number, and the state machine has seen this one before.',
+      say: 'Both copies have the same **serial number**, so the state machine skips the second one. The write takes effect once.',
     },
     'all-store': {
-      say: 'In the fourth case, {holders} all have entry {entry}, but {dead} crashed before any of their replies arrived.',
+      say: 'Now suppose that every follower stores the write, but {dead} crashes before any acknowledgment arrives.',
       ask: 'The entry is committed, but no server knows it. Ask how the next leader will find out.',
     },
     'all-lead': {
-      say: '{leader} wins. Every log has entry {entry}, so it can’t be lost. But the new leader doesn’t know that, and it can’t count replicas for an entry from term {old}.',
+      say: '{leader} wins. The entry can’t be lost, but {leader} doesn’t know that, and it can’t count replicas for an entry from an earlier term.',
     },
     'all-commit': {
-      say: 'Once {leader}’s own entry {own} is on a majority, it knows that entry {entry} is committed too. The client still hasn’t been told.',
+      say: 'Whichever server wins has the write, so it can’t be lost. The new leader only finds that out when its own no-op commits.',
     },
-    'all-once': {
-      say: 'The client retries and gets a successful reply. The log has {times} copies of the command, but x is still {value}.',
-    },
+    'all-once': { say: 'The client retries and gets its reply. Once again, the state machine skips the second copy.' },
     committed: {
-      say: 'In the fifth case, {leader} hears from a majority, commits entry {entry}, and replies. No follower knows about the commit yet.',
+      say: 'This time {leader} hears from a majority, commits the write, and replies. No follower knows about the commit yet.',
     },
-    'committed-crash': { say: '{dead} crashes while its reply is still on the way to the client.' },
+    'committed-crash': {
+      say: 'What if {dead} crashes right after it commits and replies? It was the only server that knew about the commit.',
+    },
     'committed-told': {
-      say: 'The client learns that its write succeeded. The only server that knew about the commit is down, but {holders} still have the entry.',
+      say: 'The client learns that its write succeeded. The followers all store the entry, though none of them knows that it’s committed.',
       ask: 'The client was told that its write succeeded, but the only server that knew is down. Ask whether the write is safe.',
     },
     'committed-lead': {
-      say: '{leader} is elected. No server could have won without entry {entry}, because it reached a majority in its own term and a winner needs a majority’s votes.',
+      say: '{leader} wins. No server could have won without the entry, because it reached a majority in its own term.',
     },
     'committed-kept': {
-      say: '{leader} commits it along with an entry of its own, and x is {value}. What the client was told is still true.',
+      say: 'The write is safe anyway. No server can win without a committed entry, so what the client was told stays true.',
     },
     'answer-lost': {
-      say: 'In the last case, the write is committed and x is {value}, but the reply to the client is lost.',
+      say: 'In the last case, the write commits, but the reply gets lost. To the client, this looks just like the first case.',
     },
-    'answer-all': {
-      say: 'All {all} servers have now applied it, so x is {value} everywhere. Only the client doesn’t know.',
-    },
+    'answer-all': { say: 'Every server has now applied the write. Only the client doesn’t know.' },
     'answer-crash': { say: 'Now {dead} crashes, so the client can’t ask the same server again.' },
     'answer-retry': {
-      say: 'The client retries with the new leader, {leader}, which appends {command} again. Now its log has {times} copies of the command.',
+      say: 'The client retries with the new leader, which appends the command again.',
       ask: 'Ask how a bank would feel about a payment going through twice. Then point out the serial number.',
     },
     'answer-once': {
-      say: 'x is {value}, as it should be. No matter when the leader crashes, serial numbers make it safe to retry.',
+      say: 'The old leader is gone, but the new leader recognizes the retry. Whenever a leader crashes, serial numbers make it safe to try again.',
     },
   },
 };

@@ -6,32 +6,32 @@ export const chapterCaptions = {
   },
   steps: {
     stored: {
-      say: '{holders} stored the write, which makes a majority. x is {value}, and the client has been told so. {away} was down at the time.',
+      say: 'While {away} is down, the other servers commit x←{value}, and the client is told that its write succeeded.',
       ask: 'Ask what a lone server should do. Waiting is correct, even though it doesn’t help anyone.',
     },
-    gone: { say: 'Now {dead} crash too. No server is running.' },
+    gone: { say: 'Now {dead} crash too, so no server is running.' },
     back: { say: 'Only {back} restarts, and it doesn’t have the write.' },
     alone: {
-      say: '{actor} keeps asking for votes but can never win, because it needs {majority} of {all}. Raft can’t recover from this without an operator’s help.',
+      say: 'With both of the others down, {actor} can never get a majority. The cluster has **lost quorum**, and only an operator can bring it back.',
     },
     repaired: {
-      say: 'The first option is to repair one of the other servers. {leader} still has the write on its disk and wins the election, so nothing is lost.',
+      say: 'The first option is to repair one of the failed servers. {leader} still has the write on its disk, so it wins the election.',
     },
     kept: {
-      say: 'x is {value}, as the client was told. Try this first, because it’s the only option that’s sure to lose nothing.',
+      say: 'A read of x returns {value}, so the write has survived. Try this first, because it’s the only option that’s sure to lose nothing.',
     },
     survivor: {
-      say: 'If the other disks can’t be saved, start a new cluster from the survivor. {leader} is its only member, so its own vote is enough.',
+      say: 'If the other disks can’t be saved, force a new cluster with the survivor as its only member. {leader} wins with just its own vote.',
     },
     lacks: {
-      say: '{leader} accepts writes again, but x is {value}. The latest write to x was acknowledged, and now it’s lost because this server never had it.',
+      say: '{leader} accepts writes again, but it never had x←{lost}. That write was committed and acknowledged, and now it’s permanently lost.',
       ask: 'Ask what the operators must tell their users now. Some acknowledged writes are gone.',
     },
     grown: {
-      say: 'With the new servers {fresh}, there are {count} members again. Restoring a backup works the same way, but you lose every write since the backup.',
+      say: 'Then you add fresh servers one at a time. Restoring a backup works the same way, but you lose every write since the backup.',
     },
     never: {
-      say: 'Writes work again, and x is {value}. Never restart the old servers. They still have the old configuration and would form a second cluster.',
+      say: 'The cluster is healthy again. Never restart the old servers, because they still have the old configuration and would form a second cluster.',
     },
   },
 };

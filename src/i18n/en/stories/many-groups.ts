@@ -8,41 +8,31 @@ export const chapterCaptions = {
   },
   steps: {
     split: {
-      say: 'Every write goes through the leader. If that’s too much for one server, you can split the data into {groups} groups (α, β, and γ) on the same {all} servers.',
+      say: 'One leader can handle only so many writes. **Multi-Raft** splits the keys among groups. Here, {groups} groups run on the same {all} machines.',
       ask: 'Ask what limits a single group. It has one leader, and every write goes through one log.',
     },
-    alpha: {
-      say: '{leader} is the leader of group α and commits a write, so a/x is {value}. β and γ aren’t involved, because each group has its own log.',
-    },
-    beta: {
-      say: '{leader} is the leader of β and commits b/x = {value}. Each group owns its own range of keys, so a/x is still {other}.',
-    },
+    alpha: { say: 'Each group is a complete Raft cluster with its own log. A write to a/x involves only group α.' },
+    beta: { say: 'Each group has its own leader and its own log, so writes to different groups commit independently.' },
     load: {
-      say: '{leader} is the leader of both β and γ, which is twice the work. To spread the load, it transfers leadership of γ to {heir}.',
+      say: '{leader} leads both β and γ, which is twice the work. To spread the load, it transfers leadership of γ to {heir}.',
       ask: 'Ask what decides where the leaders go. Raft leaves that to a scheduler, such as TiKV’s Placement Driver.',
     },
     spread: {
-      say: '{leader} leads γ in term {leaderTerm}, {beta} leads β in term {betaTerm}, and {alpha} leads α. Every group has its own terms, votes, and timers.',
+      say: '{leader} wins, and now each group’s leader is on a different machine. The other groups’ terms don’t change.',
     },
     crash: {
-      say: '{dead} crashes, and every group loses it at once. β loses its leader, while α and γ each lose a follower.',
+      say: 'When a machine crashes, every group loses a server at once. β loses its leader, while α and γ each lose only a follower.',
       tryIt: 'Switch to group γ. Does any server there notice the crash, and when?',
       ask: 'Ask which groups need an election. Only the one that lost its leader does.',
     },
-    on: {
-      say: 'α keeps working. {leader} is still its leader, {count} of {all} servers are running, and entry {commit} is committed.',
-    },
-    wait: {
-      say: 'Only β has to wait for a timeout, and {actor} becomes a candidate in term {actorTerm}. Group γ carries on under {gamma} in term {gammaTerm}.',
-    },
+    on: { say: 'α still has its leader and a majority, so it keeps committing writes.' },
+    wait: { say: 'Only β needs an election. {actor} times out there and becomes a candidate.' },
     won: {
-      say: '{leader} takes over β, while {alpha} and {gamma} led α and γ the whole time. If the crashed server had led every group, they all would have stalled.',
+      say: 'Only β needs an election, which {leader} wins. If the crashed machine had led every group, they all would have stalled.',
     },
-    back: {
-      say: '{back} restarts as a follower in every group. Its log for β ends at entry {has}, and {leader} sends it the rest as usual.',
-    },
+    back: { say: '{back} restarts as a follower in every group.' },
     same: {
-      say: '{back} has caught up. CockroachDB and TiKV run thousands of groups like these.',
+      say: '{back} comes back as a follower in every group and catches up. CockroachDB and TiKV run thousands of groups like these.',
       ask: 'Ask how many heartbeats a thousand groups send. That’s why real systems let idle groups sleep.',
     },
   },

@@ -5,91 +5,91 @@ export const chapterCaptions = {
     joint: 'Joint consensus',
     one: 'One server at a time',
     slow: 'Too slow',
-    wait: 'When a change has to wait',
+    wait: 'When to wait',
     early: 'The 2015 bug',
   },
   steps: {
     'jump-ask': {
-      say: '{old} are the voters, and we want to add {fresh} at the same time. With a rule off, a single entry can do that. Is it safe?',
+      say: 'This cluster has {count} members, and we want to add {fresh} at once. With a rule off, a single entry can do that.',
     },
     'jump-entry': {
-      say: '{leader} appends the new configuration as entry {last} and starts using it immediately. A partition keeps the entry from reaching {rest}.',
+      say: '{leader} appends the new **configuration** and starts using it right away. A partition keeps the entry from reaching {rest}.',
       ask: 'Before the leaders appear, have the class find two majorities that don’t overlap.',
     },
     'jump-old': {
-      say: '{leader} is still using the old configuration, where {voters} make a majority ({count} of {of}). It wins term {leaderTerm}.',
+      say: '{leader} is still using the old configuration, where {count} of {of} is a majority, so it wins term {leaderTerm}.',
     },
     'jump-both': {
-      say: '{actor} is using the new configuration, where {voters} make a majority ({count} of {of}). With the rule off, term {actorTerm} now has two leaders.',
+      say: '{actor} wins the same term under the new configuration. The old and new majorities have no server in common, so there are two leaders.',
     },
     'jump-told': {
-      say: '{both} can both commit. Client {first} is told that x is {one}, while client {second} is told that it’s {other}. This is a split brain.',
+      say: 'Both leaders can commit, so one client is told that x is {one} and the other that it’s {other}. This is a **split brain**.',
     },
     'joint-learn': {
-      say: 'Joint consensus is the safe way to change several servers at once. {old} are the voters. {fresh} are joining, and they first catch up as learners.',
+      say: '**Joint consensus** is the safe way to change several servers at once. First, {fresh} catch up as learners.',
     },
     'joint-begin': {
-      say: '{leader} appends entry {last}, called C_old,new. A server with this entry needs a majority of {old} and a majority of {fresh} for every decision.',
+      say: '{leader} appends an entry that holds both configurations. Now every decision needs a majority of each.',
       ask: 'Draw two circles for the old and new configurations. During the change, every decision needs a majority of both.',
     },
     'joint-half': {
-      say: 'As far as {leader} knows, {known} have entry {entry}. That’s a majority of {fresh} but not of {old}, so it isn’t committed.',
+      say: 'A majority of the new configuration has acknowledged the joint entry, but a majority of the old one hasn’t, so it can’t commit yet.',
     },
     'joint-commit': {
-      say: '{known} have acknowledged entry {entry}. That’s a majority of both, so it commits. {leader} then appends C_new as entry {last}, listing only {fresh}.',
+      say: 'Now both majorities have it, so it commits. Only then does {leader} append an entry with just the new configuration.',
     },
     'joint-leave': {
-      say: 'C_new, entry {entry}, is on a majority of {fresh}. {actor} isn’t one of them. It saw the change through without counting itself, and now it steps down.',
+      say: 'That entry commits too. {actor} isn’t in the new configuration, so it saw the change through without counting itself, and now it steps down.',
     },
     'joint-lead': {
-      say: '{leader} is the leader of the new configuration, {fresh}. At no point could the old and new configurations each make decisions on their own.',
+      say: 'The new configuration elects {leader}. At no point could the old and new configurations both make decisions on their own.',
     },
     'one-learn': {
-      say: 'A simpler approach is to change one server at a time. {fresh} has just started with an empty log, so it first catches up as a learner.',
+      say: 'Many systems change just one server at a time. {fresh} starts with an empty log, so it first catches up as a **learner**, which has no vote.',
     },
     'one-entry': {
-      say: '{fresh} has caught up, and entry {last} makes it a voter, growing the cluster from {before} to {after}. Each server uses the new configuration as soon as it has the entry.',
+      say: 'Once {fresh} has caught up, one entry makes it a voter. That’s safe, because any old majority overlaps with any new one.',
       ask: 'Ask for a majority of three and a majority of four that don’t overlap. There are none.',
     },
     'one-commit': {
-      say: 'The change commits. Any {count} of these {after} servers overlap with any {less} of the old {before}, so the old and new configurations can’t elect rival leaders.',
+      say: 'Servers use a new **configuration** as soon as they store it, so the change itself takes {count} of the {after} members to commit.',
       tryIt: 'Remove {leader} itself. How long does it stay the leader, and which servers count toward its majority?',
     },
     'slow-round': {
-      say: 'This time, the new server, {slow}, has a slow link. Round {round} should take it from entry {has} to entry {target}, but the log keeps growing in the meantime.',
+      say: 'What if the learner is slow? Each round sends {slow} everything it’s missing, but by the time that arrives, the log has grown again.',
       ask: 'Ask what would happen if S4 were already a voter. The majority would be larger, and one member could not keep up.',
     },
     slow: {
-      say: 'It’s too slow again. {leader} gives up on {slow} and leaves the configuration unchanged, so the slow server never holds up a commit.',
+      say: 'After {rounds} rounds, {leader} gives up and leaves the configuration alone. As a voter, {slow} could have held up commits.',
     },
     'wait-early': {
-      say: '{leader} gets a membership change right after winning the election. It rejects the change because it hasn’t committed an entry from its own term yet.',
+      say: 'Sometimes a change has to wait. {leader} was just elected, and it refuses any change until it has committed an entry from its own term.',
     },
     'wait-second': {
-      say: 'Entry {last}, which removes {gone}, isn’t committed yet, so {leader} refuses to add {fresh}. Only one change can be in progress at a time.',
+      say: 'It also refuses a second change while the first is uncommitted. Majorities are sure to overlap only if configurations differ by one server.',
       ask: 'Ask why changes go one at a time. Majorities are guaranteed to overlap only if the configurations differ by one server.',
     },
     'early-add': {
-      say: 'Why must a new leader commit an entry first? Let’s run with that rule off. {leader} adds {fresh}, but a partition leaves the entry on only {holders}.',
+      say: 'Why must a new leader commit an entry first? Turn that rule off. {leader} starts adding {fresh}, but a partition cuts them off.',
     },
     'early-next': {
-      say: '{leader} never saw that entry. In the old configuration, {voters} make a majority ({count} of {of}), so it wins term {leaderTerm}.',
+      say: 'The other servers never saw that change, so they elect {leader} under the old configuration.',
     },
     'early-remove': {
       say: '{leader} removes {gone} right away, before committing anything from its own term. The rule would have made it wait.',
     },
     'early-commit': {
-      say: '{known} have entry {commit}. That’s {count} of the {of} remaining members, so {leader} considers it committed.',
+      say: 'Without waiting, {leader} commits a change of its own. With {gone} removed, {count} of {of} servers are enough for that.',
       ask: 'This algorithm was published in 2014 and corrected in 2015. Have the class find the two majorities. One is S2 and S3, and the other is S1, S4, and S5.',
     },
     'early-back': {
-      say: 'But {leader} is using its own configuration, where {voters} make a majority ({count} of {of}). It wins term {leaderTerm} without the committed entry.',
+      say: 'But {leader} is still using its own unfinished change, and wins under that configuration. None of its voters has the committed entry.',
     },
     'early-lost': {
-      say: '{actor} adopts {leader}’s log and deletes entry {entry}, which {was} had committed. With the rule off, committed entries get lost.',
+      say: '{leader} overwrites a committed entry. This bug was in the published algorithm for about a year before anyone noticed.',
     },
     'early-rule': {
-      say: 'The fix, published in 2015, is that {other} must commit an entry from its own term before it changes the configuration.',
+      say: 'The entry is lost everywhere. The fix came in 2015. Had {other} first committed an entry from its own term, {leader} couldn’t have won.',
     },
   },
 };

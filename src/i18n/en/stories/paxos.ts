@@ -12,49 +12,51 @@ export const chapterCaptions = {
   },
   steps: {
     'one-value': {
-      say: 'These servers have to agree permanently on one value. Any of them can propose a value, and any of them can crash. How would you start?',
+      say: 'In Paxos, servers have to agree permanently on a single value. There’s no leader, so any of them can propose one, and any of them can crash.',
     },
     prepare: {
-      say: '{asks} wants x=5. In the prepare phase, it picks a ballot number that no other server can use, {number}, and asks the others to ignore lower ones.',
+      say: '{asks} wants x=5. In the **prepare** phase, it picks a unique **ballot** number, {number}, and asks the others to ignore lower ones.',
       ask: 'Ask why S1 doesn’t send its value at first. The answer comes when S5 has to give up its own.',
     },
-    promise: { say: 'They promise. From now on, they’ll reject any ballot below {number}.' },
+    promise: {
+      say: 'They promise to reject any ballot below {number}, so no older proposal can succeed behind S1’s back.',
+    },
     propose: {
-      say: 'A majority has promised, and none of them reported an earlier value. In the second phase, called accept, {asks} asks them to accept x=5.',
+      say: 'A majority has promised, and none of them had accepted a value before. So in the **accept** phase, {asks} is free to propose x=5.',
     },
     chosen: {
-      say: 'x=5 was chosen the moment the third server accepted it, even before S1 knew. Nothing can change it now.',
+      say: 'A value is **chosen** the moment a majority accepts it, even before the proposer knows. Nothing can change it now.',
     },
     crash: {
-      say: 'Let’s test that. Again, {holders} servers accept x=5, but {dead} crashes before it can count their replies. No running server knows that the value is chosen.',
+      say: 'This time every server accepts x=5, but {dead} crashes before it can count the replies. Nobody knows that the value is chosen.',
     },
     late: {
-      say: 'A client asks {late} to propose x=7. {late} picks a higher ballot, {number}, and asks the others for their promises.',
+      say: 'Another client asks {late} to propose x=7. {late} picks a higher ballot, {number}, and starts its own prepare phase.',
       ask: 'Ask who knows that x=5 is chosen. No running server does. Then ask how S5 is going to find out.',
     },
-    report: { say: 'They promise, and each tells {late} that it has already accepted x=5.' },
+    report: { say: 'They promise, but each one also tells {late} that it has already accepted x=5.' },
     adopt: {
-      say: '{late} must propose the accepted value with the highest ballot in those replies. That’s x=5, no matter what its client wants.',
+      say: 'That value may have been chosen, so {late} must propose it instead of x=7. If the replies differed, the highest ballot’s value would win.',
     },
     again: {
       say: 'x=5 is chosen again. Every later proposer will find it too, because any two majorities share a server. That’s the heart of Paxos.',
     },
     rivals: {
-      say: 'Now there are two proposers. S1 wants 5, and S5 wants 7. Each keeps preempting the other with a higher ballot.',
+      say: 'Now S1 and S5 propose at the same time, and S5’s higher ballot gets S1’s proposal rejected.',
       ask: 'Let it run without comment until someone asks when it will end.',
     },
     duel: {
-      say: 'We’re at ballot {number}, and still nothing is chosen. Paxos is still safe, but if both keep retrying right away, this could go on forever.',
+      say: 'Two proposers can keep preempting each other with higher ballots. They’re up to {number}, and still nothing is chosen. It’s safe, but stuck.',
     },
     patience: {
-      say: 'The fix is for a preempted proposer to wait a random time. {winner} finishes its round while the other one waits.',
+      say: 'The fix is for a preempted proposer to wait a random time, like a Raft candidate. {winner} finishes its round while the other one waits.',
       ask: 'Ask where they’ve seen this fix before. Think of two people meeting in a doorway, or two candidates in Raft.',
     },
     leader: {
-      say: 'It’s even better to let one server do all the proposing. {leader} has run the prepare phase once for a whole log, so each value needs only the accept phase.',
+      say: 'Better still, let one server do all the proposing. {leader} runs the prepare phase once for a whole log, so each value needs only an accept.',
     },
     slots: {
-      say: 'This is Multi-Paxos. Unlike in Raft, any server can become the leader and then learn what it missed, and logs can have gaps.',
+      say: 'This is **Multi-Paxos**. Unlike in Raft, any server can become the leader and then learn what it missed, and logs can have gaps.',
       ask: 'Have the class list what this has in common with Raft: a leader, a log, majorities, and ballots that act like terms.',
     },
   },

@@ -7,52 +7,52 @@ export const chapterCaptions = {
   },
   steps: {
     logs: {
-      say: 'In Figure 7 of the paper, cells show terms. Compared with {first}, {short} are missing entries, {long} have extra ones, and {other} have conflicting ones.',
+      say: 'This is Figure 7 of the paper, where each cell shows its term. {first} is about to be elected, and no other log matches its own.',
       ask: 'Give the class a minute to find the missing, extra, and conflicting entries. Then ask how each could have happened.',
     },
     leader: {
-      say: '{leader} wins term {leaderTerm}. As in the paper’s figure, it doesn’t append a no-op. It assumes that every log matches its own, so it sets each nextIndex to {next}.',
+      say: '{leader} wins term {leaderTerm} and, as in the paper, appends no no-op. It guesses that every log matches, so each **nextIndex** starts at {next}.',
     },
     probe: {
-      say: 'Its first heartbeats ask each follower whether it has entry {prev} from term {prevTerm}.',
+      say: 'The new leader doesn’t know its followers’ logs, so its first heartbeats ask whether they have entry {prev} from term {prevTerm}.',
     },
     refused: {
-      say: '{lacking} have no entry {prev}. {actor} has one, but it’s from term {own}. They all reject the request.',
+      say: '{count} followers reject the request, because their entry {prev} is missing or from a different term.',
       predict: {
-        question: 'The others have entry {prev}, plus extra entries after it. What happens to those now?',
-        options: ['They stay', 'They are deleted'],
+        question: 'The other followers have extra entries. What happens to those?',
+        options: ['They stay', 'They’re deleted'],
         right: 0,
       },
     },
     agreed: {
-      say: '{both} have it, so they accept. They keep their entries after entry {prev} for now, because nothing conflicts with them yet.',
+      say: 'They stay for now. A follower deletes entries only when they **conflict** with the leader’s, and the leader has nothing at those indexes.',
     },
     a: {
-      say: '{actor} was only missing entry {entry}. The leader backs up once, and then their logs match.',
+      say: '{actor} was only missing entry {entry}. The leader backs up one step and sends it.',
       ask: 'Before each repair, ask where the two logs will match. S7 is the hardest one.',
     },
     e: {
-      say: '{actor}’s entry {conflict} was from term {mine}, but the leader’s is from term {leaders}. The leader’s log wins, so {actor} replaced everything from that index on.',
+      say: 'The leader backs up until the logs agree. {actor}’s entries from index {conflict} on were from the wrong term, so the leader’s replace them.',
       tryIt: 'Crash the leader before the last log is repaired. Does the next one have to start over?',
     },
     b: {
-      say: '{actor} was just behind. The logs matched at entry {prev}, from term {term}, and the next {count} entries arrived together.',
+      say: '{actor} was only behind, so it has nothing to delete. Once the logs agree at entry {prev}, the other {count} arrive in one request.',
     },
     f: {
-      say: '{actor} had diverged the most and matched only through entry {kept}. It deletes the {lost} entries after that, which no other server has.',
+      say: '{actor} agrees with the leader only through entry {kept}, so the leader’s entries replace all {lost} after that, which no other server had.',
     },
     met: {
-      say: 'Every log now matches {leader}’s through entry {match}, though {longer} still have extra entries. {leader} never changed its own log.',
+      say: 'Every log now matches the leader’s through entry {match}, though {longer} still have their extra entries.',
     },
     own: {
-      say: 'A client writes {command}. It becomes entry {last}, the first in term {leaderTerm}. But {both} have different entries at that index.',
+      say: 'Now a client’s write becomes the leader’s entry {last}. {both} have entries from older terms at that index.',
     },
     d: {
-      say: 'On {both}, entry {entry} is from terms {old} and {gone}, so it conflicts with the leader’s. They delete it and everything after it.',
+      say: 'That’s a conflict, so they finally delete their extra entries. Those never committed, so no client was promised anything.',
       ask: 'Ask whether deleting these entries broke a promise to any client. It didn’t, because none of them was ever committed.',
     },
     commit: {
-      say: 'All {all} logs are now identical, and entry {last} is committed. Whenever logs conflict, the leader’s log wins.',
+      say: 'Entry {last} commits, along with everything before it. All {all} logs are identical, and the leader only ever appended to its own.',
     },
   },
 };

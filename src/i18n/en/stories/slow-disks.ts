@@ -8,40 +8,38 @@ export const chapterCaptions = {
   },
   steps: {
     slow: {
-      say: '{leader} is the leader, and all is well. Then another process starts keeping its disk busy, and each write takes {ms} ms.',
+      say: 'All is well until another process starts keeping the leader’s disk busy. Now each disk write takes {ms} ms.',
     },
     waits: {
-      say: 'A heartbeat is due. In etcd, it may have to wait for the leader’s disk write to finish, so {actor} sends nothing.',
+      say: 'In etcd, heartbeats can get stuck behind a disk write. {actor} sends nothing, and the followers’ timers keep running down.',
     },
-    stands: {
-      say: '{actor} times out. It can’t tell why {old} is silent, so it becomes a candidate.',
-    },
+    stands: { say: '{actor} times out. It can’t tell why {old} is silent, so it becomes a candidate.' },
     replaced: {
-      say: '{leader} wins term {leaderTerm}. {old} is alive, but its disk holds up every write, so replacing it makes sense.',
+      say: 'To the followers, a silent leader looks dead, so they elect {leader}. That makes sense, because {old}’s disk was holding up every write.',
       ask: 'Ask who is at fault here. No server has crashed, and they all followed the rules.',
     },
     late: {
       say: '{old}’s heartbeat finally arrives, and {actor} rejects it. etcd has a warning for this: “failed to send out heartbeat on time”.',
     },
     down: {
-      say: '{actor} finally reads the vote request from term {actorTerm} and steps down. Its disk is still slow, so if it wins again, the same thing will happen.',
+      say: '{actor} learns of the higher term and steps down. Its disk is still slow, so if it wins again, the same thing will happen.',
     },
     follower: {
-      say: 'Now the slow disk is on a follower, {slow}. {known} have stored the write and form a majority without it, so clients don’t notice.',
+      say: 'A slow follower does no harm, because the others make a majority without it. So if heartbeats are late, check the leader’s disk.',
       ask: 'The same disk does no harm this time. Ask what’s different.',
     },
     blame: {
-      say: '{slow} is still writing, and {leader} is still the leader. If etcd warns about late heartbeats, check the leader’s disk, not the follower named in the warning.',
+      say: '{slow} is still writing, and the leader hasn’t changed. etcd’s warning names a follower, but that follower isn’t to blame.',
     },
     patient: {
-      say: 'Longer timeouts let {leader} stay the leader, but they don’t make its disk any faster. This write took {ms} ms.',
+      say: 'Longer timeouts let a slow leader stay in charge, but they don’t make its disk any faster. This write took {ms} ms.',
     },
     'hand-over': {
-      say: 'A better fix is to transfer leadership. {leader} has a fast disk and is the leader in term {leaderTerm}, while {old} is now just a follower.',
+      say: 'A better fix is to transfer leadership to a server with a fast disk. {leader} takes over, and {old} is now just a follower.',
       ask: 'Ask which approach fixes the problem and which only hides it.',
     },
     quick: {
-      say: 'Now a write takes {ms} ms. etcd and ZooKeeper both recommend a fast, dedicated disk.',
+      say: 'Now a write takes only {ms} ms. This is why etcd and ZooKeeper both recommend a fast, dedicated disk.',
     },
   },
 };

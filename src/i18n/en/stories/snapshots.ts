@@ -10,61 +10,61 @@ export const chapterCaptions = {
   },
   steps: {
     grow: {
-      say: 'A client keeps writing to x. {leader}’s log now has {length} entries, but the only result is that x is {value}.',
+      say: 'A client keeps writing to x. The log now has {length} entries, but all that matters is their result: x is {value}.',
       ask: 'Ask how long the log gets in a day at a thousand writes per second. The answer is 86 million entries.',
     },
     full: {
-      say: 'Now there are {length} entries. Eventually they would fill the disk, and a restarting server would have to reapply every one of them.',
+      say: 'The log keeps growing. Eventually it would fill the disk, and a server that restarts would have to reapply all of it.',
     },
     take: {
-      say: 'After applying entry {last}, {leader} saves the result (x is {value}) as a snapshot and discards the {dropped} entries that led to it.',
+      say: 'So {leader} saves its state machine as a **snapshot** and discards the {dropped} entries that led to it.',
       tryIt: 'Crash {leader} now, before the snapshot is on its disk. What does it find when it restarts?',
       ask: 'Ask what a snapshot needs besides the state. It needs the last index and term, plus the configuration.',
     },
     last: {
-      say: 'The snapshot records the last entry that it replaces: index {index}, term {of}. The next entry will be checked against that.',
+      say: 'The snapshot records the index and term of the last entry it covers, because the next consistency check will need them.',
     },
     own: {
-      say: '{others} take their own snapshots without involving the leader. That’s safe, because committed entries are the same everywhere.',
+      say: 'The followers take their own snapshots without asking the leader. That’s safe, because committed entries are the same everywhere.',
     },
     on: {
-      say: 'The log continues after the snapshot. To accept entry {entry}, {actor} runs the consistency check against the snapshot’s last entry, {index}.',
+      say: 'Each server has replaced the start of its log with a **snapshot** of its state machine. The log continues after it with entry {entry}.',
     },
     down: {
-      say: '{dead} crashes and loses the values in its memory. The snapshot and the entry after it are still on its disk.',
+      say: '{dead} crashes and loses its state machine, which was only in memory. The snapshot and the entry after it are still on its disk.',
     },
     restart: {
-      say: '{back} is back. It starts from its snapshot, where x is {value}. Only entry {entry} is left to apply.',
+      say: '{back} restarts from its snapshot, where x is {value}. It doesn’t have to replay any of the entries that the snapshot covers.',
       ask: 'Ask what this restart would involve without the snapshot. The server would have to reapply every entry.',
     },
     applied: {
-      say: '{actor} learns that entry {commit} is committed and applies it. It has caught up, and x is {value}.',
+      say: 'Once {actor} hears that entry {commit} is committed, it applies just that one and has caught up.',
     },
     behind: {
-      say: '{late} has been down since entry {has}. Meanwhile, {leader} has committed through entry {index} and replaced all those entries with a snapshot.',
+      say: 'While {late} was down, {leader} committed more entries and then replaced them with a snapshot.',
       ask: 'Ask why the leader doesn’t just send the entries. It no longer has them.',
     },
     send: {
-      say: '{late} is back and needs entry {needed}, but {leader} has discarded it. Instead, {leader} sends its whole snapshot, which goes through entry {index}.',
+      say: '{late} was down for so long that the leader has discarded the entries it needs. So the leader sends its snapshot, using **InstallSnapshot**.',
     },
     install: {
-      say: '{actor} installs the snapshot and discards its old log. Its new log starts after entry {index}.',
+      say: 'The snapshot goes further than {actor}’s log, so {actor} discards its whole log and loads the snapshot instead.',
     },
     known: {
       say: '{leader} learns that {late} has everything up to entry {index}. From entry {next} on, it can send entries as usual.',
     },
     usual: {
-      say: 'The next write reaches {actor} like any other. The leader sends a snapshot only when it no longer has the entries a follower needs.',
+      say: 'The next write reaches {actor} like any other. The leader sends a snapshot only when it no longer has the entries that a follower needs.',
     },
     tail: {
-      say: '{other}’s replies keep getting lost, so {leader} thinks it’s behind and sends a snapshot through entry {index}. In fact, {other} already has entry {has}.',
+      say: '{other}’s replies keep getting lost, so the leader thinks it’s behind and sends a snapshot. In fact, {other}’s log goes further, to entry {has}.',
       ask: 'Ask whether the follower should discard its whole log or keep the entries after the snapshot. It should keep them, because a commit may depend on those replicas.',
     },
     stays: {
-      say: '{actor}’s log contains the snapshot’s last entry, {index}, so it discards only what the snapshot covers and keeps entry {kept}.',
+      say: 'This time {actor} discards only what the snapshot covers. It keeps entry {kept}, because a commit may depend on that copy.',
     },
     late: {
-      say: 'The same snapshot arrives again. {actor} already has everything through entry {known}, so it just acknowledges it.',
+      say: 'The same snapshot arrives again. {actor} already has everything in it, so it just acknowledges it and leaves its log alone.',
     },
   },
 };

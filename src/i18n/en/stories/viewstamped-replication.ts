@@ -10,39 +10,41 @@ export const chapterCaptions = {
   },
   steps: {
     'next-in-line': {
-      say: '{primary} is the leader, which VR calls the primary. It appends x=5 to its log and sends it to the backups.',
+      say: 'In Viewstamped Replication, the leader is called the **primary**. {primary} appends x=5 to its log and sends it to the **backups**.',
     },
     'in-memory': {
-      say: '{backup} keeps it in memory and acknowledges it right away. Raft would write it to disk first.',
+      say: '{backup} keeps it in memory and acknowledges it right away. A Raft follower would write it to disk first.',
     },
     done: {
       say: 'A majority has it, so {primary} tells the client that the write succeeded. {missed} missed it because of a broken link.',
       ask: 'Ask what’s on the disks now. Nothing is, because all of this happens in memory.',
     },
     crash: {
-      say: 'Now {dead} crashes. There’s no election, because {next} is next in line. But {next} doesn’t have x=5.',
+      say: 'Now {dead} crashes. There’s no election, because servers take turns as the primary. {next} is next in line, but it doesn’t have x=5.',
       ask: 'Ask who the next primary will be, and why it’s okay that S2 is behind. It can get the log from the others.',
     },
     call: { say: '{caller} times out and calls for a change to the next view, in which {next} is the primary.' },
-    logs: { say: 'A majority agrees to move to view {view}, so they send {next} their logs.' },
+    logs: {
+      say: 'The backups time out and start a **view change**. Once a majority agrees to move to view {view}, they send {next} their logs.',
+    },
     best: {
-      say: '{next} adopts the most recent log, which includes x=5. In Raft, it would have needed that entry before it could win.',
+      say: '{next} adopts the most recent of those logs, which includes x=5. In Raft, it would have needed that entry before it could win.',
     },
     kept: { say: 'The backups have copied that log too. {next} picks up where the old primary left off.' },
     blank: {
-      say: '{back} restarts with no state. It can’t participate yet, because it might contradict something it said before the crash.',
+      say: '{back} restarts with an empty memory. It might contradict something it said before the crash, so it first asks the others for the state.',
       ask: 'Ask what could go wrong if S1 rejoined right away. It may have promised something that it has forgotten.',
     },
     told: { say: 'The others tell it the current view. The primary, {next}, also sends its log.' },
     recovered: {
-      say: 'A majority has replied, including {next}. {back} has the log again and rejoins as a backup.',
+      say: 'A majority has replied, and the primary has sent its log. Only now can {back} rejoin as a backup.',
     },
     'power-cut': {
-      say: 'Here’s another cluster after a power outage. All {count} servers ask each other for the state, but they’ve all lost it.',
+      say: 'That works only if the others remember. After a power outage, all {count} servers ask each other for the state, but they’ve all lost it.',
       ask: 'Ask which server still has x=5. None does, and they can’t even agree to start over.',
     },
     'like-raft': {
-      say: 'Raft would have recovered from its disks. Otherwise, the protocols are similar. Views are like terms, and the primary is the leader.',
+      say: 'They’ll wait forever, where Raft would have recovered from its disks. Otherwise, the protocols are close, and views work like terms.',
     },
   },
 } satisfies ChapterCaptions;

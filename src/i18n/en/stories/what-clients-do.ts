@@ -1,6 +1,7 @@
 export const chapterCaptions = {
   tryIt:
     'The reply to the first “x++” is lost. Write it again, then go back and write “x:0->1” instead. What is x each time?',
+  words: { '∅': '0' },
   parts: {
     again: 'Paid twice',
     number: 'Serial numbers',
@@ -8,34 +9,34 @@ export const chapterCaptions = {
   },
   steps: {
     lost: {
-      say: 'A customer makes a payment, which adds one to x. The write commits and x is {value}, but the reply is lost.',
+      say: 'The state machine counts a customer’s payments. The first payment commits, but the reply gets lost.',
       ask: 'Ask whether the payment went through. The class can see that it did, but the customer can’t.',
     },
     each: {
-      say: 'Each of the {all} servers increments its own copy, so x is {value} everywhere. The card is charged once, not {all} times.',
+      say: 'Every server applies the payment to its own copy of the count. The customer has paid once, not once per server.',
     },
     unknown: {
-      say: 'The client gives up without knowing whether it paid. A timeout in etcd or a lost connection in ZooKeeper means that the outcome is unknown.',
+      say: 'The client gives up without knowing whether it paid. A timeout in etcd or a lost connection in ZooKeeper means the outcome is unknown.',
     },
     twice: {
-      say: 'The customer presses the button again. Raft sees a new command, so now x is {value} and the customer has paid twice.',
+      say: 'So the customer presses the button again. To Raft, that’s a new command, and the customer has now paid twice.',
     },
     numbered: {
-      say: 'The fix is to number each command. Client {client} crashed, restarted, and retried with the same serial number. The log now has {times} copies.',
+      say: 'One fix is to give each command a **serial number** and reuse it for a retry, even if the client has restarted in between.',
       ask: 'Ask who has to remember the numbers, and for how long.',
     },
     once: {
-      say: 'x is still {value}, because the servers recognize the serial number. Kafka’s producers work the same way. But when a session expires, its numbers are forgotten.',
+      say: 'The state machine has seen that number, so it skips the retry. Kafka’s producers work this way. But an expired session’s numbers are lost.',
     },
     if: {
-      say: 'Another option is a conditional write, such as “pay only if nothing has been paid”. Again, the reply is lost, so the client doesn’t know the outcome.',
+      say: 'Another fix is a **conditional write**. This one records a payment only if there isn’t one yet. Again, the reply gets lost.',
       ask: 'Ask for examples of commands that are safe to repeat and commands that aren’t.',
     },
     refused: {
-      say: 'It retries and learns that there’s already a payment, so x stays {value}. etcd uses transactions for this, and ZooKeeper uses version numbers.',
+      say: 'The retry fails its condition, so nobody pays twice. etcd has transactions for this, and ZooKeeper has version numbers.',
     },
     outside: {
-      say: '{servers} can handle a repeated command, but an outside bank can’t. Have just one server call the bank, with an ID that lets it detect duplicates.',
+      say: 'Every server applies every command, so a state machine must never call the bank. Let one server do that, with an ID to catch duplicates.',
     },
   },
 };

@@ -170,9 +170,9 @@ export const nonRaftProtocolTexts: typeof english = {
     },
   },
   requests: {
-    waits: (write, ms) => `${write} 还在等，${ms} 毫秒`.trim(),
-    done: (write, ms) => `${write} 写好了，${ms} 毫秒`.trim(),
-    refused: (write, ms) => `${write} 被拒绝，${ms} 毫秒`.trim(),
+    waits: (write) => `${write} 还在等`,
+    done: (write) => `✓ ${write} 写好了`,
+    refused: (write) => `✕ ${write} 已中止`,
   },
   openRun: '接管集群',
   actionsDone: {

@@ -23,7 +23,7 @@ export const tourTexts: typeof english = {
     'leader-crashes': '一次写入途中，领导者可能在六个时刻宕机。逐个来看，连同之后的重试。',
     reads: '先问多数派，只是读法之一。实际系统有好几种，各有各的代价。',
     snapshots: '收到快照的跟随者，日志可能比快照还长。多出来的怎么办？',
-    members: '很多系统一次只换一个节点。这样更简单，但也有陷阱。',
+    members: '单节点变更比联合共识简单，但也有它自己的陷阱。',
   },
   asides: {
     'tour-2/repair': '补充：修复日志的两个陷阱',
@@ -40,6 +40,8 @@ export const tourTexts: typeof english = {
   more: '更多',
   makeItYours: '改成你自己的',
   chapter: (title) => `细讲：${title}`,
+  basics: (title) => `先复习基础：${title}`,
+  skippedSteps: '看看略过的步骤',
   fromTheStart: '第一次接触 Raft？从头开始看',
   startAgain: '从头再来',
   backToAlgorithm: '回到算法',

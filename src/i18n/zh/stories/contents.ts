@@ -35,7 +35,7 @@ export const chapterTitles: typeof en = {
   },
   'election-restriction': {
     title: '谁能当选：图 7',
-    about: '日志陈旧的节点也来参选。它为什么选不上，这又保护了什么？',
+    about: '六个节点拿自己的日志和候选人的比较。为什么日志更长，未必就较新？',
   },
   'earlier-terms': {
     title: '逐幅看图 8',
@@ -56,7 +56,7 @@ export const chapterTitles: typeof en = {
   snapshots: { title: '快照的恢复与安装', about: '日志不能一直变长。用什么取代它，又要发给谁？' },
   members: {
     title: '单节点变更及其陷阱',
-    about: '不停机更换节点：联合共识、一次一个，以及发表一年后才发现的漏洞。',
+    about: '一次只增减一个节点，以及发表一年后才发现的漏洞。',
   },
   'staying-calm': {
     title: '避免频繁选举',

@@ -9,49 +9,41 @@ export const chapterCaptions: typeof en = {
     compare: '哪份较新？',
   },
   steps: {
-    away: { say: '{dead} 宕机，日志停在条目 {last}。接下来的写入，它都会错过。' },
-    commit: { say: '{holders} 都存了条目 {commit}，所以它已提交。{away} 却从没收到过它。' },
+    away: { say: '{dead} 宕机了，接下来的写入它都会错过。' },
+    commit: { say: '其他节点都存下了条目 {commit}，所以没有 {away} 它也提交了。' },
     crash: {
-      say: '领导者 {dead} 宕机，而 {back} 恢复运行。{back} 的日志只到条目 {own}，其他节点的到条目 {others}。',
+      say: '现在领导者宕机了，{back} 却重启了，它的日志缺少已提交的条目。',
       ask: '问听众：这个集群里谁绝不能当领导者，为什么？',
     },
-    stands: { say: '偏偏 {actor} 最先参选。如果它当选，大家都得以它的日志为准，已提交的条目 {committed} 就丢了。' },
+    stands: { say: '偏偏 {actor} 最先超时。如果它当选，每份日志都得以它的为准，条目 {committed} 就丢了。' },
     asks: {
-      say: '所以投票请求要写明最后一个条目（lastLogIndex、lastLogTerm）。{candidate} 的是任期 {lastTerm} 的条目 {last}。',
+      say: '所以投票请求里要写明候选人最后一个条目的索引和任期。',
       ask: '先请听众代替其中一个节点投票，再看它怎么投。',
     },
     refuse: {
-      say: '{actor} 比较日志：最后一个条目的任期都是 {both}，自己到条目 {own}，{candidate} 只到条目 {theirs}。对方的日志较旧，所以拒绝投票。',
+      say: '两份日志末尾的任期相同，但候选人的较短，所以 {actor} 拒绝投票。',
       tryIt: '在“规则”中关闭这条规则。谁会丢掉什么？',
     },
-    alone: { say: '其他节点都拒绝了，{candidate} 只有自己的{votes}票。它可以一再参选，但永远选不上。' },
-    other: { say: '{actor} 在任期 {actorTerm} 参选。它的日志到条目 {last}，已提交的条目一个不少。' },
-    even: { say: '连 {actor} 也投给 {candidate}：对方的日志至少和自己的一样新。' },
+    alone: { say: '运行中的其他节点都拒绝了。凭这份日志，{candidate} 再试多少次也选不上。' },
+    other: { say: '接着 {actor} 超时了。已提交的条目它一个不少。' },
+    even: { say: '连 {actor} 也投给 {candidate}，因为对方的日志和自己的**至少一样新**。' },
     wins: {
-      say: '条目 {index} 在写入它的任期内就到了多数派。想当选，总得从这些节点拿到一票，缺了它就拿不到。{leader} 有它。',
+      say: '{leader} 当选。想当选，总得从存有条目 {index} 的节点拿到一票，而缺了这个条目就拿不到。',
       ask: '画两个相交的圆：存有条目的节点，和投票的节点。交集只是证明的一半，另一半靠归纳：末尾任期更大的日志，来自已有该条目的领导者。',
     },
-    filled: { say: '{leader} 给 {actor} 补上错过的条目。条目只有一个流向：从领导者到跟随者。' },
+    filled: { say: '新领导者把 {actor} 错过的条目发给它。' },
     compare: {
-      say: '两份日志，怎么比新旧？来看图 7 的日志。{candidate} 请求投票，它的最后一个条目是任期 {lastTerm} 的条目 {last}。',
+      say: '论文的图 7 里，格子中的数字是任期。{candidate} 请求投票，每个节点都拿自己的最后一个条目和它的比较。',
       ask: '请听众快速判断：较新还是较旧？最后一题多数人会错，因为长的反而旧。',
     },
     longer: {
-      say: '{actor} 最后一个条目的任期也是 {lastTerm}，但日志到条目 {own}，对方只到 {theirs}。任期相同，长的较新，所以拒绝投票。',
+      say: '{actor} 的日志也以任期 {lastTerm} 结尾，但更长。末尾任期相同时，长的日志较新，所以 {actor} 拒绝投票。',
     },
     newer: {
-      say: '{actor} 最后一个条目的任期是 {own}，{candidate} 的是 {theirs}。任期大的较新，与长短无关，所以 {actor} 拒绝投票。',
-      predict: {
-        question: '下一个节点的日志比 {candidate} 的长，但最后一个条目的任期较小。它投不投？',
-        options: ['投', '不投'],
-        right: 0,
-      },
+      say: '{actor} 的日志末尾任期更大。任期比长度更重要，所以 {actor} 也拒绝投票。',
+      predict: { question: '最下面那份日志比候选人的长。那个节点会投赞成票吗？', options: ['会', '不会'], right: 0 },
     },
-    older: {
-      say: '{actor} 的日志更长（{own} 条对 {theirs} 条），但最后一个条目的任期 {ownTerm} 小于对方的 {theirTerm}，所以它投赞成票。',
-    },
-    result: {
-      say: '{leader} 以{all}票中的{votes}票当选。投票时要比较日志，所以新领导者不会缺少已提交的条目。',
-    },
+    older: { say: '会。{actor} 的日志虽然更长，末尾却停在任期 {ownTerm}。日志再长，也可能满是从未提交的条目。' },
+    result: { say: '{leader} 以{all}票中的{votes}票当选。它的日志不必是最新的，只要不比多数派的旧就够了。' },
   },
 };

@@ -8,27 +8,27 @@ export const chapterCaptions: typeof en = {
     cure: '怎么解决',
   },
   steps: {
-    slow: { say: '{leader} 一直在正常领导。但现在别的程序占住了它的磁盘，每次写盘要 {ms} 毫秒。' },
-    waits: { say: '该发心跳了。但在 etcd 里，领导者可能要先写完磁盘才能发送，所以 {actor} 什么也没发出去。' },
+    slow: { say: '本来一切正常，直到别的程序占住了领导者的磁盘。现在每次写盘要 {ms} 毫秒。' },
+    waits: { say: '在 etcd 里，心跳可能要排在写盘后面。{actor} 什么也发不出去，跟随者的定时器却在不停地走。' },
     stands: { say: '{actor} 太久没有收到心跳。它不知道 {old} 为什么没有动静，于是参选。' },
     replaced: {
-      say: '{leader} 在任期 {leaderTerm} 当选。{old} 还活着，但它的磁盘拖住了每一次写入，换掉它是合理的。',
+      say: '在跟随者看来，没有动静的领导者就是宕机了，于是选出 {leader}。这样做是合理的，{old} 的磁盘拖住了每一次写入。',
       ask: '问听众：这里是谁的错？没有节点宕机，谁都守规则。',
     },
-    late: { say: '{old} 的心跳终于到了，{actor} 不再接受。etcd 会报警：failed to send out heartbeat on time。' },
-    down: { say: '{actor} 终于读到任期 {actorTerm} 的投票请求，随即退位。但磁盘还是那么慢：它再当选，一切又会重演。' },
+    late: {
+      say: '{old} 的心跳终于到了，却被 {actor} 拒绝。etcd 对此有一条警告：failed to send out heartbeat on time。',
+    },
+    down: { say: '{actor} 得知更高的任期，随即退位。但磁盘还是那么慢，它要是再当选，一切又会重演。' },
     follower: {
-      say: '同样的慢盘，换到跟随者 {slow} 上：{known} 已经存下写入，没有它也是多数派。客户端毫无察觉。',
+      say: '慢盘在跟随者上就没有影响，没有它，其他节点也够多数派。所以心跳迟到时，要查的是领导者的磁盘。',
       ask: '问听众：同样的慢盘，为什么没有影响？',
     },
-    blame: {
-      say: '{slow} 还在写盘，{leader} 照常领导。所以 etcd 警告心跳迟到时，要查领导者的磁盘，而不是日志里提到的跟随者。',
-    },
-    patient: { say: '把超时调长，{leader} 就不会被换掉，但磁盘并没有变快：这次写入用了 {ms} 毫秒。' },
+    blame: { say: '{slow} 还在写盘，领导者却没有换。etcd 的警告里会提到某个跟随者，但责任并不在它。' },
+    patient: { say: '把超时调长，慢盘的领导者就不会被换掉，但磁盘并没有变快。这次写入用了 {ms} 毫秒。' },
     'hand-over': {
-      say: '更好的办法是移交领导权：{leader} 的磁盘快，在任期 {leaderTerm} 接任；磁盘慢的 {old} 只当跟随者。',
+      say: '更好的办法是把领导权移交给磁盘快的节点。{leader} 当选，{old} 只当跟随者。',
       ask: '问听众：哪个办法治本，哪个只是掩盖问题？',
     },
-    quick: { say: '现在写入只要 {ms} 毫秒。etcd 和 ZooKeeper 都建议使用独占的快盘。' },
+    quick: { say: '现在一次写入只要 {ms} 毫秒。所以 etcd 和 ZooKeeper 都建议使用独占的快盘。' },
   },
 };

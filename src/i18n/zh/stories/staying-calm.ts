@@ -12,17 +12,11 @@ export const chapterCaptions: typeof en = {
     wanted: '优先级',
   },
   steps: {
-    cut: {
-      say: '{away} 被隔离。{leader} 连自己在内还能联系{all}个节点中的{others}个，一切照常。一个失联的节点，能有什么危害？',
-    },
-    grows: {
-      say: '{actor} 收不到心跳，就一再参选，已经到了任期 {actorTerm}；{leader} 仍是任期 {leaderTerm} 的领导者。',
-    },
-    back: {
-      say: '网络恢复，{actor} 在任期 {actorTerm} 请求投票。它选不上：自己的日志只到条目 {own}，其他节点的到 {theirs}。',
-    },
+    cut: { say: '{away} 被隔离了。领导者仍有多数派，一切照常。一个失联的节点，能有什么危害？' },
+    grows: { say: '{actor} 收不到心跳，就一再发起选举，却总也选不上。每选一次任期就加一，现在已经是 {actorTerm} 了。' },
+    back: { say: '网络恢复，{actor} 在任期 {actorTerm} 请求投票。它选不上，因为日志里缺少已提交的条目。' },
     deposed: {
-      say: '{actor} 得知更高的任期 {actorTerm}，只好退位。它本来没有任何问题，现在集群反而没有领导者了。',
+      say: '它重新连上以后还是选不上，可更高的任期逼得 {actor} 退位。好好的集群就这样没有了领导者。',
       ask: '问听众：这里谁做错了？谁也没错，每个节点都守规则。',
     },
     again: {
@@ -30,51 +24,47 @@ export const chapterCaptions: typeof en = {
       tryIt: '在“规则”中打开 PreVote，往下运行，过一阵再恢复网络。有什么不同？',
     },
     ask: {
-      say: '同样被隔离，但启用 PreVote：{actor} 参选之前，先问自己能不能选上。只是问问，任期不变，还是 {actorTerm}。',
+      say: '启用 **PreVote**（预投票）后，节点参选前先问一问自己能不能选上。询问不增加任期，所以 {actor} 仍在任期 {actorTerm}。',
     },
     would: { say: '网络恢复，{actor} 再问一遍：你们会投给我吗？' },
-    refuse: {
-      say: '{actor} 收得到领导者的心跳，日志也比 {away} 的长，于是拒绝；自己仍在任期 {actorTerm}。',
-    },
+    refuse: { say: '{away} 重新连上以后，其他节点拒绝了它。它们一直收得到领导者的心跳，而且 {away} 的日志已经落后。' },
     calm: {
-      say: '{actor} 收到 {leader} 的心跳，重新跟随。没有新任期，也没有换领导者：大家都还在任期 {actorTerm}。',
+      say: '于是 {actor} 根本不会发起选举，下一次心跳就让它变回跟随者。领导者自始至终没有受到打扰。',
       ask: '问听众：PreVote 的代价是什么？每次选举之前多一轮消息。',
     },
     removed: {
-      say: '{gone} 已被移除，却没有谁告诉它：{leader} 只发消息给成员。它还以为自己是成员。',
+      say: '被移除的节点也可能捣乱。领导者只给成员发消息，所以 {gone} 一直不知道自己已被移除。',
       ask: '问听众：为什么没有谁告诉被移除的节点？就算告诉了，消息也可能丢失。',
     },
     stray: { say: '{actor} 收不到心跳，在任期 {actorTerm} 请求投票。' },
     ignore: {
-      say: '{leader} 是在任的领导者，对 {gone} 的请求不予理会，即使它带着更高的任期 {raised}。',
+      say: '{gone} 超时后在任期 {raised} 请求投票。但节点只要知道领导者还活着，就不理会这种请求，所以 {leader} 照常领导。',
     },
     deaf: {
-      say: '链路也可能只断一个方向：{others} 收得到 {leader} 的消息，它却收不到回复。',
+      say: '链路也可能只断一个方向。{leader} 的心跳照样送到，谁也不会参选，可它收不到回复，什么也提交不了。',
       ask: '问听众：S1 还算领导者吗？大家都收得到它的心跳，它却什么也提交不了。',
     },
-    unheard: { say: '它的心跳照样到得了 {others}。于是没有谁参选，也没有什么能提交。' },
-    lost: { say: 'CheckQuorum 解决了这个问题：{actor} 在整个选举超时内没有收到多数派的回复，主动退位。' },
-    heard: { say: '心跳停了，{leader} 于是参选，凭 {other} 的一票在任期 {leaderTerm} 当选。没有 {old} 也行。' },
+    unheard: { say: '心跳不断重置跟随者的定时器，这种局面可能一直持续下去。' },
+    lost: { say: '**CheckQuorum** 解决了这个问题：领导者如果在整个选举超时内都没有收到多数派的回复，就主动退位。' },
+    heard: { say: '心跳停了，其他节点随即超时，选出了 {leader}。' },
     begin: {
-      say: '要给领导者停机维护？别直接关机。{leader} 把领导权移交给已有全部条目的 {heir}，通知它立即参选（TimeoutNow）。',
+      say: '要给领导者停机，先做**领导权移交**（leadership transfer）。{leader} 暂停接受写入，等 {heir} 追上日志，就通知它接任。',
     },
-    hold: { say: '移交期间 {leader} 不接受新命令，免得 {heir} 缺条目。这时来的客户端得重试。' },
-    stand: { say: '{actor} 收到消息，立即在任期 {actorTerm} 参选，不必等定时器到期。' },
+    hold: { say: '这时发来写入的客户端只能稍后重试，否则 {heir} 又会落后。' },
+    stand: { say: '{actor} 收到消息后立即发起选举，不必等定时器到期。' },
     handed: {
-      say: '{leader} 在任期 {leaderTerm} 当选，连 {old} 也投了它。集群完全不必等待选举超时。',
+      say: '{leader} 立即发起选举并当选。集群完全不必苦等一个选举超时。',
       ask: '问听众：逐个升级五个节点，用它和不用它各会怎样？',
     },
-    lose: { say: '要是联系不上 {heir} 呢？{leader} 只好等着，客户端也跟着等。' },
+    lose: { say: '要是联系不上 {heir} 呢？领导者只好等着，这期间客户端都无法写入。' },
     abandon: {
-      say: '过了一个选举超时，{leader} 放弃移交，重新接受命令。它一直都是领导者。',
+      say: '过了一个选举超时，{leader} 放弃移交，重新接受写入。它一直都是领导者。',
       ask: '问听众：S1 为什么可以照常继续？因为它从未退位。',
     },
     wanted: {
-      say: '这里希望由 {heir} 当领导者。{leader} 先当选了，但等 {heir} 有了全部条目，就主动移交给它。',
+      say: '有的系统可以指定首选的领导者，比如离客户端最近的节点。{leader} 先当选了，就自动移交给 {heir}。',
       ask: '问听众：为什么会希望某个节点当领导者？它离客户端近，或者机器最快。',
     },
-    never: {
-      say: '{actor} 被设置为永不担任领导者。它照样投票，但定时器到期时不发起选举。',
-    },
+    never: { say: '也可以让某个节点永不担任领导者。{leader} 当选时 {actor} 照样投票，但它自己超时后不会发起选举。' },
   },
 };

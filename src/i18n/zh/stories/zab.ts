@@ -9,29 +9,31 @@ export const chapterCaptions: typeof en = {
   },
   steps: {
     'passed-on': {
-      say: 'ZooKeeper 把同样的数据存在几个节点上，找哪个写都行：{asked} 会把请求转交给领导者 {leader}。',
+      say: '在 ZooKeeper 里，写入发给哪个节点都行。{asked} 把这次写入转交给领导者 {leader}。',
       ask: '问听众：谁来回复客户端？是领导者 S5，还是接到请求的 S2？答案是 S2。',
     },
     proposed: {
-      say: '这是本纪元的第一次写入，{leader} 给它分配事务 ID（zxid）{number}，发给跟随者按序保存。这是 ZAB 的广播阶段。',
+      say: '在广播阶段，{leader} 把写入发给跟随者。每次写入都有一个编号，叫 **zxid**，跟随者按编号的顺序保存。',
     },
     committed: { say: '多数派已经存进磁盘。{leader} 提交它，并通知跟随者应用。' },
     crash: {
-      say: '这时领导者 {dead} 宕机了。{missed} 之前一直宕机，漏掉了 x=5，马上就回来。该由谁来领导？',
+      say: '这时领导者宕机了。{missed} 之前一直宕机，错过了 x=5，不过马上就要重启。下一任领导者该是谁？',
       ask: '请听众举手：选节点 ID 更大的 S4，还是数据更多的 S3？',
     },
-    vote: { say: '节点失去领导者后，先投票给自己，并告诉其他节点自己的历史有多新。' },
-    better: { say: '{changes} 的节点 ID 最大，历史却较旧，于是改投 {best}。存有 x=5 的节点里，{best} 的 ID 最大。' },
+    vote: { say: '每个节点先投票给自己，并告诉其他节点自己的历史有多新。' },
+    better: { say: '和 Raft 不同，节点可以改投。{changes} 改投历史比自己新的 {best}。历史一样新时，ID 大的优先。' },
     elected: { say: '多数节点选了 {leader}。但它还不能接受写入：说不定旧领导者还在别处工作。' },
-    epoch: { say: '在发现（discovery）阶段，{leader} 开启纪元 {epoch}。节点加入之后，就不再跟随更早纪元的领导者。' },
+    epoch: {
+      say: '{leader} 当选了，但旧领导者说不定还在。所以在发现（discovery）阶段，它先开启**纪元**（epoch）{epoch}，加入的节点不再理会更早的纪元。',
+    },
     share: { say: '在同步（synchronization）阶段，{leader} 把各个跟随者缺的那段历史发过去。{missed} 缺的是 x=5。' },
     history: { say: '{missed} 补上了漏掉的 x=5，历史和领导者的一致了。' },
     alone: {
-      say: '再看另一个集群：{old} 是领导者，网络断了，自己却没发现。它独自写下 x=5。这次写入能保留吗？',
+      say: '在这个集群里，领导者被隔离了，自己却没发现。它独自存下了 x=5。这次写入能保留吗？',
       next: '看看结果',
       ask: '问听众：找 S5 写入的客户端听到了什么？什么都没有：没有多数派，就没有回复。',
     },
-    meanwhile: { say: '不能。其他节点选出了 {leader}，在同一个位置写下了 x=7。' },
+    meanwhile: { say: '不能。其他节点已经选出了 {leader}，并在同一个位置提交了 x=7。' },
     cut: { say: '{old} 重新连上，与新领导者同步。新领导者的历史里没有 x=5，所以 {old} 把它丢弃。' },
     'like-raft': {
       say: '纪元相当于 Raft 的任期。不同的是，ZAB 的领导者要先让多数派完成同步才接受写入，Raft 的领导者则边写入边修复日志。',
