@@ -8,6 +8,7 @@ import {
   useLectureSession,
   useLectureState,
   useNarratedSlideStep,
+  useStepOfShownCaption,
 } from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
 import { useWhatIf } from './what-if/useWhatIf';
@@ -16,7 +17,7 @@ import { useWhatIf } from './what-if/useWhatIf';
 export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
   const { improvised, timer } = useLectureState();
-  const { reached } = useCurrentStep();
+  const { reached } = useStepOfShownCaption();
   const words = useTexts(LECTURE_TEXTS);
   const protocol = useAppState(({ session }) => session.trace.kit.id);
   const names: Readonly<Record<string, string>> = useTexts().app.header.protocols;

@@ -43,24 +43,19 @@ export function useCurrentStep(): CurrentStep {
   return { step: isAhead ? null : plan.steps[place.index], reached: place.index + (isAhead ? 0 : 1), isPast: side > 0 };
 }
 
-function useAnnouncedStep(): SlideStep | null {
+/** The step whose caption is on the slide. */
+export function useStepOfShownCaption(): CurrentStep {
   const { steps } = useLectureSession().plan;
   const index = announcedIndex(steps, useLectureState().place);
-  return index === null ? null : steps[index];
-}
-
-/** The step whose caption is on the slide. */
-export function useStepOfShownCaption(): Pick<CurrentStep, 'step' | 'isPast'> {
-  const announced = useAnnouncedStep();
   const current = useCurrentStep();
-  return announced === null ? current : { step: announced, isPast: false };
+  return index === null ? current : { step: steps[index], reached: index + 1, isPast: false };
 }
 
 /** The step that the slide is about, even if playback has not reached it yet. */
 export function useNarratedSlideStep(): SlideStep {
   const { plan } = useLectureSession();
   const { place } = useLectureState();
-  return useAnnouncedStep() ?? plan.steps[place.index];
+  return plan.steps[announcedIndex(plan.steps, place) ?? place.index];
 }
 
 /** The props of the link that leaves the lecture. The audience sees it whenever the pointer moves. */

@@ -11,7 +11,7 @@ import { stepIndexAt } from '../steps/step';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { en } from '../testing/wording';
 import { parseLectureAddress } from './lecture-address';
-import { LectureSession } from './lecture-session';
+import { announcedIndex, LectureSession } from './lecture-session';
 import {
   formatElapsed,
   LECTURE_SYNC_PARSERS,
@@ -112,7 +112,7 @@ describe('with the four buttons of a remote', () => {
     const lecture = begin(plan, '#lecture=log-replication');
     const seen = [lecture.digest()];
     const arrive = () => {
-      while (lecture.session.state().place.goal !== null) lecture.page.pass(100);
+      while (lecture.session.player.progress.getSnapshot().motion !== null) lecture.page.pass(100);
     };
     // Moving to a step in a different run jumps there immediately instead of playing.
     const isPlayed = (n: number) => plan.steps[n].run === plan.steps[n - 1].run;
@@ -135,20 +135,41 @@ describe('with the four buttons of a remote', () => {
   });
 
   test.each([...LECTURE_EDITIONS, ...TOURS.map(({ id }) => id)])(
-    'quick presses only move %s forward, and never take it off script',
+    'quick presses show every caption of %s in order, stop at its questions, and never take it off script',
     async (id) => {
       const plan = await chapterPlan(id);
       for (const pause of [200, 1200]) {
         const { session, page } = begin(plan, `#lecture=${id}`);
-        for (let n = 1; n < plan.steps.length; n++) {
+        const shown = [0];
+        const restedAt = new Set([0]);
+        for (let presses = 0; presses < 2 * plan.steps.length; presses++) {
           session.controls.next();
           for (let passed = 0; passed < pause; passed += 100) page.pass(100);
           const { place, improvised } = session.state();
-          expect([place.goal ?? place.index, improvised], plan.steps[n].id).toEqual([n, false]);
+          const caption = announcedIndex(plan.steps, place) ?? place.index;
+          expect(improvised, plan.steps[caption].id).toBe(false);
+          if (caption !== shown.at(-1)) shown.push(caption);
+          if (place.goal === null) restedAt.add(place.index);
         }
+        expect(shown).toEqual([...plan.steps.keys()]);
+        expect(plan.steps.filter(({ isQuestion }, n) => isQuestion && !restedAt.has(n)).map(({ id }) => id)).toEqual(
+          [],
+        );
       }
     },
   );
+
+  test('a press just as an answer appears leaves it on the screen', async () => {
+    const plan = await chapterPlan('second-lecture');
+    const { session, page, index } = begin(plan, '#lecture=second-lecture&cue=tour-2-forgets');
+    const answer = index() + 1;
+    session.controls.next();
+    while (index() < answer) page.pass(100);
+    session.controls.next();
+    expect(session.state().place).toEqual({ index: answer, goal: null });
+    session.controls.next();
+    expect(index()).toBe(answer + 1);
+  });
 
   test('on the way into another scene, a reload opens that slide, and a crash goes off script', async () => {
     const plan = await chapterPlan('second-lecture');

@@ -358,6 +358,25 @@ export class LectureSession {
     return true;
   }
 
+  /**
+   * Ends an animation that leads to a question or to its answer, without going on. The class needs its chance to vote,
+   * and an answer's caption appears only at the end.
+   */
+  private finishAtQuestion(): boolean {
+    const { index, goal, turn } = this.player.position();
+    const { steps } = this.plan;
+    if (goal !== null) {
+      const waits = goal > index && Boolean(steps[index].isQuestion || steps[goal].isQuestion);
+      if (waits) this.player.finish();
+      return waits;
+    }
+    // The answer has appeared, but only a moment ago, and its effects are still playing.
+    const from = this.player.progress.getSnapshot().motion?.from;
+    if (!from?.isQuestion || from.id !== steps[index - 1]?.id || this.store.isMotionReduced()) return false;
+    this.player.goTo(index, turn);
+    return true;
+  }
+
   readonly goTo = (index: number) => this.step(() => this.player.goTo(index));
 
   /** Pauses playback. If it was heading to a step, this jumps to the slide whose caption is showing. */
@@ -368,7 +387,10 @@ export class LectureSession {
   };
 
   readonly controls: LectureControls = {
-    next: () => this.step(() => this.detour?.() || this.playWhatIf() || this.player.next() || this.end(1)),
+    next: () =>
+      this.step(
+        () => this.detour?.() || this.playWhatIf() || this.finishAtQuestion() || this.player.next() || this.end(1),
+      ),
     back: () => this.step(() => this.player.back() || this.end(-1)),
     again: () => this.step(() => this.player.again()),
     undo: () => this.undo(),
