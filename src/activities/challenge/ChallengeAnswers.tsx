@@ -17,8 +17,13 @@ interface PartProps {
   readonly wordOf: ((command: string) => string) | undefined;
 }
 
+interface OpenPartProps extends PartProps {
+  readonly parts: readonly ChallengeQuestionPart[];
+  onAnswer(chosen: ChosenAnswerIndexes): void;
+}
+
 /** The buttons for an unanswered question. One click answers it, unless more than one choice can be right. */
-export function OpenPart({ part, onAnswer, ...words }: PartProps & { onAnswer(chosen: ChosenAnswerIndexes): void }) {
+export function OpenPart({ part, parts, onAnswer, ...words }: OpenPartProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const [ticked = [], setTicked] = useSittingValue(useSitting(), `checked/${part.id}`, isIndexList);
   const isSingle = part.form === 'one';
@@ -31,7 +36,11 @@ export function OpenPart({ part, onAnswer, ...words }: PartProps & { onAnswer(ch
   );
   const label = words.wording.part(part);
   return (
-    <OpenQuestion label={isSingle ? label : contents.several(label)} confirm={isSingle ? null : confirm}>
+    <OpenQuestion
+      label={isSingle ? label : contents.several(label)}
+      place={parts.length > 1 ? contents.part(parts.indexOf(part) + 1, parts.length) : undefined}
+      confirm={isSingle ? null : confirm}
+    >
       {part.choices.map((choice, place) => (
         <Button
           key={words.wording.choice(choice)}

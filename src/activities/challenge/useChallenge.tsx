@@ -237,7 +237,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
           {phase !== 'running' && <span>{poll?.message}</span>}
         </>
       ),
-      answers: part && !table && <OpenPart key={part.id} {...said} part={part} onAnswer={answer} />,
+      answers: part && !table && <OpenPart key={part.id} {...said} part={part} parts={parts} onAnswer={answer} />,
       next: part && table && { label: contents.check, go: () => answer(possible), isDisabled: !isJudged },
       other: phase === 'running' ? { label: contents.skip, go: player.skip } : null,
       onBack: mayChange ? () => takeBack(phase === 'locked' ? 0 : answers.length - 1) : null,

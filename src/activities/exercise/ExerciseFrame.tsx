@@ -129,6 +129,8 @@ export function ExerciseMenu({ items }: Pick<ExerciseView, 'items'>) {
 
 interface OpenQuestionProps {
   readonly label: string;
+  /** Shown before the label, to say which of several questions this is. */
+  readonly place?: string | undefined;
   /** Whether the caption above asks the question. Then `label` isn't shown, and shouldn't repeat the question. */
   readonly isInCaption?: boolean;
   /** A button that confirms several answers. */
@@ -137,10 +139,15 @@ interface OpenQuestionProps {
 }
 
 /** A question and its answer buttons, styled like the questions in a tour. */
-export function OpenQuestion({ label, isInCaption = false, confirm, children }: OpenQuestionProps) {
+export function OpenQuestion({ label, place, isInCaption = false, confirm, children }: OpenQuestionProps) {
   return (
     <fieldset tabIndex={-1} className="step-question is-open" aria-label={label}>
-      {isInCaption ? null : <p>{label}</p>}
+      {isInCaption ? null : (
+        <p>
+          {place && <small className="exercise-place">{place} </small>}
+          {label}
+        </p>
+      )}
       <div className="step-question__options">{children}</div>
       {confirm}
     </fieldset>

@@ -38,7 +38,7 @@ export const challengeTexts = {
     },
     parts: {
       committed: 'Are those {holders} copies enough to commit entry {entry}',
-      survives: 'Is entry {entry} still on a majority at the end',
+      survives: 'Is {leader}’s entry {entry} still on a majority at the end',
     },
     why: {
       overwritten:

@@ -100,6 +100,7 @@ export const challengeListTexts = {
     span: (from: number, to: number) => `${from} to ${to}`,
     nothing: 'none of them',
   },
+  part: (number: number, count: number) => `Part ${number} of ${count}`,
   several: (question: string) => `${question} (select all that apply)`,
   check: 'Check',
   noneOfThem: 'None of them',

@@ -37,7 +37,10 @@ export const challengeTexts: typeof en = {
       committed: `接着 {leader} 把新条目复制到多数派后宕机，${RIVAL_RETURNS}`,
       off: `接着 {leader} 还没把新条目复制出去就宕机了，${RIVAL_RETURNS}`,
     },
-    parts: { committed: '这{holders}份副本足以提交条目 {entry} 吗', survives: '条目 {entry} 最终还在多数派上吗' },
+    parts: {
+      committed: '这{holders}份副本足以提交条目 {entry} 吗',
+      survives: '{leader} 的条目 {entry} 最终还在多数派上吗',
+    },
     why: {
       overwritten:
         '旧任期的条目不能只凭副本数提交，网络恢复后，{last} 当选并覆盖了它。{last} 能当选，是因为最后一个条目的任期 {between} 更大。没有客户端收到过写入成功的回复。',

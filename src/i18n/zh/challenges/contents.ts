@@ -97,6 +97,7 @@ export const challengeListTexts: typeof en = {
     span: (from, to) => `${from} 至 ${to}`,
     nothing: '一个也没有',
   },
+  part: (number, count) => `第 ${number} 问（共 ${count} 问）`,
   several: (question) => `${question}（可多选）`,
   check: '确定',
   noneOfThem: '都不是',
