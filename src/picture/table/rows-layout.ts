@@ -28,6 +28,8 @@ const ROOM_FOR_BAR = 3;
 const MAX_ENTRIES_WITH_WORDS = 8;
 /** The smallest radius that a server shrinks to in order to fit a caption below it. */
 const MIN_RADIUS_WITH_CAPTION = { usual: 19, cramped: 14.5 };
+/** The space between a caption and the next row's crown, if the discs are large enough to give it up. */
+const CROWN_CLEARANCE = 5;
 /**
  * On a wide stage with short logs, captions go beside the discs if putting them below would shrink the discs past this
  * radius.
@@ -52,7 +54,9 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
   const isCramped = needs.width < PHONE_WIDTH && needs.entries !== null && needs.caption > 0 && needs.strips > 0;
   const hasLineBelow =
     !hasWordsBeside && radiusIn(pitch - sizes.line) >= MIN_RADIUS_WITH_CAPTION[isCramped ? 'cramped' : 'usual'];
-  const r = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
+  const largest = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
+  const roomy = Math.max(MIN_RADIUS_WITH_CAPTION.usual, radiusIn(pitch - sizes.line - CROWN_CLEARANCE));
+  const r = hasLineBelow ? Math.min(largest, roomy) : largest;
   const cellHeight = clamp(
     pitch * (hasWordsBeside ? 0.52 : 0.44),
     Math.min(sizes.line * 1.6, pitch - 2 * MARGIN),
