@@ -5,10 +5,10 @@
  */
 export const PROOF = {
   tour: 'tour-2',
-  opening: ['first-without', 'assumption'],
+  opening: ['completeness', 'late-copy', 'first-without'],
   /** The first way introduces the voter that the others are about. The reader tries those in any order. */
   ways: {
-    avoid: ['overlap'],
+    avoid: ['assumption', 'overlap'],
     early: ['early-vote', 'voter'],
     delete: ['other-leader', 'still-has'],
     upToDate: ['fails', 'same-last-term', 'winner', 'later-terms', 'passed-on'],

@@ -80,7 +80,7 @@ const proof: TourSection = {
   // A slide for one of the tour's later questions would renumber the released ones.
   addsPoll: 'fails',
   omitsPoll: 'assumption',
-  notes: 'assumption voter',
+  notes: 'first-without voter',
 };
 const disk: TourSection = {
   minutes: 7,

@@ -3,7 +3,7 @@
 /** The number of the step that ends each tour and chapter, used to tell whether a reader has finished it. */
 export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> = {
   tour: { steps: 75 },
-  'tour-2': { steps: 130 },
+  'tour-2': { steps: 131 },
   'tour-3': { steps: 90 },
   'replicated-state': { steps: 12 },
   majorities: { steps: 13 },

@@ -22,7 +22,7 @@ const ordersOf = (ways: readonly ProofWay[]): ProofWay[][] =>
     ? [[]]
     : ways.flatMap((way) => ordersOf(ways.filter((one) => one !== way)).map((rest) => [way, ...rest]));
 
-test('in any order, the overlap comes first, and the list appears only when a way is crossed off', () => {
+test('in any order, the overlap comes first, and the list appears only at the start and when a way is crossed off', () => {
   for (const picked of ordersOf(PROOF_WAYS)) {
     const steps = proofIn(picked);
     const order = ['avoid' as const, ...picked.filter((way) => way !== 'avoid')];
@@ -33,6 +33,7 @@ test('in any order, the overlap comes first, and the list appears only when a wa
       ...PROOF.conclusion,
     ]);
     expect(steps.flatMap(({ id, proof }) => (proof?.failed ? [[id, proof.failed]] : []))).toEqual([
+      ['assumption', []],
       ...order.map((way, i) => [PROOF.ways[way].at(-1), order.slice(0, i + 1)]),
       [PROOF.cases, order],
     ]);
@@ -47,10 +48,15 @@ test('the reader answers one question in each way', () => {
 test('a wrong answer doesn’t cross its way off', () => {
   const steps = proofIn([]);
   const outcomes = steps.flatMap((_, i) => stepsBehindTurn(steps, i));
-  expect(outcomes.map(({ index, turn }) => stepsInTurn(steps, turn)[index].proof)).toEqual([
-    { way: 'delete' },
-    { way: 'upToDate' },
-  ]);
+  expect(outcomes.map(({ index, turn }) => stepsInTurn(steps, turn)[index].proof)).toEqual([{ way: 'upToDate' }]);
+});
+
+test('the stage leaves its last line empty wherever the list can extend into it', async () => {
+  const stills = await stillsOfChapter(PROOF.tour, 'en', PHONE_STAGE);
+  const listed = proofIn([]).flatMap(({ id, proof }) => (proof?.failed ? id : []));
+  const withNote = stills.filter(({ marks }) => marks.some(({ y }) => y > PHONE_STAGE.height - 30)).map(({ id }) => id);
+  expect(withNote).toContain('fails');
+  expect(withNote.filter((id) => listed.includes(id))).toEqual([]);
 });
 
 test('a saved order with an unknown way is ignored', () => {

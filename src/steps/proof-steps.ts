@@ -7,7 +7,7 @@ const NAMES = [...PROOF.opening, ...Object.values(PROOF.ways).flat(), PROOF.case
 
 const isNamedIn = ({ id }: Step, names: readonly string[]) => names.includes(id.replace(`${PROOF.tour}-`, ''));
 
-/** A way is crossed off at its last step. */
+/** The list is introduced at the start of the first way, and a way is crossed off at its last step. */
 function withFailures(steps: readonly Step[]): readonly Step[] {
   let failed: readonly ProofWay[] = [];
   return steps.map((step, i) => {
@@ -15,7 +15,8 @@ function withFailures(steps: readonly Step[]): readonly Step[] {
     const { way } = step.proof;
     const isOver = way !== undefined && steps[i + 1]?.proof?.way !== way;
     if (isOver) failed = [...failed, way];
-    return { ...step, proof: { way, failed: isOver || isNamedIn(step, [PROOF.cases]) ? failed : undefined } };
+    const hasList = isOver || isNamedIn(step, [PROOF.ways.avoid[0], PROOF.cases]);
+    return { ...step, proof: { way, failed: hasList ? failed : undefined } };
   });
 }
 
@@ -31,7 +32,8 @@ export const withProofIn = (steps: readonly Step[]): readonly Step[] =>
     steps.map((step, i) => {
       if (!isNamedIn(step, NAMES)) return step;
       const proof = { way: PROOF_WAYS.find((way) => isNamedIn(step, PROOF.ways[way])) };
-      const playsFrom = steps[i - 1].run === step.run ? undefined : (step as TextStep).scene.start;
+      const startsOver = !isNamedIn(step, PROOF.opening) && steps[i - 1].run !== step.run;
+      const playsFrom = startsOver ? (step as TextStep).scene.start : undefined;
       return { ...step, playsFrom, proof, question: withProofInDetours(step, proof) };
     }),
   );

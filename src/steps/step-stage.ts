@@ -138,6 +138,7 @@ export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
     room,
     notice: noticeOf(step, steps),
     playedFrom: playedFrom(step, steps),
+    ...(step.proof?.failed && { leavesNoteEmpty: true }),
   };
   if (view.without?.includes('logs') && !room.parts.includes('logs')) return view;
   const last = scene.reduce((latest, other) => (other.time > latest.time ? other : latest), step);

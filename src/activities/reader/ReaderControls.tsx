@@ -41,7 +41,7 @@ export function ReaderControls({ player, autoplay, end, isEnd = false, hasShortc
   const position = useSyncExternalStore(player.subscribe, player.position);
   const index = narratedStepIndex(position);
   const { next, voice, proof } = player.steps[index];
-  const openWays = proof?.failed && position.goal === null ? PROOF_WAYS.length - proof.failed.length : 0;
+  const openWays = proof?.failed?.length && position.goal === null ? PROOF_WAYS.length - proof.failed.length : 0;
   const canPick = use(PickWayContext) !== undefined && openWays > 1;
   const labels = { next: canPick ? texts.pickForMe : story.next, back: story.back, ...voice?.labels };
   const sequel = sequelOf(player.steps, position);

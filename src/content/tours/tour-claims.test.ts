@@ -62,6 +62,7 @@ const CLAIMS: Record<string, Record<string, Claim>> = {
     'steps-back': { nextAndMatchOfS1: '2 0', flying: 'after 1/1' },
     conflict: { words: all('tea cake milk'), nextAndMatchOfS1: '2 0' },
     'match-index': { nextAndMatchOfS1: '4 3' },
+    'lost-copies': { terms: '122 1223 122', roles: 'f4 l4 f3' },
     guess: { terms: '122 1223 122', roles: 'f4 l4 f3', nextAndMatchOfS1: '5 0' },
     piece: { words: 'tea jam / tea cake / tea cake', commits: '0 2 2' },
     capped: { words: 'tea jam / tea cake / tea cake', commits: '1 2 2', values: 'tea cake cake' },

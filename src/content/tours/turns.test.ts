@@ -72,17 +72,13 @@ const CLAIMS: Readonly<Record<string, readonly Claim[]>> = {
     { commits: '1 1 0', answers: '?', flying: '' },
     { terms: '124 124 13', commits: '3 1 0', answers: 'tea' },
   ],
-  'other-leader': [
-    { roles: 'down l3 f3 f3 f3', terms: '12 123 123 1 1' },
-    { roles: 'down f3 f3 f3 c3', flying: '' },
-  ],
   'same-last-term': [
-    { terms: '122 12 12 122 1' },
     {
       roles: 'l2 f2 f3 l3 f3',
       words: 'milk tea jam / milk tea / milk tea / milk jam / milk',
       broken: `logMatching stateMachineSafety ${LOST}`,
     },
+    { terms: '122 12 12 122 1' },
   ],
   'turn-late': [
     { words: 'milk tea / milk cake / milk cake', answers: 'tea / ?', broken: LOST },

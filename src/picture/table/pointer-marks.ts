@@ -176,7 +176,7 @@ function progressMarks(scene: StageScene): Mark[] {
   });
 }
 
-/** Labels both of a follower's pointers. The label of matchIndex goes between them if it fits, or else on the left. */
+/** Labels both of a follower's pointers, each on its right if the label fits there, or else on its left. */
 function labelsOfBoth(scene: StageScene, id: ServerId, next: number, match: number, term: number): Mark[] {
   const { note: font } = scene.layout.sizes;
   const [atMatch, atNext] = [below(scene, id, match), below(scene, id, next)];
@@ -188,9 +188,12 @@ function labelsOfBoth(scene: StageScene, id: ServerId, next: number, match: numb
       font,
       side > 0 ? 'start' : 'end',
     );
-  const matched = `matchIndex = ${match}`;
-  const fitsBetween = estimateTextWidth(matched, font) + 16 <= atNext.x - atMatch.x;
-  return [label(matched, atMatch, fitsBetween ? 1 : -1), label(`nextIndex = ${next}`, atNext, 1)];
+  const labelBefore = (end: number, text: string, at: Point) =>
+    label(text, at, estimateTextWidth(text, font) + 16 <= end - at.x ? 1 : -1);
+  return [
+    labelBefore(atNext.x, `matchIndex = ${match}`, atMatch),
+    labelBefore(scene.viewBox.x + scene.viewBox.width, `nextIndex = ${next}`, atNext),
+  ];
 }
 
 /** Labels a server's commit bar, but only in a step about commitIndex. */

@@ -1,6 +1,6 @@
 /**
- * The ways to elect a leader without a committed entry, below the stage. The list appears when a way is crossed off.
- * Until then, the name of the current way holds its place, so that the stage keeps its size.
+ * The ways to elect a leader without a committed entry, below the stage. The list appears at the start and when a way is
+ * crossed off. In between, the name of the current way holds its place, so that the stage keeps its size.
  */
 import './proof.css';
 import type { ReactNode } from 'react';
@@ -26,7 +26,7 @@ export function ProofList({ proof: { way, failed }, isPlaying, onPick, stage }: 
       {stage}
       <section className="proof__ways" aria-label={texts.name}>
         {failed && !(way && isPlaying) ? (
-          <Ways failed={failed} onPick={onPick} />
+          <Ways current={way} failed={failed} onPick={failed.length > 0 ? onPick : undefined} />
         ) : (
           way && <p>{texts.ways[way].attempt}</p>
         )}
@@ -35,8 +35,14 @@ export function ProofList({ proof: { way, failed }, isPlaying, onPick, stage }: 
   );
 }
 
-function Ways({ failed, onPick }: Pick<ProofListProps, 'onPick'> & { readonly failed: readonly ProofWay[] }) {
-  const { ways, spoken } = useTexts(PROOF_TEXTS);
+interface WaysProps extends Pick<ProofListProps, 'onPick'> {
+  /** Undefined if the step is about all of the ways. */
+  readonly current: ProofWay | undefined;
+  readonly failed: readonly ProofWay[];
+}
+
+function Ways({ current, failed, onPick }: WaysProps) {
+  const { ways, spoken, pick } = useTexts(PROOF_TEXTS);
   const open = PROOF_WAYS.filter((way) => !failed.includes(way));
   const itemOf = (way: ProofWay) => {
     const { attempt, reason } = ways[way];
@@ -59,9 +65,12 @@ function Ways({ failed, onPick }: Pick<ProofListProps, 'onPick'> & { readonly fa
   };
   return (
     <>
+      {onPick && failed.length === 1 && <p className="proof__prompt">{pick}</p>}
       <ul>
         {PROOF_WAYS.map((way) => (
-          <li key={way}>{itemOf(way)}</li>
+          <li key={way} className={(current ?? way) === way ? 'is-current' : undefined}>
+            {itemOf(way)}
+          </li>
         ))}
       </ul>
       {onPick && open.length > 0 && (

@@ -41,6 +41,7 @@ const MARKS = {
   serials: '序号',
   commitIndex: 'commitIndex',
   nextIndex: 'nextIndex',
+  matchIndex: 'matchIndex',
 } as const;
 
 const TOPICS = {

@@ -1,6 +1,7 @@
 /** The list of ways in the proof of Leader Completeness. */
 export const proofTexts = {
   name: 'The proof so far',
+  pick: 'Pick a way to try next',
   /** What the reader tries, and why it fails. */
   ways: {
     avoid: { attempt: 'Win without S1, S2, or S3', reason: 'majorities overlap' },

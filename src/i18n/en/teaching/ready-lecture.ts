@@ -418,11 +418,11 @@ const second: ReadyLectureText = {
     ],
     'tour-2-assumption': [
       'Try to make S4 the **first** new leader without “{word}”, which means that any before it have the entry.',
-      'If there’s any such leader, one has the lowest term. So every earlier leader from term 2 on has the entry.',
+      'If there’s any such leader, one has the lowest term. We’ll try four ways to elect it.',
     ],
     'tour-2-overlap': [
-      'Without the three servers that stored “{word}”, S4 gets only two votes.',
-      'Majorities overlap, so S4 needs one of them. Say it’s S3.',
+      'Without the servers that stored “{word}”, S4 gets only two votes, so it needs one of them, say S3.',
+      'Any two majorities overlap.',
     ],
     'tour-2-early-vote': [
       'If S3 votes before its copy arrives, S4 wins, but “{word}” isn’t committed yet.',
@@ -434,7 +434,7 @@ const second: ReadyLectureText = {
     ],
     'tour-2-still-has': [
       'If we elect another leader before S4, that leader has “{word}”, so S3 keeps it.',
-      'Only a conflicting entry could remove it, and any new leader before S4 has it. Why not elect S5? Then S5 would be the first without it, and the same argument would apply.',
+      'Only a conflicting entry could remove it, and any new leader before S4 has it. Why not elect S5? Then S5 would be the first leader without it, and the same four ways would fail.',
     ],
     'tour-2-fails': [
       'S3 votes no, because S4’s log is less up-to-date than its own.',
@@ -445,8 +445,8 @@ const second: ReadyLectureText = {
       'Its log has to be at least as long as S3’s, and it rejects “jam” until the entries before it match S1’s.',
     ],
     'tour-2-later-terms': [
-      'To end in a **higher term**, S4 needs an entry from a new leader, like “cake”.',
-      'That’s the only other way to be as up-to-date as S3. If we elected S5, it would be the first without the entry, not S4.',
+      'For its log to end in a **higher term**, S4 needs an entry from a new leader, like “cake”.',
+      'Timing out raises only S4’s current term. If we elected S5, S5 would be the first leader without the entry.',
     ],
     'tour-2-passed-on': [
       'S4 rejects “cake” until “{word}” comes along with it.',
@@ -692,7 +692,7 @@ const second: ReadyLectureText = {
     'tour-2-voter':
       'If S3 votes before its copy arrives, S4 wins. But S3 then rejects “{word}” from term 2, so it was never committed, and the win doesn’t count.',
     'tour-2-still-has':
-      'You elect S2, but only a conflicting entry could remove “{word}”, and any new leader before S4 has it. Electing S5 would make S5 the first, facing the same obstacles.',
+      'You elect S2, but only a leader without “{word}” could make S3 delete it. If you elected S5, it would be the first leader without “{word}” and face the same four ways.',
     'tour-2-winner':
       'One option is a log that ends in **term 2**, like S3’s, and is at least as long. But S4 rejects “jam” until the entries before it match S1’s, so “jam” brings “{word}” along.',
   },

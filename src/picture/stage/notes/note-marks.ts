@@ -75,10 +75,10 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
     ...disagreementMarks(scene),
     ...(view.wrongServers ?? []).map((id) => redCircle(scene, id)),
     ...(view.wrongEntries ?? []).flatMap((cell) => outlineMarks(scene, 'violation outline', cell, 'broken')),
-    ...claimMarks(scene, scene.note),
+    ...claimMarks(scene, view.leavesNoteEmpty ? null : scene.note),
     ...(hasVerdicts ? verdictMarks(scene) : []),
   ];
-  if (said.length > 0) return said;
+  if (said.length > 0 || view.leavesNoteEmpty) return said;
   if (view.isQuestion && scene.shows('logs') && !scene.shows('commit'))
     return lineMarks(scene, { key: 'notice', text: texts.verdicts.commitsHidden, look: 'plain' });
   if (!view.notice) return networkNote(scene);
