@@ -44,9 +44,9 @@ test.each(LISTED_CHAPTERS)('every step of $id opens by its name', async ({ id })
   if (basics !== undefined) expect(findPart(basics)).toBeDefined();
 });
 
-test.each(COURSE.flatMap(({ deeper }) => (deeper ? [deeper] : [])))(
+test.for(COURSE.flatMap(({ deeper }) => (deeper ? [deeper] : [])))(
   'the range of the deeper chapter %s is on its main path',
-  async (id, ...ends) => {
+  async ([id, ...ends]) => {
     expect(await idsAt(id, null)).toEqual(expect.arrayContaining(ends));
   },
 );
