@@ -5,8 +5,8 @@ import type { QuestionOption, Sentence } from '../engine/scenario-text';
 import { STEP_QUESTION_TEXTS, useTexts } from '../i18n';
 import { Button, Icon, onSingleClick, UnstyledButton } from '../ui';
 import { announce } from '../ui/announcer';
+import { isIndexList, usePlaythrough, usePlaythroughValue } from './playthrough';
 import { SentenceText } from './SentenceText';
-import { isIndexList, useSitting, useSittingValue } from './sitting';
 import { rightChoicesOf, type Voice } from './step';
 import type { StepPlayer } from './step-player';
 import { isTurnAt } from './turns';
@@ -168,7 +168,7 @@ function useQuestion(
   const { steps } = player;
   const asked = steps[index].question ? index : index - 1;
   const step = steps[asked];
-  const [predicted = [], setPredicted] = useSittingValue(useSitting(player), `choice/${step?.id}`, isIndexList);
+  const [predicted = [], setPredicted] = usePlaythroughValue(usePlaythrough(player), `choice/${step?.id}`, isIndexList);
   if (!step?.question || (goal !== null && goal > asked + 1)) return null;
   const { sentence = step.sentence, options } = step.question;
   const isTurn = isTurnAt(steps, asked);

@@ -1,23 +1,23 @@
-/** Keeps a puzzle's moves and hints in a sitting, in a form that doesn't depend on the language. */
+/** Keeps a puzzle's moves and hints in a playthrough, in a form that doesn't depend on the language. */
 import { useCallback, useRef, useState } from 'react';
 import { formatMoves, movesOf, type Puzzle, parseMoves } from '../../engine/board';
 import { isRecord } from '../../engine/utils';
-import { isCount, type Sitting } from '../../steps/sitting';
+import { isCount, type Playthrough } from '../../steps/playthrough';
 import { useLatest } from '../../ui/useLatest';
 import type { Hint } from './hints';
 import { openPuzzle, type PuzzleAction, type PuzzleState, puzzleReducer } from './puzzle-state';
 
-export function saveGame(sitting: Sitting, { game, hint, seen, advice, pick, hasGivenUp }: PuzzleState): void {
+export function saveGame(playthrough: Playthrough, { game, hint, seen, advice, pick, hasGivenUp }: PuzzleState): void {
   const way = formatMoves(advice?.type === 'way' ? advice.moves : []);
-  sitting.set('game', { moves: formatMoves(movesOf(game)), hint: hint?.type, seen, way, pick, hasGivenUp });
-  if (hint?.type === 'move') sitting.set('wasShownMove', true);
+  playthrough.set('game', { moves: formatMoves(movesOf(game)), hint: hint?.type, seen, way, pick, hasGivenUp });
+  if (hint?.type === 'move') playthrough.set('wasShownMove', true);
 }
 
-export const wasShownMove = (sitting: Sitting): boolean => sitting.get('wasShownMove') === true;
+export const wasShownMove = (playthrough: Playthrough): boolean => playthrough.get('wasShownMove') === true;
 
 /** @param moves the moves from a link, which replace the saved game if they differ from it */
-export function resumedGame(sitting: Sitting, puzzle: Puzzle, moves?: string): PuzzleState {
-  const saved = sitting.get('game');
+export function resumedGame(playthrough: Playthrough, puzzle: Puzzle, moves?: string): PuzzleState {
+  const saved = playthrough.get('game');
   if (!isRecord(saved) || (moves ?? saved.moves) !== saved.moves) return openPuzzle(puzzle, parseMoves(moves ?? ''));
   const state = openPuzzle(puzzle, parseMoves(String(saved.moves)));
   const { pick } = saved;
@@ -41,12 +41,12 @@ export function resumedGame(sitting: Sitting, puzzle: Puzzle, moves?: string): P
 
 /** @param onWin called at the winning move, so never for a game that was already won when it was opened */
 export function useSavedGame(
-  sitting: Sitting,
+  playthrough: Playthrough,
   puzzle: Puzzle,
   moves: string | undefined,
   onWin?: (won: PuzzleState) => void,
 ) {
-  const [state, setState] = useState(() => resumedGame(sitting, puzzle, moves));
+  const [state, setState] = useState(() => resumedGame(playthrough, puzzle, moves));
   const latest = useRef(state);
   const latestOnWin = useLatest(onWin);
   const dispatch = useCallback(
@@ -55,10 +55,10 @@ export function useSavedGame(
       const after = puzzleReducer(before, action);
       latest.current = after;
       setState(after);
-      saveGame(sitting, after);
+      saveGame(playthrough, after);
       if (before.win === null && after.win !== null) latestOnWin.current?.(after);
     },
-    [sitting],
+    [playthrough],
   );
   return [state, dispatch] as const;
 }

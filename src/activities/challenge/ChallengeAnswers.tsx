@@ -5,7 +5,7 @@ import {
   isSameAnswer,
 } from '../../content/challenges/challenge-builders';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { isIndexList, useSitting, useSittingValue } from '../../steps/sitting';
+import { isIndexList, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
 import { Button, onSingleClick } from '../../ui';
 import { Marked, OpenQuestion } from '../exercise/ExerciseFrame';
 import { AnswerChoiceContent } from './AnswerChoiceContent';
@@ -25,7 +25,7 @@ interface OpenPartProps extends PartProps {
 /** The buttons for an unanswered question. One click answers it, unless more than one choice can be right. */
 export function OpenPart({ part, parts, onAnswer, ...words }: OpenPartProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
-  const [ticked = [], setTicked] = useSittingValue(useSitting(), `checked/${part.id}`, isIndexList);
+  const [ticked = [], setTicked] = usePlaythroughValue(usePlaythrough(), `checked/${part.id}`, isIndexList);
   const isSingle = part.form === 'one';
   const toggle = (place: number) =>
     setTicked(integersBetween(0, part.choices.length - 1).filter((one) => ticked.includes(one) !== (one === place)));

@@ -6,7 +6,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { isRecord } from '../../engine/utils';
 import { CHALLENGE_LIST_TEXTS, type ChallengeListTexts, type ChallengeTexts, useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
-import { isIndexList, useSitting, useSittingValue } from '../../steps/sitting';
+import { isIndexList, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
 import { traceOfStep } from '../../steps/step-stage';
 import { useLatestViolation } from '../../store';
 import { navigate } from '../../store/address/url-writer';
@@ -90,14 +90,14 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
   const isBroken = useLatestViolation() !== null;
   const groups = useRaftGroups();
   const { phase, steps } = useSyncExternalStore(player.subscribe, player.state);
-  const sitting = useSitting();
+  const playthrough = usePlaythrough();
   const fitsParts = (value: unknown): value is ChallengeAnswers =>
     Array.isArray(value) &&
     value.length <= parts.length &&
     value.every((chosen, i) => isIndexList(chosen) && chosen.every((place) => place < parts[i].choices.length));
-  const [answers = [], setAnswers] = useSittingValue(sitting, 'answers', fitsParts);
-  const [judged = {}, setJudged] = useSittingValue(sitting, 'judged', isJudgments);
-  const [confidence = 'fair', setConfidence] = useSittingValue(sitting, 'confidence', isConfidence);
+  const [answers = [], setAnswers] = usePlaythroughValue(playthrough, 'answers', fitsParts);
+  const [judged = {}, setJudged] = usePlaythroughValue(playthrough, 'judged', isJudgments);
+  const [confidence = 'fair', setConfidence] = usePlaythroughValue(playthrough, 'confidence', isConfidence);
   const [isRuleOpen, setRuleOpen] = useState(false);
   const [isExample, setExample] = useState(false);
   const { frame, values, ...picture } = usePicture(posed, contents);
@@ -137,7 +137,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     if (phase !== 'predict') player.ask();
   };
   const [wasAnswered] = useState(isAnswered);
-  // A resumed sitting opens at its result.
+  // A resumed playthrough opens at its result.
   useLayoutEffect(() => {
     if (!wasAnswered) return;
     player.watch();

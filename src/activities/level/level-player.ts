@@ -11,7 +11,7 @@ import {
 import type { BeAServerLevel } from '../../content/levels/level-types';
 import { consequenceOfMistake, type MistakeConsequence } from '../../content/levels/mistake-consequences';
 import type { Run } from '../../engine/sim';
-import type { Sitting } from '../../steps/sitting';
+import type { Playthrough } from '../../steps/playthrough';
 import type { AppStore } from '../../store';
 import { createExercisePlayer, type ExercisePhase, type ExercisePlayer } from '../exercise/exercise-player';
 import { clusterStep, decisionStep } from './level-steps';
@@ -45,13 +45,13 @@ function answersOf(level: BeAServerLevel, choices: unknown): LevelAnswers {
   return answers;
 }
 
-export function createLevelPlayer(store: AppStore, level: BeAServerLevel, sitting?: Sitting): LevelPlayer {
+export function createLevelPlayer(store: AppStore, level: BeAServerLevel, playthrough?: Playthrough): LevelPlayer {
   const { player, play } = createExercisePlayer<LevelState>(store);
   /** Plays from the last of these answers to the next decision, the consequence of a mistake, or the end. */
   const playOn = (answers: LevelAnswers) => {
     const run = levelRunWithAnswers(level, answers);
     const made = judgedLevelDecisions(level, answers);
-    sitting?.set(
+    playthrough?.set(
       'choices',
       made.map(({ answer }) => answer),
     );
@@ -67,7 +67,7 @@ export function createLevelPlayer(store: AppStore, level: BeAServerLevel, sittin
       { ...state, phase: due ? 'predict' : 'revealed' },
     );
   };
-  const resumed = answersOf(level, sitting?.get('choices'));
+  const resumed = answersOf(level, playthrough?.get('choices'));
   playOn(resumed);
   if (resumed.length > 0) player.skip();
   return {

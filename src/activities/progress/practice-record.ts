@@ -3,7 +3,7 @@ import { partWithStep } from '../../content/course';
 import { exerciseKeysOf, type PracticeRule, ruleOfExercise } from '../../content/practice-rules';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { isRecord, validEntries } from '../../engine/utils';
-import { isCount, isIndexList } from '../../steps/sitting';
+import { isCount, isIndexList } from '../../steps/playthrough';
 import { storedJson } from '../../store/browser-storage';
 import { PRACTICE_KEY } from '../../store/stored-keys';
 import { progressRecord } from './progress-store';

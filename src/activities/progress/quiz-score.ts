@@ -1,17 +1,17 @@
-/** Scores a quiz from its sitting. Saved answers fill in for questions that were answered in another tab or earlier. */
+/** Scores a quiz from its playthrough. Saved answers fill in for questions answered earlier or in another tab. */
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
 import { answerTo } from '../../content/challenges/self-test';
 import { parseWorksheet, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { isRecord } from '../../engine/utils';
-import { isCount } from '../../steps/sitting';
-import { sittingsInProgress } from './saved-sittings';
+import { isCount } from '../../steps/playthrough';
+import { playthroughsInProgress } from './saved-playthroughs';
 
-/** A quiz's sitting is named after its URL hash. */
+/** A quiz's playthrough is named after its URL hash. */
 export const QUIZ_PREFIX = '#quiz=';
 
 /** Both fields are keyed by challenge ID. */
 export interface QuizScore {
-  /** How often the reader had answered each question before. Omits the questions that this sitting doesn't ask. */
+  /** How often the reader had answered each question before. Omits the questions that this playthrough doesn't ask. */
   readonly timesBefore: Readonly<Record<string, number>>;
   readonly results: Readonly<Record<string, boolean>>;
 }
@@ -36,7 +36,7 @@ export function startScore(questions: readonly WorksheetItem[], saved: SavedAnsw
   };
 }
 
-/** The answers that count in this sitting. Their `times` leave out what came before it. */
+/** The answers that count in this playthrough. Their `times` leave out what came before it. */
 export function answersInQuiz(
   questions: readonly WorksheetItem[],
   { timesBefore, results }: QuizScore,
@@ -56,7 +56,7 @@ export function quizInProgress(saved: SavedAnswers) {
   for (const {
     name,
     values: { score },
-  } of sittingsInProgress().reverse()) {
+  } of playthroughsInProgress().reverse()) {
     if (!isQuizScore(score) || Object.keys(score.results).length === 0) continue;
     const questions = parseWorksheet(name.slice(QUIZ_PREFIX.length));
     const answered = firstUnanswered(questions, answersInQuiz(questions, score, saved));

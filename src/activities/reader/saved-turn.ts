@@ -1,7 +1,7 @@
-/** Keeps the state of a story's interactive question (a turn) in the sitting, and grades it. */
+/** Keeps the state of a story's interactive question (a turn) in the playthrough, and grades it. */
 import { useEffect, useEffectEvent } from 'react';
 import { isRecord } from '../../engine/utils';
-import { oncePerSitting, type Sitting } from '../../steps/sitting';
+import { oncePerPlaythrough, type Playthrough } from '../../steps/playthrough';
 import { narratedStepIndex, type Step } from '../../steps/step';
 import type { StepPlayer, StepPlayerOptions } from '../../steps/step-player';
 import { parseTurn } from '../../steps/step-position';
@@ -13,8 +13,8 @@ import type { AttemptResult } from '../progress/schedule';
  *
  * @param first the step that the URL names, if any. The turn is resumed only if the reader left it at that step.
  */
-export function resumedTurn(sitting: Sitting, steps: readonly Step[], first?: number): StepPlayerOptions {
-  const saved = sitting.get('turn');
+export function resumedTurn(playthrough: Playthrough, steps: readonly Step[], first?: number): StepPlayerOptions {
+  const saved = playthrough.get('turn');
   if (!isRecord(saved) || (first !== undefined && saved.leftAt !== steps[first].id)) return { first };
   const index = steps.findIndex(({ id }) => id === saved.question);
   const turn = parseTurn({ ...saved, index });
@@ -23,17 +23,17 @@ export function resumedTurn(sitting: Sitting, steps: readonly Step[], first?: nu
 
 /** Calls `onGraded` only for the first choice at each question, because after that the reader has seen an outcome. */
 export function useSavedTurn(
-  sitting: Sitting,
+  playthrough: Playthrough,
   player: StepPlayer,
   onGraded: (stepId: string, result: AttemptResult) => void,
 ): void {
   const save = useEffectEvent(() => {
     const { turn, index } = player.position();
     const shown = narratedStepIndex(player.position());
-    if (turn === undefined || shown < turn.index || shown > turn.index + 1) return sitting.set('turn', undefined);
+    if (turn === undefined || shown < turn.index || shown > turn.index + 1) return playthrough.set('turn', undefined);
     const question = player.steps[turn.index].id;
-    sitting.set('turn', { ...turn, question, leftAt: player.steps[index].id, showsOutcome: shown > turn.index });
-    oncePerSitting(sitting, `graded/${question}`, () => onGraded(question, turn.isMissed ? 'wrong' : 'right'));
+    playthrough.set('turn', { ...turn, question, leftAt: player.steps[index].id, showsOutcome: shown > turn.index });
+    oncePerPlaythrough(playthrough, `graded/${question}`, () => onGraded(question, turn.isMissed ? 'wrong' : 'right'));
   });
   useEffect(() => player.subscribe(() => save()), [player]);
 }

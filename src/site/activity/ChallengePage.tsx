@@ -25,13 +25,13 @@ import {
 } from '../../activities/progress/challenge-record';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import { saveAttempt } from '../../activities/progress/practice-record';
-import { finishSitting } from '../../activities/progress/saved-sittings';
+import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { exerciseAddress } from '../../activities/progress/way-on';
 import { type Challenge, challengeInstanceOf, progressWithAnswer } from '../../content/challenges';
 import { nextUnansweredVariant } from '../../content/challenges/challenge-progress';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, useTexts } from '../../i18n';
-import { useSitting } from '../../steps/sitting';
+import { usePlaythrough } from '../../steps/playthrough';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { replaceUrl } from '../../store/address/url-writer';
@@ -103,7 +103,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
   const { pages } = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { title, end, another } = useSurroundings(props);
-  const sitting = useSitting();
+  const playthrough = usePlaythrough();
   const wayOn = useWayOn(from);
   const { answers } = useChallengeProgress();
   const exercise = useChallenge({
@@ -112,7 +112,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
     another: from ? linkTo(another.label, exerciseAddress(`challenge/${id}`, from, answers)) : another,
     onPredict: (prediction) => {
       saveAnswer(props, prediction);
-      finishSitting(sitting);
+      finishPlaythrough(playthrough);
     },
   });
   usePageTitle(pages.titles.story(title));

@@ -4,14 +4,14 @@ import { linkTo, menuItem } from '../../activities/exercise/ExerciseFrame';
 import { createLevelPlayer, type LevelPlayer } from '../../activities/level/level-player';
 import { useLevel } from '../../activities/level/useLevel';
 import { changeChallengeProgress, getChallengeProgress } from '../../activities/progress/challenge-record';
-import { finishSitting } from '../../activities/progress/saved-sittings';
+import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
 import { progressWithCompletedTask } from '../../content/challenges';
 import { levelChallengeId } from '../../content/levels/catalog';
 import type { BeAServerLevel } from '../../content/levels/level-types';
 import { findLevel, LEVELS } from '../../content/levels/levels';
 import { passedLevels } from '../../content/levels/passed-levels';
 import { LEVEL_TEXTS, useTexts } from '../../i18n';
-import type { Sitting } from '../../steps/sitting';
+import type { Playthrough } from '../../steps/playthrough';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { replaceUrl } from '../../store/address/url-writer';
@@ -19,7 +19,7 @@ import { levelAddress, withSandboxOrigin } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { ExercisePage } from '../activity/ExercisePage';
-import { usePageSitting } from '../activity/page-sitting';
+import { usePagePlaythrough } from '../activity/page-playthrough';
 
 interface ServerPageProps {
   /** The level's ID, or null for the first level that the reader hasn't passed. */
@@ -50,17 +50,17 @@ interface LevelProps {
 
 function PlayedLevel(props: LevelProps) {
   const store = useAppStore();
-  const sitting = usePageSitting(`level/${props.level.id}`);
-  const player = usePlayer(() => createLevelPlayer(store, props.level, sitting));
-  return player && <LevelPage {...props} player={player} sitting={sitting} />;
+  const playthrough = usePagePlaythrough(`level/${props.level.id}`);
+  const player = usePlayer(() => createLevelPlayer(store, props.level, playthrough));
+  return player && <LevelPage {...props} player={player} playthrough={playthrough} />;
 }
 
 function LevelPage({
   level,
   isLost,
   player,
-  sitting,
-}: LevelProps & { readonly player: LevelPlayer; readonly sitting: Sitting }) {
+  playthrough,
+}: LevelProps & { readonly player: LevelPlayer; readonly playthrough: Playthrough }) {
   const words = useTexts(LEVEL_TEXTS);
   const title = words.titles[level.id];
   usePageTitle(`${title} · ${words.title}`);
@@ -75,8 +75,8 @@ function LevelPage({
   useEffect(() => {
     if (link === null || consequence !== null) return;
     changeChallengeProgress((progress) => progressWithCompletedTask(progress, challenge, link));
-    finishSitting(sitting);
-  }, [link, consequence, challenge, sitting]);
+    finishPlaythrough(playthrough);
+  }, [link, consequence, challenge, playthrough]);
   const open =
     link === null || phase !== 'revealed'
       ? []

@@ -5,7 +5,7 @@ import { ProgressFileButtons } from '../../activities/progress/ProgressFileButto
 import { forgetAttempts } from '../../activities/progress/practice-record';
 import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
 import { QUIZ_PREFIX } from '../../activities/progress/quiz-score';
-import { forgetSittings } from '../../activities/progress/saved-sittings';
+import { forgetPlaythroughs } from '../../activities/progress/saved-playthroughs';
 import {
   CHALLENGE_TOPICS,
   CHALLENGES,
@@ -148,7 +148,7 @@ function ProgressBox() {
   const texts = contents.progress;
   const clear = () => {
     forgetAttempts('challenge');
-    forgetSittings(QUIZ_PREFIX);
+    forgetPlaythroughs(QUIZ_PREFIX);
     changeChallengeProgress(() => EMPTY_CHALLENGE_PROGRESS);
     setAsks(false);
   };

@@ -2,7 +2,7 @@ import { type ComponentType, useState } from 'react';
 import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { getChallengeProgress } from '../../activities/progress/challenge-record';
-import { finishSitting } from '../../activities/progress/saved-sittings';
+import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
 import {
   CHALLENGES,
   type Challenge,
@@ -14,13 +14,13 @@ import {
 import { parseWorksheet, serializeWorksheet, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, type Language, useLocalizedResource, useTexts } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
-import { SittingContext, useSitting } from '../../steps/sitting';
+import { PlaythroughContext, usePlaythrough } from '../../steps/playthrough';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import type { ChallengeLink } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import type { ChallengePageProps, InlineChallengeProps } from '../activity/ChallengePage';
-import { SittingPart, usePageSitting } from '../activity/page-sitting';
+import { PlaythroughPart, usePagePlaythrough } from '../activity/page-playthrough';
 import { PageShell } from '../shell/PageShell';
 import type { ChallengeListProps } from './ChallengeList';
 import '../../activities/chapter/chapter.css';
@@ -35,11 +35,11 @@ interface ChallengesPageProps {
 /** Shows one challenge or the list of all challenges. */
 export function ChallengesPage({ place, assignedVariant = null }: ChallengesPageProps) {
   const name = place ? `challenge/${place.challenge}.${variantOf(place)}` : `challenges/${assignedVariant}`;
-  const sitting = usePageSitting(name, place);
+  const playthrough = usePagePlaythrough(name, place);
   return (
-    <SittingContext key={place?.challenge} value={sitting}>
-      <Challenges visit={sitting.visit} place={place} assignedVariant={assignedVariant} />
-    </SittingContext>
+    <PlaythroughContext key={place?.challenge} value={playthrough}>
+      <Challenges visit={playthrough.visit} place={place} assignedVariant={assignedVariant} />
+    </PlaythroughContext>
   );
 }
 
@@ -55,11 +55,11 @@ function featuredChallenge(): WorksheetItem {
 
 function Challenges({ place, assignedVariant, visit }: Required<ChallengesPageProps> & { readonly visit: string }) {
   const layout = useMeasuredPageLayout();
-  const sitting = useSitting();
-  const [featured] = useState(() => parseWorksheet(String(sitting.get('featured'))).at(0) ?? featuredChallenge());
+  const playthrough = usePlaythrough();
+  const [featured] = useState(() => parseWorksheet(String(playthrough.get('featured'))).at(0) ?? featuredChallenge());
   const keepFeatured = () => {
-    sitting.set('featured', serializeWorksheet([featured]));
-    finishSitting(sitting);
+    playthrough.set('featured', serializeWorksheet([featured]));
+    finishPlaythrough(playthrough);
   };
   const id = place !== null && CHALLENGE_IDS.includes(place.challenge) ? place.challenge : null;
   const { data: loaded, failed, retry } = useLocalizedResource(id === null ? loadList : loadPage, id ?? featured.id);
@@ -83,9 +83,9 @@ function Challenges({ place, assignedVariant, visit }: Required<ChallengesPagePr
           assignedVariant={assignedVariant}
           fault={place !== null}
           first={
-            <SittingPart key={`${assignedVariant} ${visit}`} name={serializeWorksheet([featured])}>
+            <PlaythroughPart key={`${assignedVariant} ${visit}`} name={serializeWorksheet([featured])}>
               <loaded.Live {...loaded.first} variant={assignedVariant ?? featured.variant} onAnswered={keepFeatured} />
-            </SittingPart>
+            </PlaythroughPart>
           }
         />
       )}

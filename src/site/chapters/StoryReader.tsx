@@ -14,7 +14,7 @@ import { isTour } from '../../content/tours/catalog';
 import { hashText } from '../../engine/utils';
 import { type ChapterListTexts, type Language, TOUR_TEXTS, useTexts } from '../../i18n';
 import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../picture/texts/protocol-text-adapter';
-import { SittingContext, useSitting } from '../../steps/sitting';
+import { PlaythroughContext, usePlaythrough } from '../../steps/playthrough';
 import { narratedStepIndex, type Step, type Story, stepsWithWord, stepToTakeOver } from '../../steps/step';
 import { createStepPlayer, pressNext, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -39,7 +39,7 @@ import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks
 import { PageHeading } from '../../views/layout/PageHeading';
 import { LazyProofList, PickWayContext } from '../../views/proof/lazy-proof-list';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
-import { usePageSitting } from '../activity/page-sitting';
+import { usePagePlaythrough } from '../activity/page-playthrough';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
 import { linkItem } from '../shell/site-menu';
 import { ChapterShortcuts } from './ChapterShortcuts';
@@ -87,25 +87,25 @@ function Steps(props: StoryReaderProps & { readonly reading: Reading }) {
     () => stepsToRead(reading, story, stepsWithWord(story, word), openings),
     [reading, story, word, openings],
   );
-  const sitting = usePageSitting(`story/${story.id ?? hashText(link.run ?? '')}`, link);
-  const steps = useStepsInPickedOrder(sitting, written);
+  const playthrough = usePagePlaythrough(`story/${story.id ?? hashText(link.run ?? '')}`, link);
+  const steps = useStepsInPickedOrder(playthrough, written);
   const wanted = indexOfLink(link, steps);
   const player = usePlayer(() =>
-    createStepPlayer(storePlayback(store), steps, resumedTurn(sitting, steps, Math.max(0, wanted))),
+    createStepPlayer(storePlayback(store), steps, resumedTurn(playthrough, steps, Math.max(0, wanted))),
   );
   useLayoutEffect(() => player?.retell(steps), [player, steps]);
-  const pickWay = usePickWay(sitting, steps, player);
+  const pickWay = usePickWay(playthrough, steps, player);
   const onWord = (typed: string) => {
     setWord(typed);
     storeWord(typed);
   };
   return (
     player && (
-      <SittingContext value={sitting}>
+      <PlaythroughContext value={playthrough}>
         <PickWayContext value={pickWay}>
           <PlayedStory {...props} player={player} wanted={wanted} word={word} onWord={onWord} />
         </PickWayContext>
-      </SittingContext>
+      </PlaythroughContext>
     )
   );
 }
@@ -166,7 +166,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
     if (isProofNear) LazyProofList.load(language).catch(() => undefined);
   }, [isProofNear, language]);
   useSavedTurn(
-    useSitting(),
+    usePlaythrough(),
     player,
     (stepId, result) => isTour(story.id) && saveAttempt(`turn/${story.id}/${stepId}`, result),
   );

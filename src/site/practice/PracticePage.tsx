@@ -4,18 +4,18 @@ import { findExercise } from '../../activities/progress/exercises';
 import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
 import { daysToNextRound, hasPracticedToday, todaysRound } from '../../activities/progress/practice-round';
 import { getProgress, useProgress } from '../../activities/progress/progress';
-import { finishSitting } from '../../activities/progress/saved-sittings';
+import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
 import type { AttemptResult } from '../../activities/progress/schedule';
 import { useNextStep } from '../../activities/progress/useNextStep';
 import { isRecord } from '../../engine/utils';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { isCount, SittingContext, useSitting, useSittingValue } from '../../steps/sitting';
+import { isCount, PlaythroughContext, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
 import { LOOKUP, type PracticeLink, practiceAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { Button, onSingleClick } from '../../ui';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { Buttons, PracticeFrame } from '../activity/PracticeFrame';
-import { SittingPart, usePageSitting } from '../activity/page-sitting';
+import { PlaythroughPart, usePagePlaythrough } from '../activity/page-playthrough';
 import { PracticedExercise } from './PracticedExercise';
 import { WrittenQuestion } from './WrittenQuestion';
 
@@ -44,21 +44,21 @@ function startRound(exercises: readonly string[]): Round {
 }
 
 export function PracticePage({ link }: { readonly link: PracticeLink }) {
-  const sitting = usePageSitting(practiceAddress(link.exercises), link);
+  const playthrough = usePagePlaythrough(practiceAddress(link.exercises), link);
   return (
-    <SittingContext key={`${link.exercises} ${sitting.visit}`} value={sitting}>
+    <PlaythroughContext key={`${link.exercises} ${playthrough.visit}`} value={playthrough}>
       <PracticeRound exercises={link.exercises} />
-    </SittingContext>
+    </PlaythroughContext>
   );
 }
 
 function PracticeRound({ exercises }: PracticeLink) {
   const texts = useTexts(PROGRESS_TEXTS).practice;
   const { next } = useTexts().pages.story;
-  const sitting = useSitting();
+  const playthrough = usePlaythrough();
   // The round isn't saved until its first result, so it includes whatever becomes due before then.
   const [first] = useState(() => startRound(exercises));
-  const [round = first, setRound] = useSittingValue(sitting, 'round', isRound);
+  const [round = first, setRound] = usePlaythroughValue(playthrough, 'round', isRound);
   const { queue, results, place } = round;
   const exercise = findExercise(queue[place]);
   const isOpen = exercise !== undefined && place === results.length;
@@ -69,7 +69,7 @@ function PracticeRound({ exercises }: PracticeLink) {
     setRound({ ...withResult(result), place: place + 1 });
     if (place + 1 < queue.length) return;
     if (!round.isNamed) saveFinishedRound();
-    finishSitting(sitting);
+    finishPlaythrough(playthrough);
   };
   const skip = () => goOn('skipped');
   return (
@@ -90,7 +90,7 @@ function PracticeRound({ exercises }: PracticeLink) {
         {exercise === undefined ? (
           <RoundEnd round={round} />
         ) : (
-          <SittingPart name={exercise.key}>
+          <PlaythroughPart name={exercise.key}>
             {exercise.kind === 'written' ? (
               <WrittenQuestion
                 part={exercise.part}
@@ -104,7 +104,7 @@ function PracticeRound({ exercises }: PracticeLink) {
                 end={{ label: next, go: skip }}
               />
             )}
-          </SittingPart>
+          </PlaythroughPart>
         )}
       </HasNavigatedProvider>
     </PracticeFrame>

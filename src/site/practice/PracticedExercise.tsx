@@ -23,7 +23,7 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../i18n';
-import { isCount, useSitting } from '../../steps/sitting';
+import { isCount, usePlaythrough } from '../../steps/playthrough';
 import type { Step } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -32,7 +32,7 @@ import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { storePlayback } from '../../store/playback/store-playback';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
-import { usePinnedValue } from '../activity/page-sitting';
+import { usePinnedValue } from '../activity/page-playthrough';
 
 interface ExerciseProps {
   readonly exercise: CourseExercise;
@@ -60,7 +60,7 @@ async function loadCase(language: Language, exercise: CourseExercise, number: nu
 export function PracticedExercise(props: ExerciseProps) {
   const { exercise, onResult, end } = props;
   const { answers, practice } = useProgress();
-  const [number] = usePinnedValue(useSitting(), 'variant', isCount, () =>
+  const [number] = usePinnedValue(usePlaythrough(), 'variant', isCount, () =>
     exercise.kind === 'challenge'
       ? variantToPractice(exercise.id, answers)
       : (practice.attempts[exercise.key]?.count ?? 0) + 1,
@@ -91,14 +91,14 @@ const Main = ({ children }: { readonly children: ReactNode }) => (
 
 function Turn({ steps, ...props }: ExerciseProps & { readonly steps: readonly Step[] }) {
   const store = useAppStore();
-  const sitting = useSitting();
-  const player = usePlayer(() => createStepPlayer(storePlayback(store), steps, resumedTurn(sitting, steps)));
+  const playthrough = usePlaythrough();
+  const player = usePlayer(() => createStepPlayer(storePlayback(store), steps, resumedTurn(playthrough, steps)));
   return player && <PlayedTurn {...props} player={player} />;
 }
 
 function PlayedTurn({ exercise, onResult, end, player }: ExerciseProps & { readonly player: StepPlayer }) {
   const autoplay = useAutoplay(player);
-  useSavedTurn(useSitting(), player, (_, result) => {
+  useSavedTurn(usePlaythrough(), player, (_, result) => {
     saveAttempt(exercise.key, result);
     onResult(result);
   });
@@ -116,9 +116,9 @@ function PlayedTurn({ exercise, onResult, end, player }: ExerciseProps & { reado
 }
 
 function PracticedPuzzle({ exercise, onResult, end, puzzle }: ExerciseProps & { readonly puzzle: Puzzle }) {
-  const sitting = useSitting();
-  const [state, dispatch] = useSavedGame(sitting, puzzle, undefined, ({ game }) =>
-    onResult(gradePuzzle(sitting, exercise.id, game.length)),
+  const playthrough = usePlaythrough();
+  const [state, dispatch] = useSavedGame(playthrough, puzzle, undefined, ({ game }) =>
+    onResult(gradePuzzle(playthrough, exercise.id, game.length)),
   );
   return (
     <Board

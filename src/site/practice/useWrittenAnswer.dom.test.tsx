@@ -3,8 +3,8 @@ import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { saveExplanation } from '../../activities/progress/practice-record';
 import { closeProgress } from '../../activities/progress/progress-store';
-import { forgetSittings, openSitting } from '../../activities/progress/saved-sittings';
-import { SittingContext } from '../../steps/sitting';
+import { forgetPlaythroughs, openPlaythrough } from '../../activities/progress/saved-playthroughs';
+import { PlaythroughContext } from '../../steps/playthrough';
 import { failedSaves, needsSaveWarning } from '../../store/failed-saves';
 import { enableReactAct } from '../../testing/react-act';
 import { useWrittenAnswer } from './useWrittenAnswer';
@@ -22,15 +22,15 @@ test('an answer from memory gets a warning for as long as it can’t be saved', 
   const root = createRoot(document.createElement('div'));
   act(() =>
     root.render(
-      <SittingContext value={openSitting('practice', 'visit')}>
+      <PlaythroughContext value={openPlaythrough('practice', 'visit')}>
         <Question />
-      </SittingContext>,
+      </PlaythroughContext>,
     ),
   );
   onTestFinished(() => {
     act(() => root.unmount());
     vi.unstubAllGlobals();
-    forgetSittings('');
+    forgetPlaythroughs('');
     localStorage.clear();
     closeProgress();
   });

@@ -1,8 +1,8 @@
 import { type Explanation, getPractice, saveExplanation } from '../../activities/progress/practice-record';
 import { useProgressValue } from '../../activities/progress/progress-store';
-import { areSittingsSaved } from '../../activities/progress/saved-sittings';
+import { arePlaythroughsSaved } from '../../activities/progress/saved-playthroughs';
 import { isRecord } from '../../engine/utils';
-import { isIndexList, useSitting, useSittingValue } from '../../steps/sitting';
+import { isIndexList, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
 import { reportSave } from '../../store/failed-saves';
 
 type WrittenAnswer = Omit<Explanation, 'at'>;
@@ -13,20 +13,20 @@ const isWrittenAnswer = (value: unknown): value is WrittenAnswer =>
   isRecord(value) && typeof value.text === 'string' && (value.ticked === null || isIndexList(value.ticked));
 
 /**
- * @param isFromMemory starts blank and keeps the answer in the sitting. It's also saved as progress, unless that would
- * overwrite an answer that was written earlier or in another tab.
+ * @param isFromMemory starts blank and keeps the answer in the playthrough. It's also saved as progress, unless that
+ * would overwrite an answer that was written earlier or in another tab.
  */
 export function useWrittenAnswer(part: string, isFromMemory: boolean) {
-  const sitting = useSitting();
+  const playthrough = usePlaythrough();
   const saved = useProgressValue(getPractice).explanations[part] ?? BLANK;
-  const [draft = BLANK, setDraft] = useSittingValue(sitting, 'written', isWrittenAnswer);
+  const [draft = BLANK, setDraft] = usePlaythroughValue(playthrough, 'written', isWrittenAnswer);
   const save = (next: WrittenAnswer) => {
     if (isFromMemory) {
       setDraft(next);
-      // Sittings don't warn when they fail to save, because most hold nothing that the reader typed.
-      reportSave('answer-from-memory', areSittingsSaved());
-      if (saved.text !== (sitting.get('savedText') ?? '')) return;
-      sitting.set('savedText', next.text);
+      // Playthroughs don't warn when they fail to save, because most hold nothing that the reader typed.
+      reportSave('answer-from-memory', arePlaythroughsSaved());
+      if (saved.text !== (playthrough.get('savedText') ?? '')) return;
+      playthrough.set('savedText', next.text);
     }
     saveExplanation(part, next);
   };

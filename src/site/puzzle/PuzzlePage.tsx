@@ -5,7 +5,7 @@ import { builtInPuzzle } from '../../activities/board/load-puzzle';
 import { useSavedGame } from '../../activities/board/saved-game';
 import { gradePuzzle } from '../../activities/progress/grade-puzzle';
 import { PuzzleRow } from '../../activities/progress/PuzzleRow';
-import { finishSitting } from '../../activities/progress/saved-sittings';
+import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
 import { saveWonGame, solutions, solvedPuzzles } from '../../activities/progress/solved-puzzles';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
@@ -13,13 +13,13 @@ import { formatMoves, movesOf, type Puzzle, parseMoves, puzzleOfText } from '../
 import { decodeRun } from '../../engine/share/run-link';
 import { hashText } from '../../engine/utils';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
-import type { Sitting } from '../../steps/sitting';
+import type { Playthrough } from '../../steps/playthrough';
 import { navigate, replaceUrl } from '../../store/address/url-writer';
 import { LOOKUP, type PuzzleLink, puzzleAddress, stepAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { usePageSitting } from '../activity/page-sitting';
+import { usePagePlaythrough } from '../activity/page-playthrough';
 import { PageShell } from '../shell/PageShell';
 import { PuzzleHeader } from './PuzzleHeader';
 
@@ -34,13 +34,13 @@ export function PuzzlePage({ link }: { readonly link: PuzzleLink }) {
   // Switching languages keeps the current game, but opening a different link starts a new one.
   const [played, setPlayed] = useState({ link, opened: 0, moves: link.moves ?? '' });
   if (played.link !== link) setPlayed({ link, opened: played.opened + 1, moves: link.moves ?? '' });
-  const sitting = usePageSitting(`puzzle/${link.run === undefined ? link.puzzle : hashText(link.run)}`, link);
+  const playthrough = usePagePlaythrough(`puzzle/${link.run === undefined ? link.puzzle : hashText(link.run)}`, link);
   if (puzzle === null) return <NoPuzzle />;
   return (
     <PlayedPuzzle
       key={`${played.opened} ${language}`}
       link={link}
-      sitting={sitting}
+      playthrough={playthrough}
       puzzle={puzzle}
       firstMoves={played.moves}
       onMoves={(moves) => setPlayed((before) => (before.moves === moves ? before : { ...before, moves }))}
@@ -65,19 +65,19 @@ function NoPuzzle() {
 interface PlayedPuzzleProps {
   readonly link: PuzzleLink;
   readonly puzzle: Puzzle;
-  readonly sitting: Sitting;
+  readonly playthrough: Playthrough;
   /** The initial moves, in URL format. Later changes to this prop are ignored. */
   readonly firstMoves: string;
   readonly onMoves: (moves: string) => void;
 }
 
-function PlayedPuzzle({ link, puzzle, sitting, firstMoves, onMoves }: PlayedPuzzleProps) {
+function PlayedPuzzle({ link, puzzle, playthrough, firstMoves, onMoves }: PlayedPuzzleProps) {
   const texts = useTexts(BOARD_TEXTS);
   const layout = useMeasuredPageLayout();
-  const [state, dispatch] = useSavedGame(sitting, puzzle, firstMoves, (won) => {
-    finishSitting(sitting);
+  const [state, dispatch] = useSavedGame(playthrough, puzzle, firstMoves, (won) => {
+    finishPlaythrough(playthrough);
     if (link.run !== undefined) return;
-    gradePuzzle(sitting, link.puzzle, won.game.length);
+    gradePuzzle(playthrough, link.puzzle, won.game.length);
     saveWonGame(link.puzzle, formatMoves(movesOf(won.game)));
   });
   const { game, win } = state;

@@ -3,7 +3,7 @@ import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay, useNarratedIndex } from '../../activities/reader/ReaderControls';
 import { resumedTurn, useSavedTurn } from '../../activities/reader/saved-turn';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
-import { isCount, SittingContext, useSitting } from '../../steps/sitting';
+import { isCount, PlaythroughContext, usePlaythrough } from '../../steps/playthrough';
 import type { Step } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
 import { usePlayer } from '../../steps/usePlayer';
@@ -13,7 +13,7 @@ import { storePlayback } from '../../store/playback/store-playback';
 import { Button } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
-import { usePageSitting } from '../activity/page-sitting';
+import { usePagePlaythrough } from '../activity/page-playthrough';
 import { currentHistoryEntry } from '../shell/useScrollRestoration';
 import type { AnswerPageProps } from './answer-props';
 import { FaqAnswer } from './FaqAnswer';
@@ -36,18 +36,18 @@ export function SteppedAnswerPage({ found, safeWay, ...answered }: AnswerPagePro
   }, [found, safeWay, withBug, byRaft]);
   // Opening the question again later starts over, because that's a new entry in the history.
   const visit = useMemo(currentHistoryEntry, []);
-  const sitting = usePageSitting(`faq/${answered.question.id}/${visit}`);
+  const playthrough = usePagePlaythrough(`faq/${answered.question.id}/${visit}`);
   const player = usePlayer(() => {
     const steps = joined(ways);
-    const saved = sitting.get('step');
+    const saved = playthrough.get('step');
     const first = isCount(saved) && saved < steps.length ? saved : undefined;
-    return createStepPlayer(storePlayback(store), steps, resumedTurn(sitting, steps, first));
+    return createStepPlayer(storePlayback(store), steps, resumedTurn(playthrough, steps, first));
   });
   return (
     player && (
-      <SittingContext value={sitting}>
+      <PlaythroughContext value={playthrough}>
         <SteppedAnswer {...answered} found={found} player={player} ways={ways} />
-      </SittingContext>
+      </PlaythroughContext>
     )
   );
 }
@@ -59,9 +59,9 @@ interface SteppedAnswerProps extends Omit<AnswerPageProps, 'safeWay'> {
 
 function SteppedAnswer({ found, player, ways, ...answered }: SteppedAnswerProps) {
   const store = useAppStore();
-  const sitting = useSitting();
-  useSavedTurn(sitting, player, () => undefined);
-  useEffect(() => player.subscribe(() => sitting.set('step', player.position().index)), [player, sitting]);
+  const playthrough = usePlaythrough();
+  useSavedTurn(playthrough, player, () => undefined);
+  useEffect(() => player.subscribe(() => playthrough.set('step', player.position().index)), [player, playthrough]);
   const turn = ways[0].steps.findIndex(({ question }) => question?.turn);
   const isAsking = useNarratedIndex(player) <= turn;
   const isNarrow = usePageLayout().form === 'narrow';

@@ -19,7 +19,7 @@ import {
   useTexts,
   WORKSHEET_TEXTS,
 } from '../../i18n';
-import { isCount, SittingContext, useSitting, useSittingValue } from '../../steps/sitting';
+import { isCount, PlaythroughContext, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
 import { navigate } from '../../store/address/url-writer';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { SELF_TEST_ADDRESS } from '../../store/route';
@@ -27,7 +27,7 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
 import { PracticeFrame } from '../activity/PracticeFrame';
-import { SittingPart, usePageSitting, usePinnedValue } from '../activity/page-sitting';
+import { PlaythroughPart, usePagePlaythrough, usePinnedValue } from '../activity/page-playthrough';
 import { PageShell } from '../shell/PageShell';
 import { CourseEnd } from './CourseEnd';
 import { LessonLink } from './LessonLink';
@@ -101,11 +101,11 @@ interface QuizProps extends Pick<QuizPageProps, 'review'> {
 function Quiz({ questions, review }: QuizProps) {
   const texts = useTexts(WORKSHEET_TEXTS).quiz;
   const saved = useChallengeProgress().answers;
-  const sitting = usePageSitting(worksheetQuizAddress(questions));
-  const [score, setScore] = usePinnedValue(sitting, 'score', isQuizScore, () => startScore(questions, saved));
+  const playthrough = usePagePlaythrough(worksheetQuizAddress(questions));
+  const [score, setScore] = usePinnedValue(playthrough, 'score', isQuizScore, () => startScore(questions, saved));
   const answers = answersInQuiz(questions, score, saved);
   // Back and a reload return to the same question, while a link resumes at the first unanswered one.
-  const [place, setPlace] = usePinnedValue(sitting, `place/${sitting.visit}`, isCount, () =>
+  const [place, setPlace] = usePinnedValue(playthrough, `place/${playthrough.visit}`, isCount, () =>
     firstUnanswered(questions, answers),
   );
   const record = ({ id, variant }: WorksheetItem, isRight: boolean) => {
@@ -114,7 +114,7 @@ function Quiz({ questions, review }: QuizProps) {
   };
   const [question, count] = [questions.at(place), questions.length];
   return (
-    <SittingContext value={sitting}>
+    <PlaythroughContext value={playthrough}>
       {question === undefined ? (
         <AnsweredQuiz questions={questions} review={review} answers={answers} />
       ) : (
@@ -125,7 +125,7 @@ function Quiz({ questions, review }: QuizProps) {
           onAnswered={(isRight) => record(question, isRight)}
         />
       )}
-    </SittingContext>
+    </PlaythroughContext>
   );
 }
 
@@ -148,7 +148,7 @@ function AnsweredQuiz({ questions, review, answers }: QuizProps & { readonly ans
     );
   }
   return (
-    <SittingPart name={`review/${review}`}>
+    <PlaythroughPart name={`review/${review}`}>
       <ReviewedQuestion
         {...missed[place]}
         heading={texts.reviewing(place + 1, missed.length)}
@@ -156,7 +156,7 @@ function AnsweredQuiz({ questions, review, answers }: QuizProps & { readonly ans
         review={{ lessonLink: <LessonLink challenge={missed[place].id} /> }}
         end={next ? linkTo(next.isEnd ? texts.finish : texts.nextMistake, next.address) : linkTo(texts.back, address)}
       />
-    </SittingPart>
+    </PlaythroughPart>
   );
 }
 
@@ -166,7 +166,7 @@ type QuestionProps = QuizQuestion & { readonly heading: string; readonly action?
 function ReviewedQuestion(missed: QuestionProps) {
   const { newCase } = useTexts(PROGRESS_TEXTS).result;
   const { answers } = useChallengeProgress();
-  const [variant, setVariant] = useSittingValue(useSitting(), 'variant', isCount);
+  const [variant, setVariant] = usePlaythroughValue(usePlaythrough(), 'variant', isCount);
   if (variant !== undefined) return <Question {...missed} variant={variant} />;
   return <Question {...missed} end={{ label: newCase, go: () => setVariant(variantToPractice(missed.id, answers)) }} />;
 }
@@ -174,7 +174,7 @@ function ReviewedQuestion(missed: QuestionProps) {
 function Question({ heading, action, ...question }: QuestionProps) {
   const { title } = useTexts(WORKSHEET_TEXTS).quiz;
   return (
-    <SittingPart name={`${question.id}.${question.variant}`}>
+    <PlaythroughPart name={`${question.id}.${question.variant}`}>
       <InlineChallenge
         {...question}
         layOut={(exercise) => (
@@ -189,6 +189,6 @@ function Question({ heading, action, ...question }: QuestionProps) {
           </PracticeFrame>
         )}
       />
-    </SittingPart>
+    </PlaythroughPart>
   );
 }

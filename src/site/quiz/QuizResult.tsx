@@ -15,7 +15,7 @@ import { useReview } from './useReview';
 
 interface QuizResultProps {
   readonly questions: readonly WorksheetItem[];
-  /** The answers that count in this sitting. */
+  /** The answers that count in this playthrough. */
   readonly answers: SavedAnswers;
 }
 

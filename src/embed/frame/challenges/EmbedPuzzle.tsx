@@ -7,7 +7,7 @@ import { useSavedGame } from '../../../activities/board/saved-game';
 import { PUZZLES, UNWINNABLE_PUZZLE } from '../../../content/puzzles';
 import { formatMoves, type Puzzle, puzzleOfText } from '../../../engine/board';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../../i18n';
-import { type Sitting, useSitting } from '../../../steps/sitting';
+import { type Playthrough, usePlaythrough } from '../../../steps/playthrough';
 import { LOOKUP, puzzleAddress, stepAddress } from '../../../store/route';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
 import type { EmbedPuzzleContent } from '../content/embed-content-types';
@@ -32,20 +32,22 @@ export function EmbedPuzzle({ embed, challenge }: EmbedPuzzleProps) {
     () => (text === undefined ? builtInPuzzle(link.puzzle, texts, language) : puzzleOfText(text, language)),
     [text, link.puzzle, texts, language],
   );
-  const sitting = useSitting(text ?? link.puzzle);
-  return puzzle && <Game key={language} sitting={sitting} embed={embed} challenge={challenge} puzzle={puzzle} />;
+  const playthrough = usePlaythrough(text ?? link.puzzle);
+  return (
+    puzzle && <Game key={language} playthrough={playthrough} embed={embed} challenge={challenge} puzzle={puzzle} />
+  );
 }
 
 function Game({
   embed,
   challenge,
   puzzle,
-  sitting,
-}: EmbedPuzzleProps & { readonly puzzle: Puzzle; readonly sitting: Sitting }) {
+  playthrough,
+}: EmbedPuzzleProps & { readonly puzzle: Puzzle; readonly playthrough: Playthrough }) {
   const { language } = useTexts();
   const texts = useTexts(BOARD_TEXTS);
   const className = layoutClassNames(useMeasuredPageLayout(), 'reader');
-  const [state, dispatch] = useSavedGame(sitting, puzzle, challenge.puzzle.moves ?? '');
+  const [state, dispatch] = useSavedGame(playthrough, puzzle, challenge.puzzle.moves ?? '');
   const [first] = useState(() => ({ state, at: performance.now() }));
   const { game, win } = state;
   // biome-ignore lint/correctness/useExhaustiveDependencies: the host only needs an update when the moves change.

@@ -11,26 +11,26 @@ import { resumedGame, saveGame } from '../board/saved-game';
 import { gradePuzzle } from './grade-puzzle';
 import { getProgress } from './progress';
 import { answersInQuiz, quizInProgress, startScore } from './quiz-score';
-import { finishSitting, openSitting } from './saved-sittings';
+import { finishPlaythrough, openPlaythrough } from './saved-playthroughs';
 
 giveEachTestADevice();
 
-const choiceAt = (visit: string) => openSitting('exercise', visit).get('choice');
+const choiceAt = (visit: string) => openPlaythrough('exercise', visit).get('choice');
 const answered = (right: boolean, times = 1) => ({ right, times, confidence: 'fair' }) as const;
 
-test('a link resumes an unfinished sitting on the same day, and Back resumes it on any day', () => {
-  openSitting('exercise', 'first').set('choice', 2);
+test('a link resumes an unfinished playthrough on the same day, and Back resumes it on any day', () => {
+  openPlaythrough('exercise', 'first').set('choice', 2);
   expect(choiceAt('second')).toBe(2);
   goToDay(2);
   expect([choiceAt('third'), choiceAt('second')]).toEqual([undefined, 2]);
 });
 
-test('a link starts a finished sitting over, while Back shows its result until the next day', () => {
-  const sitting = openSitting('exercise', 'first');
-  sitting.set('choice', 2);
-  finishSitting(sitting);
+test('a link starts a finished playthrough over, while Back shows its result until the next day', () => {
+  const playthrough = openPlaythrough('exercise', 'first');
+  playthrough.set('choice', 2);
+  finishPlaythrough(playthrough);
   expect(choiceAt('second')).toBeUndefined();
-  openSitting('exercise', 'second').set('choice', 3);
+  openPlaythrough('exercise', 'second').set('choice', 3);
   expect([choiceAt('first'), choiceAt('second')]).toEqual([2, 3]);
   goToDay(2);
   expect(choiceAt('first')).toBeUndefined();
@@ -40,7 +40,7 @@ test.each([true, false])('a quiz counts its own answer (%s), not an earlier one 
   const questions = parseWorksheet('twice.1,long-log.1');
   const before = { 'long-log.1': answered(!right) };
   const score = { ...startScore(questions, before), results: { twice: true } };
-  openSitting('#quiz=twice.1,long-log.1', 'first').set('score', score);
+  openPlaythrough('#quiz=twice.1,long-log.1', 'first').set('score', score);
   expect(quizInProgress(before)).toMatchObject({ answered: 1 });
   const results = { twice: true, 'long-log': right };
   const answers = answersInQuiz(questions, { ...score, results }, { 'long-log.1': answered(!right, 2) });
@@ -58,7 +58,7 @@ test('trying a quiz again skips the variants that the reader has seen', () => {
 
 test('a puzzle keeps its hints in another language, and remembers that one revealed a move', () => {
   const [english, chinese] = [puzzleIn(en['two-votes']), puzzleIn(zh['two-votes'], 'zh-CN')];
-  const reopened = () => openSitting('puzzle', 'first');
+  const reopened = () => openPlaythrough('puzzle', 'first');
   let state = resumedGame(reopened(), english, '12');
   const act = (action: PuzzleAction) => {
     state = puzzleReducer(state, action);
@@ -74,11 +74,11 @@ test('a puzzle keeps its hints in another language, and remembers that one revea
   expect(getProgress().practice.attempts['puzzle/two-votes'].count).toBe(1);
 });
 
-test('coming back from the sandbox resumes a finished sitting', () => {
-  const sitting = openSitting('exercise', 'first');
-  sitting.set('choice', 2);
-  finishSitting(sitting);
-  expect(openSitting('exercise', 'second', true).get('choice')).toBe(2);
+test('coming back from the sandbox resumes a finished playthrough', () => {
+  const playthrough = openPlaythrough('exercise', 'first');
+  playthrough.set('choice', 2);
+  finishPlaythrough(playthrough);
+  expect(openPlaythrough('exercise', 'second', true).get('choice')).toBe(2);
 });
 
 test('a new tab shows the score that the quiz gave, even if a question was missed before the quiz', () => {
