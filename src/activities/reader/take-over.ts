@@ -1,6 +1,7 @@
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import type { StagePart } from '../../picture/stage/stage-view';
 import type { Step, Story } from '../../steps/step';
+import { pictureOfRun } from '../../steps/step-stage';
 import { localizeRunValues } from './localize-run';
 
 /**
@@ -32,6 +33,7 @@ export function hiddenAfterTakeOver({ picture, run, time }: Step, taken: AnyRun)
   const needed = requestsUntil(taken) > requestsUntil(run, time) ? [...NEEDED, ...NEEDED_FOR_A_WRITE] : NEEDED;
   const hidden = picture?.without?.filter((part) => !needed.includes(part)) ?? [];
   if (!picture?.isQuiet) return hidden;
-  // A chapter's tasks rely on values, tallies, and indexes, so only the logs beside a ring of Raft servers stay hidden.
-  return hidden.filter((part) => part === 'logs' && picture.arrangement === 'ring' && run.protocol === undefined);
+  // A chapter's tasks rely on values, tallies, and indexes, so the logs stay hidden only where it chose a ring over rows.
+  const choseRing = picture.arrangement === 'ring' && pictureOfRun(run).arrangement === 'rows';
+  return hidden.filter((part) => part === 'logs' && choseRing);
 }

@@ -230,7 +230,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
           )}
           {hasTask && (
             <Button
-              className="tour__offer"
+              className={isLast ? undefined : 'tour__offer'}
               variant="plain"
               icon={<Icon name="hand" size={18} />}
               onClick={() => takeOver()}

@@ -6,7 +6,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { useLocalizedResource, useTexts } from '../../i18n';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';
 import { type Step, type Story, stepsWithWord, stepToTakeOver } from '../../steps/step';
-import { viewOfStep } from '../../steps/step-stage';
+import { pictureOfRun, viewOfStep } from '../../steps/step-stage';
 import { hasRunningLeader, useAppState, useAppStore, useFrameSelector } from '../../store';
 import type { ChapterLink } from '../../store/route';
 import { storedWord } from '../../store/stored-keys';
@@ -78,8 +78,8 @@ function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
   const taken = stepToTakeOver(steps, step);
   const { without = [], ...view } = viewOfStep(taken, steps);
   const hidden = taken.picture?.isQuiet ? hiddenAfterTakeOver(taken, { ...taken.run, actions: [] }) : without;
-  // Rows have no room for everything that another protocol sends.
-  const arrangement = taken.run.protocol === undefined ? view.arrangement : 'ring';
+  // A step can use rows for any protocol, but they have no room for everything that some protocols send.
+  const arrangement = pictureOfRun(taken.run).arrangement === 'rows' ? view.arrangement : 'ring';
   return {
     ...view,
     arrangement,

@@ -1,7 +1,7 @@
 export const challengeTexts = {
   'first-candidate': {
     ask: { ask: 'The leader, {leader}, has just crashed. The followers’ election timers are counting down.' },
-    parts: { first: 'Who becomes a candidate first', wins: 'Does it win that election' },
+    parts: { first: 'Who becomes a candidate first', wins: 'Does the first candidate win that election' },
     why: {
       wins: '{first} timed out first, and its log isn’t missing anything. A majority voted for it before another server timed out.',
       behind:

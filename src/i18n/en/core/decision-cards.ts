@@ -159,7 +159,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
     case 'timeout':
       return 'my timer ran out';
     case 'hearsLeader':
-      return 'I’m still hearing from a leader';
+      return 'we still have a leader';
     case 'notLeader':
       return 'I’m not the leader';
     case 'noQuorum':

@@ -44,7 +44,7 @@ export const faqTexts = {
   'leader-changed': {
     ask: 'kubectl says “etcdserver: leader changed”. What is going on?',
     answer:
-      'etcd elected a new leader while it was handling a read, as shown here. Reads don’t change anything, so it’s safe to retry. (When a write’s outcome is unknown, etcd says “request timed out” instead, and you should check before retrying.) Seeing this once is harmless, but if it keeps happening, find out why the leader is changing.',
+      'etcd elected a new leader while it was handling a read, as shown here. Reads don’t change anything, so it’s safe to retry. (When a write’s outcome is unknown, etcd says “request timed out” instead, and you should check before retrying.) Seeing this once is harmless, but if it keeps happening, look for a slow disk, a busy CPU, or timeouts that are too short.',
     tryIt: 'Keep playing. Which server does the client try next, and what reply does it get?',
     also: 'etcdserver: leader changed, kubernetes etcd error, kubectl error, request timed out etcd',
   },

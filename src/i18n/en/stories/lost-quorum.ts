@@ -21,17 +21,17 @@ export const chapterCaptions = {
       say: 'A read of x returns {value}, so the write has survived. Try this first, because it’s the only option that’s sure to lose nothing.',
     },
     survivor: {
-      say: 'If the other disks can’t be saved, force a new cluster with the survivor as its only member. {leader} wins with just its own vote.',
+      say: 'If the other disks can’t be saved, you can override Raft and force a new cluster of one. The survivor, {leader}, wins with just its own vote.',
     },
     lacks: {
       say: '{leader} accepts writes again, but it never had x←{lost}. That write was committed and acknowledged, and now it’s permanently lost.',
       ask: 'Ask what the operators must tell their users now. Some acknowledged writes are gone.',
     },
     grown: {
-      say: 'Then you add fresh servers one at a time. Restoring a backup works the same way, but you lose every write since the backup.',
+      say: 'You add new machines under the old names, one at a time. Restoring a backup works the same way, but loses every write since the backup.',
     },
     never: {
-      say: 'The cluster is healthy again. Never restart the old servers, because they still have the old configuration and would form a second cluster.',
+      say: 'The new machines are working. Never restart the ones they replaced, which still have the old configuration and would form a second cluster.',
     },
   },
 };

@@ -34,7 +34,7 @@ export const chapterCaptions = {
     },
     last: { say: 'Now {last} stops too. Every server shut down gracefully, and none is running.' },
     strangers: {
-      say: '{one} and {other} restart with different configurations, and neither can win an election. A server should leave only if it isn’t coming back.',
+      say: 'After a restart, {one} doesn’t count {other} as a member, and neither can win. A server should leave only if it isn’t coming back.',
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
   },

@@ -21,7 +21,7 @@ export const chapterCaptions = {
       say: '{actor} reconnects and asks for votes in term {actorTerm}. It can’t win, because its log is missing a committed entry.',
     },
     deposed: {
-      say: 'When it reconnects, it still can’t win. But its higher term forces {actor} to step down, so a healthy cluster is left without a leader.',
+      say: 'When it reconnects, its higher term forces {actor} to step down. A healthy cluster is left without a leader and has to hold an election.',
       ask: 'Ask which server did something wrong. None did, because they all followed the rules.',
     },
     again: {
@@ -33,7 +33,7 @@ export const chapterCaptions = {
     },
     would: { say: '{actor} reconnects and asks again whether the others would vote for it.' },
     refuse: {
-      say: 'When {away} reconnects, the others say no. They’re still hearing from the leader, and {away}’s log is behind.',
+      say: 'When {away} reconnects and asks again, {actor} says no, because it’s still hearing from the leader. The others will say the same.',
     },
     calm: {
       say: 'So {actor} never starts an election, and the next heartbeat makes it a follower again. The leader is never disturbed.',
@@ -45,7 +45,7 @@ export const chapterCaptions = {
     },
     stray: { say: '{actor} stops getting heartbeats, so it asks for votes in term {actorTerm}.' },
     ignore: {
-      say: '{gone} times out and asks for votes in term {raised}. But a server that knows of a live leader ignores such requests, so {leader} carries on.',
+      say: '{gone} asks for votes in term {raised}. This cluster has another defense turned on. As long as there’s a leader, its servers ignore such requests.',
     },
     deaf: {
       say: 'A link can fail in just one direction. {leader}’s heartbeats still prevent any election, but it gets no replies and can’t commit anything.',
@@ -62,7 +62,7 @@ export const chapterCaptions = {
     hold: { say: 'A client that sends a write now has to retry. Otherwise, {heir} would fall behind again.' },
     stand: { say: '{actor} gets the message and starts an election right away, without waiting for its timer.' },
     handed: {
-      say: '{leader} starts an election right away and wins it. The cluster never had to sit through an election timeout.',
+      say: '{leader} starts an election right away. Its requests are marked as a transfer, so nobody ignores them, and it wins without any timeout.',
       ask: 'Ask how to upgrade five servers one by one, with and without leadership transfer.',
     },
     lose: { say: 'What if {heir} can’t be reached? The leader waits for it, and meanwhile no client can write.' },
@@ -75,7 +75,7 @@ export const chapterCaptions = {
       ask: 'Ask why you might prefer a particular leader. It could be closest to the clients or the fastest machine.',
     },
     never: {
-      say: 'A server can also be told never to lead. {actor} still votes, and {leader} takes over, but {actor} never starts an election when it times out.',
+      say: 'A server with a priority of zero never leads. {actor} voted for {leader}, but when its timer runs out, it doesn’t start an election.',
     },
   },
 };

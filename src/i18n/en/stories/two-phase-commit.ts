@@ -10,7 +10,7 @@ export const chapterCaptions = {
   },
   steps: {
     'all-or-none': {
-      say: 'In a bank transfer, servers that hold different accounts must all commit or all abort. Here, each server’s share is to store x=5.',
+      say: 'Some writes, such as a bank transfer, span several servers, which must all commit or all abort. Here, the client asks all five to store x=5.',
       ask: 'Ask who has seen this at work. For example, an order, a payment, and a shipment must all happen, or none of them.',
     },
     ask: {

@@ -25,7 +25,7 @@ export const chapterCaptions = {
     },
     call: { say: '{caller} times out and calls for a change to the next view, in which {next} is the primary.' },
     logs: {
-      say: 'The backups time out and start a **view change**. Once a majority agrees to move to view {view}, they send {next} their logs.',
+      say: 'A view is like a term. The backups time out and start a **view change**. Once a majority agrees on view {view}, they send {next} their logs.',
     },
     best: {
       say: '{next} adopts the most recent of those logs, which includes x=5. In Raft, it would have needed that entry before it could win.',
@@ -44,7 +44,7 @@ export const chapterCaptions = {
       ask: 'Ask which server still has x=5. None does, and they can’t even agree to start over.',
     },
     'like-raft': {
-      say: 'They’ll wait forever, where Raft would have recovered from its disks. Otherwise, the protocols are close, and views work like terms.',
+      say: 'Each server is waiting for another to send it the state, so they’ll wait forever. Raft’s servers would have recovered from their disks.',
     },
   },
 } satisfies ChapterCaptions;

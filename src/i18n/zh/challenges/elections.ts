@@ -3,7 +3,7 @@ import type { challengeTexts as en } from '../../en/challenges/elections';
 export const challengeTexts: typeof en = {
   'first-candidate': {
     ask: { ask: '领导者 {leader} 刚刚宕机，其他节点的定时器还在走。' },
-    parts: { first: '谁最先参选', wins: '它这次能当选吗' },
+    parts: { first: '谁最先参选', wins: '最先参选的节点这次能当选吗' },
     why: {
       wins: '{first} 的定时器最先到期，日志也不比别人旧。别的节点还没来得及参选，它就得到了多数票。',
       behind: '{first} 最先参选，但它的日志缺少其他节点已有的条目，所以被拒绝。{winner} 随后在任期 {newTerm} 当选。',

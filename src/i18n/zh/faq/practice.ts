@@ -46,7 +46,7 @@ export const faqTexts: typeof en = {
   'leader-changed': {
     ask: 'kubectl 报错 “etcdserver: leader changed” 是怎么回事？',
     answer:
-      'etcd 正要读取数据，却换了领导者，就像这里。读取不会改动数据，重试就行。（写入结果不明时，etcd 报的是 “request timed out”，那才要先查看结果，再决定是否重试。）偶尔一次没关系；经常出现，就要查为什么频繁选举。',
+      'etcd 正要读取数据，却换了领导者，就像这里。读取不会改动数据，重试就行。（写入结果不明时，etcd 报的是 “request timed out”，那才要先查看结果，再决定是否重试。）偶尔一次没关系；经常出现，就要查是不是磁盘太慢、CPU 太忙或者超时太短。',
     tryIt: '继续播放，看客户端接着问谁，得到什么答案。',
     also: 'etcdserver: leader changed, kubernetes, k8s 报错, kubectl 报错, request timed out',
   },

@@ -16,7 +16,7 @@ export const chapterCaptions: typeof en = {
     grows: { say: '{actor} 收不到心跳，就一再发起选举，却总也选不上。每选一次任期就加一，现在已经是 {actorTerm} 了。' },
     back: { say: '网络恢复，{actor} 在任期 {actorTerm} 请求投票。它选不上，因为日志里缺少已提交的条目。' },
     deposed: {
-      say: '它重新连上以后还是选不上，可更高的任期逼得 {actor} 退位。好好的集群就这样没有了领导者。',
+      say: '它一连上，更高的任期就逼得 {actor} 退位。好好的集群没有了领导者，只能重新选举。',
       ask: '问听众：这里谁做错了？谁也没错，每个节点都守规则。',
     },
     again: {
@@ -27,7 +27,7 @@ export const chapterCaptions: typeof en = {
       say: '启用 **PreVote**（预投票）后，节点参选前先问一问自己能不能选上。询问不增加任期，所以 {actor} 仍在任期 {actorTerm}。',
     },
     would: { say: '网络恢复，{actor} 再问一遍：你们会投给我吗？' },
-    refuse: { say: '{away} 重新连上以后，其他节点拒绝了它。它们一直收得到领导者的心跳，而且 {away} 的日志已经落后。' },
+    refuse: { say: '{away} 重新连上后又问了一遍。{actor} 一直收得到领导者的心跳，所以拒绝了它，其他节点也会这样回答。' },
     calm: {
       say: '于是 {actor} 根本不会发起选举，下一次心跳就让它变回跟随者。领导者自始至终没有受到打扰。',
       ask: '问听众：PreVote 的代价是什么？每次选举之前多一轮消息。',
@@ -38,7 +38,7 @@ export const chapterCaptions: typeof en = {
     },
     stray: { say: '{actor} 收不到心跳，在任期 {actorTerm} 请求投票。' },
     ignore: {
-      say: '{gone} 超时后在任期 {raised} 请求投票。但节点只要知道领导者还活着，就不理会这种请求，所以 {leader} 照常领导。',
+      say: '{gone} 在任期 {raised} 请求投票。这个集群启用了另一道防线：只要领导者还在任，节点就不理会这种请求。',
     },
     deaf: {
       say: '链路也可能只断一个方向。{leader} 的心跳照样送到，谁也不会参选，可它收不到回复，什么也提交不了。',
@@ -53,7 +53,7 @@ export const chapterCaptions: typeof en = {
     hold: { say: '这时发来写入的客户端只能稍后重试，否则 {heir} 又会落后。' },
     stand: { say: '{actor} 收到消息后立即发起选举，不必等定时器到期。' },
     handed: {
-      say: '{leader} 立即发起选举并当选。集群完全不必苦等一个选举超时。',
+      say: '{leader} 立即发起选举。它的请求注明了这是移交，所以不会被忽略，集群也不必苦等一个选举超时。',
       ask: '问听众：逐个升级五个节点，用它和不用它各会怎样？',
     },
     lose: { say: '要是联系不上 {heir} 呢？领导者只好等着，这期间客户端都无法写入。' },
@@ -65,6 +65,6 @@ export const chapterCaptions: typeof en = {
       say: '有的系统可以指定首选的领导者，比如离客户端最近的节点。{leader} 先当选了，就自动移交给 {heir}。',
       ask: '问听众：为什么会希望某个节点当领导者？它离客户端近，或者机器最快。',
     },
-    never: { say: '也可以让某个节点永不担任领导者。{leader} 当选时 {actor} 照样投票，但它自己超时后不会发起选举。' },
+    never: { say: '优先级为零的节点永不担任领导者。{actor} 照样给 {leader} 投票，但自己超时后不会发起选举。' },
   },
 };

@@ -23,7 +23,7 @@ export const chapterCaptions: typeof en = {
     },
     call: { say: '{caller} 很久没有主节点的消息，于是提出换到下一个视图，由 {next} 担任主节点。' },
     logs: {
-      say: '备份节点超时后发起**视图变更**（view change）。多数派同意进入视图 {view} 以后，就把各自的日志发给 {next}。',
+      say: '视图相当于任期。备份节点超时后发起**视图变更**，多数派同意进入视图 {view} 后，就把日志发给 {next}。',
     },
     best: { say: '{next} 采用其中最新的日志，x=5 也在里面。换成 Raft，它得先有这个条目才能当选。' },
     kept: { say: '备份节点也复制了这份日志。{next} 接着前任的进度往下做。' },
@@ -37,6 +37,6 @@ export const chapterCaptions: typeof en = {
       say: '这个办法的前提是别人还记得。停电之后，{count}个节点互相询问状态，可是状态全都丢了。',
       ask: '问听众：还有谁记得 x=5？谁都不记得，连重新开始都商量不成。',
     },
-    'like-raft': { say: '它们会一直等下去，换成 Raft 就能从磁盘恢复。除此以外两种协议很像，视图就相当于任期。' },
+    'like-raft': { say: '每个节点都在等别人发来状态，于是永远等不到。换成 Raft，节点就能从自己的磁盘恢复。' },
   },
 };

@@ -54,6 +54,7 @@ const SYNONYMS: readonly string[] = [
   'same identical',
   'configuration config',
   'higher bigger larger greater',
+  'previous earlier prior older',
   'return rejoin reconnect',
   'delay late',
   'twice duplicate 两次 两遍',

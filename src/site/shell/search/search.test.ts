@@ -44,6 +44,7 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['votedFor higher term', 'question:voted-for-null'],
   ['candidate receives AppendEntries', 'question:candidate-hears-leader'],
   ['election timeout multiple data centers', 'question:timeouts-across-sites'],
+  ['why can’t a leader commit entries from an older term', 'question:figure-8'],
   ['commit only current term', 'question:figure-8'],
   ['leader crashes after commit', 'question:committed-then-crash'],
   ['why no-op entry', 'question:no-op'],
