@@ -3,7 +3,7 @@ import { formatInstant } from '../../format-numbers';
 
 export const bookmarkTexts = {
   intro:
-    'Bookmark moments in this run in the order you want to present them. They’re stored in the link, so copy it before you close this tab.',
+    'Bookmark moments in this run in the order you want to present them. They’re part of the link, and this browser keeps the run under Branches.',
   none: 'No bookmarks yet. Add one to come back to this moment later.',
   add: 'Bookmark this moment',
   list: 'Bookmarks, in presentation order',

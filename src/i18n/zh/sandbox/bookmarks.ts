@@ -2,7 +2,7 @@ import type { bookmarkTexts as en } from '../../en/sandbox/bookmarks';
 import { formatInstant } from '../core/format-times';
 
 export const bookmarkTexts: typeof en = {
-  intro: '为重要时刻加书签，并按讲解的顺序排列。书签保存在链接里，关闭标签页前请先复制链接。',
+  intro: '为重要时刻加书签，并按讲解的顺序排列。书签写在链接里，这个浏览器也会把这次运行保存到“分支”中。',
   none: '哪个瞬间值得再看一次？在这里记下来。',
   add: '为此刻加书签',
   list: '书签，按讲解的顺序',

@@ -131,6 +131,7 @@ export const noticeTexts: typeof enNotices = {
 
 export const branchTexts: typeof enBranches = {
   name: (letter) => `分支 ${letter}`,
+  bookmarked: (number) => `带书签的运行 ${number}`,
   leftAt: (at) => `离开于 ${formatInstant(at)}`,
   actions: (count) => `${count} 个操作`,
 };
