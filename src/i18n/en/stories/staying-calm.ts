@@ -75,7 +75,7 @@ export const chapterCaptions = {
       ask: 'Ask why you might prefer a particular leader. It could be closest to the clients or the fastest machine.',
     },
     never: {
-      say: 'A server with a priority of zero never leads. {actor} voted for {leader}, but when its timer runs out, it doesn’t start an election.',
+      say: '{leader} wins with {actor}’s vote. But {actor} has a priority of zero, so it never starts an election, even when it times out.',
     },
   },
 };

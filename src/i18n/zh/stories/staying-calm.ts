@@ -27,7 +27,9 @@ export const chapterCaptions: typeof en = {
       say: '启用 **PreVote**（预投票）后，节点参选前先问一问自己能不能选上。询问不增加任期，所以 {actor} 仍在任期 {actorTerm}。',
     },
     would: { say: '网络恢复，{actor} 再问一遍：你们会投给我吗？' },
-    refuse: { say: '{away} 重新连上后又问了一遍。{actor} 一直收得到领导者的心跳，所以拒绝了它，其他节点也会这样回答。' },
+    refuse: {
+      say: '{away} 重新连上后又问了一遍。{actor} 一直收得到领导者的心跳，所以拒绝了它，其他节点也会这样回答。',
+    },
     calm: {
       say: '于是 {actor} 根本不会发起选举，下一次心跳就让它变回跟随者。领导者自始至终没有受到打扰。',
       ask: '问听众：PreVote 的代价是什么？每次选举之前多一轮消息。',
@@ -53,7 +55,7 @@ export const chapterCaptions: typeof en = {
     hold: { say: '这时发来写入的客户端只能稍后重试，否则 {heir} 又会落后。' },
     stand: { say: '{actor} 收到消息后立即发起选举，不必等定时器到期。' },
     handed: {
-      say: '{leader} 立即发起选举。它的请求注明了这是移交，所以不会被忽略，集群也不必苦等一个选举超时。',
+      say: '{leader} 立即发起选举。它的请求注明了这是移交，所以不会被忽略，不必等选举超时就当选了。',
       ask: '问听众：逐个升级五个节点，用它和不用它各会怎样？',
     },
     lose: { say: '要是联系不上 {heir} 呢？领导者只好等着，这期间客户端都无法写入。' },
@@ -65,6 +67,6 @@ export const chapterCaptions: typeof en = {
       say: '有的系统可以指定首选的领导者，比如离客户端最近的节点。{leader} 先当选了，就自动移交给 {heir}。',
       ask: '问听众：为什么会希望某个节点当领导者？它离客户端近，或者机器最快。',
     },
-    never: { say: '优先级为零的节点永不担任领导者。{actor} 照样给 {leader} 投票，但自己超时后不会发起选举。' },
+    never: { say: '{leader} 当选，{actor} 也投了它一票。但 {actor} 的优先级为零，所以即使超时，也从不发起选举。' },
   },
 };
