@@ -91,7 +91,7 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     const total = widthOfLine(parts);
     const start = clamp(place.x - total / 2, place.left, place.right - total);
     // Widths are only estimates, so text that touches an edge is anchored to that edge.
-    const anchor =
+    const usual =
       parts.length > 1
         ? 'middle'
         : start <= place.left
@@ -104,7 +104,10 @@ export function labelMarks(place: LabelPlace | null, statements: readonly Statem
     const offset = Math.round((2 * (top - place.y)) / line) + 2 * row;
     // Text also gets a new key when the other parts on its line change.
     const neighbors = parts.length === 1 ? '' : ` among ${parts.map(nameOf)}`;
-    return parts.map(({ isWrapped, ...own }): Mark => {
+    // Two texts are anchored to the gap between them, so that it stays open even if one is wider than estimated.
+    const isPair = parts.length === 2 && parts.every((part) => 'text' in part);
+    return parts.map(({ isWrapped, ...own }, i): Mark => {
+      const anchor = isPair ? (i === 0 ? 'end' : 'start') : usual;
       const setting = offset === 0 && parts.length === 1 ? '' : ` @${offset}${neighbors}`;
       const part = { ...own, key: own.key + setting };
       const [width, y] = [widthOf(part), top + row * line + clearance];

@@ -10,6 +10,7 @@ import { entryAtIndex } from '../logs/log-lookup';
 import { faded } from '../marks/blend-marks';
 import { firstThatFits } from '../marks/fit-text';
 import { textMark } from '../marks/label';
+import { boxOfDisc } from '../marks/mark-box';
 import { type EntryMark, LAYER, type Mark } from '../marks/mark-types';
 import { MIN_FONT } from '../marks/sizes';
 import { boxAround, boxesOverlap, estimateTextWidth, mix } from '../primitives/geometry';
@@ -142,7 +143,7 @@ function marksOf(
   const brief = lost === undefined && gone[0].index <= server.log.index ? `✕ ${labels}` : word;
   // Entries drawn above their row seem to have fallen out of the previous row, so the label names their server.
   const isAmbiguous = lost === undefined && outward < 0 && logs.table !== null && logs.table.rows[0] !== id;
-  const wordings = isAmbiguous ? [verdicts.deletedBy(scene.nameOf(id)), word] : [word];
+  const wordings = isAmbiguous ? [verdicts.deletedBy(scene.nameOf(id)), word] : [word, verdicts.changes.deleted];
   const places = hasRoom
     ? wordings.flatMap((text) => placesBeside(scene, fallen, text, y, outward))
     : [wordAfterLog(scene, id, [named, afterLog.length > 0 ? word : brief], afterLog.at(-1)?.right)];
@@ -223,9 +224,11 @@ function placesBeside(
     const half = estimateTextWidth(text, font) / 2;
     const xs = [last.x + last.width / 2 + 2 * MARGIN + half, first.x - first.width / 2 - 2.6 * MARGIN - half];
     const isFree = (x: number) =>
-      servers.every(
-        ({ id }) => !boxesOverlap(boxAround({ x, y }, 2 * half, font), boxAround(layout.seats[id - 1], 1.8 * layout.r)),
-      );
+      servers.every(({ id, role }) => {
+        const seat = layout.seats[id - 1];
+        const box = role === 'follower' ? boxAround(seat, 1.8 * layout.r) : boxOfDisc(seat, layout.r);
+        return !boxesOverlap(boxAround({ x, y }, 2 * half, font), box);
+      });
     const beside = xs.flatMap((x) =>
       x - half >= viewBox.x && x + half <= limit && isFree(x) ? { text, font, x, y } : [],
     );

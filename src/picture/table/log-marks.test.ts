@@ -3,6 +3,8 @@ import { compileLesson } from '../../engine/scenario-text';
 import { stepsOfFigure } from '../../figure/figure-content';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { stillOfStep } from '../../steps/step-stage';
+import { boxOfMark } from '../marks/mark-box';
+import { boxesOverlap } from '../primitives/geometry';
 import { stagePicture } from '../stage/stage-picture';
 
 /** The marks of a scenario's last step, in rows. */
@@ -26,6 +28,16 @@ test('rows with the same terms share their labels', () => {
 test('entries below another term’s label get their own, even past a shorter row', () => {
   expect(termLabelsOf('1:x←a 2:x←b 3:x←c', '1:x←a 2:x←b 2:x←d', '1:x←a')).toContain('2 2 2');
   expect(termLabelsOf('1:x←a 2:x←b 3:x←c', '1:x←a 2:x←b', '1:x←a 2:x←b 2:x←d')).toContain('3 2 2');
+});
+
+test('the label of a lost entry keeps clear of the next row’s crown', () => {
+  const story = ['S1: 1 2 |', 'S2: 1 2', 'S3: 1 3', 'crash S1', 'elect S3', '> Repair.', 'S3 sends heartbeats'];
+  const marks = marksOf(story, { width: 358, height: 232 });
+  const [label, ...servers] = [
+    marks.find(({ key }) => key === 'deleted 2') ?? expect.fail(),
+    ...marks.filter(({ type }) => type === 'server'),
+  ].flatMap((mark) => boxOfMark(mark) ?? []);
+  expect(servers.map((server) => boxesOverlap(label, server))).toEqual([false, false, false]);
 });
 
 test('a deleted entry without a command goes by its term', () => {

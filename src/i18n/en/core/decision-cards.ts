@@ -203,7 +203,7 @@ export const decisionCardTexts = {
     `Both counted ${ids.length > 1 ? `votes from ${servers(ids)}` : `${servers(ids)}’s vote`}`,
   broken: (property: string): string => BROKEN[property] ?? 'A safety property is violated',
   brokenEntry: (ids: readonly number[], index: number): string =>
-    `at index ${index} on ${ids.map(server).join(' and ')}`,
+    `${ids.length > 1 ? 'compare' : 'at'} index ${index} on ${ids.map(server).join(' and ')}`,
   clock: (milliseconds: number): string => `at ${milliseconds} ms`,
   timeLeft: (milliseconds: number): string =>
     milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,

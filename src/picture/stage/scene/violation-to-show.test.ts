@@ -25,6 +25,10 @@ test.each([
   for (const picture of lastPicturesOf(story)) expect(picture).toContain(`>${mark}<`);
 });
 
+test('the server that has the committed entry isn’t said to be missing it', () => {
+  expect(lastPicturesOf(`${LOSES} / elect S2`)[1]).toContain('>compare index 1 on S1 and S2<');
+});
+
 test.each([
   [`${LOSES} / > It crashes at once. / elect S2 / crash S2`, MISSING],
   [`${LOSES} / > A server with the entry takes over. / elect S2 / elect S3 / wait 1000 ms`, MISSING],
