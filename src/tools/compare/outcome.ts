@@ -1,5 +1,5 @@
 /** Says how each side of a comparison turned out. */
-import type { ServerId, Term } from '../../engine/cluster-model';
+import { entriesBetween, type Operation, type ServerId, type Term } from '../../engine/cluster-model';
 import { SECOND } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
@@ -61,7 +61,15 @@ function spared(harm: RunHarm, trace: Trace, frame: Frame, texts: OutcomeTexts):
     }
     case 'twoLeaders':
       return say.oneLeader(harm.term, reigns.find(({ term }) => term === harm.term)?.server ?? null);
-    case 'missingEntry':
+    case 'missingEntry': {
+      const text = harm.write;
+      const isWrite = ({ operation }: { operation: Operation }) => formatOperation(operation) === text;
+      const isSent = frame.clients.some(({ pending, recent }) => [...pending, ...recent].some(isWrite));
+      const isCommitted = committedEntries(trace, frame).some((log) =>
+        entriesBetween(log, 1, log.index).some(({ command }) => command.type === 'client' && isWrite(command)),
+      );
+      return text !== null && isSent && !isCommitted ? say.writeUncommitted(text) : say.nothingLost;
+    }
     case 'leaderLosesEntries':
       return say.nothingLost;
     case 'differentCommands':

@@ -12,6 +12,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { checkRulesPanel, phoneMarksOf, rulesOf, sidesOf } from '../../testing/comparison/check-rules-panel';
 import { falseSentences } from '../../testing/comparison/false-sentences';
 import { messyRun } from '../../testing/comparison/messy-run';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { en } from '../../testing/wording';
 import { sideView } from './side-view';
@@ -36,6 +37,14 @@ test.each(sampleUnlessFull(scenarioIdsOf('raft'), 6))('every sentence and mark i
 test.each(SAFETY_RULES)('a run that breaks without %s lists that rule alone, with its cause and its mark', (rule) => {
   const { needed, broken, nearMiss } = checkRulesPanel(scenarioRun(`break-${rule}`));
   expect([needed, broken?.off, nearMiss]).toMatchObject([[{ rule, decision: { isOn: false } }], [rule], null]);
+});
+
+test('with fsync, the client is never told that the write succeeded', () => {
+  const story = 'without fsync-before-reply / servers 3 / elect S1 / write x=1 / crash all / restart all / elect S2';
+  const [{ run }] = lessonOrThrow(story.replaceAll(' / ', '\n')).scenes;
+  const [, { caption, record }] = sidesOf(run, 'ackBeforeFsync').sides;
+  expect(caption).toContain('x←1 was never committed, so the client was never told that it succeeded.');
+  expect(falseSentences(caption, record)).toEqual([]);
 });
 
 function runOf(link: string): Run {
