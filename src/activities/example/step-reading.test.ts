@@ -36,3 +36,10 @@ test('a step is described without the steps around it', () => {
   );
   expect(readingOf('')).toBe('');
 });
+
+test('a rejection is explained once, however many heartbeats get it', () => {
+  const [scene] = lessonOrThrow('S1: 1 2\nS2: 1 2\nS3: 1 3\nelect S3\nS3 sends heartbeats').scenes;
+  expect(stepReadingTexts.effects(stepEffectsOf(scene, 0, scene.end)).match(/S1 rejects[^.]*/g)).toEqual([
+    'S1 rejects S3’s request because it doesn’t have entry 2 from term 3',
+  ]);
+});

@@ -17,7 +17,7 @@ test.each([
   [`${LED}; snapshot B`, ['B takes a snapshot up to entry 1']],
   [
     'A: 1 2 |, leader; B: 1 2; C: 1 1 1; copy A to C',
-    ['C tells A that their logs don’t match', 'C deletes entries 2 to 3'],
+    ['C rejects A’s request because it doesn’t have entry 2 from term 2', 'C deletes entries 2 to 3'],
   ],
 ])('%s is told in full', (lines, rows) => expect(rowsOf(lines)).toEqual(rows));
 

@@ -14,6 +14,7 @@ import {
   type Run,
   type Transition,
 } from '../sim';
+import type { EntryId } from './answer-types';
 
 export type Deed =
   | { readonly what: 'timesOut' | 'leads' | 'follows' | 'crashes' | 'restarts' | 'pauses' | 'resumes' | 'losesDisk' }
@@ -21,8 +22,9 @@ export type Deed =
   | { readonly what: 'commits' | 'takesSnapshot' | 'installsSnapshot'; readonly index: LogIndex }
   /** The server deletes the entries from `index` through `last`, or crashes before they're on its disk. */
   | { readonly what: 'deletes' | 'losesUnsaved'; readonly index: LogIndex; readonly last: LogIndex }
-  /** The server rejects AppendEntries because the leader's term is stale or the consistency check fails. */
-  | { readonly what: 'refusesOldLeader' | 'refusesEntries'; readonly leader: string }
+  /** The server rejects AppendEntries because the leader's term is stale, or because it's missing the previous entry. */
+  | { readonly what: 'refusesOldLeader'; readonly leader: string }
+  | { readonly what: 'refusesEntries'; readonly leader: string; readonly missing: EntryId }
   /** `next` is the new configuration during joint consensus. */
   | { readonly what: 'hasMembers'; readonly members: readonly string[]; readonly next: readonly string[] | null }
   /** `others` lists the servers that this one can no longer reach. An empty list means that it's fully reconnected. */
@@ -123,7 +125,10 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
   if (flight !== null) {
     const { type, from } = flight.packet;
     if (rules.includes('ignoreWhileLed') && type === 'RequestVote') yield { what: 'ignores', candidate: nameOf(from) };
-    if (rules.includes('failConsistencyCheck')) yield { what: 'refusesEntries', leader: nameOf(from) };
+    if (rules.includes('failConsistencyCheck') && type === 'AppendEntries') {
+      const { prevLogIndex: index, prevLogTerm: term } = flight.packet;
+      yield { what: 'refusesEntries', leader: nameOf(from), missing: { index, term } };
+    }
     if (rules.includes('refuseOlderTerm') && (type === 'AppendEntries' || type === 'InstallSnapshot')) {
       yield { what: 'refusesOldLeader', leader: nameOf(from) };
     }

@@ -39,8 +39,12 @@ export function stepEffectsOf(
     );
   const told: { effect: Effect; servers: Set<ServerId> }[] = [];
   const tell = (id: ServerId, effect: Effect) => {
+    const isSame = (other: Effect) => JSON.stringify(other) === JSON.stringify(effect);
+    // A follower rejects every heartbeat until its log is repaired, but once is enough to say why.
+    const isRejection = effect.type === 'deed' && effect.deed.what === 'refusesEntries';
+    if (isRejection && told.some((one) => one.servers.has(id) && isSame(one.effect))) return;
     const last = told.at(-1);
-    if (last && effect.type !== 'deed' && JSON.stringify(last.effect) === JSON.stringify(effect)) last.servers.add(id);
+    if (last && effect.type !== 'deed' && isSame(last.effect)) last.servers.add(id);
     else told.push({ effect, servers: new Set([id]) });
   };
   advanceCluster(cluster, run, from, () => undefined);

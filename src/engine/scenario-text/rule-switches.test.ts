@@ -56,13 +56,16 @@ test.each([
 ])('if the disks finish first, a note says so, and its advice loses the write: %s', (before, after) => {
   const story = `${NO_FSYNC} / ${before} / ${after}`;
   const line = story.split(' / ').indexOf('crash all') + 1;
-  expect(notesOfLesson(lessonOf(story), {})).toEqual([{ type: 'disksFinished', line, text: 'S2 S3' }]);
+  const hint = before.includes('wait') ? 'crash all' : undefined;
+  expect(notesOfLesson(lessonOf(story), {})).toEqual([{ type: 'disksFinished', line, text: 'S2 S3', hint }]);
   expect(brokenIn(lessonOf(story.replace('write', 'slow disk S2 S3 5000 ms / write')))).toBe('leaderCompleteness');
 });
 
 test('if only the old leader keeps the write and wins again, a note says that it was luck', () => {
   const lesson = lessonOf(`${NO_FSYNC} / elect S1 / write k=7 / crash all / restart all / elect S1`);
-  expect(notesOfLesson(lesson, {})).toMatchObject([{ type: 'luckyWrite', line: 5 }]);
+  expect(notesOfLesson(lesson, {})).toMatchObject([{ type: 'luckyWrite', line: 5, text: 'S2' }]);
+  const one = lessonOf(`${NO_FSYNC} / elect S1 / write k=7 / crash S2`);
+  expect(notesOfLesson(one, {})).toMatchObject([{ type: 'luckyWrite', text: '' }]);
 });
 
 test('a released link still waits for the disks, and so does a text that can’t run otherwise', () => {

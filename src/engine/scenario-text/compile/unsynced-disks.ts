@@ -36,6 +36,7 @@ export class UnsyncedDisks {
   private ahead: readonly Crash[] = [];
   /** The losses of the line that ended early, which still apply to the rest of its messages. */
   private unfinished: Watch | null = null;
+  private followsRequest = false;
   private lossNote: ReadingNote | null = null;
   private finishNote: ReadingNote | null = null;
 
@@ -60,6 +61,7 @@ export class UnsyncedDisks {
     const before = recorder.cluster.hosts.map((host) => ({ ...host }));
     carryOut();
     if (crashes(instruction)) this.noteCrash(line, before);
+    this.followsRequest = instruction.type === 'request';
     if (instruction.type === 'wait') this.unfinished = null;
     if (this.unfinished === null || this.ahead.length > 0) return;
     recorder.settle(this.unfinished);
@@ -111,10 +113,15 @@ export class UnsyncedDisks {
     const loses = ({ server, durable }: ServerHost) => server.log !== durable.log;
     const follows = ({ server }: ServerHost) => server.role === 'follower' && server.peers.length > 0;
     if (crashed.filter(follows).some(loses)) {
-      this.lossNote ??= { type: 'luckyWrite', line, text: '' };
+      // If a majority has lost the entry, the story needs only one of those servers to win the next election.
+      const losers = crashed.filter(follows).filter(loses);
+      const text = losers.length > hosts.length / 2 ? this.servers.name(losers[0].id) : '';
+      this.lossNote ??= { type: 'luckyWrite', line, text };
     } else if (crashed.length > 0 && !crashed.some(loses)) {
       const followers = before.filter(follows).map(({ id }) => this.servers.name(id));
-      this.finishNote ??= { type: 'disksFinished', line, text: followers.join(' ') };
+      const isPrompt = this.followsRequest && crashed.length === hosts.length;
+      const hint = isPrompt ? undefined : 'crash all';
+      this.finishNote ??= { type: 'disksFinished', line, text: followers.join(' '), hint };
     }
   }
 }

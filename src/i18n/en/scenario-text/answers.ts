@@ -161,7 +161,7 @@ export function happening(event: Deed): string {
         ? `loses entry ${event.index}, which wasn’t on its disk yet`
         : `loses entries ${event.index} to ${event.last}, which weren’t on its disk yet`;
     case 'refusesEntries':
-      return `tells ${event.leader} that their logs don’t match`;
+      return `rejects ${event.leader}’s request because it doesn’t have ${entry(event.missing)}`;
     case 'refusesOldLeader':
       return `tells ${event.leader} about a newer term`;
     case 'takesSnapshot':

@@ -65,7 +65,7 @@ export function happening(event: Deed): string {
     case 'losesUnsaved':
       return `丢失还没落盘的条目 ${event.index}${event.index === event.last ? '' : ` 到 ${event.last}`}`;
     case 'refusesEntries':
-      return `告诉 ${event.leader} 日志对不上`;
+      return `没有${entry(event.missing)}，所以拒绝了 ${event.leader} 的请求`;
     case 'refusesOldLeader':
       return `告诉 ${event.leader} 已有更高的任期`;
     case 'takesSnapshot':
