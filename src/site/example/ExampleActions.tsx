@@ -22,10 +22,12 @@ interface ExampleActionsProps {
   readonly text: string;
   /** The compiled lesson, or null while the text has an error. */
   readonly whole: Lesson | null;
+  /** The step that a copied link opens at, if it isn't the first. */
+  readonly stepId: string | null;
   readonly onText: (text: string) => void;
 }
 
-export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
+export function ExampleActions({ text, whole, stepId, onText }: ExampleActionsProps) {
   const { app, stage, language } = useTexts();
   const { header } = app;
   const [isDownloading, setDownloading] = useState(false);
@@ -75,7 +77,9 @@ export function ExampleActions({ text, whole, onText }: ExampleActionsProps) {
       <CopyLink
         text={header.copy}
         copied={header.copied}
-        address={() => addressOfExample(text, whole, true)}
+        address={() =>
+          addressOfExample(text, whole, true) + (stepId === null ? '' : `&cue=${encodeURIComponent(stepId)}`)
+        }
         onRefused={() => setRefused(true)}
       />
       <Button icon={<Icon name="save" />} onClick={save}>

@@ -123,7 +123,12 @@ function Example({ example }: { readonly example: ExampleText }) {
         </p>
         <ReadingNotes lesson={isCurrent ? preview.lesson : null} />
         {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}
-        <ExampleActions text={example.text} whole={whole} onText={example.replace} />
+        <ExampleActions
+          text={example.text}
+          whole={whole}
+          stepId={index === 0 ? null : steps[index].id}
+          onText={example.replace}
+        />
         <Grammar />
       </div>
       <ExamplePicture
