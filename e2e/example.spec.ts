@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { exampleAddress } from '../src/store/route.ts';
 import { ANY_TEXT, en, facts, inOrder, matching, startingWith } from '../src/testing/wording';
-import { emulateReducedMotion, expect, openPage, test } from './helpers.ts';
+import { clipboardText, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
 
 const canWin = (name: string, voters: string[]) => en.answer.candidate(facts({ name, canWin: true, voters }));
 const possibleAfter = (elections: number) =>
@@ -306,4 +306,22 @@ test('a counterexample from an impossible table says so after it leaves the edit
   await expect(page).toHaveURL(/#run=/);
   await page.reload();
   await expect(note).toBeVisible();
+});
+
+const WIPED = 'servers 3\nelect S1 by S2\nwipe S2\nS3 times out, only to S2';
+
+test('a copied link opens at the violation, whose caveat a phone shows without scrolling', async ({
+  page,
+  context,
+}) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await emulateReducedMotion(page);
+  await openPage(page, exampleAddress(WIPED));
+  await button(page, en.pages.story.next).click();
+  await button(page, en.app.header.copy).click();
+  await expect.poll(() => clipboardText(page)).toContain('#example');
+  const phone = await context.newPage();
+  await phone.setViewportSize({ width: 390, height: 664 });
+  await phone.goto(await clipboardText(page));
+  await expect(phone.getByText(en.stage.wipedDisk)).toBeInViewport({ ratio: 1 });
 });

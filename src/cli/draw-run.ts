@@ -20,6 +20,7 @@ import { SequenceReader } from '../picture/sequence/sequence-reader';
 import { raftGroupLetter } from '../picture/stage/group-columns';
 import { latestViolationOf, violationsOf } from '../steps/safety-status';
 import { pictureOfRun } from '../steps/step-stage';
+import { caveatOf } from '../steps/step-warning';
 import { runInText, USER_CODE_ERROR } from './trace';
 
 interface RunToDraw {
@@ -67,10 +68,11 @@ export async function drawRun(
   const { rulesOff, switches } = language === 'zh' ? chineseDialogs : englishDialogs;
   const off = rulesOffUntil(run, time).map((id) => switches[id]?.name ?? id);
   const texts = figureTextsIn(language).stage;
-  const start = hasImpossibleStart(run) ? texts.impossibleStart(violations.length > 0) : '';
-  const warning = off.length === 0 ? start : rulesOff(off);
+  const broken = latestViolationOf(violations, time);
+  const warning =
+    off.length === 0 ? caveatOf({ hasImpossibleStart: hasImpossibleStart(run) }, texts, broken) : rulesOff(off);
   if (format === 'cluster') {
-    const still = { trace, time, view: pictureOfRun(run), broken: latestViolationOf(violations, time), warning };
+    const still = { trace, time, view: pictureOfRun(run), broken, warning };
     return drawStills([still], { texts, theme, width }).svg;
   }
   const reader = new SequenceReader(trace, SEQUENCE_TEXTS[language], undefined, storyOfRun(run));

@@ -20,7 +20,7 @@ import { StageDescription } from '../picture/stage/StageDescription';
 import { browserAnimationFrames } from '../steps/animation-clock';
 import type { TextStep } from '../steps/scenario-steps';
 import { stillOfStep } from '../steps/step-stage';
-import { warningOfStep } from '../steps/step-warning';
+import { mayWarn, warningOfStep } from '../steps/step-warning';
 import { violationAt } from '../steps/violation-at';
 import { announceChangesRef } from '../ui/announcer';
 import { useSize } from '../ui/useSize';
@@ -136,9 +136,7 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
       aria-label={title ?? texts.stage.name}
       onKeyDown={onKeyDown}
     >
-      {player.steps.some((one) => warningOfStep(one, texts.stage, true)) && (
-        <FigureWarning player={player} step={step} texts={texts} />
-      )}
+      {player.steps.some(mayWarn) && <FigureWarning player={player} step={step} texts={texts} />}
       <FigureStage
         player={player}
         texts={texts}
@@ -190,10 +188,10 @@ function FigureWarning({
   step,
   texts,
 }: Pick<FigureStageProps, 'player' | 'texts'> & { readonly step: TextStep }) {
-  const hasViolation = () => violationAt(player.picture().trace, player.picture().time) !== null;
-  const isBroken = useSyncExternalStore(player.subscribe, hasViolation, hasViolation);
-  const className = step.hasImpossibleStart && !isBroken ? 'figure__off is-quiet' : 'figure__off';
-  return <p className={className}>{warningOfStep(step, texts.stage, isBroken)}</p>;
+  const violation = () => violationAt(player.picture().trace, player.picture().time);
+  const broken = useSyncExternalStore(player.subscribe, violation, violation);
+  const className = step.hasImpossibleStart && !broken ? 'figure__off is-quiet' : 'figure__off';
+  return <p className={className}>{warningOfStep(step, texts.stage, broken)}</p>;
 }
 
 interface FigureStageProps {

@@ -53,7 +53,7 @@ export function stageHeightOfSteps(steps: readonly TextStep[]): number {
 export function stillOfFigure(step: TextStep, steps: readonly TextStep[], texts: StageTexts) {
   const still = stillOfStep(step, steps);
   const broken = violationAt(still.trace, still.time);
-  return { ...still, broken, warning: warningOfStep(step, texts, broken !== null) };
+  return { ...still, broken, warning: warningOfStep(step, texts, broken) };
 }
 
 /** A step's caption and question, with a line for each answer. */

@@ -130,6 +130,15 @@ test('the README shows today’s diagram', () => {
   );
 });
 
+test('a story that survives without fsync says that it was lucky', () => {
+  const isLucky = (lines: string) =>
+    draw(`without fsync-before-reply\nservers 3\nelect S1\nwrite x=1\n${lines}`, { width: 2000 }).includes('is lucky');
+  expect(isLucky('wait 100 ms\ncrash all\nrestart all\nelect S2')).toBe(true);
+  expect(isLucky('crash all\nrestart all\nelect S1')).toBe(true);
+  expect(isLucky('crash all\nrestart all\nelect S2')).toBe(false);
+  expect(isLucky('wait 100 ms\ncrash all\n? Is it lost?\n- [ ] Yes\n- [x] No')).toBe(false);
+});
+
 test('an impossible start is mentioned once, and not before a question, until safety breaks', () => {
   const notesIn = (lines: string) =>
     draw(`S1: 1 4 4 |\nS2: 1 4 4\nS3: 1 5\n${lines}`, { step: 'all', width: 2000 }).match(

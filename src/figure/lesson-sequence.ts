@@ -64,8 +64,8 @@ export function sequenceOfSteps(
 
 /** A diagram shows the outcome, so it names the rules that are off even if a question would keep them secret. */
 export function warningOfScene(step: TextStep, texts: StageTexts): string {
-  const { run, hasImpossibleStart, time } = step;
-  return warningOfStep({ run, hasImpossibleStart }, texts, violationAt(traceOfStep(step), time) !== null);
+  const { run, hasImpossibleStart, isLucky, time } = step;
+  return warningOfStep({ run, hasImpossibleStart, isLucky }, texts, violationAt(traceOfStep(step), time));
 }
 
 function withoutIdleClient(sequence: Sequence): Sequence {

@@ -60,7 +60,7 @@ function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPicturePro
     );
   }
   const broken = step.showsFaults && step.voice ? violationAt(still.trace, still.time) : null;
-  const note = step.showsFaults && warningOfStep(step, stage, broken !== null);
+  const note = step.showsFaults && warningOfStep(step, stage, broken);
   const scale = Math.min(1, width / LEAST_WIDTH, still.view.arrangement === 'roles' ? height / ROLES_HEIGHT : 1);
   // A picture with a given height, such as a handout's, is too small for the proof's list.
   if (step.proof && given.height === undefined) {

@@ -1,6 +1,6 @@
 import { DIALOG_TEXTS, useLocalizedResource, useTexts } from '../i18n';
 import { unnamedRuleOf } from '../steps/step-stage';
-import type { WarnedStep } from '../steps/step-warning';
+import { type WarnedStep, withLuck } from '../steps/step-warning';
 import { useAppState } from '../store';
 import { ImpossibleStartNote } from './ImpossibleStartNote';
 
@@ -17,7 +17,7 @@ interface DisabledRulesNoteProps {
 
 /**
  * Warns that a run starts with rules turned off, and names them unless the step hides their names. With every rule on,
- * it warns of an impossible start instead.
+ * it warns of an impossible start or a wiped disk instead.
  */
 export function DisabledRulesNote({ className, step = {} }: DisabledRulesNoteProps) {
   const off = useAppState(({ session }) => session.run.config.options.off);
@@ -27,6 +27,10 @@ export function DisabledRulesNote({ className, step = {} }: DisabledRulesNotePro
   const names = useRuleNames(isRaft ? [] : off);
   const words = useLocalizedResource(isRaft || off.length === 0 ? null : DIALOG_TEXTS).data;
   if (off.length === 0) return <ImpossibleStartNote className={className} step={step} />;
-  const named = isRaft ? stage.rulesOff(off) : names === null ? '\u00a0' : words?.rulesOff(names);
+  const named = isRaft
+    ? withLuck(stage.rulesOff(off), step, stage)
+    : names === null
+      ? '\u00a0'
+      : words?.rulesOff(names);
   return <p className={className}>{unnamedRuleOf(step, stage) ?? named}</p>;
 }

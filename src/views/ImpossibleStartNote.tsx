@@ -1,7 +1,7 @@
 import { useEffect, useReducer } from 'react';
 import type { Run } from '../engine/sim';
 import { useTexts } from '../i18n';
-import { tellsImpossibleStart, type WarnedStep } from '../steps/step-warning';
+import { caveatOf, type WarnedStep } from '../steps/step-warning';
 import { useAppState, useLatestViolation } from '../store';
 
 /** The verdict on each run's initial states, which the reader's actions don't change. */
@@ -38,11 +38,11 @@ interface ImpossibleStartNoteProps {
   readonly step?: WarnedStep;
 }
 
-/** Says so if the run's start is impossible. The note is quiet unless safety has been violated. */
+/** Says so if the run's start is impossible, or if a wiped disk broke safety. The note is quiet unless safety has been violated. */
 export function ImpossibleStartNote({ className, step }: ImpossibleStartNoteProps) {
   const { stage } = useTexts();
-  const isBroken = useLatestViolation() !== null;
+  const broken = useLatestViolation();
   const hasImpossibleStart = useImpossibleStart(step !== undefined) || step?.hasImpossibleStart;
-  if (!tellsImpossibleStart({ ...step, hasImpossibleStart }, isBroken)) return null;
-  return <p className={isBroken ? className : `${className} is-quiet`}>{stage.impossibleStart(isBroken)}</p>;
+  const caveat = caveatOf({ ...step, hasImpossibleStart }, stage, broken);
+  return caveat === '' ? null : <p className={broken ? className : `${className} is-quiet`}>{caveat}</p>;
 }

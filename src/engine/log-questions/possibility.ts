@@ -47,7 +47,7 @@ export function possibilityOfStory(
   if (start?.answer === 'no') return { ...no(start.reason), isAboutStart: true };
   const reason = brokenAssumptionOf(run, time);
   const isSafe = () => findViolations(run, time).length === 0;
-  if (reason !== null) return isSafe() ? null : no({ type: reason });
+  if (reason !== null) return own?.answer !== 'no' && isSafe() ? null : no({ type: reason });
   // The rules lead from one possible state to another, so this "no" can only be about what we assumed for the start.
   return start?.answer === 'yes' && own?.answer === 'no' && isSafe() ? { ...start, isAboutStart: true } : null;
 }

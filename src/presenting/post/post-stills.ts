@@ -39,7 +39,7 @@ function stillOf(step: SlideStep, among: readonly SlideStep[], post: Post, hides
   return {
     ...stillOfStep(step, among),
     broken: violationOf(step),
-    warning: step.showsFaults ? warningOfStep({ ...step, hidesRules }, post.texts, violationOf(step) !== null) : '',
+    warning: step.showsFaults ? warningOfStep({ ...step, hidesRules }, post.texts, violationOf(step)) : '',
     sentence: spans.map(({ text }) => text).join(''),
     spans,
     animation: null,

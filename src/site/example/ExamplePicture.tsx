@@ -301,7 +301,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
         {isOutdated || isAsking || detour !== null ? null : (
           <ImpossibleStartNote
-            className=""
+            className="example__caveat"
             step={{ hasImpossibleStart: impossible !== null || scenario.hasImpossibleStart }}
           />
         )}

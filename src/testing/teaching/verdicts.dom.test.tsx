@@ -58,9 +58,11 @@ interface Verdict {
   readonly isBroken: boolean;
 }
 
-const NOTES = [false, true].map((isBroken) => en.stage.impossibleStart(isBroken));
+const NOTES = [en.stage.impossibleStart(false), en.stage.impossibleStart(true), en.stage.wipedDisk];
 
 const saysImpossible = (shown: string) => NOTES.some((note) => shown.replace(/\s+/g, ' ').includes(note));
+
+const answersNo = (shown: string) => shown.includes(`${en.answer.questions.possible}No`);
 
 const wordsOf = (svg: string) => svg.replace(/<(desc|style)>.*?<\/\1>/gs, '').replace(/<[^>]*>/g, ' ');
 
@@ -115,9 +117,9 @@ async function verdictsOf(text: string): Promise<Record<string, Partial<Verdict>
   });
   return {
     editor: editor.verdict,
-    'the editor’s answer': { isImpossible: editor.shown.includes(`${en.answer.questions.possible}No.`) },
+    'the editor’s answer': { isImpossible: answersNo(editor.shown) },
     sandbox: (await verdictOfPage(<StagePane view={{}} />, link, () => true)).verdict,
-    'the sandbox’s answer': { isImpossible: panel.shown.includes(`${en.answer.questions.possible}No.`) },
+    'the sandbox’s answer': { isImpossible: answersNo(panel.shown) },
     ask: asked(text, 'last'),
     'ask about a link': asked(link),
     draw: ofPicture(draw(text)),
@@ -165,6 +167,14 @@ test('the editor, the sandbox, ask, draw, and the diagram agree', { timeout: 120
     }),
     { numRuns: EXAMPLES.length + runsOf(60), examples: EXAMPLES.map((text) => [text]) },
   );
+});
+
+test('a wiped disk gets its caveat everywhere, but only once safety breaks', async () => {
+  const elected = 'servers 3\nelect S1 by S2';
+  expect(dissentersIn(await verdictsOf(`${elected}\nwipe S3`), { isImpossible: false, isBroken: false })).toEqual([]);
+  const broken = await verdictsOf(`${elected}\nwipe S2\nS3 times out, only to S2`);
+  expect(dissentersIn(broken, { isImpossible: true, isBroken: true })).toEqual([]);
+  expect(ask(`${elected}\nwipe S2`, { step: 'last' }).possible.why).toContain('loses its disk');
 });
 
 test('a planted disagreement is found', async () => {

@@ -85,6 +85,8 @@ const stage = {
     `Not Raft: ${ids.map((id) => `“${ruleNames[id as RuleName] ?? id}”`).join(', ')} ${ids.length > 1 ? 'are' : 'is'} turned off`,
   impossibleStart: (isBroken: boolean): string =>
     `This run starts from a state that Raft could never reach${isBroken ? ', so the violation isn’t a flaw in Raft' : ''}.`,
+  wipedDisk: 'A disk was wiped. Raft assumes that disks keep what was saved, so the violation isn’t a flaw in Raft.',
+  lucky: (rulesOff: string): string => `${rulesOff}. This run is lucky, because a disk finishes writing in time.`,
   /** The accessible name of a message: "Vote granted from S2 to S3, term 4". */
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }: MarkedMessage): string =>
     `${messageSymbolNames[kind]} from ${server(from)} to ${server(to)}, term ${term}` +

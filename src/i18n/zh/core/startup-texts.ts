@@ -57,6 +57,8 @@ const stage: Stage = {
     `不是 Raft：少了规则${ids.map((id) => `“${ruleNames[id as keyof typeof ruleNames] ?? id}”`).join('、')}`,
   impossibleStart: (isBroken) =>
     `这次运行的初始状态在 Raft 中不可能出现${isBroken ? '，所以安全性被破坏并不是 Raft 的缺陷' : ''}。`,
+  wipedDisk: '有磁盘被清空过。Raft 假定已持久化的数据不会丢，所以安全性被破坏并不是 Raft 的缺陷。',
+  lucky: (rulesOff) => `${rulesOff}。这次没出事只是运气好，有磁盘及时写完了。`,
   describeMessage: ({ kind, term, entries, isDoomed, message: { from, to } }) =>
     `${messageSymbolNames[kind]}，从 ${server(from)} 到 ${server(to)}，任期 ${term}` +
     `${entries > 0 ? `，${entries} 个条目` : ''}${isDoomed ? '，将会丢失' : ''}`,
