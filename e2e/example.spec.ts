@@ -310,6 +310,17 @@ test('a counterexample from an impossible table says so after it leaves the edit
 
 const WIPED = 'servers 3\nelect S1 by S2\nwipe S2\nS3 times out, only to S2';
 
+test('a counterexample with a wiped disk says so in Read and after Take over', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, exampleAddress(WIPED));
+  await button(page, en.example.actions.read).click();
+  await expect(page).toHaveURL(/#story=own/);
+  await expect(page.getByText(en.stage.wipedDisk)).toBeVisible();
+  await button(page, en.pages.story.takeOver).click();
+  // The default latency, which Take over restores, doesn't get a sign of its own.
+  await expect(page.locator('.network-sign')).toHaveText([en.stage.wipedDisk]);
+});
+
 test('a copied link opens at the violation, whose caveat a phone shows without scrolling', async ({
   page,
   context,

@@ -2,7 +2,7 @@ import { DIALOG_TEXTS, useLocalizedResource, useTexts } from '../i18n';
 import { unnamedRuleOf } from '../steps/step-stage';
 import { type WarnedStep, withLuck } from '../steps/step-warning';
 import { useAppState } from '../store';
-import { ImpossibleStartNote } from './ImpossibleStartNote';
+import { RunCaveat } from './RunCaveat';
 
 /** The names of rules, such as the disabled ones; null while they load, or if there are no rules. */
 export function useRuleNames(rules: readonly string[]): readonly string[] | null {
@@ -26,7 +26,7 @@ export function DisabledRulesNote({ className, step = {} }: DisabledRulesNotePro
   // The names of other protocols' rules are in a catalog that loads on demand.
   const names = useRuleNames(isRaft ? [] : off);
   const words = useLocalizedResource(isRaft || off.length === 0 ? null : DIALOG_TEXTS).data;
-  if (off.length === 0) return <ImpossibleStartNote className={className} step={step} />;
+  if (off.length === 0) return <RunCaveat className={className} step={step} />;
   const named = isRaft
     ? withLuck(stage.rulesOff(off), step, stage)
     : names === null

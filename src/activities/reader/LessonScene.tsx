@@ -10,6 +10,7 @@ import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
+import { mayWarn } from '../../steps/step-warning';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { MAX_WORD_LENGTH } from '../../store/stored-keys';
 import { announceRef } from '../../ui/announcer';
@@ -98,7 +99,7 @@ export function LessonScene(props: LessonSceneProps) {
           />
         )}
       </section>
-      {player.steps.some(({ run, hasImpossibleStart }) => run.config.options.off.length > 0 || hasImpossibleStart) && (
+      {player.steps.some(mayWarn) && (
         <div className="tour__rules">
           <DisabledRulesNote className="tour__off" step={step} />
         </div>

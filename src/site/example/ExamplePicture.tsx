@@ -35,8 +35,8 @@ import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon, onSingleClick } from '../../ui';
 import { announceChangesRef } from '../../ui/announcer';
 import { useLatest } from '../../ui/useLatest';
-import { ImpossibleStartNote } from '../../views/ImpossibleStartNote';
 import { LiveStage } from '../../views/LiveStage';
+import { RunCaveat } from '../../views/RunCaveat';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { Happenings } from './Happenings';
@@ -300,7 +300,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
         {isAsking ? null : <CurrentViolationBadge brief />}
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
         {isOutdated || isAsking || detour !== null ? null : (
-          <ImpossibleStartNote
+          <RunCaveat
             className="example__caveat"
             step={{ hasImpossibleStart: impossible !== null || scenario.hasImpossibleStart }}
           />

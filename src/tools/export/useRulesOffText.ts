@@ -3,7 +3,7 @@ import type { Trace } from '../../engine/trace/trace-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { caveatOf } from '../../steps/step-warning';
 import { latestViolationAt } from '../../store';
-import { useImpossibleStart } from '../../views/ImpossibleStartNote';
+import { useImpossibleStart } from '../../views/RunCaveat';
 
 /**
  * Returns a function that names every rule that has been off, or else gives the run's caveat, so that no export is

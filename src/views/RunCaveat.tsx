@@ -32,14 +32,14 @@ export function useImpossibleStart(mayBeOurs = false): boolean {
   return Boolean(initial && verdicts.get(initial));
 }
 
-interface ImpossibleStartNoteProps {
+interface RunCaveatProps {
   readonly className: string;
   /** The step of a lesson or an exercise. The sandbox has none. */
   readonly step?: WarnedStep;
 }
 
 /** Says so if the run's start is impossible, or if a wiped disk broke safety. The note is quiet unless safety has been violated. */
-export function ImpossibleStartNote({ className, step }: ImpossibleStartNoteProps) {
+export function RunCaveat({ className, step }: RunCaveatProps) {
   const { stage } = useTexts();
   const broken = useLatestViolation();
   const hasImpossibleStart = useImpossibleStart(step !== undefined) || step?.hasImpossibleStart;
