@@ -10,9 +10,8 @@ import { entryAtIndex } from '../logs/log-lookup';
 import { faded } from '../marks/blend-marks';
 import { firstThatFits } from '../marks/fit-text';
 import { textMark } from '../marks/label';
-import { boxOfDisc } from '../marks/mark-box';
 import { type EntryMark, LAYER, type Mark } from '../marks/mark-types';
-import { MIN_FONT } from '../marks/sizes';
+import { crownHeight, MIN_FONT } from '../marks/sizes';
 import { boxAround, boxesOverlap, estimateTextWidth, mix } from '../primitives/geometry';
 import type { LogsLayout } from '../stage/layout/stage-layout';
 import { SAME_EVENT } from '../stage/scene/labeled-changes';
@@ -220,15 +219,16 @@ function placesBeside(
   const strips = logs?.table?.strips;
   const limit = Math.min(viewBox.x + viewBox.width, strips?.width ? strips.left - slack + sizes.strip / 4 : Infinity);
   const [first, last] = [cells[0], cells[cells.length - 1]];
+  const crown = crownHeight(layout.r);
+  const obstacles = servers.flatMap(({ id, role }) => {
+    const seat = layout.seats[id - 1];
+    const disc = boxAround(seat, 1.8 * layout.r);
+    return role === 'follower' ? disc : [disc, boxAround({ x: seat.x, y: seat.y - layout.r - crown / 2 }, crown)];
+  });
   return (view.subject === undefined ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
     const half = estimateTextWidth(text, font) / 2;
     const xs = [last.x + last.width / 2 + 2 * MARGIN + half, first.x - first.width / 2 - 2.6 * MARGIN - half];
-    const isFree = (x: number) =>
-      servers.every(({ id, role }) => {
-        const seat = layout.seats[id - 1];
-        const box = role === 'follower' ? boxAround(seat, 1.8 * layout.r) : boxOfDisc(seat, layout.r);
-        return !boxesOverlap(boxAround({ x, y }, 2 * half, font), box);
-      });
+    const isFree = (x: number) => obstacles.every((box) => !boxesOverlap(boxAround({ x, y }, 2 * half, font), box));
     const beside = xs.flatMap((x) =>
       x - half >= viewBox.x && x + half <= limit && isFree(x) ? { text, font, x, y } : [],
     );

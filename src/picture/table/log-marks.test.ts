@@ -4,7 +4,7 @@ import { stepsOfFigure } from '../../figure/figure-content';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { stillOfStep } from '../../steps/step-stage';
 import { boxOfMark } from '../marks/mark-box';
-import { boxesOverlap } from '../primitives/geometry';
+import { crownHeight } from '../marks/sizes';
 import { stagePicture } from '../stage/stage-picture';
 
 /** The marks of a scenario's last step, in rows. */
@@ -33,11 +33,10 @@ test('entries below another term’s label get their own, even past a shorter ro
 test('the label of a lost entry keeps clear of the next row’s crown', () => {
   const story = ['S1: 1 2 |', 'S2: 1 2', 'S3: 1 3', 'crash S1', 'elect S3', '> Repair.', 'S3 sends heartbeats'];
   const marks = marksOf(story, { width: 358, height: 232 });
-  const [label, ...servers] = [
-    marks.find(({ key }) => key === 'deleted 2') ?? expect.fail(),
-    ...marks.filter(({ type }) => type === 'server'),
-  ].flatMap((mark) => boxOfMark(mark) ?? []);
-  expect(servers.map((server) => boxesOverlap(label, server))).toEqual([false, false, false]);
+  const label = marks.find(({ key }) => key === 'deleted 2') ?? expect.fail();
+  const leader = marks.filter((mark) => mark.type === 'server').find(({ look }) => look === 'leader') ?? expect.fail();
+  expect(label).toMatchObject({ text: 'committed but lost' });
+  expect(boxOfMark(label)?.x).toBeGreaterThan(leader.x + crownHeight(leader.r) / 2);
 });
 
 test('a deleted entry without a command goes by its term', () => {
