@@ -1,7 +1,6 @@
 /** Converts a compiled lesson into steps to play. */
 import type { CompiledScenario, Lesson, ScenarioStep, ScenarioView } from '../engine/scenario-text';
 import { subjectOfStep } from '../engine/scenario-text/compile/step-subject';
-import { isLuckyScene } from '../engine/scenario-text/lesson-notes';
 import type { Run } from '../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';
@@ -18,8 +17,7 @@ export interface TextStep extends Step {
   /** The line number of the step's `>` or `?`, or null for a scene's opening or a live figure's step. */
   readonly line: number | null;
   readonly isSkipped?: true;
-  /** Whether the scene runs without fsync and stays safe only because a disk finishes in time. */
-  readonly isLucky?: boolean;
+  readonly isLucky?: CompiledScenario['isLucky'];
 }
 
 interface TellingOptions {
@@ -41,7 +39,6 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
     hasHues || lesson.scenes.some(({ steps }) => steps.some(({ view }) => !view.hidden.includes('terms')));
   const shared = { words, wording: stageWordingOf(voice), keepsHues };
   const scenes = lesson.scenes.filter(({ isSecondCase }) => !isSecondCase);
-  const lucky = scenes.filter(isLuckyScene);
   const all = scenes.flatMap(({ steps }) => steps);
   const [asksForWord] = scenes.flatMap(({ run, steps }) =>
     steps.filter(({ invites }, i) => invites === 'write' && writesWord(run, steps[i + 1], lesson.word)),
@@ -65,7 +62,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
       voice,
       hidesRules: asksFrom(scene, i),
       hasImpossibleStart: scene.hasImpossibleStart,
-      isLucky: lucky.includes(scene),
+      isLucky: scene.isLucky,
       number,
       line,
       part,
@@ -122,7 +119,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
       teaching: written[0]?.teaching,
       hidesRules: asksFrom(scene, 0),
       hasImpossibleStart: scene.hasImpossibleStart,
-      isLucky: lucky.includes(scene),
+      isLucky: scene.isLucky,
       id: place === 0 ? '0' : `${place + 1}-scene`,
       time: start,
       sentence: plainSentence(title ?? lesson.title ?? ''),

@@ -124,7 +124,6 @@ export const isAboutDisks = ({ type }: ReadingNote): boolean => type === 'disksF
 const notesOfScene = ({ notes, run, end }: CompiledScenario): ReadingNote[] =>
   notes.filter((note) => !isAboutDisks(note) || findViolations(run, end).length === 0);
 
-/** Whether a scene without fsync stays safe only because a disk finishes in time. */
 export const isLuckyScene = (scene: CompiledScenario): boolean => notesOfScene(scene).some(isAboutDisks);
 
 /** The notes for all scenes, in line order. The engine doesn't know the chapters, so the caller passes them in. */

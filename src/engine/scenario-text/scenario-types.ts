@@ -339,6 +339,8 @@ export interface CompiledScenario
   readonly run: Run;
   /** Set if Raft can't reach the scene's table. */
   readonly hasImpossibleStart?: true;
+  /** Set if the scene runs without fsync and stays safe only because a disk finishes in time. */
+  readonly isLucky?: true;
   /**
    * Whether the scenario gives exact times or has a `wait until` line, so that the clock and the timers' values matter.
    */

@@ -3,6 +3,7 @@ import { hasImpossibleStart } from '../../log-questions/impossible-start';
 import { diskWithout, stateWithout } from '../../protocols/raft/without-rule';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
+import { isLuckyScene } from '../lesson-notes';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
 import { hasPuzzle, linesOf, readLesson } from '../parse/parse-lesson';
 import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
@@ -97,6 +98,7 @@ function lessonOf(typed: string, requested: CompilerVersion): Lesson {
       const compiled = compileScene(scene, steps, recorder);
       events += recorder.cluster.transitions;
       atLine(scene.line, () => withinLimit('events', events));
+      if (isLuckyScene(compiled)) return { ...compiled, isLucky: true };
       return hasImpossibleStart(compiled.run, scene.table) ? { ...compiled, hasImpossibleStart: true } : compiled;
     }),
   );
