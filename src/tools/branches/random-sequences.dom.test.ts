@@ -162,7 +162,9 @@ function checkTemporaryBranches(tab: FakeTab, reader: Reader, step: StepName): v
 function screenOf(tab: FakeTab) {
   const runs = tab.compared();
   expect(runs !== null, 'an open comparison has two runs to show').toBe(isComparing(tab));
-  return { own: linkOf(tab.session), sides: runs?.traces.map(linkOf), story: runs?.nearMiss, contrast: runs?.contrast };
+  // A trace isn't rebuilt when only the bookmarks change.
+  const sides = runs?.traces.map(({ run }) => linkOf({ run: { ...run, bookmarks: undefined } }));
+  return { own: linkOf(tab.session), sides, story: runs?.nearMiss, contrast: runs?.contrast };
 }
 
 /** A comparison with a branch has no link, so the new tab also gets this one's sessionStorage in that case. */
