@@ -58,7 +58,15 @@ const MARKS: { readonly [Type in RunHarm['type']]: Marker<Extract<RunHarm, { typ
     wrongServers: frame.servers[leader - 1].term === transitionAt(trace, at)?.after?.currentTerm ? [leader] : [],
   }),
   twoLeaders: (harm, trace, frame) => ({ wrongServers: shownBy(harm, trace, frame).servers }),
-  missingEntry: (harm, trace, frame) => cells(shownBy(harm, trace, frame)),
+  missingEntry: (harm, trace, frame) => {
+    const shown = shownBy(harm, trace, frame);
+    if (shown.servers.length > 0) return cells(shown);
+    // The leader may step down before the scene ends, with its log still as it was.
+    const { leader, index, at } = harm;
+    const log = transitionAt(trace, at)?.after?.log;
+    const { term, index: last } = frame.servers[leader - 1].log;
+    return log?.term === term && log.index === last ? cells({ servers: [leader], index }) : {};
+  },
   violation: (harm, trace, frame) => ({ wrongServers: shownBy(harm, trace, frame).servers }),
   differentCommands: ({ server, other, index }, _, frame) => {
     if (other === null) return cells({ servers: [server], index });
