@@ -1,6 +1,6 @@
 /** Looks for a small piece of bad luck that would have made a run depend on a rule. */
 import { isRuleOn } from '../../engine/protocols/rule-state';
-import { MILLISECOND, type Microseconds } from '../../engine/sim';
+import { lastActionTime, MILLISECOND, type Microseconds } from '../../engine/sim';
 import { hostsWithElectionTimer } from '../../engine/sim/election-timer-actions';
 import {
   formatLuck,
@@ -46,7 +46,7 @@ export function* findNearMiss(trace: RaftTrace, until: Microseconds): Generator<
       const [own, harm] = harms;
       const isProven = own === null && decisions.every((one) => one !== null && one.at > mishaps[0].at);
       if (isProven && harm !== null && harm.type !== 'violation' && runs.nearMiss.type === type)
-        if (mishaps.every((one) => isAlike(runs.traces as RaftTrace[], one)))
+        if (mishaps.every((one) => isAlike(runs.traces as RaftTrace[], one) && isPrompt(runs.traces, one)))
           return { rule, luck, story: runs.nearMiss, harm };
       yield null;
     }
@@ -61,6 +61,15 @@ function isAlike(traces: readonly RaftTrace[], { at }: Mishap): boolean {
   );
   return String(one) === String(other);
 }
+
+/** Whether a timeout happens when it's meant to in both runs. A server that's writing to disk handles it afterward. */
+const isPrompt = (traces: readonly Trace[], { type, server, at }: Mishap): boolean =>
+  type !== 'timeout' ||
+  traces.every((trace) =>
+    transitionsBetween(trace, at, at + MILLISECOND / 10).some(
+      (one) => one.kind === 'electionTimeout' && one.server === server,
+    ),
+  );
 
 type Candidates = (trace: RaftTrace, until: Microseconds) => Iterable<readonly Mishap[]>;
 
@@ -104,6 +113,7 @@ function* timeoutsOf(trace: RaftTrace, server: number, back: Microseconds) {
   // committed yet, only the last moment before the server catches up is late enough.
   const times = [back + Math.ceil(min / 2), back + 2, ...(next ? [Math.max(back + 2, next.at - 100)] : [])];
   for (const [i, time] of times.entries()) {
+    if (time >= hosts[server - 1].electionAt) continue;
     const first = mishap(trace, 'timeout', server, time);
     const again = first.at + MILLISECOND + (i === 0 ? 2 * max : 0);
     yield isOutdated ? [first, mishap(trace, 'timeout', server, again)] : [first];
@@ -121,6 +131,18 @@ function* missedWrites(trace: RaftTrace, until: Microseconds) {
     const sent = Math.max(left + 1, at - 5 * clusterAt(trace, at).network.quality.latency.max);
     const write = mishap(trace, 'write', ableLeaderOf(frameAt(trace, sent))?.id ?? server, sent);
     for (const timeouts of timeoutsOf(trace, server, at)) yield [write, ...timeouts];
+  }
+}
+
+/** A server that the reader left crashed restarts and times out. If it isn't behind, it first misses a write. */
+function* restarts(trace: RaftTrace) {
+  const acted = lastActionTime(trace.run);
+  const { hosts, network } = clusterAt(trace, acted);
+  const leader = ableLeaderOf(frameAt(trace, acted))?.id;
+  for (const { id } of hosts.filter(({ status }) => status === 'crashed')) {
+    const restart = mishap(trace, 'restart', id, acted + 5 * network.quality.latency.max);
+    for (const writes of leader ? [[], [mishap(trace, 'write', leader, acted + MILLISECOND)]] : [[]])
+      for (const timeouts of timeoutsOf(trace, id, restart.at)) yield [...writes, restart, ...timeouts];
   }
 }
 
@@ -148,8 +170,11 @@ function* timeoutsWhileCutOff(trace: RaftTrace, until: Microseconds) {
     const [one, ...others] = hostsWithElectionTimer(clusterAt(trace, at))
       .map(({ id }) => id)
       .filter((id) => reachesMajority(frame, frame.servers[id - 1]));
-    const first = mishap(trace, 'timeout', one, at);
-    for (const other of others) yield [first, mishap(trace, 'timeout', other, first.at + 1)];
+    // One of them may be writing to disk at first.
+    for (const time of [at, at + 2 * MILLISECOND]) {
+      const first = mishap(trace, 'timeout', one, time);
+      for (const other of others) yield [first, mishap(trace, 'timeout', other, first.at + 1)];
+    }
   }
 }
 
@@ -160,4 +185,5 @@ const KINDS: readonly (readonly [LuckStory['type'], Candidates])[] = [
   ['tie', ties],
   ['blip', timeoutsWhileCutOff],
   ['absent', missedWrites],
+  ['down', restarts],
 ];

@@ -79,6 +79,11 @@ const missesWrite: Check = (all, id, twice) =>
       cellsOf(server.log).some(({ text, request }) => text.includes('←') && !own.includes(request)),
     );
   });
+const restarts = onlyWithLuck((all, { run }, id) =>
+  run.actions.some(({ at, action }) => at >= startOf(all).at && action.type === 'restart' && action.server === +id),
+);
+const restartsBehind: Check = (all, id, twice) => restarts(all, id) && timesOutBehind(all, id, twice);
+const restartsWithoutWrite: Check = (all, id, twice) => restarts(all, id) && missesWrite(all, id, twice);
 const writeArrives = onlyWithLuck((_, record, id) => writesToCutOffLeader(record, +id).length > 0);
 
 const FACTS: readonly (readonly [string, Check])[] = [
@@ -119,7 +124,19 @@ const FACTS: readonly (readonly [string, Check])[] = [
       );
       const { hosts } = clusterBefore(all.own, startOf(all));
       const wasAway = hosts[+id - 1].status !== 'up' || !hasMajority(clusterBefore(all.own, startOf(all)), +id);
-      return wasAway && back !== undefined && !isBehind(clusterBefore(all.own, back), +id);
+      if (!wasAway || back === undefined) return false;
+      // Whatever it's behind by has to have been sent while it was away, and to arrive on the first try.
+      const cluster = clusterBefore(all.own, back);
+      const arrival = all.own.transitions.find(
+        ({ flight }) =>
+          flight?.packet.type === 'AppendEntries' &&
+          flight.packet.to === +id &&
+          flight.packet.entries.length > 0 &&
+          flight.packet.prevLogIndex + flight.packet.entries.length > logOf(cluster, +id).index,
+      );
+      const { log } =
+        arrival?.kind === 'deliver' && (arrival.flight?.sentAt ?? 0) < back.at ? (arrival.after ?? {}) : {};
+      return cluster.hosts.every(({ server }) => !isOlder(log ?? logOf(cluster, +id), server.log));
     },
   ],
   [
@@ -148,39 +165,30 @@ const FACTS: readonly (readonly [string, Check])[] = [
       );
     },
   ],
+  [
+    'In your run, S# stayed down',
+    (all, id) =>
+      [startOf(all), ...all.own.transitions.slice(-1)].every(
+        (time) => clusterBefore(all.own, time).hosts[+id - 1].status === 'crashed',
+      ),
+  ],
+  ['What if S# had restarted and timed out( twice)? before catching up', restartsBehind],
+  ['What if S# had missed a write, restarted, and timed out( twice)?', restartsWithoutWrite],
   ['What if S# and S# had timed out together', together],
   ['What if S# had timed out( twice)? before catching up', timesOutBehind],
   ['What if S# had missed a write and then timed out( twice)?', missesWrite],
   ['What if a write had reached S# while it was cut off', writeArrives],
 ];
 
-/** The servers that a condition leaves unnamed are the ones in the sentence before it. */
-const CONDITIONS: readonly (readonly [string, (servers: string[]) => Check])[] = [
-  [
-    'they had timed out together',
-    ([a, b]) =>
-      (all) =>
-        together(all, a, b),
-  ],
-  ['S# and S# had timed out together', () => together],
-  [
-    'it had timed out( twice)? first',
-    ([id]) =>
-      (all, twice) =>
-        timesOutBehind(all, id, twice),
-  ],
-  [
-    'it had missed a write and then timed out( twice)?',
-    ([id]) =>
-      (all, twice) =>
-        missesWrite(all, id, twice),
-  ],
-  [
-    'one had',
-    ([id]) =>
-      (all) =>
-        writeArrives(all, id),
-  ],
+/** Each condition, with how many servers it leaves unnamed. Those are the ones in the sentence before it. */
+const CONDITIONS: readonly (readonly [string, Check, number])[] = [
+  ['they had timed out together', together, 2],
+  ['S# and S# had timed out together', together, 0],
+  ['it had timed out( twice)? first', timesOutBehind, 1],
+  ['it had missed a write and then timed out( twice)?', missesWrite, 1],
+  ['it had restarted and timed out( twice)? before catching up', restartsBehind, 1],
+  ['it had missed a write, restarted, and timed out( twice)?', restartsWithoutWrite, 1],
+  ['one had', writeArrives, 1],
 ];
 
 const SWITCHES: Readonly<Record<string, string>> = {
@@ -211,9 +219,9 @@ const partsOf = (pattern: string, text: string) =>
 export function falseNearMissSentences(text: string, all: NearMissRecords): string[] {
   const sentences = text.split(/[.?](?: |$)/).filter(Boolean);
   return sentences.filter((sentence, i) => {
-    const holds = (pattern: string, check: Check, part: string) => {
+    const holds = (pattern: string, check: Check, part: string, unnamed: readonly string[] = []) => {
       const parts = partsOf(pattern, part);
-      return parts !== undefined && check(all, ...parts);
+      return parts !== undefined && check(all, ...unnamed, ...parts);
     };
     const [condition, rule, harm] = partsOf('If (.+), (.+) is what would have prevented (.+)', sentence) ?? [];
     if (condition === undefined) return !FACTS.some(([pattern, check]) => holds(pattern, check, sentence));
@@ -225,7 +233,7 @@ export function falseNearMissSentences(text: string, all: NearMissRecords): stri
     return !(
       isOnlyDifference &&
       isPrevented &&
-      CONDITIONS.some(([pattern, check]) => holds(pattern, check(servers), condition))
+      CONDITIONS.some(([pattern, check, count]) => holds(pattern, check, condition, servers.slice(0, count)))
     );
   });
 }

@@ -20,9 +20,11 @@ const COMMON: readonly (readonly Click[])[] = [
   ['crash follower', 'Write', 'Restart'],
   ['isolate leader', 'Heal'],
   ['Partition', 'Heal'],
+  ['crash follower'],
+  ['crash follower', 'Write'],
 ];
 
-describe.each(COMMON.map((clicks) => ({ clicks })))('after $clicks', ({ clicks }) => {
+describe.each(COMMON.map((clicks) => [clicks.join(', '), clicks] as const))('after %s', (_, clicks) => {
   const cases = [3, 5].flatMap((servers) => [1500, 4000, 12_000].map((pause) => [servers, pause]));
   test.each(sampleUnlessFull(cases, 1))(
     'with %i servers and %i ms pauses, Rules names a rule',
@@ -37,6 +39,13 @@ describe.each(COMMON.map((clicks) => ({ clicks })))('after $clicks', ({ clicks }
     },
   );
 });
+
+test.each([
+  ['the follower is back before the reader’s write reaches it', 'AYBiohBzYzES_GAoo6YAUks'],
+  ['the follower times out by itself just after it’s back', 'AYBofhBUWD4uSuBNuQ'],
+  ['a disk write would delay one of two timeouts', 'AVSCgFJ2riLO4qQ'],
+  ['the leader with the missing entry steps down right away', 'AUu5AEjXTocQ8x1g0jc'],
+])('there’s a true near miss when %s', (_, link) => expect(checkRulesPanel(runOf(link)).nearMiss).not.toBeNull());
 
 test('a plain write has no near miss', async () => {
   expect(rulesOf(await clickedRun(['Write'], 1, 4000))).toMatchObject({ needed: [], nearMiss: null });
@@ -53,6 +62,7 @@ const LINKS = {
   tie: ['AUH0EDPWogCbOg', 'voteTwice', 't2at432.241'],
   behind: ['AUD6kHTDf8YCiWWBSkm1gQ', 'noElectionRestriction', 't2at1328.002-t2at1329.002'],
   absent: ['AUD6kFRW8OZJYGl6', 'noElectionRestriction', 'w2at981-t4at1086'],
+  down: ['AYBiohA0PMS8WQ', 'noElectionRestriction', 'w3at244-r5at343-t5at348'],
   cutOff: ['AUD6kFPnfxNTYMiY', 'countSentAsAcked', 'w2at624'],
   blip: ['AUD6kFJ2bgjWcCk-', 'voteTwice', 't1at214.004-t5at214.005'],
 } as const;
@@ -74,6 +84,7 @@ test('a link’s bad luck always adds the same actions, however far the run has 
       "tie AUH0EEjVuECPC0MgbPE twoLeaders",
       "behind AUD6kKhygZj4wFE7NdcHMYHkgABZAfOyG54 missingEntry",
       "absent AUD6kJPneHcvxgIZYywRsNzD lostWrite",
+      "down AYBiohCR-9iB8YCGuqMRwC8z lostWrite",
       "cutOff AUD6kHPnfxIB8YCGalw6xg lostWrite",
       "blip AUD6kIF__1D9OCM2A5__JA7AhEU twoLeaders",
     ]
@@ -92,6 +103,9 @@ test.each([
   't2at9999999',
   'w1at400',
   't2at500-t2at400',
+  'r5at500',
+  'r2at600-t2at605',
+  'r5at600-t2at605',
 ])('the bad luck “%s” doesn’t fit a run in which S5 crashes and S3 takes over', (luck) =>
   expect(compared(LINKS.tie[0], 'voteTwice', luck)).toBeNull(),
 );

@@ -10,9 +10,11 @@ import type { RaftTrace, Trace } from '../trace-types';
 import { aftermathOf, timeoutAt } from './replay';
 import { type OtherRun, withSharedActions } from './shared-actions';
 
-/** The server's election timer runs out, or a client sends it a write. */
+const MISHAP_TYPES = ['timeout', 'write', 'restart'] as const;
+
+/** The server's election timer runs out, a client sends it a write, or it restarts. */
 export interface Mishap {
-  readonly type: 'timeout' | 'write';
+  readonly type: (typeof MISHAP_TYPES)[number];
   readonly server: ServerId;
   readonly at: Microseconds;
 }
@@ -24,10 +26,11 @@ export const formatLuck = (mishaps: readonly Mishap[]): string =>
 export function parseLuck(text: string): Mishap[] | null {
   const mishaps: Mishap[] = [];
   for (const part of text.split('-')) {
-    const [, letter, server, time = ''] = /^([tw])([1-9])at(.+)$/.exec(part) ?? [];
+    const [, letter, server, time = ''] = /^(.)([1-9])at(.+)$/.exec(part) ?? [];
     const at = parseLinkTime(time);
-    if (at === null || at <= (mishaps.at(-1)?.at ?? 0)) return null;
-    mishaps.push({ type: letter === 't' ? 'timeout' : 'write', server: Number(server), at });
+    const type = MISHAP_TYPES.find((one) => one[0] === letter);
+    if (type === undefined || at === null || at <= (mishaps.at(-1)?.at ?? 0)) return null;
+    mishaps.push({ type, server: Number(server), at });
   }
   return mishaps;
 }
@@ -48,9 +51,9 @@ export function withBadLuck(trace: RaftTrace, mishaps: readonly Mishap[]): Other
   const added = mishaps.map(({ type, server, at }): { at: Microseconds; action: Action } => ({
     at,
     action:
-      type === 'timeout'
-        ? { type: 'expireTimer', server }
-        : { type: 'clientRequest', client: 1, operation: unluckyWrite(run), to: server, once: true },
+      type === 'write'
+        ? { type: 'clientRequest', client: 1, operation: unluckyWrite(run), to: server, once: true }
+        : { type: type === 'timeout' ? 'expireTimer' : type, server },
   }));
   const all = [...run.actions, ...added].sort((a, b) => a.at - b.at);
   const next = all.indexOf(added[0]) + 1;
@@ -65,6 +68,8 @@ export interface LuckFacts {
   behind: { readonly timeouts: number };
   /** The server missed nothing while it was away. With bad luck, it misses a write and times out when it's back. */
   absent: { readonly timeouts: number };
+  /** The server stayed down. With bad luck, it restarts and times out, and first misses a write if it isn't behind. */
+  down: { readonly timeouts: number; readonly missesWrite: boolean };
   /** The server was a leader without a majority, and got no writes. With bad luck, it gets one. */
   cutOff: object;
   /** `leader` was cut off too briefly for anyone to time out. With bad luck, the server and `rival` both do. */
@@ -80,6 +85,7 @@ export const TESTED_RULES = {
   tie: 'voteTwice',
   behind: 'noElectionRestriction',
   absent: 'noElectionRestriction',
+  down: 'noElectionRestriction',
   cutOff: 'countSentAsAcked',
   blip: 'voteTwice',
 } as const satisfies Record<LuckStory['type'], string>;
@@ -94,6 +100,7 @@ export function storyOf(trace: RaftTrace, mishaps: readonly Mishap[]): LuckStory
   if ((config.groups ?? 1) > 1 || last.at > endOf(trace)) return null;
   if (!mishaps.every((one) => isFree(one) && one.server <= clusterAt(trace, one.at).hosts.length)) return null;
   const timeouts = mishaps.slice(first.type === 'write' ? 1 : 0);
+  if (mishaps.some(({ type }) => type === 'restart')) return downOf(trace, first, timeouts);
   if (timeouts.length === 0) return isCutOffAndIdle(trace, first) ? { type: 'cutOff', server: first.server } : null;
   if (mishaps.length === 2 && first.type === 'timeout' && first.server !== last.server)
     return blipOf(trace, first, last);
@@ -113,6 +120,23 @@ export function storyOf(trace: RaftTrace, mishaps: readonly Mishap[]): LuckStory
   );
   return { type: 'tie', server, rival: rival.server, left: electionAt - rival.at, hasWon };
 }
+
+function downOf(trace: RaftTrace, first: Mishap, [restart, ...timeouts]: readonly Mishap[]): LuckStory | null {
+  const { server } = restart;
+  const isOwnTimeout = (one: Mishap) => one.type === 'timeout' && one.server === server;
+  if (restart.type !== 'restart' || ![1, 2].includes(timeouts.length) || !timeouts.every(isOwnTimeout)) return null;
+  const { status, server: state } = clusterAt(trace, first.at).hosts[server - 1];
+  if (status !== 'crashed' || first.at < lastActionTime(trace.run)) return null;
+  const missesWrite = first.type === 'write';
+  const fits = missesWrite
+    ? ableLeaderOf(frameAt(trace, first.at))?.id === first.server
+    : !isLevelAt(trace, state.log, first.at);
+  return fits ? { type: 'down', server, timeouts: timeouts.length, missesWrite } : null;
+}
+
+/** Whether a log is as up to date as every server's. */
+const isLevelAt = (trace: RaftTrace, { term, index }: Log, time: Microseconds): boolean =>
+  clusterAt(trace, time).hosts.every(({ server }) => isUpToDate(term, index, server.log));
 
 function blipOf(trace: RaftTrace, first: Mishap, second: Mishap): LuckStory | null {
   const frame = frameAt(trace, first.at);
@@ -151,12 +175,17 @@ function catchesUpInTime(trace: RaftTrace, timeout: Mishap): boolean {
   return !hasCaughtUp(logs[timeout.server - 1]) && next?.kind === 'deliver';
 }
 
-function missedNothing(trace: RaftTrace, write: Mishap, timeout: Mishap): boolean {
+/** An entry that's still on its way to the server hasn't been missed, unless an earlier copy was lost. */
+function missedNothing(trace: RaftTrace, write: Mishap, { server, at }: Mishap): boolean {
   const frame = frameAt(trace, write.at);
-  const isAway = !isUp(frame.servers[timeout.server - 1]) || !talksTo(frame, write.server, timeout.server);
-  const { log } = frame.servers[timeout.server - 1];
-  const isLevel = clusterAt(trace, timeout.at - 1).hosts.every(({ server }) =>
-    isUpToDate(log.term, log.index, server.log),
+  const absent = frame.servers[server - 1];
+  const isAway = !isUp(absent) || !(talksTo(frame, write.server, server) || reachesMajority(frame, absent));
+  const { log } = absent;
+  const next = transitionsBetween(trace, write.at, endOf(trace)).find(
+    ({ flight }) =>
+      flight?.packet.type === 'AppendEntries' && flight.packet.to === server && flight.packet.entries.length > 0,
   );
-  return isAway && isLevel && ableLeaderOf(frame)?.id === write.server;
+  const isOnItsWay =
+    next?.after && next.at > at && isLevelAt(trace, log, write.at) && isLevelAt(trace, next.after.log, at - 1);
+  return isAway && (isLevelAt(trace, log, at - 1) || Boolean(isOnItsWay)) && ableLeaderOf(frame)?.id === write.server;
 }

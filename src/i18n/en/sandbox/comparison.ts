@@ -177,6 +177,16 @@ const luck: LuckTexts = {
     ifNot: `If it had missed a write and then ${timedOut(timeouts)}`,
     whatIf: `What if ${id} had missed a write and then ${timedOut(timeouts)}?`,
   }),
+  down: (id, { timeouts, missesWrite }) => {
+    const mishaps = missesWrite
+      ? `missed a write, restarted, and ${timedOut(timeouts)}`
+      : `restarted and ${timedOut(timeouts)} before catching up`;
+    return {
+      really: `In your run, ${id} stayed down.`,
+      ifNot: `If it had ${mishaps}`,
+      whatIf: `What if ${id} had ${mishaps}?`,
+    };
+  },
   blip: (id, { rival, leader }) => ({
     really: `In your run, ${server(leader)} had its majority back before any follower timed out.`,
     ifNot: `If ${server(rival)} and ${id} had timed out together`,

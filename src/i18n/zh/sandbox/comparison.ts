@@ -134,6 +134,14 @@ const luck: LuckTexts = {
     ifNot: `假如它错过一次写入，回来后又${timedOut(timeouts)}`,
     whatIf: `假如 ${id} 错过一次写入，回来后又${timedOut(timeouts)}呢？`,
   }),
+  down: (id, { timeouts, missesWrite }) => {
+    const mishaps = `${missesWrite ? '错过一次写入，重启后又' : '重启后还没追上就'}${timedOut(timeouts)}`;
+    return {
+      really: `在你的运行里，${id} 宕机后一直没有重启。`,
+      ifNot: `假如它${mishaps}`,
+      whatIf: `假如 ${id} ${mishaps}呢？`,
+    };
+  },
   blip: (id, { rival, leader }) => ({
     really: `在你的运行里，还没有跟随者超时，${server(leader)} 就重新联系上了多数派。`,
     ifNot: `假如 ${server(rival)} 和 ${id} 同时超时`,
