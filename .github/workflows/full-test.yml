@@ -38,7 +38,7 @@ jobs:
       - &node
         uses: actions/setup-node@v7
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
       - run: npm ci
       - run: npm run ${{ matrix.script }}

@@ -66,8 +66,8 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          # Node 24 comes with an npm that supports trusted publishing.
-          node-version: 24
+          # Node 26 comes with an npm that supports trusted publishing.
+          node-version: 26
           registry-url: https://registry.npmjs.org
       - run: npm ci
       # npm checks that this URL matches the repository that built the package.
