@@ -51,13 +51,15 @@ export function shortServerNotes({ notes }: Pick<ChallengeInstance, 'notes'>): r
 /** The number in each server's note, in milliseconds; null for a server that has no note. */
 export function serverNoteValues(
   notes: ChallengeServerAnnotation | undefined,
-  { servers }: Frame,
+  { servers, time }: Frame,
 ): readonly (number | null)[] {
   if (notes === undefined) return [];
   if (notes.type === 'roundTrips') return notes.values;
-  return servers.map(({ timer, role }) =>
-    timer?.kind === 'election' && role === 'follower' ? Math.round(timer.remaining / 1000) : null,
-  );
+  const { forced } = notes;
+  return servers.map(({ id, timer, role }) => {
+    if (timer?.kind !== 'election' || role !== 'follower') return null;
+    return Math.round((forced?.server === id && time < forced.at ? forced.at - time : timer.remaining) / MILLISECOND);
+  });
 }
 
 /** Lists the servers' notes, for when they don't fit on the stage. */

@@ -121,8 +121,8 @@ export type AnswerChoice =
     };
 
 export type ChallengeServerAnnotation =
-  /** The time left on each election timer. */
-  | { readonly type: 'timers' }
+  /** The time left on each election timer. `forced` is a timeout that the run brings on early. */
+  | { readonly type: 'timers'; readonly forced?: { readonly server: number; readonly at: number } }
   /** The round-trip time to each server in milliseconds, or null to show none. Index 0 is S1. */
   | { readonly type: 'roundTrips'; readonly values: readonly (number | null)[] };
 

@@ -206,7 +206,7 @@ export const shortLogCandidateChallenge: Challenge = {
       rule: 'refuseStaleLog',
       change: raftRunForkedWithAction(run, instant, act.expireTimer(holder)),
       // If the candidate loses, the timers decide which server becomes the leader.
-      notes: { type: 'timers' },
+      notes: { type: 'timers', forced: { server: stale, at: ms(275) } },
     };
   },
 };
