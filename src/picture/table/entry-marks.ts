@@ -1,5 +1,6 @@
 /** Draws one log entry, with its term's color, its commit status, and as much text as fits. */
 import type { Entry } from '../../engine/cluster-model';
+import { frameAt } from '../../engine/trace/frame-at';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { isContradicted } from '../logs/committed-entries';
 import { entryAtIndex, entryStorageStatus } from '../logs/log-lookup';
@@ -10,6 +11,15 @@ import { estimateTextWidth, type Point, type Size } from '../primitives/geometry
 import type { StageScene } from '../stage/scene/stage-scene';
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
+
+/** With a rule off, a leader can delete an entry that it has committed, and then no log shows that commit. */
+const wasDeletedByItsCommitter = (scene: StageScene, { index, term }: Entry): boolean =>
+  scene.frame.options.off.length > 0 &&
+  scene.frame.servers.some(({ id, role }) => {
+    const deletion = role === 'leader' ? scene.deletionAt(id) : null;
+    if (!deletion?.entries.some((gone) => gone.index === index && gone.term === term)) return false;
+    return index <= frameAt(scene.trace, deletion.at - 1).servers[id - 1].commitIndex;
+  });
 
 /** Goes from 0 to 1 as an entry's commit is animated, even if `holder` doesn't know that the entry is committed. */
 export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry): number {
@@ -35,6 +45,7 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
   const wasCommitted =
     scene.subject.lost?.entry === entry ||
     scene.history.committed.some((log) => has(log, entry)) ||
+    wasDeletedByItsCommitter(scene, entry) ||
     scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
   return wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
 }

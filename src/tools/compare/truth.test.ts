@@ -187,3 +187,8 @@ test.each([
     ]);
   },
 );
+
+test('an entry that a leader commits and then deletes is drawn as lost', () => {
+  const { moment } = sidesOf(runOf('AfMUVzCQaGa844IakD_jAUR3IyPA7og'), 'acceptStaleLeader').sides[1];
+  expect(phoneMarksOf(moment).filter(({ key }) => key === 'cell 4 2 3 deleted')).toMatchObject([{ look: 'lost' }]);
+});
