@@ -123,6 +123,8 @@ function Server({ mark }: Of<ServerMark>) {
   // A disc without a name shows its crash or pause icon in the center.
   const [crown, corner] = name === '' ? [BADGE.crown, 0] : [crownHeight(r), tenth(r * 0.76)];
   const sign = tenth(Math.max(3.5, r * 0.17));
+  // The usual outline would fill a candidate's tiny crown, which would then look like a leader's.
+  const outline = look !== 'leader' && crown < BADGE.crown ? 0.7 : 1.5;
   return (
     // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
     <g aria-hidden="true">
@@ -136,7 +138,12 @@ function Server({ mark }: Of<ServerMark>) {
         </text>
       )}
       {look !== 'follower' && look !== 'outsider' && (
-        <path className="server__crown" transform={`translate(0 ${tenth(-r - 2)})`} d={crownPath(crown - 2.5)} />
+        <path
+          className="server__crown"
+          transform={`translate(0 ${tenth(-r - 2)})`}
+          d={crownPath(crown - 2.5)}
+          strokeWidth={outline}
+        />
       )}
       {status !== 'up' && (
         <path

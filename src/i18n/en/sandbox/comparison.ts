@@ -228,11 +228,11 @@ export const comparisonTexts = {
     seeWithout: 'See your run without it',
     seeWith: 'See your run with it',
     none: 'No single rule decided whether this run stayed safe, but other runs depend on each of them.',
-    unchecked: 'Most rules that affect only availability weren’t checked.',
+    unchecked: 'This list leaves out most rules that affect only availability.',
     cut: (at: number): string => `This run is long, so nothing after ${formatInstant(at)} was checked.`,
     missing: 'Rules that this run was missing',
     broken: (at: number): string =>
-      `Your run violates a safety property at ${formatInstant(at)}, so it can’t show what the rules that are on prevent.`,
+      `Your run violates a safety property at ${formatInstant(at)}, so it can’t show which other rules it needed.`,
   },
   nearMiss: {
     title: 'A rule that this run almost needed',

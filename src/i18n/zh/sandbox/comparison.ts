@@ -178,10 +178,10 @@ export const comparisonTexts: typeof en = {
     seeWithout: '看看没有它会怎样',
     seeWith: '看看有它会怎样',
     none: '这次运行是否安全，不取决于任何单独一条规则，但每一条都有别的运行少不了它。',
-    unchecked: '只影响可用性的规则大多没有检查。',
+    unchecked: '只影响可用性的规则大多不在此列。',
     cut: (at) => `这次运行很长，${formatInstant(at)}之后的部分没有检查。`,
     missing: '这次运行缺了哪些规则',
-    broken: (at) => `你的运行本身在 ${formatInstant(at)}就违反了安全性，因此看不出开着的规则防住了什么。`,
+    broken: (at) => `你的运行本身在 ${formatInstant(at)}就违反了安全性，因此看不出它还需要哪些规则。`,
   },
   nearMiss: {
     title: '这次运行差一点就用上的规则',
