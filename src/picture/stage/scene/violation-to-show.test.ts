@@ -4,6 +4,8 @@ import { en } from '../../../testing/wording';
 
 const LOSES = 'without election-restriction / servers 3 / elect S1 / write k=7 at S1, only to S3 / crash S1';
 const SPLITS = 'without one-vote-per-term / servers 3 / cut between S1 and S3 / elect S1 / elect S3 in term 1';
+const FORGETS =
+  'servers 3 / without fsync-before-reply / S1 times out / slow disk S2 S3 5000 ms / write x=1 at S1 / crash all / restart all / S2 times out';
 
 const { broken, twoLeaders } = en.stage.verdicts;
 const MISSING = broken('leaderCompleteness');
@@ -30,8 +32,17 @@ test('the server that has the committed entry isn’t said to be missing it', ()
 });
 
 test.each([
+  [`${LOSES} / wipe S1 / elect S2 / wait 1000 ms`, 'compare index 1 on S2 and S3'],
+  [`${LOSES} / wipe S1 / wipe S3 / elect S2 / wait 1000 ms`, 'at index 1 on S2'],
+])('the leader is compared only with a server that still has the entry: %s', (story, hint) => {
+  expect(lastPicturesOf(story)[1]).toContain(`>${hint}<`);
+});
+
+test.each([
   [`${LOSES} / > It crashes at once. / elect S2 / crash S2`, MISSING],
   [`${LOSES} / > A server with the entry takes over. / elect S2 / elect S3 / wait 1000 ms`, MISSING],
+  [`${FORGETS} / write y=2 at S2 / read x at S2`, MISSING],
+  [`${FORGETS} / write y=2 at S2`, 'compare index'],
   [`${SPLITS} / crash S1`, twoLeaders(1)],
 ])('damage that is gone isn’t marked: %s', (story, mark) => {
   for (const picture of lastPicturesOf(story)) expect(picture).not.toContain(mark);
