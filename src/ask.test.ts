@@ -89,7 +89,10 @@ const IMPOSSIBLE = 'S1: 1 4 4 |\nS2: 1 4 4\nS3: 1 5\ncrash S1\nS3 times out';
 
 test('answers for the whole story, although its last logs are possible', () => {
   const { possible, table } = ask(IMPOSSIBLE, { step: 'last' });
-  expect(possible).toEqual({ answer: 'no', why: expect.stringMatching(/starts from.*entry 3 can’t be committed/) });
+  expect(possible).toEqual({
+    answer: 'no',
+    why: expect.stringMatching(/starts from.*term 5.*missing entry 3 from term 4/),
+  });
   expect(ask(table).possible.answer).toBe('yes');
 });
 

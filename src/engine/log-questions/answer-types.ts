@@ -86,6 +86,8 @@ export type Impossibility =
   | { readonly type: 'cannotLead'; readonly servers: readonly string[] }
   | { readonly type: 'voteAhead'; readonly server: string; readonly candidate: string; readonly term: Term }
   | { readonly type: 'notCommitted'; readonly index: LogIndex }
+  /** `server` has an entry from `laterTerm`, whose leader was missing an entry that is marked as committed. */
+  | ({ readonly type: 'electedWithout'; readonly server: string; readonly laterTerm: Term } & EntryId)
   /** The story breaks safety after a disk was wiped, a decision was overridden, or a rule was off. */
   | { readonly type: 'wipe' | 'decide' | 'ruleWasOff' };
 

@@ -307,3 +307,12 @@ describe('a paused cluster', () => {
     );
   });
 });
+
+test('a leader without an entry disproves its commit only if the commit had to come first', () => {
+  const answerTo = (text: string) => searchToEnd(possibilityOf(tableOf(text)));
+  expect(answerTo('S1: 1 2 |\nS2: 1 2\nS3: 1 3')).toMatchObject({
+    reason: { type: 'electedWithout', server: 'S3', laterTerm: 3, index: 2, term: 2 },
+  });
+  expect(answerTo('S1: 1 2 | 4\nS2: 1 2 4\nS3: 1 3').answer).toBe('yes');
+  expect(answerTo('S1: 1 2 | 4\nS2: 1 2\nS3: 1 3')).toMatchObject({ reason: { type: 'notCommitted' } });
+});

@@ -8,7 +8,7 @@ import { cellsOf, contradictionIn, entryIdOf, holdersOf, type No, no } from './c
 import { boundsOf, CLAIMS, firstHistory, type History, knownCommitted } from './history-bounds';
 import { HistorySearch } from './history-search';
 import { brokenAssumptionOf } from './impossible-start';
-import { beforeTerm, type LogNode, LogTree } from './log-tree';
+import { beforeTerm, contains, type LogNode, LogTree } from './log-tree';
 import { historyStory } from './stories';
 
 export function* possibilityOf(table: LogTable, tree = new LogTree(table)): Search<Possibility> {
@@ -68,7 +68,12 @@ function* reasonOf(table: LogTable, tree: LogTree, search: HistorySearch): Searc
     return no({ type: 'cannotLead', servers: leaders.map((i) => table.rows[i].name) }, cells);
   }
   const [last] = knownCommitted(table, tree).toSorted((a, b) => b.index - a.index);
-  return no({ type: 'notCommitted', index: last.index }, cellsOf(tree, [last]));
+  // A leader that was elected before the commit may be missing the entry (Figure 8), so only a later one proves anything.
+  const latestCommit = Math.max(...tree.logs.map((log) => (contains(log, last) ? log.term : 0)));
+  const rival = tree.logs.findIndex(({ term }) => term > latestCommit);
+  if (rival < 0) return no({ type: 'notCommitted', index: last.index }, cellsOf(tree, [last]));
+  const facts = { server: table.rows[rival].name, laterTerm: tree.logs[rival].term, ...entryIdOf(last) };
+  return no({ type: 'electedWithout', ...facts }, [...cellsOf(tree, [last]), ...lastCellOf(tree, rival)]);
 }
 
 const lastCellOf = ({ logs, root }: LogTree, i: number): LogCellRange[] =>

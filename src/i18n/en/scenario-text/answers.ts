@@ -44,6 +44,8 @@ function impossibility(reason: Impossibility): string {
       return `${reason.server} has voted for ${reason.candidate} in term ${reason.term}, but ${reason.candidate} hasn’t reached that term.`;
     case 'notCommitted':
       return `The logs are possible, but entry ${reason.index} can’t be committed. Committing requires a majority to store an entry from the leader’s current term, and every later leader would then have that entry.`;
+    case 'electedWithout':
+      return `${reason.server} has an entry from term ${reason.laterTerm}, so that term had a leader that was missing ${entry(reason)}. If entry ${reason.index} were committed, a majority would have stored it and refused to vote for that leader.`;
     case 'wipe':
       return 'A server loses its disk in this story, and Raft’s guarantees assume that disks never lose data.';
     case 'decide':

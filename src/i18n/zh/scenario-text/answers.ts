@@ -34,6 +34,8 @@ function impossibility(reason: Impossibility): string {
       return `${reason.server} 在任期 ${reason.term} 投给了 ${reason.candidate}，可 ${reason.candidate} 还没到这个任期。`;
     case 'notCommitted':
       return `日志本身是可能的，但条目 ${reason.index} 不会是已提交的。提交需要领导者把本任期的条目复制到多数派，此后每位领导者都会有它。`;
+    case 'electedWithout':
+      return `${reason.server} 有任期 ${reason.laterTerm} 的条目，说明该任期选出过一位领导者，而它缺少${entry(reason)}。如果条目 ${reason.index} 真的已提交，多数派就都存有这个条目，不会把票投给它。`;
     case 'wipe':
       return '这里有节点丢了磁盘，而 Raft 的保证以磁盘不丢数据为前提。';
     case 'decide':
