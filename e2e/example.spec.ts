@@ -143,6 +143,27 @@ test.describe('on a phone', () => {
     await page.getByRole('menuitem', { name: en.example.table.lead }).tap();
     await expect(editorOf(page)).toHaveText('A: 1 2B: 1 3, leaderC: 1');
   });
+
+  test('a lost entry fits between the rows, and the caveat leads to its reason', async ({ page }) => {
+    await emulateReducedMotion(page);
+    const table = 'S1: 1:x=1 2:x=9 |, leader\nS2: 1:x=1 2:x=9\nS3: 1:x=1 3:x=5';
+    await openPage(page, exampleAddress(`${table}\ncrash S1\n> S3 wins.\nS3 times out\nwrite y=1 at S3`));
+    await editorOf(page).getByText('write y=1').click();
+    const stage = page.locator('.example__stage svg');
+    await expect(stage.getByText(en.stage.verdicts.lost)).toBeVisible();
+    const boxesOf = (text: string) =>
+      stage
+        .getByText(text, { exact: true })
+        .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
+    const [upper, lower] = (await boxesOf('x←5')).sort((a, b) => a.top - b.top);
+    const [lost] = (await boxesOf('x←9')).sort((a, b) => b.top - a.top);
+    expect(lower.top - upper.bottom).toBeGreaterThan(2 * lost.height);
+
+    await button(page, en.example.answers.why).tap();
+    const reason = { type: 'electedWithout', server: 'S3', laterTerm: 3, index: 2, term: 2 } as const;
+    const answer = en.answer.possibility({ answer: 'no', reason, cells: [], isAboutStart: true });
+    await expect(page.getByText(answer)).toBeInViewport({ ratio: 1 });
+  });
 });
 
 test('a file that is dropped on a page, or on the editor, takes the place of the text', async ({ page }, info) => {

@@ -1,4 +1,4 @@
-import { useEffect, useReducer } from 'react';
+import { type ReactNode, useEffect, useReducer } from 'react';
 import type { Run } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { caveatOf, type WarnedStep } from '../steps/step-warning';
@@ -36,13 +36,18 @@ interface RunCaveatProps {
   readonly className: string;
   /** The step of a lesson or an exercise. The sandbox has none. */
   readonly step?: WarnedStep;
+  readonly children?: ReactNode;
 }
 
 /** Says so if the run's start is impossible, or if a wiped disk broke safety. The note is quiet unless safety has been violated. */
-export function RunCaveat({ className, step }: RunCaveatProps) {
+export function RunCaveat({ className, step, children }: RunCaveatProps) {
   const { stage } = useTexts();
   const broken = useLatestViolation();
   const hasImpossibleStart = useImpossibleStart(step !== undefined) || step?.hasImpossibleStart;
   const caveat = caveatOf({ ...step, hasImpossibleStart }, stage, broken);
-  return caveat === '' ? null : <p className={broken ? className : `${className} is-quiet`}>{caveat}</p>;
+  return caveat === '' ? null : (
+    <p className={broken ? className : `${className} is-quiet`}>
+      {caveat} {children}
+    </p>
+  );
 }

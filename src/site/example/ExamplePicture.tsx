@@ -197,6 +197,11 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   useStepKeys(next, back);
   const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
   const box = useRef<HTMLDivElement>(null);
+  const answersBox = useRef<HTMLElement>(null);
+  const showAnswers = () => {
+    answersBox.current?.scrollIntoView();
+    answersBox.current?.focus();
+  };
   const play = (text: string) => {
     const proof = previewOf(text);
     if (proof.error !== null) return setNote({ step, error: proof.error });
@@ -303,12 +308,18 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
           <RunCaveat
             className="example__caveat"
             step={{ hasImpossibleStart: impossible !== null || scenario.hasImpossibleStart }}
-          />
+          >
+            {impossibilityIn(search) && (
+              <button type="button" onClick={showAnswers}>
+                {words.answers.why}
+              </button>
+            )}
+          </RunCaveat>
         )}
       </div>
       {isOutdated || isAsking || detour !== null ? null : <StepReading step={steps[narratedIndex]} />}
       {isOutdated || isAsking ? null : <Happenings step={step} />}
-      <section className="example__answers" aria-label={words.answers.title}>
+      <section ref={answersBox} tabIndex={-1} className="example__answers" aria-label={words.answers.title}>
         {isOutdated ? (
           <div className="stack">
             {fault !== null && isImpossibleRow(fault) ? (

@@ -64,6 +64,7 @@ export const exampleTexts = {
   },
   answers: {
     title: 'Questions about these logs',
+    why: 'Why?',
     reveal: 'Analyze these logs',
     searching: 'Searching…',
     stopped: 'You stopped the search.',

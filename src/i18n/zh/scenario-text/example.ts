@@ -60,6 +60,7 @@ export const exampleTexts: typeof english = {
   },
   answers: {
     title: '关于这些日志的问题',
+    why: '为什么？',
     reveal: '看看这些日志说明了什么',
     searching: '正在搜索…',
     stopped: '搜索已停止。',
