@@ -81,9 +81,25 @@ const MARKS: { readonly [Type in RunHarm['type']]: Marker<Extract<RunHarm, { typ
   deposed: ({ leader }, _, { servers }) => ({ wrongServers: servers[leader - 1].role === 'leader' ? [] : [leader] }),
 };
 
-function deletionOf({ contrast: { harms, decisions } }: ComparedRuns, side: number): Microseconds | undefined {
+function deletionOf(
+  { traces, contrast: { harms, decisions, scene } }: ComparedRuns,
+  side: number,
+): Microseconds | undefined {
   const [harm, decision] = [harms[side], decisions[side]];
   if (harm?.type === 'lostWrite' || harm?.type === 'leaderLosesEntries') return harm.at;
+  if (harm?.type === 'differentCommands' && scene !== null) {
+    // If one of the two servers has replaced the entry that it applied, the logs agree, and only the deletion shows why.
+    const replacement = transitionsBetween(traces[side], scene.start, scene.end).findLast(
+      ({ server, before, after }) => {
+        const old = before?.log && entryAt(before.log, harm.index);
+        const isReplaced = old && after?.log && entryAt(after.log, harm.index)?.term !== old.term;
+        return (
+          isReplaced && (server === harm.server || server === harm.other) && (before.lastApplied ?? 0) >= harm.index
+        );
+      },
+    );
+    if (replacement !== undefined) return replacement.at;
+  }
   return decision?.rule === (decision?.isOn ? 'noTruncate' : 'overTruncate') ? decision.at : undefined;
 }
 
