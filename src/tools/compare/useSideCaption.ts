@@ -28,7 +28,7 @@ export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Fram
 
 /** What the reader should know about the other run besides its caption, or an empty string. */
 export function noteOf(
-  { skipped, rule, withRule, contrast: { harms, scene, comparedUntil } }: ComparedRuns,
+  { skipped, repeats, rule, withRule, contrast: { harms, scene, comparedUntil } }: ComparedRuns,
   time: number,
   { notes }: DialogTexts['comparison'],
 ): string {
@@ -38,6 +38,7 @@ export function noteOf(
     const { type } = last.action.type === 'inGroup' ? last.action.action : last.action;
     return notes.skipped(type, last.at, past.length - 1);
   }
+  if (repeats) return notes.repeats;
   if (scene === null) return Number.isFinite(comparedUntil) ? notes.same(comparedUntil) : notes.identical;
   return rule !== null && withRule === 0 && harms.every((harm) => harm === null) ? notes.harmless(comparedUntil) : '';
 }

@@ -25,6 +25,8 @@ export interface OtherRun {
   readonly run: AnyRun;
   /** The reader's actions that have no effect in it, such as dropping a message that it never sent. */
   readonly skipped: readonly RecordedAction[];
+  /** Whether it's a branch plus what the reader has done since the comparison opened. */
+  readonly repeats?: boolean;
 }
 
 /** The fields of a message that count or link to what was sent before it, and so say nothing about the message. */
@@ -124,5 +126,5 @@ export function withActionsSince(before: AnyRun, branch: AnyRun, own: AnyRun, tr
   if (shared.length === 0) return { run: branch, skipped: [] };
   // Acting in the past drops the later actions, so the runs can part before the reader's first new one.
   const actions = branch.actions.filter(({ at }) => at < shared[0].at);
-  return withSharedActions({ ...branch, actions }, shared, own, trace, true);
+  return { ...withSharedActions({ ...branch, actions }, shared, own, trace, true), repeats: true };
 }

@@ -290,6 +290,7 @@ export const comparisonTexts = {
 
   notes: {
     dropped: (branch: string): string => `Your later actions are now only in branch ${branch}.`,
+    repeats: 'Your new actions apply to both sides, but the branch itself doesn’t change.',
     identical: 'The two runs are identical so far.',
     same: (until: number): string => `The servers do the same in both runs, at least until ${formatInstant(until)}.`,
     harmless: (until: number): string =>

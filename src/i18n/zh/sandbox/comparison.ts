@@ -226,6 +226,7 @@ export const comparisonTexts: typeof en = {
 
   notes: {
     dropped: (branch) => `你原先在此之后的操作，现在只留在分支 ${branch} 里。`,
+    repeats: '新的操作在两边都会执行，但分支本身不会改变。',
     identical: '到目前为止，两边的运行完全相同。',
     same: (until) => `至少到 ${formatInstant(until)}为止，两边节点的行为完全相同。`,
     harmless: (until) => `到 ${formatInstant(until)}为止没有违反安全性，但别的运行可能少不了这条规则。`,
