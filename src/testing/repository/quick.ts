@@ -194,5 +194,6 @@ export function main([commit = 'HEAD']: readonly string[]): number {
   for (const [file, command] of unchecked) console.error(`No quick test covers ${file}. Run: ${command}`);
   if ([...suggested.values(), ...unchecked.values()].some((command) => command.includes('playwright')))
     console.log('A browser test needs a build, or RAFTARIUM_URL set to the URL that `npm start` prints.');
+  if (!results.includes(false) && unchecked.size === 0) console.log('The quick checks passed.');
   return results.includes(false) ? 1 : unchecked.size > 0 ? 2 : 0;
 }
