@@ -295,6 +295,7 @@ test('the table of outcomes says what became of each request', async () => {
   /** What each word claims about the request, at the failure's verdict and once the failure is over. */
   const CLAIMS: Readonly<Record<string, string>> = {
     'Carries on': 'done done',
+    'Majority carries on': 'done done',
     Blocks: 'waits refused',
     Aborts: 'refused refused',
     Waits: 'waits done',

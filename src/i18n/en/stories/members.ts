@@ -60,7 +60,7 @@ export const chapterCaptions = {
       ask: 'Ask what would happen if S4 were already a voter. The majority would be larger, and one member could not keep up.',
     },
     slow: {
-      say: 'After {rounds} rounds, {leader} gives up and leaves the configuration alone. As a voter, {slow} could have held up commits.',
+      say: 'Each of {rounds} rounds takes longer than an election timeout, so {leader} gives up. As a voter, {slow} could have held up commits.',
     },
     'wait-early': {
       say: 'Sometimes a change has to wait. {leader} was just elected, and it refuses any change until it has committed an entry from its own term.',
@@ -79,7 +79,7 @@ export const chapterCaptions = {
       say: '{leader} removes {gone} right away, before committing anything from its own term. The rule would have made it wait.',
     },
     'early-commit': {
-      say: 'Without waiting, {leader} commits a change of its own. With {gone} removed, {count} of {of} servers are enough for that.',
+      say: 'The partition shifts. Without waiting, {leader} commits a change of its own. With {gone} removed, {count} of {of} servers are enough.',
       ask: 'This algorithm was published in 2014 and corrected in 2015. Have the class find the two majorities. One is S2 and S3, and the other is S1, S4, and S5.',
     },
     'early-back': {

@@ -33,7 +33,7 @@ export const chapterCaptions = {
     lease: {
       say: 'A **lease** skips even that round trip. After a heartbeat, followers refuse to vote for a while, so {leader} can answer on its own until then.',
       tryIt:
-        'Leases depend on clocks. Under “Clock and disk”, halve the speed of {leader}’s clock, then cut it off. How long does it answer “x? lease”?',
+        'Leases depend on clocks. Under “Clock and disk”, halve the speed of {leader}’s clock, then cut it off. How long does it keep answering lease reads?',
       ask: 'Ask what a lease relies on. The clocks have to run at about the same speed, but they don’t have to show the same time.',
     },
     stale: {
@@ -64,7 +64,7 @@ export const chapterCaptions = {
       ask: 'Ask why a leader that’s cut off can answer on its own. Its lease expires before another server can be elected, as long as clock drift is bounded.',
     },
     'lease-over': {
-      say: 'By the time {leader} wins an election, the lease has expired. {old} hasn’t heard about the election, but its own clock tells it that much.',
+      say: 'By the time {leader} wins an election, {old}’s lease has expired. It hasn’t heard about the election, but its own clock tells it that much.',
     },
     'lease-asks': {
       say: 'Without a lease, {old} has to check with a majority before the next read. It can’t reach one, so it doesn’t answer.',
@@ -99,7 +99,7 @@ export const chapterCaptions = {
       ask: 'Ask whether anybody would notice this in production. They rarely would, which is what makes it dangerous.',
     },
     'off-consul': {
-      say: 'An old leader that skips the check can return a stale value. Consul’s “default” mode accepts that risk for a brief window.',
+      say: 'Before the network healed, the old leader skipped the check and returned a stale value. Consul’s “default” mode briefly risks this.',
     },
   },
 };

@@ -62,7 +62,12 @@ export const chapterCaptions = {
   },
   outcomes: {
     dies: { 'two-phase-commit': 'Blocks', paxos: 'Carries on', zab: 'Carries on', raft: 'Carries on' },
-    splits: { 'two-phase-commit': 'Aborts', paxos: 'Carries on', zab: 'Carries on', raft: 'Carries on' },
+    splits: {
+      'two-phase-commit': 'Aborts',
+      paxos: 'Majority carries on',
+      zab: 'Majority carries on',
+      raft: 'Majority carries on',
+    },
     gone: { 'two-phase-commit': 'Aborts', paxos: 'Waits', zab: 'Waits', raft: 'Waits' },
     slow: { 'two-phase-commit': 'Slows down', paxos: 'Carries on', zab: 'Carries on', raft: 'Carries on' },
   },

@@ -274,7 +274,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     askReadIndex: () => ['读索引是多少？'],
     readIndex: ([index]) => [`读索引：${index}`],
     confirm: () => ['我还是领导者吗？'],
-    confirmed: () => ['你还是'],
+    confirmed: () => ['你仍是领导者'],
   },
   isHeartbeat: '心跳',
   newerTerm: (term) => `拒绝：已是任期 ${term}`,

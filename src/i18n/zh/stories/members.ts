@@ -47,10 +47,12 @@ export const chapterCaptions: typeof en = {
       say: '要是学习者很慢呢？领导者每一轮都把 {slow} 缺的条目发过去，可等它收到，日志又变长了。',
       ask: '问听众：如果 S4 已经有投票权会怎样？多数派变大了，却多了一个跟不上的节点。',
     },
-    slow: { say: '过了 {rounds} 轮，{leader} 放弃了，配置保持不变。{slow} 要是成了投票成员，就可能拖慢提交。' },
+    slow: {
+      say: '连续 {rounds} 轮，每轮都超过一个选举超时，{leader} 只好放弃。{slow} 要是成了投票成员，就可能拖慢提交。',
+    },
     'wait-early': { say: '有时变更必须等一等。{leader} 刚刚当选，在提交自己任期的条目之前，它拒绝任何变更。' },
     'wait-second': {
-      say: '上一次变更还没提交时，它也拒绝下一次。只有新旧配置仅差一个节点，多数派才一定有交集。',
+      say: '上一次变更还没提交时，它也拒绝下一次。只有新旧配置相差一个节点时，多数派才一定有交集。',
       ask: '问听众：为什么一次只做一项变更？成员只差一个时，多数派才一定相交。',
     },
     'early-add': {
@@ -59,7 +61,7 @@ export const chapterCaptions: typeof en = {
     'early-next': { say: '其他节点没见过这次变更，于是按旧配置选出了 {leader}。' },
     'early-remove': { say: '{leader} 立即移除 {gone}，而它自己任期的条目还一个都没提交。有那条规则，它就得先等。' },
     'early-commit': {
-      say: '{leader} 没有等待，就提交了自己的变更。移除 {gone} 之后，{of}个节点里有{count}个就够了。',
+      say: '分区的位置变了。{leader} 没有等待，就提交了自己的变更。移除 {gone} 之后，{of}个节点里有{count}个就够了。',
       ask: '2014 年发表，2015 年更正。请听众找出两个不相交的多数派：S2 和 S3，以及 S1、S4 和 S5。',
     },
     'early-back': {

@@ -21,7 +21,7 @@ export const chapterCaptions: typeof en = {
     propose: {
       say: '多数派作出了承诺，而且此前都没接受过任何值。所以在**接受**（accept）阶段，{asks} 可以提议自己的 x=5。',
     },
-    chosen: { say: '多数派一接受，这个值就被**选定**（chosen）了，哪怕提议者还不知道。以后不管发生什么，都改不了。' },
+    chosen: { say: '提议者数到了多数派，于是知道这个值已被**选定**（chosen）。其实多数派一接受，它就再也改不了了。' },
     crash: { say: '这一次每个节点都接受了 x=5，{dead} 却没来得及清点回复就宕机了。谁也不知道这个值已经选定。' },
     late: {
       say: '另一个客户端请 {late} 提议 x=7。{late} 选了更大的编号 {number}，开始自己的准备阶段。',

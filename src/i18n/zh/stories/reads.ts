@@ -26,12 +26,12 @@ export const chapterCaptions: typeof en = {
       say: '**ReadIndex** 不用写日志。{leader} 记下自己的 commitIndex，再发一轮心跳，确认自己仍是领导者。',
     },
     'index-yes': {
-      say: '多数派确认了，{leader} 应用到记下的索引之后就可以回复。Consul 的 consistent 模式就是这样读的。',
+      say: '多数派确认了，{leader} 等状态机应用到记下的索引，再回复。Consul 的 consistent 模式就是这样读的。',
       ask: '问听众：ReadIndex 省了什么？省了日志和磁盘，没有省往返。',
     },
     lease: {
       say: '**租约**（lease）连这次往返也省了。跟随者收到心跳后，一段时间内不会投票给别人，{leader} 在此期间可以直接回复。',
-      tryIt: '租约依赖时钟。在“时钟与磁盘”中把 {leader} 的时钟调慢一半，再隔离它：它还会回复“x? lease”多久？',
+      tryIt: '租约依赖时钟。在“时钟与磁盘”中把 {leader} 的时钟调慢一半，再隔离它：它还能回复租约读多久？',
       ask: '问听众：租约依赖什么？各节点的时钟要走得差不多快，但显示的时间不必相同。',
     },
     stale: {
@@ -52,10 +52,12 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：客户端该怎样看待这个值？是它自己选的陈旧读。',
     },
     leased: {
-      say: '租约读呢？{actor} 被隔在少数一侧，却照样回复。这是安全的，只要时钟漂移不超限，别的节点此时还选不上。',
+      say: '租约读呢？{actor} 被隔在少数一侧，却照样回复。只要时钟漂移不超限，别的节点此时就选不上，所以是安全的。',
       ask: '问听众：被隔开的领导者为什么可以独自回复？因为只要时钟漂移不超限，租约在别人能当选之前就到期。',
     },
-    'lease-over': { say: '等到 {leader} 当选，租约已经到期了。{old} 虽然不知道这次选举，看自己的时钟就知道租约没了。' },
+    'lease-over': {
+      say: '等到 {leader} 当选，{old} 的租约已经到期了。它虽然不知道这次选举，看自己的时钟就知道租约没了。',
+    },
     'lease-asks': { say: '没有了租约，{old} 处理下一次读取前就得先问多数派。它联系不上，所以不回复。' },
     'new-waits': {
       say: '{leader} 刚刚当选。它有条目 {entry}，却不知道这个条目已经提交，所以读请求得等一等。',
@@ -68,7 +70,7 @@ export const chapterCaptions: typeof en = {
       tryIt: '在 {leader} 回复之前把它隔离。{actor} 还会回复客户端吗？',
     },
     'follower-index': { say: '{leader} 要做的检查和自己处理读取时一样：记下 commitIndex，再确认自己仍是领导者。' },
-    'follower-told': { say: '多数派确认它仍是领导者以后，{leader} 告诉 {reader} 日志已经提交到了哪里。' },
+    'follower-told': { say: '{leader} 向多数派确认自己仍是领导者后，告诉 {reader} 日志已经提交到了哪里。' },
     'follower-answers': {
       say: '{actor} 已经把日志应用到这个索引，于是回复“茶”。etcd 和 TiKV 都支持这样为领导者分担读请求。',
       ask: '问听众：这样替领导者省了什么？它仍要处理一个很小的请求，但不用发送数据。',
@@ -79,7 +81,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：在生产环境里能发现这种错误吗？很少能，麻烦就在这里。',
     },
     'off-consul': {
-      say: '旧领导者如果不做确认，就可能返回旧值。Consul 的 default 模式在更换领导者的短暂窗口内接受这个风险。',
+      say: '网络恢复之前，旧领导者没做确认就返回了旧值。Consul 的 default 模式在更换领导者时短暂地冒这个风险。',
     },
   },
 };

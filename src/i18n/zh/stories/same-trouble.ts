@@ -49,7 +49,7 @@ export const chapterCaptions: typeof en = {
   },
   outcomes: {
     dies: { 'two-phase-commit': '阻塞', paxos: '继续工作', zab: '继续工作', raft: '继续工作' },
-    splits: { 'two-phase-commit': '中止', paxos: '继续工作', zab: '继续工作', raft: '继续工作' },
+    splits: { 'two-phase-commit': '中止', paxos: '多数派继续', zab: '多数派继续', raft: '多数派继续' },
     gone: { 'two-phase-commit': '中止', paxos: '等待', zab: '等待', raft: '等待' },
     slow: { 'two-phase-commit': '变慢', paxos: '继续工作', zab: '继续工作', raft: '继续工作' },
   },

@@ -13,7 +13,9 @@ export const chapterCaptions: typeof en = {
   },
   steps: {
     cut: { say: '{away} 被隔离了。领导者仍有多数派，一切照常。一个失联的节点，能有什么危害？' },
-    grows: { say: '{actor} 收不到心跳，就一再发起选举，却总也选不上。每选一次任期就加一，现在已经是 {actorTerm} 了。' },
+    grows: {
+      say: '{actor} 收不到心跳，就一再发起选举，却总也选不上。每发起一次选举，任期就加一，现在已经是 {actorTerm} 了。',
+    },
     back: { say: '网络恢复，{actor} 在任期 {actorTerm} 请求投票。它选不上，因为日志里缺少已提交的条目。' },
     deposed: {
       say: '它一连上，更高的任期就逼得 {actor} 退位。好好的集群没有了领导者，只能重新选举。',

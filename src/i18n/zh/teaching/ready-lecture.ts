@@ -359,7 +359,7 @@ export const readyLectureTexts: typeof english = {
         '创建这个条目的领导者晚于任期 2，又早于 S4，所以它有“{word}”。',
       ],
       'tour-2-no-first': [
-        'S3 投票时，要么还没收到“{word}”，要么已经删掉，要么正存着。',
+        'S3 投票时，要么还没收到“{word}”，要么已经删掉，要么仍然存着。',
         '换成别的参与提交的投票者也一样。三种情况都行不通，所以第一个缺少它的领导者不存在。',
       ],
       'tour-2-leader-completeness': [
