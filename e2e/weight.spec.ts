@@ -41,7 +41,7 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
     expect(weight).toBeLessThanOrEqual(limit);
     expect(files.size).toBeLessThanOrEqual(maxFiles);
     // Chromium reads the hint only on a script's first line.
-    const scripts = [...files].filter((file) => /^assets\/.*\.js$/.test(file));
+    const scripts = [...files, 'figure.js'].filter((file) => /^((assets|embed)\/.*|figure)\.js$/.test(file));
     expect(scripts.filter((file) => !readFileSync(`dist/${file}`, 'utf8').startsWith(COMPILE_HINT))).toEqual([]);
   });
 

@@ -6,6 +6,7 @@ import type { PrerenderedEmbeds } from '../store/loading/prerendered.ts';
 import { BROWSER_TARGETS, PREACT_ALIAS, SITE_URL_DEFINE, treeshakeOptions } from './build-options.ts';
 import { bundleScript, viteBuildInMemory } from './bundle-script.ts';
 import { checkChunkGroups, EMBED_CHUNKS } from './chunk-groups.ts';
+import { COMPILE_HINT } from './compile-hint.ts';
 import { compiledToursPlugin } from './compiled-tours-plugin.ts';
 import { embedPageWithCsp } from './content-security-policy.ts';
 import { licenses } from './licenses.ts';
@@ -64,7 +65,7 @@ const CHUNKS: InlineConfig = {
 
 /** Wraps a chunk as a classic script. The parentheses make browsers compile the wrapper function eagerly. */
 const asClassicScript = (dependencies: readonly string[], code: string): string =>
-  `embedModule(${JSON.stringify(dependencies)},(function(require,exports){"use strict";${code}\n}))`;
+  `${COMPILE_HINT}embedModule(${JSON.stringify(dependencies)},(function(require,exports){"use strict";${code}\n}))`;
 
 /** The scripts and style sheets that a chunk imports, directly or not. Its own styles come last. */
 function dependenciesOf(chunk: Rolldown.OutputChunk, chunks: readonly Rolldown.OutputChunk[]): string[] {

@@ -4,6 +4,7 @@ import { marked } from 'marked';
 import type { Plugin } from 'vite';
 import { PREACT_ALIAS } from './build-options.ts';
 import { bundleScript } from './bundle-script.ts';
+import { COMPILE_HINT } from './compile-hint.ts';
 import { ARTICLE_CSP, withCspMeta } from './content-security-policy.ts';
 import { serveGenerated } from './serve-generated.ts';
 
@@ -19,7 +20,7 @@ const NOTICE =
 /** Escapes non-ASCII characters, because browsers decode a classic script with the host page's encoding. */
 async function figureScript(): Promise<string> {
   const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, [ON_PREACT]);
-  return `${NOTICE}\n${code}`.replace(
+  return `${COMPILE_HINT}${NOTICE}\n${code}`.replace(
     /[\u0080-\uffff]/g,
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
