@@ -23,3 +23,8 @@ test('a fault anywhere in a tour is reported with its line', () => {
     'Line 7 of “Mine”',
   );
 });
+
+test('a tour has no placeholder but the reader’s word, since any other would be shown as typed', () => {
+  const texts = import.meta.glob<string>('./*.raft', { query: '?raw', import: 'default', eager: true });
+  expect(new Set(Object.values(texts).flatMap((text) => text.match(/\{\w*\}?/g) ?? []))).toEqual(new Set(['{word}']));
+});
