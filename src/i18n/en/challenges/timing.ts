@@ -6,7 +6,7 @@ export const challengeTexts = {
     parts: { wins: 'Does it win this election', timeout: 'What is the shortest timeout range that lets it win, in ms' },
     why: {
       wins: 'The votes arrive in time, as they do with any timeout longer than the {broadcast}\u00a0ms round trip. A minimum timeout of {enough}\u00a0ms is barely enough. In practice, use about ten times the round-trip time.',
-      late: '{candidate} times out again before any vote gets back, so every timeout must be longer than the {broadcast}\u00a0ms round trip. A minimum of {enough}\u00a0ms is barely enough. In practice, use about ten times the round-trip time.',
+      late: '{candidate} times out before any vote gets back, so timeouts must be longer than the {broadcast}\u00a0ms round trip. A minimum of {enough}\u00a0ms is barely enough. In practice, use about ten times the round-trip time.',
     },
     change: { wins: 'Replay with the shortest timeouts', late: 'Replay with the longest timeouts' },
   },
