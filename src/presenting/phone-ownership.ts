@@ -37,7 +37,10 @@ export function usePhoneOwnership(isWanted: boolean, activity?: unknown): PhoneO
       setOwner('here');
       return new Promise((release) => own.signal.addEventListener('abort', release));
     };
-    navigator.locks.request(LOCK, steal ? { steal } : { signal: AbortSignal.timeout(WAIT_MS) }, hold).catch(() => {
+    // Chrome 123 has only part of `AbortSignal.timeout`.
+    const waiting = new AbortController();
+    setTimeout(() => waiting.abort(), WAIT_MS);
+    navigator.locks.request(LOCK, steal ? { steal } : { signal: waiting.signal }, hold).catch(() => {
       if (latest.current !== own) return;
       latest.current = null;
       setOwner('elsewhere');
