@@ -133,8 +133,11 @@ test.describe('with reduced motion', () => {
   test('an exercise leads back to a chapter that was opened from a quiz', async ({ page }) => {
     await page.goto('./#story=two-phase-commit&from=quiz');
     await next(page).press('End');
-    await button(page, en.tour.exercises).click();
-    await page.getByRole('menuitem').first().click();
+    await button(page, en.tour.explore).click();
+    await page
+      .getByRole('menuitem', { name: startingWith(en.tour.predict(ANY_TEXT)) })
+      .first()
+      .click();
     await guess(page);
     await next(page).click();
     await expect(page).toHaveURL(/#story=two-phase-commit&cue=/);
