@@ -20,7 +20,9 @@ const blocks = (language: string) =>
   );
 
 /** Larger packages make `npx` slow. This allows 0.7 MB for the `build:pages` output that the real package omits. */
-const LIMIT = 7_000_000;
+const CODE_LIMIT = 7_000_000;
+/** The docs that the README links to, which are mostly images. */
+const DOCS_LIMIT = 950_000;
 
 let folder = '';
 const run = (command: string, args: string[], cwd = folder) =>
@@ -40,7 +42,7 @@ test.beforeAll(() => {
   const packed = npm(['pack', '--ignore-scripts', '--json', '--pack-destination', folder], '.');
   // The output is an array up to npm 11, and an object keyed by package name since npm 12.
   const [{ filename, size }] = Object.values<{ filename: string; size: number }>(JSON.parse(packed));
-  expect(size).toBeLessThan(LIMIT);
+  expect(size).toBeLessThan(CODE_LIMIT + DOCS_LIMIT);
   writeFileSync(join(folder, 'package.json'), '{"type":"module"}');
   npm(['install', '--offline', '--no-audit', '--no-fund', `./${filename}`]);
 });
