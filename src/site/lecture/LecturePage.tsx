@@ -17,6 +17,7 @@ import {
   useLectureKeys,
   useLectureSession,
   useLectureState,
+  useNarratedSlideStep,
 } from '../../presenting/lecture-hooks';
 import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../../presenting/lecture-session';
 import { exitLectureInClass, usePhoneMirroring } from '../../presenting/phone-mirroring';
@@ -277,10 +278,9 @@ interface LeaveLinkProps {
 function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
   const words = useTexts(LECTURE_TEXTS);
   const { plan, controls, closePolls } = useLectureSession();
-  const { place } = useLectureState();
   const isLight = useAppState(({ settings }) => settings.lightSlides);
   const leave = useLeaveProps(useLectureSession());
-  const href = wayBack(address.source, plan, plan.steps[place.index]);
+  const href = wayBack(address.source, plan, useNarratedSlideStep());
   return (
     <div className="lecture__ways">
       {onUndo && <UndoRemoval onUndo={onUndo} />}
