@@ -9,6 +9,7 @@ import { SAFETY_RULES } from '../../engine/trace/compare/rule-decisions';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
+import { stagePicture } from '../../picture/stage/stage-picture';
 import { checkRulesPanel, phoneMarksOf, rulesOf, sidesOf } from '../../testing/comparison/check-rules-panel';
 import { falseSentences } from '../../testing/comparison/false-sentences';
 import { messyRun } from '../../testing/comparison/messy-run';
@@ -191,4 +192,10 @@ test.each([
 test('an entry that a leader commits and then deletes is drawn as lost', () => {
   const { moment } = sidesOf(runOf('AfMUVzCQaGa844IakD_jAUR3IyPA7og'), 'acceptStaleLeader').sides[1];
   expect(phoneMarksOf(moment).filter(({ key }) => key === 'cell 4 2 3 deleted')).toMatchObject([{ look: 'lost' }]);
+});
+
+test('a follower that both leaders counted is labeled as having voted twice', () => {
+  const { moment } = sidesOf(runOf('AerlkByQNLJBgGxp'), 'voteTwice').sides[1];
+  const { marks } = stagePicture(moment, null, { size: { width: 620, height: 450 }, texts: en.stage });
+  expect(marks.filter((mark) => mark.type === 'text' && mark.text === en.stage.verdicts.votedTwice)).toHaveLength(2);
 });

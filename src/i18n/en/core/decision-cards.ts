@@ -343,6 +343,7 @@ export const decisionCardTexts = {
   /** Says "acknowledged" because a leader counts only the replicas that it knows about, and there may be more. */
   confirmedTo: (entry: string, id: number): string => `acknowledged ${entry} to ${server(id)}`,
   confirmed: 'acks',
+  votedTwice: 'voted twice',
   votedFor: (id: number): string => `voted for ${server(id)}`,
   inBoth: (ids: readonly number[]): string => `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} in both`,
   inBothMajorities: (ids: readonly number[]): string => `Both majorities include ${servers(ids)}`,

@@ -304,6 +304,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   hold: (entry) => `存有${/^\w/.test(entry) ? ' ' : ''}${entry}`,
   confirmedTo: (entry, id) => `向 ${server(id)} 确认了${/^\w/.test(entry) ? ' ' : ''}${entry}`,
   confirmed: '已确认',
+  votedTwice: '投了两票',
   votedFor: (id) => `投给了 ${server(id)}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
   inBothMajorities: (ids) => `两个多数派里都有 ${ids.map(server).join('、')}`,

@@ -138,7 +138,12 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
   const tellsVote =
     scene.shows('terms') && role === 'follower' && status !== 'crashed' && (view.showsVotes || isNews());
   const mayHaveForgotten = hasChange && scene.trace.run.config.options.off.includes('noPersistVote');
-  const vote = !tellsVote ? '' : votedFor !== null ? texts.voted(votedFor) : mayHaveForgotten ? texts.noVote : '';
+  // With a rule off, votedFor has only the later of two votes, which wouldn't add up to the tallies.
+  const hasVotedTwice = () =>
+    view.subject === undefined &&
+    frame.servers.filter((one) => one.term === term && one.votes?.[id - 1]?.startsWith('grant')).length > 1;
+  const cast = (candidate: number) => (hasVotedTwice() ? texts.verdicts.votedTwice : texts.voted(candidate));
+  const vote = !tellsVote ? '' : votedFor !== null ? cast(votedFor) : mayHaveForgotten ? texts.noVote : '';
   // In rows, or when a step asks for its own tallies (`claim`), the tallies already show which half of a joint
   // configuration a server is in.
   // “Crashed” and “in both” would read as one phrase.
