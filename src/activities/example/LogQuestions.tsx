@@ -28,6 +28,9 @@ export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsPro
   const answers = search.phase === 'done' ? search.answers : null;
   const candidates = candidatesOf(table);
   const assumed = assumedTermsOf(table);
+  // The first answer can be about the story's start, but the other two never are.
+  const isAboutStart = answers !== null && answers.possible.answer !== 'unknown' && answers.possible.isAboutStart;
+  const scope = isAboutStart ? <p className="quiet">{words.aboutThisStep}</p> : null;
   const proof = (label: string, title: string, story: ProofStory) => (
     <Button icon={<Icon name="play" />} onClick={() => onPlay(`# ${title}\n${storyText(story, texts.story)}`)}>
       {label}
@@ -56,6 +59,7 @@ export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsPro
       </section>
       <section className="stack">
         <h2>{texts.questions.candidates}</h2>
+        {scope}
         <ul className="stack">
           {[true, false].flatMap((wins) =>
             candidates
@@ -70,6 +74,7 @@ export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsPro
       </section>
       <section className="stack">
         <h2>{texts.questions.entries}</h2>
+        {scope}
         {answers === null ? null : answers.entries.length === 0 ? (
           <p>{table.rows.some(({ log }) => log.length > 0) ? words.contradictory : words.noEntries}</p>
         ) : (

@@ -79,6 +79,7 @@ export const exampleTexts = {
     lost: (index: number, term: number) => `Entry ${index} from term ${term} is lost`,
     ofTerm: (term: number) => `term ${term}`,
     noEntries: 'There are no entries yet.',
+    aboutThisStep: 'This is about the logs at this step, not the starting table.',
     contradictory: 'There’s no answer, because these logs contradict each other.',
     pause: 'Pause and analyze the logs',
     messagesLost: 'These answers assume that messages in flight are lost.',

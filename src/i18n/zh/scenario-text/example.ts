@@ -75,6 +75,7 @@ export const exampleTexts: typeof english = {
     lost: (index, term) => `任期 ${term} 的条目 ${index} 丢失`,
     ofTerm: (term) => `任期 ${term}`,
     noEntries: '还没有条目。',
+    aboutThisStep: '这里说的是当前这一步的日志，不是最开始的那张表。',
     contradictory: '这些日志互相矛盾，无从判断。',
     pause: '暂停，就这一刻提问',
     messagesLost: '途中的消息按丢失处理。',
