@@ -96,7 +96,7 @@ test.each([
 });
 
 test('the check of hidden words notices a message on a server, and a caption that is cut short', async () => {
-  const { marks, layout } = await stillOfChapter('paxos', 'promise');
+  const { marks, layout } = await stillOfChapter('paxos', 'prepare');
   const { x, y } = layout.seats[1];
   const spoilt = marks.map((mark) =>
     mark.type === 'pill' ? { ...mark, x, y } : mark.key === 'state 1' ? { ...mark, text: 'asks…' } : mark,

@@ -58,7 +58,7 @@ export const chapter: Chapter = {
           pause: 8000,
           section: PAPER,
           facts: (at) => ({ number: fact.number(Number(at.stateLabel(2).numbers[0])) }),
-          about: { servers: [1] },
+          about: { servers: [3, 1] },
           holds: (at) => at.who('promised').length === 4 && at.flights('Promise').length === 4,
         },
         {
