@@ -9,6 +9,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { violationsOf } from '../../engine/trace/trace-violations';
+import { remember } from '../../picture/stage/scene/remember';
 import { violationToShow } from '../../picture/stage/scene/violation-to-show';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';
 
@@ -109,7 +110,7 @@ export function sideView(runs: ComparedRuns, side: number, frame: Frame): StageV
   const [{ time }, trace, harm] = [frame, runs.traces[side], harms[side]];
   const marks = harm !== null && harm.at <= time ? (MARKS[harm.type] as Marker<RunHarm>)(harm, trace, frame) : {};
   // A deletion that either caption mentions stays in the picture. Both sides make room for it from the start.
-  const deletedAt = deletionOf(runs, side) ?? deletionOf(runs, 1 - side);
+  const deletedAt = remember(runs, `deletion ${side}`, () => deletionOf(runs, side) ?? deletionOf(runs, 1 - side));
   const shared = { ...marks, deletedAt, isNarrated: true, showsPoorLinks: true };
   // At the outcome, messages would cover the servers and entries that the comparison rests on.
   const isOutcome = time === scene?.end && harms.some((one) => one?.type === 'twoLeaders' || isInTheLogs(one));
@@ -123,17 +124,16 @@ export function sideView(runs: ComparedRuns, side: number, frame: Frame): StageV
   const hasNotes =
     frame.options.stickyLeader || trace.run.actions.some(({ action }) => action.type === 'changeMembers');
   if (deletedAt !== undefined && hasNotes) without.push('captions');
-  const entries = Math.max(longestLogOf(runs), ...frame.servers.map(({ log }) => log.index));
+  const entries = Math.max(
+    remember(runs, 'longest log', () => longestLogOf(runs)),
+    ...frame.servers.map(({ log }) => log.index),
+  );
   return { ...shared, arrangement: 'rows', without, entries };
 }
-
-const longestLogs = new WeakMap<ComparedRuns, number>();
 
 /** Both sides make room for the same number of entries, so that their columns match and stay put during the scene. */
 function longestLogOf(runs: ComparedRuns): number {
   const { start = 0, end = 0 } = runs.contrast.scene ?? {};
-  const lengths = () =>
-    runs.traces.flatMap((trace) => transitionsBetween(trace, start, end).map(({ after }) => after?.log?.index ?? 0));
-  if (!longestLogs.has(runs)) longestLogs.set(runs, Math.max(0, ...lengths()));
-  return longestLogs.get(runs) ?? 0;
+  const transitions = runs.traces.flatMap((trace) => transitionsBetween(trace, start, end));
+  return Math.max(0, ...transitions.map(({ after }) => after?.log?.index ?? 0));
 }
