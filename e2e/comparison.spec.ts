@@ -12,6 +12,7 @@ import {
   test,
   timeInAddress,
 } from './helpers.ts';
+import { LOST_WRITE } from './lost-write.ts';
 
 /** S5 is cut off while S4 commits x←1, and then the network heals. */
 const LAGGING = '#run=AQBQaG3Bq4wAACAhvkT4GMAe';
@@ -19,14 +20,6 @@ const LAGGING = '#run=AQBQaG3Bq4wAACAhvkT4GMAe';
 const RETURNING = '#run=Af8CMwaQVL2cQ8GAJc4';
 
 const { comparison } = en.dialogs;
-const LOST = {
-  type: 'lostWrite',
-  at: 0,
-  write: { client: 1, serial: 1, text: 'x←1' },
-  isByHand: true,
-  index: 2,
-  term: 1,
-} as const;
 const WITHOUT = comparison.title('noElectionRestriction', '', false);
 
 const side = (page: Page, title: string) => page.getByRole('region', { name: title, exact: true });
@@ -37,14 +30,14 @@ test('Rules names what the run depended on, and its link plays the run beside th
   await openPage(page, `${LAGGING}&t=2021.996`);
   await page.getByRole('button', { name: en.proposal.rules }).click();
   const first = page.locator('.rule-consequence').first();
-  await expect(first).toContainText(comparison.needed.consequence(LOST));
+  await expect(first).toContainText(comparison.needed.consequence(LOST_WRITE));
   await first.getByRole('link').click();
-  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
+  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST_WRITE));
   await expect(side(page, comparison.yours)).toContainText(comparison.spared.writeCommitted('x←1'));
   await expect(page).toHaveURL(/&t=1135.063&compare=noElectionRestriction$/);
 
   await page.reload();
-  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
+  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST_WRITE));
   await page.getByRole('button', { name: en.app.few.crash(5) }).click();
   for (const title of [comparison.yours, WITHOUT])
     await expect(serverIn(page, title, 5)).toHaveAccessibleName(inState('crashed'));
@@ -106,12 +99,12 @@ test('Why? offers the comparison after a denied vote, and the image shows both s
   await openPage(page, `${LAGGING}&t=1110`);
   await page.getByRole('button', { name: en.app.few.why }).click();
   await page.locator('.rule-that-acted').getByRole('link').click();
-  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
+  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST_WRITE));
   await runPaletteCommand(page, en.commands.share.label);
   const download = page.waitForEvent('download');
   await page.getByRole('button', { name: 'SVG' }).click();
   const svg = await readFile(await (await download).path(), 'utf8');
-  for (const text of [comparison.yours, WITHOUT, comparison.harm(LOST)]) expect(svg).toContain(text);
+  for (const text of [comparison.yours, WITHOUT, comparison.harm(LOST_WRITE)]) expect(svg).toContain(text);
 });
 
 test('acting in a comparison says where the later actions went @slow', async ({ page }) => {
@@ -138,7 +131,7 @@ test('two branches use the same screen, and closing it returns to where the read
 test('a link with an unknown rule opens the run by itself and says why @slow', async ({ page }) => {
   await presetSettings(page, { language: 'zh-CN' });
   await page.goto(`./${LAGGING}&t=2000&compare=noElectionRestriction`);
-  await expect(page.getByText(zh.dialogs.comparison.harm(LOST))).toBeVisible();
+  await expect(page.getByText(zh.dialogs.comparison.harm(LOST_WRITE))).toBeVisible();
   await goTo(page, `${LAGGING}&t=900&compare=toString`);
   await expect(page.getByText(zh.notices.badLink({ part: 'compare', error: null }))).toBeVisible();
   await expect(page.locator('.compare')).toHaveCount(0);
@@ -162,7 +155,7 @@ test('a reload in a comparison keeps the rows, and the time that closing returns
   await openPage(page, `${LAGGING}&t=2000`);
   await chooseFromMenu(page, en.app.tools.label, en.app.few.arrange.rows);
   await goTo(page, `${LAGGING}&compare=noElectionRestriction`);
-  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST));
+  await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST_WRITE));
   await page.reload();
   await page.getByRole('button', { name: comparison.close }).click();
   await expect.poll(() => timeInAddress(page)).toBe(2000);

@@ -17,6 +17,7 @@ import {
   test,
 } from './helpers.ts';
 import { recordAnnouncements, takeAnnouncements } from './live-regions.ts';
+import { LOST_WRITE } from './lost-write.ts';
 
 test.use({ drawers: ['timeline'] });
 
@@ -283,19 +284,11 @@ test('a step is told as it is shown: the words that the servers hold, and nothin
 
 test('a comparison announces the outcome on each side', async ({ page }) => {
   const { comparison } = en.dialogs;
-  const lost = {
-    type: 'lostWrite',
-    at: 0,
-    write: { client: 1, serial: 1, text: 'x←1' },
-    isByHand: true,
-    index: 2,
-    term: 1,
-  } as const;
   await recordAnnouncements(page);
   await goTo(page, '#run=AQBQaG3Bq4wAACAhvkT4GMAe&t=2021.996');
   await page.getByRole('button', { name: en.proposal.rules }).click();
   await page.locator('.rule-consequence').first().getByRole('link').click();
-  const heard = await heardUntil(page, matching(comparison.harm(lost)));
+  const heard = await heardUntil(page, matching(comparison.harm(LOST_WRITE)));
   expect(heard.join(' ')).toContain(comparison.spared.writeCommitted('x←1'));
 });
 
