@@ -195,12 +195,15 @@ test('the phones stay with one window, and the presenter is asked about a new au
   await phone.close();
   const newcomer = await browser.newPage({ serviceWorkers: 'block' });
   await newcomer.goto(classServer.forPhones);
-  await expect(projector.getByText(earlier.departed(1))).toBeVisible();
+  await expect(projector.getByText(earlier.departed(1, true))).toBeVisible();
+  await option(newcomer).waitFor();
+  for (const _ of [1, 2, 3]) await projector.keyboard.press('PageDown');
+  await expect(projector.getByText(answered(1, 2))).toBeVisible();
   const opened = projector.waitForEvent('popup');
   await projector.keyboard.press('s');
   const presenter = await opened;
-  await expect(presenter.getByText(earlier.departed(1))).toBeVisible();
-  await expect(projector.getByText(earlier.departed(1))).toBeHidden();
+  await expect(presenter.getByText(earlier.departed(1, true))).toBeVisible();
+  await expect(projector.getByText(earlier.departed(1, true))).toBeHidden();
   await presenter.getByRole('button', { name: earlier.startNew }).click();
   await expect(projector.getByText(answered(0, 1))).toBeVisible();
   await option(newcomer).click();

@@ -99,6 +99,7 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
     isPartial,
     rounds,
     departed,
+    isInDoubt,
     ask,
     askNewClass,
     close,
@@ -152,10 +153,9 @@ function AskContent({ poll }: { readonly poll: ClassPollQuestion }) {
       )}
     </div>
   );
-  // Some phones lock during any vote, so the offer stands out only if they gave most of the answers.
   return (
     <>
-      {isReachable && departed > 0 && offer(words.earlier.departed(departed), 2 * departed > answered)}
+      {isReachable && departed > 0 && offer(words.earlier.departed(departed, isInDoubt), isInDoubt)}
       {buttons}
     </>
   );

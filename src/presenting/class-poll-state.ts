@@ -50,6 +50,7 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
   const { answered = 0, phones = desk?.phones ?? 0 } = begun[phase.round - 1] ?? {};
   const isCutShort = phase.isOpen ? desk?.outage !== null : phase.isCutShort === true;
   const isPartial = isByPhone && isCutShort && answered > 0;
+  const departed = Math.max(0, ...votes.map((round) => round.departed));
   const askIn = async (isNewSitting: boolean) => {
     if (isNewSitting) {
       // A failure needs no message of its own, because the lecture warns of an outage.
@@ -67,7 +68,9 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
     isByPhone,
     isEarlier,
     /** The most answers in one round whose phones have made way for new ones. */
-    departed: Math.max(0, ...votes.map(({ departed }) => departed)),
+    departed,
+    /** Whether the instructor has to say whose answers these are. Some phones lock during any vote, so it takes most of them. */
+    isInDoubt: desk?.outage === null && votes.some((round) => 2 * round.departed > round.answered),
     /** Whether an outage may have kept some answers out of the last of the `rounds`. */
     isPartial,
     rounds,
@@ -103,8 +106,10 @@ export function usePollRemoteControl(session: LectureSession): void {
       const { steps } = session.plan;
       const { poll, isQuestion } = steps[place.index];
       if (poll === undefined || !isQuestion) return false;
-      const { phase, answered, rounds, ask, close } = classPollStateOf(poll, session, desk);
+      const { phase, answered, rounds, isInDoubt, ask, close } = classPollStateOf(poll, session, desk);
       const isAtQuestion = side === 0 && place.goal === null && !improvised;
+      // Going on would show one class's votes to another, and then give the answer away.
+      if (isAtQuestion && isInDoubt) return true;
       const isNew = isAtQuestion && phase.played !== rounds.length;
       const choice = isNew ? choiceOfClass(steps, place, rounds.at(-1)?.[0] ?? []) : null;
       if (phase.isOpen && (hasClass || answered > 0)) close();

@@ -120,6 +120,11 @@ export interface ServerToLecturerMessage extends PollCounts {
 export const pollRoundKey = (question: ActivePollQuestion | null): string | null =>
   question && `${question.id} ${question.round}${question.sitting === undefined ? '' : ` ${question.sitting}`}`;
 
+export function isFromEarlierSitting(roundKey: string | undefined, { id, sitting = 1 }: ActivePollQuestion): boolean {
+  const [question, , number = 1] = roundKey?.split(' ') ?? [];
+  return question === id && Number(number) < sitting;
+}
+
 const PARTS_MOST = 8;
 const CHOICES_MOST = 40;
 const ROUNDS_MOST = 99;

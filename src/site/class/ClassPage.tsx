@@ -74,7 +74,8 @@ function SelfHealingPhone({ code }: { readonly code: string }) {
 
 function Phone({ code }: { readonly code: string }) {
   const words = useTexts(CLASS_POLL_TEXTS);
-  const { steering, connection, server, chooseServer, given, isDelivered, answer } = usePhoneConnection(code);
+  const { steering, connection, server, chooseServer, given, isDelivered, isSetAside, answer } =
+    usePhoneConnection(code);
   useEffect(() => {
     document.title = `${words.title} · Raftarium`;
   }, [words]);
@@ -84,9 +85,9 @@ function Phone({ code }: { readonly code: string }) {
   const undelivered = given === null || isDelivered ? null : pending;
   return (
     <main className="class__phone">
-      {note === null ? null : (
+      {(note !== null || isSetAside) && (
         <p className="class__note" role="alert">
-          {note}
+          {note ?? words.answerAgain}
         </p>
       )}
       {steering?.groups !== undefined ? (

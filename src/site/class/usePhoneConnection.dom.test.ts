@@ -86,8 +86,12 @@ test('an answer whose request hangs is sent again', async () => {
 test('an answer from an earlier sitting is not taken for the answer in this one', async () => {
   const tab = await openTab();
   await act(async () => tab.phone.answer([[2]]));
+  await steer({ question: { ...question, round: 2 }, look: null });
+  expect(tab.phone).toMatchObject({ given: null, isSetAside: false });
   await steer({ question: { ...question, sitting: 2 }, look: null });
-  expect(tab.phone.given).toBeNull();
+  expect(tab.phone).toMatchObject({ given: null, isSetAside: true });
+  await act(async () => tab.phone.answer([[2]]));
+  expect(tab.phone.isSetAside).toBe(false);
 });
 
 test('an answer is not sent once the vote is over, and is not called delivered', async () => {

@@ -4,6 +4,7 @@
  */
 import { useEffect, useRef, useState } from 'react';
 import {
+  isFromEarlierSitting,
   type PhoneDisplayState,
   type PollBallot,
   parsePhoneDisplayState,
@@ -24,6 +25,8 @@ export interface PhoneConnection {
   readonly given: PollBallot | null;
   /** Whether the class server has confirmed that answer. */
   readonly isDelivered: boolean;
+  /** Whether this phone answered the open question before the instructor started a new class, and hasn't since. */
+  readonly isSetAside: boolean;
   readonly answer: (ballot: PollBallot) => void;
 }
 
@@ -82,6 +85,7 @@ export function usePhoneConnection(code: string): PhoneConnection {
     chooseServer: (chosen) => remember(() => ({ server: chosen })),
     given: current?.ballot ?? null,
     isDelivered: current?.isDelivered ?? false,
+    isSetAside: question?.isOpen === true && current === null && isFromEarlierSitting(answer?.round, question),
     answer: (ballot) => {
       if (round !== null && question?.isOpen) remember(() => ({ answer: { round, ballot, isDelivered: false } }));
     },

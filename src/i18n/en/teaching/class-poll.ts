@@ -19,6 +19,7 @@ export const classPollTexts = {
   sending: 'Sending your answer…',
   notSent: 'Your answer hasn’t gone through yet. Trying again…',
   missed: 'Voting closed before your answer arrived.',
+  answerAgain: 'Your instructor has started this question over, so please answer again.',
   closed: 'Voting has closed. Look at the projector.',
   /** Error messages for the instructor. */
   outages: {
@@ -38,8 +39,8 @@ export const classPollTexts = {
       `This class has ${answerCount(answers)} so far. For another section, or after a trial, start a new class. The link stays the same, and you can still save these answers.`,
     onSlide: (answers: number): string =>
       `This class holds ${answerCount(answers)} from earlier. Next starts a new class and opens the vote.`,
-    departed: (answers: number): string =>
-      `${answerCount(answers)} came from ${answers === 1 ? 'a phone that has' : 'phones that have'} left, and someone new has joined since. Is this a new class?`,
+    departed: (answers: number, blocksNext: boolean): string =>
+      `${answerCount(answers)} came from ${answers === 1 ? 'a phone that has' : 'phones that have'} left, and someone new has joined since. Is this a new class?${blocksNext ? ' Choose one to continue.' : ''}`,
     same: 'It’s the same class',
     startNew: 'Start a new class',
     resume: 'Continue the earlier class',

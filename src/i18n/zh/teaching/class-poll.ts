@@ -17,6 +17,7 @@ export const classPollTexts: typeof en = {
   sending: '正在发送答案…',
   notSent: '答案还没有送到，页面会继续发送。',
   missed: '答案还没送到，投票就结束了。',
+  answerAgain: '老师重新发起了这道题，请再答一次。',
   closed: '投票结束，请看投影。',
   outages: {
     away: '连不上课堂服务器。如果“raftarium class”已经退出，重新启动即可接着上课。',
@@ -33,8 +34,8 @@ export const classPollTexts: typeof en = {
     held: (answers) =>
       `这个课堂目前有 ${formatNumber(answers)} 份答案。如果换了一个班，或者刚才只是试用，请开始新课堂。地址不会变，这些答案也仍然可以保存。`,
     onSlide: (answers) => `课堂里有之前的 ${formatNumber(answers)} 份答案。按“下一步”会开始新课堂并发起投票。`,
-    departed: (answers) =>
-      `有 ${formatNumber(answers)} 份答案来自已经离开的手机，之后又有新的手机加入。是换了一个班吗？`,
+    departed: (answers, blocksNext) =>
+      `有 ${formatNumber(answers)} 份答案来自已经离开的手机，之后又有新的手机加入。是换了一个班吗？${blocksNext ? '请先选择，才能继续。' : ''}`,
     same: '还是同一个班',
     startNew: '开始新课堂',
     resume: '继续之前的课堂',
