@@ -100,7 +100,9 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   const fields = useRef<HTMLDivElement>(null);
   // Opening the dialog focuses its Close button, which overrides `autoFocus`.
   useEffect(() => {
-    if (data) fields.current?.querySelector('textarea')?.focus();
+    const field = data && fields.current?.querySelector('textarea');
+    field?.focus();
+    field?.setSelectionRange(field.value.length, field.value.length);
   }, [data]);
   if (data === undefined && !failed) return null;
   const { original, origin, isolated, name = '' } = data ?? {};
