@@ -4,7 +4,6 @@ import { clusterAt, isImportedRecording } from '../engine/trace/trace-operations
 import { safetyStatusAt, violationToExplainAt } from '../steps/safety-status';
 import {
   type AppState,
-  type ComparedWith,
   comparedBranch,
   type NoticeContent,
   type PanelId,
@@ -32,7 +31,6 @@ import {
   keepInHistory,
   loadLinkCodec,
   patchAppState,
-  returnTime,
   runAddressAt,
   type StoreInternals,
   showNotice,
@@ -129,7 +127,7 @@ const COMMANDS = {
   restoreBranches: branches.restoreBranches,
   setSavedBranches: branches.setSavedBranches,
   deleteBranch: branches.deleteBranch,
-  compareWith: (core: StoreInternals, other: ComparedWith) => comparison.openComparison(core, other, returnTime(core)),
+  compareWith: comparison.compareWith,
   restoreComparison: (core: StoreInternals, comparison: ViewState['comparison']) =>
     patchAppState(core, 'view', { comparison }),
   playDifference: comparison.playDifference,

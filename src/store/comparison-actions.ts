@@ -5,7 +5,14 @@ import { type ComparedWith, comparedBranch } from './app-state';
 import { branchLeftBehind } from './branch-list';
 import { pause, playTo, seek } from './playback/playback';
 import { openBranch } from './session-actions';
-import { patchAppState, returnTime, type StoreInternals, showNotice, syncAddressBar } from './store-internals';
+import {
+  keepInHistory,
+  patchAppState,
+  returnTime,
+  type StoreInternals,
+  showNotice,
+  syncAddressBar,
+} from './store-internals';
 
 /** The speed around the decision and the outcome, as virtual time divided by real time. */
 const SLOW = 1 / 60;
@@ -27,6 +34,12 @@ export function openComparison(core: StoreInternals, other: ComparedWith, leftAt
     notice: null,
   });
   syncAddressBar(core);
+}
+
+/** Opens a comparison without following a link. Back still closes it. */
+export function compareWith(core: StoreInternals, other: ComparedWith): void {
+  keepInHistory(core);
+  openComparison(core, other, returnTime(core));
 }
 
 /** Plays from just before the decision that differs to its outcome. With null, there's no difference to play. */

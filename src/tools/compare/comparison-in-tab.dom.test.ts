@@ -49,6 +49,14 @@ describe('a comparison with a branch', () => {
     expect(tab.compared()?.run).toEqual(tab.branches()[0].run);
   });
 
+  test('closes with Back, which returns to the reader’s run and time', async () => {
+    const tab = await branched();
+    const { hash } = tab;
+    await compareWithFirstBranch(tab);
+    await tab.back();
+    expect([isComparing(tab.store.getState()), tab.hash, namesIn(tab)]).toEqual([false, hash, ['A']]);
+  });
+
   test('stays open when the branch is named, and follows each new name', async () => {
     const tab = await branched();
     const [{ id }] = tab.branches();
