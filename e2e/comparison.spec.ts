@@ -43,7 +43,7 @@ test('Rules names what the run depended on, and its link plays the run beside th
     await expect(serverIn(page, title, 5)).toHaveAccessibleName(inState('crashed'));
   await expect(page.locator('.notice')).toHaveCount(0);
 
-  await page.getByRole('button', { name: comparison.keepOf(WITHOUT) }).click();
+  await page.getByRole('button', { name: comparison.keep }).click();
   await expect(page.getByRole('button', { name: en.app.header.rulesOff(1) })).toBeVisible();
   await expect(page.locator('#stage')).toBeFocused();
   await expect(page).not.toHaveURL(/compare/);
@@ -70,7 +70,7 @@ test('after a lucky crash, Rules offers a near miss that fits a phone and leaves
     page.getByText(nearMiss.really(story)),
   ])
     await expect(part).toBeInViewport({ ratio: 1 });
-  await page.getByRole('button', { name: nearMiss.back }).click();
+  await page.getByRole('button', { name: comparison.back }).click();
   await expect(page).toHaveURL(new RegExp(`${CRASHED}$`));
 
   await goTo(page, `${CRASHED}&compare=voteTwice&luck=t5at432`);
@@ -124,6 +124,7 @@ test('two branches use the same screen, and closing it returns to where the read
   await page.getByRole('button', { name: en.playback.branches.besideOf(branch) }).click();
   await expect(serverIn(page, comparison.yours, 4)).toHaveAccessibleName(inState('crashed'));
   await expect(serverIn(page, branch, 4)).not.toHaveAccessibleName(inState('crashed'));
+  await expect(side(page, comparison.yours).locator('.compare__note')).toContainText('S4');
   await page.getByRole('button', { name: comparison.close }).click();
   await expect.poll(() => timeInAddress(page)).toBe(left);
 });

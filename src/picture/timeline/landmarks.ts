@@ -30,16 +30,22 @@ const keepsOrder = ({ at, action }: TimedAction, before?: TimedAction, after?: T
   (action.type === 'retryRequest' && after?.action.type === 'clientRequest' && after.at === at + 1) ||
   (action.type === 'deliver' && before?.action.type === 'clientRequest' && before.at === at - 1);
 
+/** The markers for some of a run's actions, except for those that the reader didn't ask for. */
+export const actionMarkers = ({ marks }: Trace, actions: readonly TimedAction[]): TimelineMarker[] =>
+  actions
+    .filter((one, i) => !keepsOrder(one, actions[i - 1], actions[i + 1]))
+    .map(({ at, action }) => {
+      const moment = marks[byTime.left(marks, at)];
+      // In a recording, a server can start without having been seen to stop, which leaves no key moment.
+      const plain = action.type === 'restart' ? { ...action, term: null } : undefined;
+      const { type = 'action', server = null, term = null } = moment?.at === at ? moment : (plain ?? {});
+      return { kind: action.type === 'cut' ? 'link' : type, at, server, term, from: 0, to: 0 };
+    });
+
 /** Places the actions and new leaders up to the time `known`, from left to right. */
-export function placeLandmarks({ run, marks }: Trace, axis: TimeAxis, known: number): PlacedTimelineMarker[] {
-  const own = around(run.actions, axis, known).filter((one, i, all) => !keepsOrder(one, all[i - 1], all[i + 1]));
-  const actions = own.map(({ at, action }): TimelineMarker => {
-    const moment = marks[byTime.left(marks, at)];
-    // In a recording, a server can start without having been seen to stop, which leaves no key moment.
-    const plain = action.type === 'restart' ? { ...action, term: null } : undefined;
-    const { type = 'action', server = null, term = null } = moment?.at === at ? moment : (plain ?? {});
-    return { kind: action.type === 'cut' ? 'link' : type, at, server, term, from: 0, to: 0 };
-  });
+export function placeLandmarks(trace: Trace, axis: TimeAxis, known: number): PlacedTimelineMarker[] {
+  const { run, marks } = trace;
+  const actions = actionMarkers(trace, around(run.actions, axis, known));
   const leaders = around(marks, axis, known).flatMap(({ type: kind, at, server, term }) =>
     kind === 'leader' ? { kind, at, server, term, from: 0, to: 0 } : [],
   );

@@ -23,7 +23,7 @@ export function BranchesPanel() {
   const { language } = useTexts();
   const nameOf = useBranchName();
   const session = useAppState((state) => state.session);
-  const { run, trace } = session;
+  const { run, trace, current } = session;
   const saved = useSyncExternalStore(savedBranches.subscribe, savedBranches.get).branches;
   const branches = branchesOf(session);
   const elsewhere = saved.filter(({ id }) => !branches.some((branch) => branch.id === id));
@@ -47,7 +47,12 @@ export function BranchesPanel() {
   ];
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
   const rows: readonly TreeRow[] = [
-    { id: 0, name: texts.current, until: Math.max(trace.horizon, lastActionTime(run)), fork: forks[0] },
+    {
+      id: 0,
+      name: texts.current(current && nameOf(current)),
+      until: Math.max(trace.horizon, lastActionTime(run)),
+      fork: forks[0],
+    },
     ...branches.map((branch, i) => ({
       id: branch.id,
       name: nameOf(branch),

@@ -15,7 +15,7 @@ import { useCutGestures } from '../../views/useCutGestures';
 import { useStageMenu } from '../../views/useStageMenu';
 import { sideView } from './side-view';
 import { useComparedRuns, useSideTitles } from './useComparison';
-import { noteOf, useSideCaption } from './useSideCaption';
+import { useSideCaption, useSideNote } from './useSideCaption';
 
 /** The reader's run and another one, side by side over one play head and one row of actions. */
 export function ComparePane() {
@@ -60,7 +60,7 @@ export function ComparePane() {
       {isNearMiss ? (
         <div className="compare__really">
           <p>{nearMiss && texts.nearMiss.really(nearMiss)}</p>
-          <Button onClick={leave(store.closeComparison)}>{texts.nearMiss.back}</Button>
+          <Button onClick={leave(store.closeComparison)}>{texts.back}</Button>
         </div>
       ) : (
         <div className="sandbox__actions">
@@ -105,7 +105,8 @@ function Side({ runs, side }: SideProps) {
   const caption = useSideCaption()(runs, side, frame);
   const isOwn = side === 0 && !runs.nearMiss;
   const dropped = useAppState(branchWithDroppedActions);
-  const note = side === 1 ? noteOf(runs, frame.time, texts) : dropped === null ? '' : texts.notes.dropped(dropped);
+  const noteOf = useSideNote();
+  const note = side === 0 && dropped !== null ? texts.notes.dropped(dropped) : noteOf(runs, side, frame.time);
   const selection = useAppState(({ view }) => (isOwn || view.selection?.type === 'server' ? view.selection : null));
   const { handlers, menu } = useStageMenu();
   const { ref, ...gestures } = useCutGestures();
@@ -113,13 +114,17 @@ function Side({ runs, side }: SideProps) {
   const select: typeof handlers.onSelect = (target) => handlers.onSelect?.(target?.type === 'message' ? null : target);
   const openMenu: typeof handlers.onMenu = (target, anchor) =>
     target.type === 'server' && handlers.onMenu?.(target, anchor);
-  const keep = isOwn ? store.closeComparison : () => store.keepOtherRun(side === 0 ? trace.run : runs.run);
+  const keep = () => store.keepOtherRun(side === 0 ? trace.run : runs.run);
   return (
     <section className="compare__side" aria-label={title}>
       <header>
         <h2>{title}</h2>
-        <Button variant="plain" aria-label={texts.keepOf(title)} onClick={leave(keep)}>
-          {texts.keep}
+        <Button
+          variant="plain"
+          {...(!isOwn && { 'aria-label': labeled(texts.keep, title), title: texts.keepHint })}
+          onClick={leave(isOwn ? store.closeComparison : keep)}
+        >
+          {isOwn ? texts.back : texts.keep}
         </Button>
       </header>
       <div ref={ref} className="compare__stage">

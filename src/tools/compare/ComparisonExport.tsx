@@ -17,7 +17,7 @@ import { ImageExport, type PageLook } from '../export/ImageExport';
 import { useRulesOffText } from '../export/useRulesOffText';
 import { sideView } from './side-view';
 import { useComparedRuns, useSideTitles } from './useComparison';
-import { noteOf, useSideCaption } from './useSideCaption';
+import { useSideCaption, useSideNote } from './useSideCaption';
 
 const SIDE = { width: 620, height: 380, gap: 32, title: 30, leading: 21 };
 
@@ -60,6 +60,7 @@ export function ComparisonExport() {
   const runs = useComparedRuns();
   const titles = useSideTitles();
   const captionOf = useSideCaption();
+  const noteOf = useSideNote();
   const rulesOff = useRulesOffText();
   const time = useAppState(({ playback }) => playback.time);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the texts follow the language, as `stage` does.
@@ -75,7 +76,7 @@ export function ComparisonExport() {
         lines: [
           runs.nearMiss ? comparison.nearMiss.whatIf(runs.nearMiss) : '',
           captionOf(runs, side, frameAt(trace, time)),
-          side === 0 ? '' : noteOf(runs, time, comparison),
+          noteOf(runs, side, time),
           rulesOff(trace, time),
         ],
       }));

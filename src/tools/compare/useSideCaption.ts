@@ -1,7 +1,9 @@
 import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
-import { DIALOG_TEXTS, type DialogTexts, EXPLANATION_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
+import type { Trace } from '../../engine/trace/trace-types';
+import { DIALOG_TEXTS, EXPLANATION_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
+import { actionMarkers } from '../../picture/timeline/landmarks';
 import { useNarrator } from '../../views/explain/load-narrator';
 import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
 import { outcomeOf } from './outcome';
@@ -26,19 +28,31 @@ export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Fram
   };
 }
 
-/** What the reader should know about the other run besides its caption, or an empty string. */
-export function noteOf(
-  { skipped, repeats, rule, withRule, contrast: { harms, scene, comparedUntil } }: ComparedRuns,
-  time: number,
-  { notes }: DialogTexts['comparison'],
-): string {
-  const past = skipped.filter(({ at }) => at <= Math.max(time, scene?.end ?? Number.POSITIVE_INFINITY));
-  const last = past.at(-1);
-  if (last !== undefined) {
-    const { type } = last.action.type === 'inGroup' ? last.action.action : last.action;
-    return notes.skipped(type, last.at, past.length - 1);
-  }
-  if (repeats) return notes.repeats;
-  if (scene === null) return Number.isFinite(comparedUntil) ? notes.same(comparedUntil) : notes.identical;
-  return rule !== null && withRule === 0 && harms.every((harm) => harm === null) ? notes.harmless(comparedUntil) : '';
+/** Returns a function that gives what the reader should know about one side besides its caption, or an empty string. */
+export function useSideNote(): (runs: ComparedRuns, side: number, time: number) => string {
+  const { notes } = useTexts(DIALOG_TEXTS).comparison;
+  const { mark } = useTexts().tables.timeline;
+  return ({ traces, skipped, repeats, rule, withRule, contrast: { harms, scene, comparedUntil } }, side, time) => {
+    const past = skipped.filter(({ at }) => at <= Math.max(time, scene?.end ?? Number.POSITIVE_INFINITY));
+    const last = past.at(-1);
+    if (side === 1 && last !== undefined) {
+      const { type } = last.action.type === 'inGroup' ? last.action.action : last.action;
+      return notes.skipped(type, last.at, past.length - 1);
+    }
+    if (side === 1 && repeats) return notes.repeats;
+    // The timeline shows only the reader's actions, so a branch's own would look like effects of those.
+    const unshared = rule === null ? lastUnsharedAction(traces[side], traces[1 - side], time) : undefined;
+    if (unshared) return notes.unshared(mark({ ...unshared, others: 0 }));
+    if (side === 0) return '';
+    if (scene === null) return Number.isFinite(comparedUntil) ? notes.same(comparedUntil) : notes.identical;
+    return rule !== null && withRule === 0 && harms.every((harm) => harm === null) ? notes.harmless(comparedUntil) : '';
+  };
+}
+
+function lastUnsharedAction(trace: Trace, other: Trace, time: number) {
+  const key = ({ at, action }: Trace['run']['actions'][number]) =>
+    `${at} ${action.type} ${'server' in action && action.server}`;
+  const shared = new Set(other.run.actions.map(key));
+  const own = trace.run.actions.filter((one) => one.at <= time && !shared.has(key(one)));
+  return actionMarkers(trace, own).at(-1);
 }

@@ -241,7 +241,6 @@ export const comparisonTexts = {
       `${told(story).ifNot}, ${NAMES[rule]} is what would have prevented ${PREVENTED[harm.type]}.`,
     whatIf: (story: LuckStory): string => told(story).whatIf,
     see: 'See it with and without the rule',
-    back: 'Back to your run',
   },
 
   region: 'Two runs side by side',
@@ -252,8 +251,9 @@ export const comparisonTexts = {
     const name = NAMES[rule] ?? `“${label}”`;
     return isOn ? (/^\w+ing /.test(name) ? capital(name) : `With ${name}`) : `Without ${name}`;
   },
-  keep: 'Keep this run',
-  keepOf: (title: string): string => `Keep this run: ${title}`,
+  back: 'Back to your run',
+  keep: 'Switch to this run',
+  keepHint: 'Continue from here. Your own run stays in Branches.',
   replay: 'Replay the difference',
   close: 'Close the comparison',
 
@@ -290,6 +290,7 @@ export const comparisonTexts = {
 
   notes: {
     dropped: (branch: string): string => `Your later actions are now only in branch ${branch}.`,
+    unshared: (moment: string): string => `Only on this side, at ${moment}.`,
     repeats: 'Your new actions apply to both sides, but the branch itself doesn’t change.',
     identical: 'The two runs are identical so far.',
     same: (until: number): string => `The servers do the same in both runs, at least until ${formatInstant(until)}.`,

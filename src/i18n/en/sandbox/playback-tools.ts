@@ -87,7 +87,7 @@ export const playbackToolTexts = {
     },
     bookmarks: (count: number): string => (count === 1 ? '1 bookmark' : `${count} bookmarks`),
     queued: (count: number): string => `${count} more waiting for a leader`,
-    current: 'Current run',
+    current: (branch: string | null): string => (branch === null ? 'Your run' : `Your run (${branch})`),
     temporary: 'temporary',
     elsewhere: 'From other runs',
     keep: 'Branch here',

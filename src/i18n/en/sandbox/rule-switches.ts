@@ -7,7 +7,7 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: 'one term can have two leaders.',
   },
   noElectionRestriction: {
-    says: 'A server won’t vote for a candidate whose log is behind its own (§5.4.1).',
+    says: 'A server won’t vote for a candidate whose log is behind its own. This is the election restriction (§5.4.1).',
     breaks: 'a new leader can overwrite committed entries that it doesn’t have.',
   },
   commitOldTerm: {

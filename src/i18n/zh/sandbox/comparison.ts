@@ -189,15 +189,15 @@ export const comparisonTexts: typeof en = {
     ifNot: ({ story, rule, harm }) => `${told(story).ifNot}，就要靠${NAMES[rule]}来防止${PREVENTED[harm.type]}。`,
     whatIf: (story) => told(story).whatIf,
     see: '对比有没有这条规则',
-    back: '回到你的运行',
   },
 
   region: '两次运行并排对比',
   branch: (name, queued) => (queued === 0 ? name : `${name}（不含排队中的请求）`),
   yours: '你的运行',
   title: (rule, label, isOn) => `${isOn ? '启用' : '关掉'}${NAMES[rule] ?? `“${label}”`}`,
-  keep: '保留这一边',
-  keepOf: (title) => `保留这一边：${title}`,
+  back: '回到你的运行',
+  keep: '切换到这一边',
+  keepHint: '从这里接着运行。你原来的运行会留在分支里。',
   replay: '重放两边的差别',
   close: '关闭对比',
 
@@ -226,6 +226,7 @@ export const comparisonTexts: typeof en = {
 
   notes: {
     dropped: (branch) => `你原先在此之后的操作，现在只留在分支 ${branch} 里。`,
+    unshared: (moment) => `只有这一边，在 ${moment}。`,
     repeats: '新的操作在两边都会执行，但分支本身不会改变。',
     identical: '到目前为止，两边的运行完全相同。',
     same: (until) => `至少到 ${formatInstant(until)}为止，两边节点的行为完全相同。`,

@@ -83,7 +83,7 @@ export const playbackToolTexts: typeof en = {
     },
     bookmarks: (count) => `${count} 个书签`,
     queued: (count) => `另有 ${count} 个在等待领导者`,
-    current: '当前运行',
+    current: (branch) => (branch === null ? '你的运行' : `你的运行（${branch}）`),
     temporary: '临时',
     elsewhere: '其他运行的分支',
     keep: '在此处分支',

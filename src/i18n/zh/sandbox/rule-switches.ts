@@ -7,7 +7,7 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: '同一任期出现两个领导者。',
   },
   noElectionRestriction: {
-    says: '日志落后于投票者的候选人得不到选票（§5.4.1）。',
+    says: '日志落后于投票者的候选人得不到选票，这就是选举限制（§5.4.1）。',
     breaks: '领导者可能缺少已提交的条目，这些条目随之丢失。',
   },
   commitOldTerm: {
