@@ -188,9 +188,10 @@ test('the phones stay with one window, and the presenter is asked about a new au
   await other.goBack();
   await other.getByRole('button', { name: useThisWindow }).click();
   await expect(option(phone)).toBeHidden();
+  await expect(projector.getByText(elsewhere)).toBeVisible();
   await other.close();
-  await projector.getByRole('button', { name: useThisWindow }).click();
   await expect(option(phone)).toBeEnabled();
+  await expect(projector.getByText(elsewhere)).toBeHidden();
 
   await phone.close();
   const newcomer = await browser.newPage({ serviceWorkers: 'block' });

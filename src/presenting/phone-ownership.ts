@@ -25,30 +25,36 @@ export function usePhoneOwnership(isWanted: boolean, activity?: unknown): PhoneO
   const [owner, setOwner] = useState<PhoneOwnership['owner']>(null);
   /** The latest request for the lock, from when it's made until it's refused or the lock is lost. */
   const latest = useRef<AbortController | null>(null);
-  const request = useCallback((steal: boolean) => {
+  const request = useCallback((how: 'ask' | 'steal' | 'reclaim') => {
     // Browsers have locks only on localhost and with HTTPS.
     if (!navigator.locks) return setOwner('here');
-    if (latest.current !== null && !steal) return;
+    if (latest.current !== null && how !== 'steal') return;
     latest.current?.abort();
     const own = new AbortController();
     latest.current = own;
+    let hasHeld = false;
     const hold = () => {
       if (own.signal.aborted) return;
+      if (how === 'reclaim' && document.hidden) throw new Error('A background tab isn’t the projector.');
+      hasHeld = true;
       setOwner('here');
       return new Promise((release) => own.signal.addEventListener('abort', release));
     };
     // Chrome 123 has only part of `AbortSignal.timeout`.
     const waiting = new AbortController();
     setTimeout(() => waiting.abort(), WAIT_MS);
-    navigator.locks.request(LOCK, steal ? { steal } : { signal: waiting.signal }, hold).catch(() => {
+    const options = { ask: { signal: waiting.signal }, steal: { steal: true }, reclaim: { signal: own.signal } }[how];
+    navigator.locks.request(LOCK, options, hold).catch(() => {
       if (latest.current !== own) return;
       latest.current = null;
       setOwner('elsewhere');
+      // The phones come back when the window that took them closes.
+      if (hasHeld) request('reclaim');
     });
   }, []);
   useEffect(() => {
     if (!isWanted) return;
-    const retry = () => request(false);
+    const retry = () => request('ask');
     window.addEventListener('focus', retry);
     return () => {
       window.removeEventListener('focus', retry);
@@ -59,7 +65,7 @@ export function usePhoneOwnership(isWanted: boolean, activity?: unknown): PhoneO
   }, [isWanted, request]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: each activity is a reason to try again.
   useEffect(() => {
-    if (isWanted) request(false);
+    if (isWanted) request('ask');
   }, [isWanted, activity, request]);
-  return { owner, take: useCallback(() => request(true), [request]) };
+  return { owner, take: useCallback(() => request('steal'), [request]) };
 }
