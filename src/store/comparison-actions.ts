@@ -77,6 +77,8 @@ export function closeComparison(core: StoreInternals): void {
     syncAddressBar(core);
     return;
   }
+  // A notice from inside the comparison may name a time that the reader is about to leave.
+  patchAppState(core, 'view', { notice: null });
   pause(core);
   seek(core, leftAt);
 }

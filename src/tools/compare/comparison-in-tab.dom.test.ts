@@ -124,6 +124,15 @@ describe('a near miss', () => {
   });
 });
 
+test('closing a comparison after Undo doesn’t name the time that it has left', async () => {
+  const tab = await open(`${LAGGING}&t=2021.996`);
+  await tab.compareWithRule(RULE);
+  crash(tab, 5);
+  tab.store.undo();
+  tab.store.closeComparison();
+  expect([tab.store.time(), tab.store.getState().view.notice]).toEqual([2_021_996, null]);
+});
+
 test('Undo after a rename lists the branch once', async () => {
   const tab = await branched();
   addBookmark(tab);

@@ -133,7 +133,7 @@ export const noticeTexts = {
   howToCut: (): string =>
     'Drag a line across the ring to partition it. Drag from one server to another to cut only that link.',
   /** The button that leads to a branch that was just created. */
-  savedBranch: (name: string): string => `Branch ${name} created`,
+  savedBranch: (name: string): string => `Original in branch ${name}`,
   noMoment: (facts: { readonly direction: -1 | 1 }): string =>
     facts.direction < 0
       ? 'There is no earlier key moment.'

@@ -106,7 +106,7 @@ export const noticeTexts: typeof enNotices = {
   nothingToUndo: () => '没有可以撤销的操作。',
   queued: ({ count }) => `${count === 1 ? '这个请求' : `有 ${count} 个请求`}排在你之前的请求后面，等选出领导者再发送。`,
   howToCut: () => '在节点之间划一条线，就能制造网络分区。从一个节点拖到另一个节点，则只切断这条链路。',
-  savedBranch: (name) => `已创建分支 ${name}`,
+  savedBranch: (name) => `原来的运行在分支 ${name}`,
   noMoment: (facts) => (facts.direction < 0 ? '此前没有更早的关键时刻。' : '接下来的十个虚拟秒内没有关键时刻。'),
   noEvent: () => '除非你进行操作，否则不会再发生任何事。',
   badLink: ({ part, error }) => {
