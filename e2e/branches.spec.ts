@@ -145,3 +145,24 @@ test('a bookmarked run is listed after a reload and New cluster, and Back return
   await expect(page.getByText(en.playback.branches.bookmarks(1))).toBeVisible();
   await expect(page).toHaveURL(bookmarked);
 });
+
+test('a new bookmark takes the focus, but an old one doesn’t when the run branches', async ({ page }) => {
+  await openPage(page, '#run=AQBAAP-4&t=600');
+  const name = page.getByRole('textbox', { name: en.bookmark.nameLabel });
+  const marked = page.locator('.bookmark__go');
+  await page.keyboard.press('m');
+  await expect(name).toBeFocused();
+  await page.keyboard.type('One');
+  await marked.focus();
+  await goTo(page, 900);
+  await page.getByRole('button', { name: en.bookmark.add }).click();
+  await expect(name).toBeFocused();
+  await expect(name).toHaveValue('');
+  await marked.first().click();
+  await goTo(page, 700);
+  await page.getByRole('button', { name: en.app.few.cut }).click();
+  await expect(marked).toHaveCount(1);
+  await page.keyboard.press('m');
+  await expect(marked).toHaveCount(2);
+  await expect(marked.first().locator('.bookmark__name')).toHaveText('One');
+});

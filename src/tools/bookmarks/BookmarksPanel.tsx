@@ -1,4 +1,4 @@
-import { type Ref, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type Ref, useLayoutEffect, useRef, useState } from 'react';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { Bookmark } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -32,23 +32,29 @@ export function BookmarksPanel() {
   const [open, setOpen] = useState(here);
   const typed = useRef<{ readonly step: string; readonly session: RunSession }>(null);
   const field = useRef<HTMLInputElement>(null);
-  const isMoved = useRef(false);
+  const [edits, setEdits] = useState(0);
+  const edit = (i: number) => {
+    setOpen(i);
+    setEdits(edits + 1);
+  };
+  const count = useRef(all.length);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the order of the bookmarks does not matter here.
-  useEffect(() => {
-    if (here >= 0) setOpen(here);
-  }, [instant]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: find the field again when another instant is named.
   useLayoutEffect(() => {
-    const take = () => {
-      if (!isMoved.current) field.current?.focus();
-      isMoved.current = false;
-    };
+    // Only a new bookmark takes the focus. Otherwise, the reader's next shortcut would be typed into an old one's name.
+    const added = all.findIndex(({ at, name }) => at === store.time() && name === '');
+    if (all.length > count.current && added >= 0) edit(added);
+    else if (here >= 0) setOpen(here);
+    count.current = all.length;
+  }, [instant, all.length]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each request to edit focuses the field.
+  useLayoutEffect(() => {
+    const take = () => field.current?.focus();
     // If the sheet already has the focus, move it now so that buffered keys reach the field. Otherwise, wait until the
     // sheet takes it.
     if (document.activeElement?.closest('.sheet')) return take();
     const timer = setTimeout(take);
     return () => clearTimeout(timer);
-  }, [open, all.length]);
+  }, [edits]);
   const set = (next: readonly Bookmark[], step: string | null = null) => {
     // Typing in one field is a single Undo step, unless something else has changed the session in between.
     store.setBookmarks(next, typed.current?.step === step && typed.current.session === store.getState().session);
@@ -102,12 +108,10 @@ export function BookmarksPanel() {
                 store.playIntoClimax(bookmark.at);
                 setOpen(i);
               }}
-              onOpen={() => setOpen(i === open ? -1 : i)}
+              onOpen={() => edit(i === open ? -1 : i)}
               onMove={(by) => {
-                const next = open === i ? i + by : open === i + by ? i : open;
-                isMoved.current = next !== open;
                 set(moveBookmark(all, i, by));
-                setOpen(next);
+                setOpen(open === i ? i + by : open === i + by ? i : open);
               }}
               onRemove={() => {
                 set(removeBookmark(all, i));
