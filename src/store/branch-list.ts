@@ -9,7 +9,7 @@ import {
   type SessionBranches,
 } from './app-state';
 import { isSameRun, isStartOf } from './run-relations';
-import { lastOwnAction, type StoreInternals, type UndoRecord } from './store-internals';
+import { lastOwnAction, returnTime, type StoreInternals, type UndoRecord } from './store-internals';
 
 /** The most branches that were saved automatically. Past that, the oldest one goes. */
 const AUTOMATIC_BRANCHES_MAX = 50;
@@ -51,7 +51,7 @@ export const openRunOf = ({ run, scenario, group, client, waiting }: OpenRun): O
 function withOpenRun(core: StoreInternals, branches: readonly RunBranch[], name: BranchName | null): RunBranch[] {
   const { time, trace } = core.playhead;
   const left = { ...(name ?? nextBranchName(core)), ...openRunOf(core.state.getState().session) };
-  const all = [...branches, { ...left, leftAt: time, seen: trace.horizon }];
+  const all = [...branches, { ...left, leftAt: returnTime(core) ?? time, seen: trace.horizon }];
   const dropped = all.filter(({ isKept, run }) => !isKept && !run.bookmarks).slice(0, -AUTOMATIC_BRANCHES_MAX);
   return all.filter((branch) => !dropped.includes(branch));
 }

@@ -415,12 +415,12 @@ function playUnlessStill(core: StoreInternals): void {
 
 /**
  * Makes a branch the open run, and adds the previous run as the newest branch. A saved branch opens as a copy without a
- * name.
+ * name, but editing bookmarks still updates one that was saved for them.
  */
 export function openBranch(core: StoreInternals, branch: RunBranch): void {
   const { session } = core.state.getState();
-  const isSaved = session.saved.some(({ id }) => id === branch.id);
-  const opened = isSaved ? undefined : session.branches.find(({ id }) => id === branch.id);
+  const saved = session.saved.find(({ id }) => id === branch.id);
+  const opened = saved ? undefined : session.branches.find(({ id }) => id === branch.id);
   const kept = branchesAfterSwitch(core, branch.run, opened, true);
   pause(core);
   core.past = undoStackWithCurrent(core);
@@ -431,7 +431,7 @@ export function openBranch(core: StoreInternals, branch: RunBranch): void {
   if (climax === null) patchAppState(core, 'playback', { climax });
   else pauseAtScenarioClimax(core, climax);
   syncAfterSeek(core);
-  showNotice(core, { type: opened ? 'branchOpened' : 'branchCopied', branch });
+  showNotice(core, { type: opened || saved?.isAutomatic ? 'branchOpened' : 'branchCopied', branch });
 }
 
 /**

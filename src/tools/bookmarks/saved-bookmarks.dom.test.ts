@@ -78,6 +78,7 @@ test('a later visit can act without changing the branch, and edit its bookmarks 
   mark(await open(), 'a');
   const tab = await open('#run=AQBAAP-4&t=1');
   await openListedBranch(tab.store, tab.branches()[0]);
+  expect(tab.store.getState().view.notice?.type).toBe('branchOpened');
   crash(tab);
   expect(savedIn(tab)).toEqual(['a 0']);
   tab.store.undo();

@@ -37,8 +37,10 @@ export function BranchesPanel() {
       facts={stored.has(branch.id) ? facts : [...facts, texts.temporary]}
     />
   );
-  const dateOf = ({ id }: ListedBranch) =>
-    new Date(id).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
+  const factsOfOther = ({ id, isAutomatic }: SavedBranch) => [
+    new Date(id).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }),
+    ...(isAutomatic ? [words.bookmarked] : []),
+  ];
   const factsOf = ({ run: other, waiting }: RunBranch) => [
     texts.parts(earliestDivergenceTime(run, other)),
     words.actions(other.actions.length),
@@ -77,7 +79,7 @@ export function BranchesPanel() {
       {elsewhere.length > 0 && (
         <section>
           <h3>{texts.elsewhere}</h3>
-          <ul className="branches">{elsewhere.toReversed().map((branch) => item(branch, [dateOf(branch)]))}</ul>
+          <ul className="branches">{elsewhere.toReversed().map((branch) => item(branch, factsOfOther(branch)))}</ul>
         </section>
       )}
       {branches.length + elsewhere.length === 0 && <p>{texts.none}</p>}

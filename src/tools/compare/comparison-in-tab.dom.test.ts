@@ -114,7 +114,7 @@ describe('a near miss', () => {
     const { run } = tab.session;
     tab.store.keepOtherRun(tab.compared()!.traces[0].run);
     expect(tab.session.run.actions.map(({ action }) => action.type)).toEqual(['crash', 'expireTimer']);
-    expect(tab.branches()).toMatchObject([{ run }]);
+    expect(tab.branches()).toMatchObject([{ run, leftAt: 900 * MS }]);
   });
 
   test('ends when the reader’s run changes', async () => {
