@@ -11,6 +11,7 @@ import type { StepPlayer } from '../../steps/step-player';
 import { type StageSelection, useAppStore } from '../../store';
 import { type CaptionPart, splitCaption } from '../../store/texts/caption-mentions';
 import { LiveStage } from '../../views/LiveStage';
+import { useOtherStage } from '../../views/screen-reader/shown-view';
 import { PaperCitation } from '../../views/why/PaperCitation';
 import { GlossaryText, useGlossaryTerms } from '../shell/glossary/GlossaryText';
 
@@ -24,10 +25,14 @@ interface ChapterPictureProps {
 
 export function ChapterPicture({ player, onOpen }: ChapterPictureProps) {
   const step = player.steps[useSyncExternalStore(player.subscribe, player.position).index];
-  if (showsStage(step)) return <LiveStage player={player} />;
+  return showsStage(step) ? <LiveStage player={player} /> : <Figure step={step} onOpen={onOpen} />;
+}
+
+function Figure(props: Pick<ChapterPictureProps, 'onOpen'> & { readonly step: Step }) {
+  useOtherStage();
   return (
     <div className="tour__figure">
-      <ChapterFigures step={step} onOpen={onOpen} />
+      <ChapterFigures {...props} />
     </div>
   );
 }

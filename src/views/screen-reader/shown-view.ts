@@ -8,7 +8,7 @@ import { useStoreSelector } from '../../ui/useStoreSelector';
 /** A view refers to particular servers and entries, so it's always shared together with its trace. */
 interface Shown extends Partial<Pick<StageMoment, 'trace'>> {
   readonly view?: Omit<StageView, 'wording'>;
-  /** How many stages show other runs. */
+  /** How many pictures show something else. */
   readonly others?: number;
 }
 
@@ -20,7 +20,7 @@ function stageOf(store: AppStore): StoreApi<Shown> {
   return stage;
 }
 
-/** Registers a stage that shows a run other than the store's, such as one side of a comparison. */
+/** Registers a picture of something other than the store's run, such as a table or one side of a comparison. */
 export function useOtherStage(): void {
   const shared = stageOf(useAppStore());
   useBrowserLayoutEffect(() => {
