@@ -61,6 +61,10 @@ test('no text is empty', () => {
   }
 });
 
+test.each(LANGUAGES)('no text in %s has the source code’s shorthand for the dissertation', (language) => {
+  expect(stringsOf(createTexts(language)).filter(([, text]) => text.includes('D§'))).toEqual([]);
+});
+
 test('Chinese sentences are Chinese', () => {
   const english = new Map(stringsOf(createTexts('en')));
   for (const [path, text] of stringsOf(createTexts('zh-CN'))) {

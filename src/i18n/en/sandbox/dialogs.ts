@@ -158,9 +158,10 @@ export const dialogTexts = {
     batchMax: 'Max entries per AppendEntries',
     preVote: 'PreVote',
     preVoteHint:
-      'A server asks whether it could win before it starts a new term, so it can’t disrupt the leader after being isolated (D§9.6).',
+      'A server asks whether it could win before it starts a new term, so it can’t disrupt the leader after being isolated (dissertation §9.6).',
     checkQuorum: 'CheckQuorum',
-    checkQuorumHint: 'A leader steps down if it doesn’t hear from a majority within an election timeout (D§6.2).',
+    checkQuorumHint:
+      'A leader steps down if it doesn’t hear from a majority within an election timeout (dissertation §6.2).',
     stickyLeader: 'Sticky leader',
     stickyLeaderHint:
       'A server ignores vote requests if it has recently heard from a leader (§6). Leases depend on this.',
@@ -169,7 +170,7 @@ export const dialogTexts = {
       'Heartbeats go out only after a disk write, as in a busy etcd cluster, so a slow disk can trigger an election.',
     followerReads: 'Follower reads',
     followerReadsHint:
-      'A follower asks the leader for its ReadIndex and answers the client itself (D§6.4), as in etcd and TiKV.',
+      'A follower asks the leader for its ReadIndex and answers the client itself (dissertation §6.4), as in etcd and TiKV.',
     snapshotEvery: 'Entries between snapshots',
     snapshots: 'Automatic snapshots',
     snapshotHint:
@@ -185,7 +186,7 @@ export const dialogTexts = {
     method: 'Method',
     single: 'One at a time',
     joint: 'Joint consensus',
-    singleHint: 'One server joins or leaves, so the old and new majorities always overlap (D§4.1).',
+    singleHint: 'One server joins or leaves, so the old and new majorities always overlap (dissertation §4.1).',
     jointHint: 'Allows any change. During the transition, every decision needs a majority of both configurations (§6).',
     votes: (id: number): string => `${server(id)} votes`,
     now: 'voter',
@@ -218,9 +219,9 @@ export const dialogTexts = {
     promises: {
       log: 'The read goes through the log. It’s linearizable, but it costs as much as a write.',
       readIndex:
-        'The leader confirms its leadership with a majority before answering. This is linearizable and doesn’t need a log entry (D§6.4).',
+        'The leader confirms its leadership with a majority before answering. This is linearizable and doesn’t need a log entry (dissertation §6.4).',
       lease:
-        'The leader answers immediately while it holds a lease, during which no other server can be elected. This is linearizable as long as clock drift is bounded and you don’t force an early timeout (D§6.4.1). It requires “Sticky leader” and falls back to ReadIndex when there’s no lease.',
+        'The leader answers immediately while it holds a lease, during which no other server can be elected. This is linearizable as long as clock drift is bounded and you don’t force an early timeout (dissertation §6.4.1). It requires “Sticky leader” and falls back to ReadIndex when there’s no lease.',
       stale:
         'Any server answers from its own state machine. This is fast and works without a leader, but the value may be stale.',
     },

@@ -75,23 +75,23 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: 'the old and new configurations each elect a leader.',
   },
   configBeforeNoop: {
-    says: 'A leader changes the configuration only after committing an entry from its own term (D§4.1, corrected in 2015).',
+    says: 'A leader changes the configuration only after committing an entry from its own term (dissertation §4.1, corrected in 2015).',
     breaks: 'a committed configuration is lost.',
   },
   configOverlap: {
-    says: 'A membership change can’t start until the previous one is committed (D§4.1).',
+    says: 'A membership change can’t start until the previous one is committed (dissertation §4.1).',
     breaks: 'two majorities may have no server in common.',
   },
   readLocal: {
-    says: 'A leader answers a read only after a majority confirms that it’s still the leader (D§6.4).',
+    says: 'A leader answers a read only after a majority confirms that it’s still the leader (dissertation §6.4).',
     breaks: 'a deposed leader returns a stale value.',
   },
   readNoNoop: {
-    says: 'ReadIndex waits until the leader has committed an entry from its own term (D§6.4).',
+    says: 'ReadIndex waits until the leader has committed an entry from its own term (dissertation §6.4).',
     breaks: 'a new leader can miss the latest committed writes.',
   },
   leaseDrift: {
-    says: 'A lease expires early to allow for clock drift, and it ends before a leadership transfer (D§6.4.1).',
+    says: 'A lease expires early to allow for clock drift, and it ends before a leadership transfer (dissertation §6.4.1).',
     breaks: 'a leader with a slow clock holds its lease too long and serves a stale read.',
   },
   noDedup: {
@@ -99,7 +99,7 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: 'a retried increment is applied twice.',
   },
   noPreVote: {
-    says: 'When these options are on, candidates hold a pre-vote first, and servers don’t vote while they have a working leader (D§9.6, D§4.2.3).',
+    says: 'When these options are on, candidates hold a pre-vote first, and servers don’t vote while they have a working leader (dissertation §9.6 and §4.2.3).',
     breaks: 'a returning server forces a healthy leader to step down.',
   },
   timerOnAnyRpc: {
@@ -111,15 +111,15 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: 'the state machine rolls back, or logs diverge.',
   },
   preVoteIgnoresLowerTerm: {
-    says: 'A server replies to a pre-vote request from an older term with its own, newer term (D§9.6).',
+    says: 'A server replies to a pre-vote request from an older term with its own, newer term (dissertation §9.6).',
     breaks: 'servers stuck in different terms can’t elect a leader.',
   },
   removeSelfEarly: {
-    says: 'A leader that removes itself stays in charge until the change is committed (§6, D§4.2.2).',
+    says: 'A leader that removes itself stays in charge until the change is committed (§6; dissertation §4.2.2).',
     breaks: 'the remaining servers may need a vote that they can never get.',
   },
   noCheckQuorum: {
-    says: 'When CheckQuorum is on, a leader steps down if it stops hearing from a majority (D§6.2).',
+    says: 'When CheckQuorum is on, a leader steps down if it stops hearing from a majority (dissertation §6.2).',
     breaks: 'a leader that can send but not receive blocks the whole cluster.',
   },
   termAndLength: {

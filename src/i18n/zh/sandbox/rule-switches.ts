@@ -75,23 +75,23 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: '新旧成员各自选出领导者。',
   },
   configBeforeNoop: {
-    says: '领导者提交过自己任期的条目之后才能变更成员（D§4.1，2015 年更正）。',
+    says: '领导者提交过自己任期的条目之后才能变更成员（博士论文 §4.1，2015 年更正）。',
     breaks: '已提交的配置丢失。',
   },
   configOverlap: {
-    says: '上一次变更提交之后，下一次才能开始（D§4.1）。',
+    says: '上一次变更提交之后，下一次才能开始（博士论文 §4.1）。',
     breaks: '出现没有公共成员的两个多数派。',
   },
   readLocal: {
-    says: '领导者得到多数派确认之后才回复读取（D§6.4）。',
+    says: '领导者得到多数派确认之后才回复读取（博士论文 §6.4）。',
     breaks: '已被取代的领导者返回旧值。',
   },
   readNoNoop: {
-    says: 'ReadIndex 要等领导者自己任期的条目提交（D§6.4）。',
+    says: 'ReadIndex 要等领导者自己任期的条目提交（博士论文 §6.4）。',
     breaks: '新领导者看不到最后提交的写入。',
   },
   leaseDrift: {
-    says: '租约提前结束以容忍时钟漂移，并在移交之前结束（D§6.4.1）。',
+    says: '租约提前结束以容忍时钟漂移，并在移交之前结束（博士论文 §6.4.1）。',
     breaks: '走得慢的时钟让租约过长，读到旧值。',
   },
   noDedup: {
@@ -99,7 +99,7 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: '重试使计数又加了一次。',
   },
   noPreVote: {
-    says: '启用相应选项时：参选前先预投票；领导者仍在工作时，忽略投票请求（D§9.6、D§4.2.3）。',
+    says: '启用相应选项时：参选前先预投票；领导者仍在工作时，忽略投票请求（博士论文 §9.6、§4.2.3）。',
     breaks: '重新加入的节点逼得正常的领导者退位。',
   },
   timerOnAnyRpc: {
@@ -111,15 +111,15 @@ export const ruleSwitchTexts = withRuleNames(ruleNames, {
     breaks: '状态机倒退，或日志不一致。',
   },
   preVoteIgnoresLowerTerm: {
-    says: '对较旧任期的预投票，用较新的任期回复（D§9.6）。',
+    says: '对较旧任期的预投票，用较新的任期回复（博士论文 §9.6）。',
     breaks: '各节点的任期始终对不上，谁也选不出来。',
   },
   removeSelfEarly: {
-    says: '移除自己的领导者要留任到变更提交为止（§6、D§4.2.2）。',
+    says: '移除自己的领导者要留任到变更提交为止（§6；博士论文 §4.2.2）。',
     breaks: '其余节点可能还差一票，却没有谁会投。',
   },
   noCheckQuorum: {
-    says: '启用相应选项时：收不到多数派回复的领导者退位（D§6.2）。',
+    says: '启用相应选项时：收不到多数派回复的领导者退位（博士论文 §6.2）。',
     breaks: '只能发送、收不到回复的领导者阻塞一切。',
   },
   termAndLength: {
