@@ -158,8 +158,8 @@ export const labTexts: typeof en = {
     downtime: '停机时长',
     length: '观察时长',
     reads: '读取方式',
-    leader: '领导者在',
-    client: '客户端在',
+    leader: '领导者所在地',
+    client: '客户端所在地',
     heartbeatsWait: '心跳等待磁盘',
     protocol: '协议',
   },
@@ -170,7 +170,7 @@ export const labTexts: typeof en = {
   units,
   setting: (value, unit) =>
     unit in units ? `${value}${unit === 'percent' ? '' : SPACE}${units[unit as keyof typeof units]}` : String(value),
-  parameterAt: (parameter, value) => (parameter.endsWith('在') ? `${parameter}${value}` : `${parameter} ${value}`),
+  parameterAt: (parameter, value) => `${parameter} ${value}`,
   lineAt: (name, value) => `${name}，${value}`,
   faults: {
     number: '请输入一个数。',
