@@ -36,7 +36,7 @@ export const chapter: Chapter = {
           about: { servers: [1] },
           holds: (at) => at.crashed.join() === '2,3' && at.log(1).length === 3,
         }),
-        defineStep('alone', on.electionStart(1), '§5.2', {
+        defineStep('alone', on.electionStart(1), '§5.2; D§3.8', {
           question: 'quorum-lost',
           about: { servers: [1] },
           shows: ['tallies'],
@@ -56,14 +56,14 @@ export const chapter: Chapter = {
     {
       scenario: rebuildFromSurvivorScenario,
       steps: [
-        defineStep('survivor', on.elected(1), '§5.2', {
+        defineStep('survivor', on.elected(1), 'D§3.8', {
           part: 'survivor',
           question: 'quorum-lost',
           about: { servers: [1], claim: { type: 'members', of: [1], count: 'votes' } },
           focus: { servers: [1] },
           holds: (at) => members(at, 1).join() === '1' && at.log(1).join() === '1,1,1' && at.leaders.join() === '1',
         }),
-        defineStep('lacks', on.commit(4, 1), '§5.4', {
+        defineStep('lacks', on.commit(4, 1), 'D§3.8', {
           facts: () => ({ lost: fact.text('2') }),
           about: { servers: [1], lost: LOST },
           focus: { servers: [1] },
@@ -79,7 +79,7 @@ export const chapter: Chapter = {
             holds: (at) => members(at, 1).length === 3 && at.value(2, 'x') === '1',
           },
         ),
-        defineStep('never', on.clientResponse(), '§5.4', {
+        defineStep('never', on.clientResponse(), '§6', {
           question: 'quorum-lost',
           tryAt: 'kept',
           about: { cells: [logCells([1], 7)], client: true, messages: false },
