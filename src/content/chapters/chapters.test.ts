@@ -174,7 +174,9 @@ for (const chapter of chapters) {
       test(`${language}: no server that a caption names is dimmed`, () => {
         const dimmed = steps.flatMap(({ position: { step, act }, at }) => {
           if (step.figure !== undefined || chapter.acts[act].sideBySide !== undefined) return [];
-          const said = fillCaptionPlaceholders(words.steps[step.id].say, captionValuesAt(step, at), common);
+          const { say, predict } = words.steps[step.id];
+          const text = chapter.showsAll ? say : `${say} ${predict?.question ?? ''}`;
+          const said = fillCaptionPlaceholders(text, captionValuesAt(step, at), common);
           const missing = at.ids.filter((id) => said.includes(`S${id}`) && !step.about?.servers?.includes(id));
           return missing.map((id) => `${step.id}: S${id}`);
         });

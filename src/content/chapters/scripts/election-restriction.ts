@@ -117,7 +117,8 @@ export const chapter: Chapter = {
           holds: (at) => at.log(4).at(-1) === at.log(1).at(-1) && at.log(4).length > at.log(1).length,
         }),
         defineStep('newer', on.rule('refuseStaleLog', 5), '§5.4.1', {
-          about: { servers: [5], cells: [logCells([1], 10), logCells([5], 12)] },
+          facts: () => ({ next: fact.servers(7) }),
+          about: { servers: [5, 7], cells: [logCells([1], 10), logCells([5], 12), logCells([7], 11)] },
           shows: ['verdicts'],
           holds: (at) => (at.log(5).at(-1) ?? 0) > (at.log(1).at(-1) ?? 0),
         }),

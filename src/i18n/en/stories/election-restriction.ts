@@ -43,7 +43,7 @@ export const chapterCaptions = {
     newer: {
       say: '{actor}’s log ends in a later term. That counts for more than length, so {actor} votes no too.',
       predict: {
-        question: 'The bottom log is longer than the candidate’s. Does that server vote yes?',
+        question: '{next}’s log is also longer than the candidate’s. Does {next} vote yes?',
         options: ['Yes', 'No'],
         right: 0,
       },

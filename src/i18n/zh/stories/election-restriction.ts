@@ -41,7 +41,7 @@ export const chapterCaptions: typeof en = {
     },
     newer: {
       say: '{actor} 的日志末尾任期更大。任期比长度更重要，所以 {actor} 也拒绝投票。',
-      predict: { question: '最下面那份日志比候选人的长。那个节点会投赞成票吗？', options: ['会', '不会'], right: 0 },
+      predict: { question: '{next} 的日志也比候选人的长。它会投赞成票吗？', options: ['会', '不会'], right: 0 },
     },
     older: { say: '会。{actor} 的日志虽然更长，末尾却停在任期 {ownTerm}。日志再长，也可能满是从未提交的条目。' },
     result: { say: '{leader} 以{all}票中的{votes}票当选。它的日志不必是最新的，只要不比多数派的旧就够了。' },
