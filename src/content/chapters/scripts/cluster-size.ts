@@ -69,16 +69,18 @@ export const chapter: Chapter = {
       shows: ['terms', 'tallies'],
       without: ['logs'],
       steps: [
-        defineStep('first', on.elected(1), '§5.2', {
+        defineStep('first', on.elected(1), '§2', {
           part: 'lies',
           facts: () => ({ liar: fact.servers(2) }),
           about: { servers: [2, 1] },
-          holds: (at) => isOff(at, 'voteTwice') && at.leaders.join() === '1' && at.server(2).role === 'candidate',
+          focus: { servers: [1, 2] },
+          holds: (at) => isOff(at, 'voteTwice') && at.isPartitioned(1, 3) && `${at.leaders} ${at.candidates}` === '1 2',
         }),
         defineStep('liar', on.elected(2), '§5.2; Figure 3', {
           question: 'malice',
           facts: () => ({ need: fact.count(4), liars: fact.count(1) }),
           about: { servers: [1, 2] },
+          focus: { servers: [1, 2] },
           shows: ['verdicts'],
           holds: (at) => at.leaders.length === 2 && at.server(1).currentTerm === at.server(2).currentTerm,
         }),
@@ -87,13 +89,13 @@ export const chapter: Chapter = {
     {
       scenario: without('ackBeforeFsync'),
       steps: [
-        defineStep('promised', on.commit(1, 1), '§5.6', {
+        defineStep('promised', on.commit(1, 1), 'D§3.8', {
           part: 'disk',
           facts: () => ({ other: fact.servers(3) }),
           about: { servers: [3, 1], disk: true },
           holds: (at) => isOff(at, 'ackBeforeFsync') && at.host(3).writeDoneAt > at.time && at.log(3).length === 1,
         }),
-        defineStep('forgotten', on.action('crash', 3), '§5.6', {
+        defineStep('forgotten', on.action('crash', 3), 'D§3.8', {
           question: 'lying-disk',
           facts: () => ({ dead: fact.servers(3) }),
           about: { servers: [3], disk: true, claim: { type: 'copies', server: 1, index: 1 } },

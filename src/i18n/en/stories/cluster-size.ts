@@ -20,7 +20,7 @@ export const chapterCaptions = {
       say: 'In return, writes still commit with {dead} servers down. Most clusters, including Kafka’s controllers, settle for {few} or {some} servers.',
     },
     first: {
-      say: 'No number of servers protects Raft from one that lies. With a rule off, {liar} cheats by voting for itself and also for {leader}.',
+      say: 'No number of servers protects Raft from one that lies. With a rule off, {liar} votes for itself and also for {leader}. The third server is cut off.',
       ask: 'Ask what could make a server lie in a real cluster, such as a bug or an attacker with the keys.',
     },
     liar: {

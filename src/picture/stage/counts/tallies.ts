@@ -89,7 +89,7 @@ export function talliesOf(scene: StageScene): Count[] {
       rows,
       remark: isHeldBack ? verdicts.butTerm(terms.entry, terms.leader) : needs,
       isElection: of === 'votes' || of === 'prevotes',
-      twice: of === 'votes' ? rivals.flatMap((other) => grantedVotersIn(other.count.rows[0])) : [],
+      twice: of === 'votes' && answer === 'yes' ? rivals.flatMap((other) => grantedVotersIn(other.count.rows[0])) : [],
       opacity,
     };
   });
