@@ -42,6 +42,10 @@ function isLost({ servers }: Frame, client: number, { serial }: Finished): boole
   );
 }
 
+/** Whether the step is about a client, and this result arrived during the step or is the event that it opens on. */
+export const isResultOfStep = ({ view: { subject, playedFrom } }: StageScene, { finishedAt }: Finished): boolean =>
+  subject?.client === true && (finishedAt > (playedFrom ?? Infinity) || finishedAt === subject.since);
+
 export function clientMarks(scene: StageScene): Mark[] {
   const { frame, layout, texts } = scene;
   const words = texts.verdicts;
@@ -67,8 +71,7 @@ export function clientMarks(scene: StageScene): Mark[] {
     const status = crashed ? texts.crashed : isWaiting ? waits(pending[pending.length - 1]) : result;
     const isAnswered = !isWaiting && done?.status === 'ok';
     const missed = isRead && isAnswered && !scene.view.isQuestion ? missedValue(frame, done) : null;
-    const { subject, playedFrom = Infinity } = scene.view;
-    const isNews = subject?.client === true && isAnswered && done.finishedAt > playedFrom;
+    const isNews = isAnswered && isResultOfStep(scene, done);
     const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
       parts: [{ key: `${name} ${id}`, text, look, font: isNews && name === 'result' ? layout.sizes.word : undefined }],
       rank,

@@ -2,15 +2,15 @@
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
 import type { StageScene } from '../scene/stage-scene';
+import { isResultOfStep } from './client-marks';
 
 export function replyMarks(scene: StageScene): Mark[] {
-  const { layout, frame, view, subject } = scene;
-  if (layout.arrangement !== 'ring' || !subject.client || scene.shows('logs') || !scene.shows('roles')) return [];
+  const { layout, frame } = scene;
+  if (layout.arrangement !== 'ring' || scene.shows('logs') || !scene.shows('roles')) return [];
   return scene.clients.flatMap((id, i): Mark | [] => {
     const { recent, pending } = frame.clients[id - 1];
     const done = pending.length === 0 ? recent.at(-1) : undefined;
-    const isNews = done?.status === 'ok' && done.finishedAt > (view.playedFrom ?? Infinity);
-    if (!isNews || !scene.isSeated(done.target)) return [];
+    if (done?.status !== 'ok' || !isResultOfStep(scene, done) || !scene.isSeated(done.target)) return [];
     const way = layout.wayOfClient(layout.clients[i], done.target, false);
     const d = curvePath(way) + arrowHeadPath(way);
     const term = scene.hueOf(frame.servers[done.target - 1].term);
