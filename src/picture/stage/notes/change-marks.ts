@@ -13,6 +13,8 @@ import type { StageScene } from '../scene/stage-scene';
 
 /** The gap between a label and its log cell, in pixels. */
 const MARGIN = 11;
+/** The gap between a label and the picture's edge, which allows for bold text being wider than estimated. */
+const EDGE = 8;
 
 /** In rows, an event's label takes the place of the server's role. */
 const hidesRole = (scene: StageScene, change: LabeledChange): boolean =>
@@ -156,7 +158,7 @@ function placeOf(
   if (index === undefined && scene.view.isQuiet && hasLogEvent) return null;
   const { log } = end.frame.servers[server - 1];
   const seat = layout.seats[server - 1];
-  const [left, right] = [viewBox.x + half + 2, viewBox.x + viewBox.width - half - 2];
+  const [left, right] = [viewBox.x + half + EDGE, viewBox.x + viewBox.width - half - EDGE];
   const isRows = layout.arrangement === 'rows';
   const length = end.columnAt(log, log.index);
   const hasArrow = isRows && index !== undefined && (length < end.lastSlot || layout.machines !== undefined);
