@@ -1,7 +1,24 @@
+import { range } from 'd3';
 import { expect, test } from 'vitest';
+import { type TimedAction, toRecordedActions } from '../../content/scenarios/scenario-builders';
+import { act } from '../../content/vocabulary';
+import { type AnyRun, MILLISECOND } from '../../engine/sim';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { LANGUAGES, type Language, loadTexts } from '../../i18n';
 import type { Mark } from '../../picture/marks/mark-types';
-import { boxAround, boxesOverlap } from '../../picture/primitives/geometry';
-import { stillOfChapter, wholeStateAt, wordsOf } from '../../testing/pictures/chapter-films';
+import { boxAround, boxesOverlap, estimateTextWidth } from '../../picture/primitives/geometry';
+import { stagePicture } from '../../picture/stage/stage-picture';
+import { mainPathOf } from '../../steps/parts';
+import { stepToTakeOver } from '../../steps/step';
+import {
+  LAPTOP_STAGE,
+  PHONE_STAGE,
+  stepsOfChapter,
+  stillOfChapter,
+  stillsOfSteps,
+  wholeStateAt,
+  wordsOf,
+} from '../../testing/pictures/chapter-films';
 import { findFalseCounts } from '../../testing/pictures/find-false-counts';
 import { en, facts, verdictOf } from '../../testing/wording';
 
@@ -43,6 +60,54 @@ test('a lease runs out before any follower would vote', async () => {
   expect(followers).toHaveLength(4);
   expect(lease).toBeGreaterThan(0);
   expect(lease).toBeLessThan(Math.min(...followers));
+});
+
+/** The reads chapter after the reader takes over a step and acts on S1, at every 10 ms of the next half second. */
+async function afterActing(stepId: string, language: Language, ...actions: readonly TimedAction[]) {
+  const steps = await stepsOfChapter('reads', language);
+  const step = steps.find(({ id }) => id === stepId) ?? expect.fail(stepId);
+  const { run, time } = stepToTakeOver(steps, step);
+  const own = toRecordedActions(...actions).map((one) => ({ ...one, at: time + one.at }));
+  const trace = createTrace({ ...run, actions: [...run.actions.filter(({ at }) => at <= time), ...own] } as AnyRun);
+  const view = { arrangement: 'ring', without: ['logs'] } as const;
+  const options = { size: PHONE_STAGE, texts: (await loadTexts(language)).stage };
+  return range(time, time + 500 * MILLISECOND, 10 * MILLISECOND).flatMap(
+    (at) => stagePicture({ trace, time: at, view }, null, options).marks,
+  );
+}
+
+const slowClock = (rate: number): TimedAction => [0, { type: 'setClock', server: 1, rate, offset: 0 }];
+
+test('in the task about leases, only a slow clock makes the lease outlast the election', async () => {
+  const isRed = (mark: Mark) => mark.type === 'text' && mark.look === 'fault' && mark.key.startsWith('waits 1');
+  expect((await afterActing('lease', 'en')).some(isRed)).toBe(false);
+  expect((await afterActing('lease', 'en', slowClock(100_000))).some(isRed)).toBe(true);
+});
+
+test.each(LANGUAGES)('in %s, an isolated leader’s lease isn’t cut short on a phone', async (language) => {
+  const read: TimedAction = [80, act.read('x', 'lease', { to: 1 })];
+  const marks = await afterActing('index-yes', language, slowClock(500_000), read, [170, act.isolate(1)]);
+  expect(wordsOf(marks).filter((text) => text.endsWith('…'))).toEqual([]);
+});
+
+test('a reply shows which server sent it, even if the step before it was skipped', async () => {
+  const steps = mainPathOf(await stepsOfChapter('reads'));
+  const [{ marks }] = await stillsOfSteps(steps, 'en', LAPTOP_STAGE, {}, 'old-told');
+  expect(marks.map(({ key }) => key)).toContain('reply 1 from 1');
+});
+
+test('a double vote turns red only when it has elected two leaders', async () => {
+  const votesAt = async (step: string) =>
+    (await marksAt(step)).flatMap((mark) => (mark.type === 'strip' ? mark.seats.map(({ vote }) => vote) : []));
+  expect(await votesAt('cluster-size/first')).not.toContain('twice');
+  expect(await votesAt('cluster-size/liar')).toContain('twice');
+});
+
+test('on a phone, the label of a log’s last entry keeps clear of the edge', async () => {
+  const { marks, viewBox } = await stillOfChapter('members', 'slow', {}, PHONE_STAGE);
+  const label = marks.find(({ key }) => key.startsWith('change committed'));
+  if (label?.type !== 'text') return expect.fail('there is no label');
+  expect(viewBox.x + viewBox.width - label.x - estimateTextWidth(label.text, label.font) / 2).toBeGreaterThan(6);
 });
 
 test.each(['earlier-terms/d-all', 'tour-2/conflict', 'tour-2/figure-8'])(

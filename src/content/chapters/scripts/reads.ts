@@ -94,6 +94,7 @@ export const chapter: Chapter = {
         }),
         defineStep('lease', on.rule('readByLease', 1), 'D§6.4.1', {
           part: 'lease',
+          tryAt: 'leased',
           about: { servers: [1], client: true },
           holds: (at) =>
             isLeased(at, 1) && at.server(2).options.stickyLeader && at.flights('AppendEntries').length === 0,

@@ -33,7 +33,7 @@ export const chapterCaptions = {
     lease: {
       say: 'A **lease** skips even that round trip. After a heartbeat, followers refuse to vote for a while, so {leader} can answer on its own until then.',
       tryIt:
-        'Leases depend on clocks. Under “Clock and disk”, halve the speed of {leader}’s clock, then cut it off. How long does it keep answering lease reads?',
+        '{leader} is cut off. Under “Clock and disk”, set its clock speed to 0.1. Does its lease still end before there’s a new leader?',
       ask: 'Ask what a lease relies on. The clocks have to run at about the same speed, but they don’t have to show the same time.',
     },
     stale: {

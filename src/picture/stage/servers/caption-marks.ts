@@ -202,9 +202,9 @@ function waitingStatements(scene: StageScene, clock: ServerClocks, first: number
     const text = scene.texts.verdicts.timeLeft(Math.round(timer.remaining / MILLISECOND));
     words.push({ text, look: timer.remaining === first && !scene.view.isQuestion ? 'strong' : 'quiet' });
   }
-  return words.map(({ isLoud, ...one }, i) => ({
+  return words.map(({ isLoud, brief, ...one }, i) => ({
     parts: [{ ...one, font: isLoud ? scene.layout.sizes.word : undefined, key: `waits ${server.id} ${i}` }],
     rank: RANK.count - i / 10,
-    brief: scene.view.showsTimeLeft ? '' : undefined,
+    brief: scene.view.showsTimeLeft ? '' : brief,
   }));
 }

@@ -10,7 +10,7 @@ import type { Words } from '../../marks/label';
 import type { StageInstant } from '../scene/stage-instant';
 
 interface Gauge {
-  readonly words: readonly (Omit<Words, 'key'> & { readonly isLoud?: boolean })[];
+  readonly words: readonly (Omit<Words, 'key'> & { readonly isLoud?: boolean; readonly brief?: string })[];
   /** The time left on a lease, or until a follower is willing to vote again. */
   readonly left?: Microseconds;
 }
@@ -72,7 +72,11 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
   if (!usesLease(scene)) return null;
   if (server.leaderActivity !== null) {
     const left = server.leaderActivity.leaseEndsAt - scene.time;
-    return { words: [{ text: verdicts.lease(left > 0 ? inWords(left) : null), look: 'strong', isLoud: true }], left };
+    // A lease that outlasts the next election allows stale reads.
+    const isUnsafe = left > 0 && scene.frame.servers.some(({ role, term }) => role === 'leader' && term > server.term);
+    const brief = left > 0 ? inWords(left) : undefined;
+    const text = verdicts.lease(brief ?? null);
+    return { words: [{ text, brief, look: isUnsafe ? 'fault' : 'strong', isLoud: true }], left };
   }
   // After hearing from its leader, a follower ignores candidates for the minimum election timeout.
   const left = server.leader === null || timer === null ? 0 : scene.frame.timing.electionMin - timer.age;
