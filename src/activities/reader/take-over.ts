@@ -25,15 +25,21 @@ const NEEDED_FOR_A_WRITE: readonly StagePart[] = ['logs', 'client'];
 const requestsUntil = ({ actions }: AnyRun, time = Number.POSITIVE_INFINITY) =>
   actions.filter(({ at, action }) => at <= time && action.type === 'clientRequest').length;
 
-/**
- * The parts that stay hidden after the reader takes over a step. The picture stays the same, except for what's needed
- * to see the effects of their actions.
- */
-export function hiddenAfterTakeOver({ picture, run, time }: Step, taken: AnyRun): readonly StagePart[] {
-  const needed = requestsUntil(taken) > requestsUntil(run, time) ? [...NEEDED, ...NEEDED_FOR_A_WRITE] : NEEDED;
-  const hidden = picture?.without?.filter((part) => !needed.includes(part)) ?? [];
+/** The parts of a step's picture that can stay hidden when the reader takes it over. */
+export function hideableParts({ picture, run }: Step): readonly StagePart[] {
+  const hidden = picture?.without ?? [];
   if (!picture?.isQuiet) return hidden;
   // A chapter's tasks rely on values, tallies, and indexes, so the logs stay hidden only where it chose a ring over rows.
   const choseRing = picture.arrangement === 'ring' && pictureOfRun(run).arrangement === 'rows';
   return hidden.filter((part) => part === 'logs' && choseRing);
+}
+
+/**
+ * The parts that stay hidden after the reader takes over a step. The picture stays the same, except for what's needed
+ * to see the effects of their actions.
+ */
+export function hiddenAfterTakeOver(step: Step, taken: AnyRun): readonly StagePart[] {
+  const hasWritten = requestsUntil(taken) > requestsUntil(step.run, step.time);
+  const needed = hasWritten ? [...NEEDED, ...NEEDED_FOR_A_WRITE] : NEEDED;
+  return hideableParts(step).filter((part) => !needed.includes(part));
 }

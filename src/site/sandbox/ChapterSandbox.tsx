@@ -1,6 +1,6 @@
 import { type ReactNode, useCallback, useEffect, useMemo, useState } from 'react';
 import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
-import { hiddenAfterTakeOver } from '../../activities/reader/take-over';
+import { hiddenAfterTakeOver, hideableParts } from '../../activities/reader/take-over';
 import { isTour } from '../../content/tours/catalog';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useLocalizedResource, useTexts } from '../../i18n';
@@ -76,8 +76,7 @@ const ALWAYS_DRAWN: readonly StagePart[] = ['messages', 'tallies'];
 
 function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
   const taken = stepToTakeOver(steps, step);
-  const { without = [], ...view } = viewOfStep(taken, steps);
-  const hidden = taken.picture?.isQuiet ? hiddenAfterTakeOver(taken, { ...taken.run, actions: [] }) : without;
+  const view = viewOfStep(taken, steps);
   // A step can use rows for any protocol, but they have no room for everything that some protocols send.
   const arrangement = pictureOfRun(taken.run).arrangement === 'rows' ? view.arrangement : 'ring';
   return {
@@ -85,7 +84,8 @@ function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
     arrangement,
     subject: undefined,
     focus: null,
-    without: hidden.filter((part) => !ALWAYS_DRAWN.includes(part)),
+    notice: undefined,
+    without: hideableParts(taken).filter((part) => !ALWAYS_DRAWN.includes(part)),
   };
 }
 
