@@ -141,25 +141,33 @@ test.describe('on a screen of 1280 × 720', () => {
 
   test('it plays to the next step by itself, and Back returns exactly', async ({ page }) => {
     const said = await saidIn('leader-election', 'en');
-    await openPage(page, '#story=leader-election&cue=vote');
-    await expectStep(page, said[3], 3);
-    const before = await descriptionOf(page);
+    const pictureAt = async (index: number) => {
+      await page.goto('about:blank');
+      await openPage(page, `#story=leader-election&cue=${said[index].id}`);
+      await expectStep(page, said[index], index);
+      return descriptionOf(page);
+    };
+    const [last, after, before] = [await pictureAt(5), await pictureAt(4), await pictureAt(3)];
+    const picture = expect.poll(() => descriptionOf(page));
     await page.keyboard.press('Space');
-    await expectStep(page, said[4], 4);
-    const after = await descriptionOf(page);
+    // The URL changes with the caption, so a reload during the animation doesn't go back a step.
+    await expect(caption(page)).toContainText(said[4].caption);
+    expect(await page.evaluate(() => location.hash)).toBe(`#story=leader-election&cue=${said[4].id}`);
+    await picture.toBe(after);
     await page.keyboard.press('Space');
     await page.keyboard.press('PageUp');
     await expectStep(page, said[4], 4);
     expect(await descriptionOf(page)).toBe(after);
     await page.keyboard.press('ArrowLeft');
     await expectStep(page, said[3], 3);
-    await waitForPaint(page);
-    expect(await descriptionOf(page)).toBe(before);
+    await picture.toBe(before);
     // Pressing Next during an animation finishes it, and a step can be replayed.
     for (let i = 0; i < 3; i++) await pressNext(page, i);
     await expectStep(page, said[5], 5);
+    await picture.toBe(last);
     await chooseFromMenu(page, en.tour.more, en.pages.story.again);
-    await expect(page).toHaveURL(new RegExp(`cue=${said[4].id}$`));
+    await picture.not.toBe(last);
+    await picture.toBe(last);
     await expectStep(page, said[5], 5);
   });
 
@@ -297,6 +305,10 @@ test.describe('on a screen of 1280 × 720', () => {
     await expectStep(page, said[said.length - 1], said.length - 1);
     await page.getByRole('button', { name: en.pages.story.tryIt }).click();
     await expect(page.getByRole('main')).toContainText(en.readsChapter.tryIt);
+    // The task takes several actions, so it stays after the first.
+    await page.getByRole('button', { name: en.app.few.crash(1) }).click();
+    await expect(serverLocator(page, 1)).toHaveAccessibleName(inState('crashed'));
+    await expect(page.getByRole('main')).toContainText(en.readsChapter.tryIt);
     await page.goBack();
     await chooseFromMenu(page, en.tour.explore, en.tour.skippedSteps);
     await expect(page).toHaveURL(/#story=reads&cue=log-append$/);
@@ -316,6 +328,12 @@ test.describe('on a screen of 1280 × 720', () => {
       await expect(caption(page)).not.toBeEmpty();
       await expect(caption(page).getByRole('button', { name: /^(?!S\d)/ })).toHaveCount(0);
     }
+  });
+
+  test('a step that shows a table describes no cluster', async ({ page }) => {
+    await openPage(page, '#story=same-trouble&cue=beside');
+    await expect(page.getByRole('table').first()).toBeVisible();
+    await expect(page.getByRole('region', { name: en.app.regions.describe })).toHaveCount(0);
   });
 
   test('a link to a missing chapter or step explains the problem', async ({ page }) => {

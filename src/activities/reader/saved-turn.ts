@@ -28,11 +28,11 @@ export function useSavedTurn(
   onGraded: (stepId: string, result: AttemptResult) => void,
 ): void {
   const save = useEffectEvent(() => {
-    const { turn, index } = player.position();
+    const { turn } = player.position();
     const shown = narratedStepIndex(player.position());
     if (turn === undefined || shown < turn.index || shown > turn.index + 1) return playthrough.set('turn', undefined);
     const question = player.steps[turn.index].id;
-    playthrough.set('turn', { ...turn, question, leftAt: player.steps[index].id, showsOutcome: shown > turn.index });
+    playthrough.set('turn', { ...turn, question, leftAt: player.steps[shown].id, showsOutcome: shown > turn.index });
     oncePerPlaythrough(playthrough, `graded/${question}`, () => onGraded(question, turn.isMissed ? 'wrong' : 'right'));
   });
   useEffect(() => player.subscribe(() => save()), [player]);

@@ -1,11 +1,11 @@
 /** The page that shows a tour, a chapter, or a user-written lesson. */
-import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState, useSyncExternalStore } from 'react';
+import { use, useCallback, useEffect, useLayoutEffect, useMemo, useState } from 'react';
 import { LAZY_COMPARISONS } from '../../activities/chapter/lazy-pictures';
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import { saveAttempt } from '../../activities/progress/practice-record';
 import { getReadingProgress, isLastChapterStep } from '../../activities/progress/reading-progress';
 import { LessonScene } from '../../activities/reader/LessonScene';
-import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
+import { ReaderControls, useAutoplay, useNarratedIndex } from '../../activities/reader/ReaderControls';
 import { resumedTurn, useSavedTurn } from '../../activities/reader/saved-turn';
 import { runToTakeOver } from '../../activities/reader/take-over';
 import { findChapter, type SideBySideRun } from '../../content/chapters';
@@ -127,7 +127,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const texts = useTexts(TOUR_TEXTS);
   const layout = usePageLayout();
   const autoplay = useAutoplay(player);
-  const index = narratedStepIndex(usePositionInAddress(link, player));
+  const index = useStepInAddress(link, player);
   const step = player.steps[index];
   const here = { ...link, stepId: story.id === null ? step.id : (step.standsAt ?? step.id), from: undefined };
   const words = { language, pages, texts, contents };
@@ -233,7 +233,11 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
               className={isLast ? undefined : 'tour__offer'}
               variant="plain"
               icon={<Icon name="hand" size={18} />}
-              onClick={() => takeOver()}
+              onClick={() => {
+                // The task belongs to this step, even if its animation is still playing.
+                player.goTo(index);
+                takeOver();
+              }}
             >
               {pages.story.tryIt}
             </Button>
@@ -280,19 +284,19 @@ function challengesAfter({ id }: Story, reading: Reading): readonly string[] {
   return (ids ?? []).map((challenge) => `challenge/${challenge}`);
 }
 
-function usePositionInAddress(link: ChapterLink, player: StepPlayer) {
+/** Returns the index of the step whose caption is showing, and keeps the URL on that step. */
+function useStepInAddress(link: ChapterLink, player: StepPlayer) {
   const { chapter, run, from } = link;
-  const position = useSyncExternalStore(player.subscribe, player.position);
+  const index = useNarratedIndex(player);
   const [firstLink] = useState(link);
   useEffect(() => {
     const wanted = indexOfLink(link, player.steps);
-    if (link !== firstLink && wanted >= 0 && wanted !== player.position().index) player.goTo(wanted);
+    if (link !== firstLink && wanted >= 0 && wanted !== narratedStepIndex(player.position())) player.goTo(wanted);
   }, [link, firstLink, player]);
   useEffect(() => {
-    const stepId = player.steps[position.index].id;
-    replaceUrl(chapterAddress({ chapter, run, stepId, from }));
-  }, [chapter, run, from, player, position.index]);
-  return position;
+    replaceUrl(chapterAddress({ chapter, run, stepId: player.steps[index].id, from }));
+  }, [chapter, run, from, player, index]);
+  return index;
 }
 
 /** Opens the sandbox with the current cluster, the cluster for the step's task, or one of several side-by-side runs. */
