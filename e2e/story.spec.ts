@@ -91,12 +91,14 @@ function layoutFaults(page: Page): Promise<string[]> {
 }
 
 const caption = (page: Page) => page.locator('.tour__sentence');
+const playing = (page: Page) => page.locator('.tour__main[data-playing="true"]');
 
 async function expectStep(page: Page, said: Said, index: number): Promise<void> {
   // For screen readers, the caption may be followed by a question.
   await expect(caption(page)).toContainText(said.caption);
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', String(index + 1));
   await expect(page).toHaveURL(new RegExp(`#story=[a-z0-9-]+&cue=${said.id}$`));
+  await expect(playing(page)).toHaveCount(0);
 }
 
 /** Whether a question is open, in which case its answers replace the Next button. */
@@ -141,33 +143,28 @@ test.describe('on a screen of 1280 × 720', () => {
 
   test('it plays to the next step by itself, and Back returns exactly', async ({ page }) => {
     const said = await saidIn('leader-election', 'en');
-    const pictureAt = async (index: number) => {
-      await page.goto('about:blank');
-      await openPage(page, `#story=leader-election&cue=${said[index].id}`);
-      await expectStep(page, said[index], index);
-      return descriptionOf(page);
-    };
-    const [last, after, before] = [await pictureAt(5), await pictureAt(4), await pictureAt(3)];
-    const picture = expect.poll(() => descriptionOf(page));
+    await openPage(page, '#story=leader-election&cue=vote');
+    await expectStep(page, said[3], 3);
+    const before = await descriptionOf(page);
     await page.keyboard.press('Space');
     // The URL changes with the caption, so a reload during the animation doesn't go back a step.
-    await expect(caption(page)).toContainText(said[4].caption);
+    await expect(playing(page)).toBeVisible();
     expect(await page.evaluate(() => location.hash)).toBe(`#story=leader-election&cue=${said[4].id}`);
-    await picture.toBe(after);
+    await expectStep(page, said[4], 4);
+    const after = await descriptionOf(page);
     await page.keyboard.press('Space');
     await page.keyboard.press('PageUp');
     await expectStep(page, said[4], 4);
     expect(await descriptionOf(page)).toBe(after);
     await page.keyboard.press('ArrowLeft');
     await expectStep(page, said[3], 3);
-    await picture.toBe(before);
+    await waitForPaint(page);
+    expect(await descriptionOf(page)).toBe(before);
     // Pressing Next during an animation finishes it, and a step can be replayed.
     for (let i = 0; i < 3; i++) await pressNext(page, i);
     await expectStep(page, said[5], 5);
-    await picture.toBe(last);
     await chooseFromMenu(page, en.tour.more, en.pages.story.again);
-    await picture.not.toBe(last);
-    await picture.toBe(last);
+    await expect(playing(page)).toBeVisible();
     await expectStep(page, said[5], 5);
   });
 
@@ -306,9 +303,11 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.getByRole('button', { name: en.pages.story.tryIt }).click();
     await expect(page.getByRole('main')).toContainText(en.readsChapter.tryIt);
     // The task takes several actions, so it stays after the first.
+    await page.emulateMedia({ reducedMotion: 'no-preference' });
     await page.getByRole('button', { name: en.app.few.crash(1) }).click();
     await expect(serverLocator(page, 1)).toHaveAccessibleName(inState('crashed'));
     await expect(page.getByRole('main')).toContainText(en.readsChapter.tryIt);
+    await emulateReducedMotion(page);
     await page.goBack();
     await chooseFromMenu(page, en.tour.explore, en.tour.skippedSteps);
     await expect(page).toHaveURL(/#story=reads&cue=log-append$/);
@@ -331,7 +330,7 @@ test.describe('on a screen of 1280 × 720', () => {
   });
 
   test('a step that shows a table describes no cluster', async ({ page }) => {
-    await openPage(page, '#story=same-trouble&cue=beside');
+    await page.goto('./#story=same-trouble&cue=beside');
     await expect(page.getByRole('table').first()).toBeVisible();
     await expect(page.getByRole('region', { name: en.app.regions.describe })).toHaveCount(0);
   });

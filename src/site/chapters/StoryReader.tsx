@@ -234,7 +234,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
               variant="plain"
               icon={<Icon name="hand" size={18} />}
               onClick={() => {
-                // The task belongs to this step, even if its animation is still playing.
+                // The task starts where this step ends, even if its animation is still playing.
                 player.goTo(index);
                 takeOver();
               }}
@@ -306,7 +306,7 @@ function useTakeOver(story: Story, player: StepPlayer): (beside?: SideBySideRun)
   const preloadSandbox = use(PreloadSandboxContext);
   return (beside) => {
     store.pause();
-    const here = player.steps[player.position().index];
+    const here = player.steps[narratedStepIndex(player.position())];
     const step = stepToTakeOver(story.steps, here);
     const { group = 1 } = step === here ? store.getState().session : step;
     const time = Math.max(0, (step === here ? store.time() : step.time) + (beside?.shift ?? 0));
