@@ -49,7 +49,7 @@ export const chapter: Chapter = {
         defineStep('kept', on.clientResponse(), '§5.4', {
           facts: (at) => ({ value: fact.text(at.lastReply()) }),
           about: { cells: [logCells([1, 3], 4)], client: true, messages: false },
-          holds: (at) => at.client.recent.at(-1)?.value === '2' && at.leaders.join() === '3',
+          holds: (at) => at.lastReply() === '2' && at.leaders.join() === '3',
         }),
       ],
     },
@@ -83,7 +83,7 @@ export const chapter: Chapter = {
           question: 'quorum-lost',
           tryAt: 'kept',
           about: { cells: [logCells([1], 7)], client: true, messages: false },
-          holds: (at) => at.client.recent.at(-1)?.value === '3' && members(at, 1).length === 3,
+          holds: (at) => at.lastReply() === '3' && members(at, 1).length === 3,
         }),
       ],
     },

@@ -15,8 +15,7 @@ import type { Chapter, StepMatcher } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
 import { defineStep, logCells } from '../step-builders';
 
-const waiting = (at: ClusterAtStep, client = 1): Operation | undefined =>
-  at.cluster.clients[client - 1].pending[0]?.operation;
+const waiting = (at: ClusterAtStep): Operation | undefined => at.client.pending[0]?.operation;
 const isLeased = (at: ClusterAtStep, id: ServerId) => hasLease(at.server(id), hostClockTime(at.host(id), at.time));
 /** The majority that last confirmed this leader, including itself. */
 const confirmed = (at: ClusterAtStep, id: ServerId) => {
@@ -36,6 +35,8 @@ const asks =
 const isCut = on.condition(({ network: { groups } }) => groups[0] !== groups[2]);
 const isTwoSided = (at: ClusterAtStep) =>
   at.leaders.join() === '3,1' && at.isPartitioned(1, 3) && !at.isPartitioned(1, 2);
+const oldLeader = () => ({ old: fact.servers(1) });
+const IN_ROWS = { stage: 'logs', shows: ['logs'] } as const;
 
 export const chapter: Chapter = {
   id: 'reads',
@@ -59,22 +60,19 @@ export const chapter: Chapter = {
             part: 'log',
             pause: 'midway',
             about: { servers: [1], client: true },
-            stage: 'logs',
-            shows: ['logs'],
+            ...IN_ROWS,
             holds: (at) => waiting(at)?.type === 'get' && at.client.pending[0].target === 1 && at.value(1, 'x') === '1',
           },
         ),
         defineStep('log-append', on.append(3, 1), '§8; D§6.4', {
           aside: true,
           about: { servers: [1], cells: [logCells([1], 3)] },
-          stage: 'logs',
-          shows: ['logs'],
+          ...IN_ROWS,
           holds: (at) => at.log(1).length === 3 && [2, 3, 4, 5].every((id) => at.log(id).length === 2),
         }),
         defineStep('log-done', on.commit(3, 1), '§8; D§6.4', {
           about: { cells: [logCells([1], 3)], client: true },
-          stage: 'logs',
-          shows: ['logs'],
+          ...IN_ROWS,
           holds: (at) => at.server(1).commitIndex === 3 && at.holders(3, 1).length === 5 && at.leaders.join() === '1',
         }),
         defineStep('index-note', on.rule('beginRead', 1), '§8; D§6.4', {
@@ -113,13 +111,13 @@ export const chapter: Chapter = {
           part: 'cut',
           aside: true,
           pause: 'midway',
-          facts: () => ({ old: fact.servers(1) }),
+          facts: oldLeader,
           about: { servers: [3, 1], client: true, value: true },
           holds: (at) => isTwoSided(at) && at.value(3, 'x') === '2' && at.value(1, 'x') === '1',
         }),
         defineStep('cut-waits', on.allOf(on.rule('beginRead', 1), isCut), 'D§6.4', {
           aside: true,
-          facts: () => ({ old: fact.servers(1) }),
+          facts: oldLeader,
           about: { servers: [1], client: true, heartbeats: true },
           holds: (at) =>
             isTwoSided(at) && at.server(1).reads.length === 1 && at.isPartitioned(1, 4) && at.isPartitioned(1, 5),
@@ -144,8 +142,7 @@ export const chapter: Chapter = {
         defineStep('cut-done', on.clientResponse(), 'D§6.4', {
           aside: true,
           about: { servers: [3], client: true, value: true, messages: false },
-          holds: (at) =>
-            at.leaders.join() === '3' && at.client.recent.at(-1)?.value === at.value(3, 'x') && at.lastReply() === '2',
+          holds: (at) => at.leaders.join() === '3' && at.value(3, 'x') === '2' && at.lastReply() === '2',
         }),
       ],
     },
@@ -160,7 +157,7 @@ export const chapter: Chapter = {
         }),
         defineStep('old-told', on.clientResponse(), 'D§6.4', {
           about: { client: true, value: true, messages: false },
-          holds: (at) => isTwoSided(at) && at.client.recent.at(-1)?.value === '1',
+          holds: (at) => isTwoSided(at) && at.lastReply() === '1',
         }),
       ],
     },
@@ -173,12 +170,12 @@ export const chapter: Chapter = {
           holds: (at) => isLeased(at, 1) && at.isPartitioned(1, 3) && at.leaders.join() === '1' && at.term === 1,
         }),
         defineStep('lease-over', on.elected(3), 'D§6.4.1', {
-          facts: () => ({ old: fact.servers(1) }),
+          facts: oldLeader,
           about: { servers: [3, 1] },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(3).options.stickyLeader,
         }),
         defineStep('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {
-          facts: () => ({ old: fact.servers(1) }),
+          facts: oldLeader,
           about: { servers: [1], client: true, heartbeats: true },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(1).reads.length === 1,
         }),
@@ -247,7 +244,7 @@ export const chapter: Chapter = {
         defineStep('off', on.allOf(on.receive('ClientRequest', 1), isCut), 'D§6.4', {
           part: 'off',
           aside: true,
-          facts: () => ({ old: fact.servers(1) }),
+          facts: oldLeader,
           about: { servers: [1, 3], client: true, value: true },
           holds: (at) =>
             isTwoSided(at) && at.server(1).options.off.join() === 'readLocal' && at.server(1).reads.length === 0,
@@ -262,7 +259,7 @@ export const chapter: Chapter = {
             aside: true,
             about: { client: true, value: true },
             holds: (at) =>
-              at.client.recent.at(-1)?.value === '1' &&
+              at.lastReply() === '1' &&
               (at.cluster.clients[1].recent.at(-1)?.finishedAt ?? 0) < (at.client.recent.at(-1)?.invokedAt ?? 0),
           },
         ),
