@@ -36,7 +36,7 @@ export const chapter: Chapter = {
           about: { servers: [1] },
           holds: (at) => at.crashed.join() === '2,3' && at.log(1).length === 3,
         }),
-        defineStep('alone', on.electionStart(1), '§5.2; D§3.8', {
+        defineStep('alone', on.electionStart(1), 'D§3.8', {
           question: 'quorum-lost',
           about: { servers: [1] },
           shows: ['tallies'],
