@@ -150,16 +150,19 @@ test('a new bookmark takes the focus, but an old one doesn’t when the run bran
   await openPage(page, '#run=AQBAAP-4&t=600');
   const name = page.getByRole('textbox', { name: en.bookmark.nameLabel });
   const marked = page.locator('.bookmark__go');
+  const seek = async (milliseconds: number) => {
+    await page.evaluate((t) => location.assign(location.hash.replace(/&t=[\d.]+/, `&t=${t}`)), milliseconds);
+    await waitForPaint(page);
+  };
   await page.keyboard.press('m');
   await expect(name).toBeFocused();
   await page.keyboard.type('One');
-  await marked.focus();
-  await goTo(page, 900);
+  await seek(900);
   await page.getByRole('button', { name: en.bookmark.add }).click();
   await expect(name).toBeFocused();
   await expect(name).toHaveValue('');
-  await marked.first().click();
-  await goTo(page, 700);
+  await seek(600);
+  await seek(700);
   await page.getByRole('button', { name: en.app.few.cut }).click();
   await expect(marked).toHaveCount(1);
   await page.keyboard.press('m');
