@@ -90,6 +90,11 @@ test.each(LANGUAGES)('in %s, an isolated leader’s lease isn’t cut short on a
   expect(wordsOf(marks).filter((text) => text.endsWith('…'))).toEqual([]);
 });
 
+test('in a partition, the follower that won’t vote is one that the lease depends on', async () => {
+  const labeled = (await marksAt('reads/leased')).flatMap(({ key }) => /^waits (\d)/.exec(key)?.[1] ?? []);
+  expect([...new Set(labeled)]).toEqual(['1', '3']);
+});
+
 test('a reply shows which server sent it, even if the step before it was skipped', async () => {
   const steps = mainPathOf(await stepsOfChapter('reads'));
   const [{ marks }] = await stillsOfSteps(steps, 'en', LAPTOP_STAGE, {}, 'old-told');

@@ -6,6 +6,7 @@ import type { Operation } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
 import { actionsOfType } from '../../../engine/trace/actions-of-type';
 import type { ServerClocks } from '../../../engine/trace/frame-at';
+import { talksTo } from '../../../engine/trace/reach';
 import type { Words } from '../../marks/label';
 import type { StageInstant } from '../scene/stage-instant';
 
@@ -80,9 +81,9 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
   }
   // After hearing from its leader, a follower ignores candidates for the minimum election timeout.
   const left = server.leader === null || timer === null ? 0 : scene.frame.timing.electionMin - timer.age;
-  // Every follower's inner ring shows the same thing, so only the first follower gets a label.
-  const isFirst =
-    scene.frame.servers.find(({ role, leader, status }) => role === 'follower' && leader !== null && status === 'up')
-      ?.id === server.id;
+  // Every follower's inner ring shows the same thing, so only one gets a label. A lease depends on those that are cut off.
+  const { frame } = scene;
+  const loyal = frame.servers.filter(({ role, leader, status }) => role === 'follower' && leader && status === 'up');
+  const isFirst = (loyal.find(({ id, leader }) => !talksTo(frame, id, leader ?? id)) ?? loyal[0])?.id === server.id;
   return left > 0 ? { words: isFirst ? [{ text: verdicts.loyal(inWords(left)), look: 'quiet' }] : [], left } : null;
 }
