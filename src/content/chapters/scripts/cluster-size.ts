@@ -66,6 +66,7 @@ export const chapter: Chapter = {
     },
     {
       scenario: without('voteTwice'),
+      stage: 'ring',
       shows: ['terms', 'tallies'],
       without: ['logs'],
       steps: [
@@ -73,14 +74,12 @@ export const chapter: Chapter = {
           part: 'lies',
           facts: () => ({ liar: fact.servers(2) }),
           about: { servers: [2, 1] },
-          focus: { servers: [1, 2] },
           holds: (at) => isOff(at, 'voteTwice') && at.isPartitioned(1, 3) && `${at.leaders} ${at.candidates}` === '1 2',
         }),
         defineStep('liar', on.elected(2), '§5.2; Figure 3', {
           question: 'malice',
-          facts: () => ({ need: fact.count(4), liars: fact.count(1) }),
+          facts: () => ({ liar: fact.servers(1), need: fact.count(4), liars: fact.count(1) }),
           about: { servers: [1, 2] },
-          focus: { servers: [1, 2] },
           shows: ['verdicts'],
           holds: (at) => at.leaders.length === 2 && at.server(1).currentTerm === at.server(2).currentTerm,
         }),
@@ -91,9 +90,9 @@ export const chapter: Chapter = {
       steps: [
         defineStep('promised', on.commit(1, 1), 'D§3.8', {
           part: 'disk',
-          facts: () => ({ other: fact.servers(3) }),
-          about: { servers: [3, 1], disk: true },
-          holds: (at) => isOff(at, 'ackBeforeFsync') && at.host(3).writeDoneAt > at.time && at.log(3).length === 1,
+          facts: () => ({ away: fact.servers(2), other: fact.servers(3) }),
+          about: { servers: [3, 1, 2], disk: true },
+          holds: (at) => at.isPartitioned(1, 2) && at.host(3).writeDoneAt > at.time && at.log(3).length === 1,
         }),
         defineStep('forgotten', on.action('crash', 3), 'D§3.8', {
           question: 'lying-disk',
@@ -104,10 +103,10 @@ export const chapter: Chapter = {
         defineStep('gone', on.elected(2), '§5.4; Figure 3', {
           question: 'lying-disk',
           tryAt: 'many',
-          facts: () => ({ other: fact.servers(3) }),
-          about: { servers: [2, 3], cells: [logCells([1], 1)] },
+          facts: () => ({ away: fact.servers(1), other: fact.servers(3) }),
+          about: { servers: [2, 3, 1], cells: [logCells([1], 1)] },
           shows: ['verdicts'],
-          holds: (at) => at.leaders[0] === 2 && at.log(2).length === 0 && at.server(1).commitIndex === 1,
+          holds: (at) => at.isPartitioned(1, 2) && at.log(2).length === 0 && at.server(1).commitIndex === 1,
         }),
       ],
     },

@@ -243,7 +243,6 @@ export const chapter: Chapter = {
       steps: [
         defineStep('off', on.allOf(on.receive('ClientRequest', 1), isCut), 'D§6.4', {
           part: 'off',
-          aside: true,
           facts: oldLeader,
           about: { servers: [1, 3], client: true, value: true },
           holds: (at) =>

@@ -20,21 +20,21 @@ export const chapterCaptions = {
       say: 'In return, writes still commit with {dead} servers down. Most clusters, including Kafka’s controllers, settle for {few} or {some} servers.',
     },
     first: {
-      say: 'No number of servers protects Raft from one that lies. With a rule off, {liar} votes for itself and also for {leader}. The third server is cut off.',
+      say: 'Raft assumes that no server lies. With a rule off, {liar} votes for itself and also for {leader}, which wins.',
       ask: 'Ask what could make a server lie in a real cluster, such as a bug or an attacker with the keys.',
     },
     liar: {
-      say: 'Double votes give term {term} two leaders. TLS helps keep attackers out, but tolerating {liars} liar takes {need} servers and a protocol like PBFT.',
+      say: '{liar} votes twice too, and both win. TLS helps keep attackers out, but tolerating even {liars} liar takes {need} servers and a protocol like PBFT.',
     },
     promised: {
-      say: 'Disks can lie too. {other} acknowledges an entry before its disk has really finished writing, and the leader commits it.',
+      say: 'Disks can lie too. With {away} cut off, {other} acknowledges an entry before its disk has really written it, and the leader commits it.',
     },
     forgotten: {
       say: '{dead} crashes, and its copy is lost. A wiped disk is just as dangerous, which is why Kafka’s controllers won’t start on one.',
       ask: 'Ask what to do with a server that comes back with an empty disk.',
     },
     gone: {
-      say: '{leader} wins with {other}’s vote, though neither has the committed write, so it will be lost. Raft is only as reliable as its disks.',
+      say: 'With {away} cut off, {leader} wins with {other}’s vote. Neither has the committed write, so it will be lost. Raft is only as reliable as its disks.',
     },
   },
 };

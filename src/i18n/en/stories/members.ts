@@ -48,7 +48,7 @@ export const chapterCaptions = {
       say: 'Many systems change just one server at a time. {fresh} starts with an empty log, so it first catches up as a **learner**, which has no vote.',
     },
     'one-entry': {
-      say: 'Once {fresh} has caught up, one entry makes it a voter. That’s safe, because any old majority overlaps with any new one.',
+      say: 'Once {fresh} has caught up, one entry makes it a voter. {behind} still has the old configuration, but any old majority overlaps with any new one.',
       ask: 'Ask for a majority of three and a majority of four that don’t overlap. There are none.',
     },
     'one-commit': {
@@ -70,7 +70,7 @@ export const chapterCaptions = {
       ask: 'Ask why changes go one at a time. Majorities are guaranteed to overlap only if the configurations differ by one server.',
     },
     'early-add': {
-      say: 'Why must a new leader commit an entry first? Turn that rule off. {leader} starts adding {fresh}, but a partition cuts them off.',
+      say: 'Why must a new leader commit first? With that rule off, {leader} starts adding {fresh} to a cluster of {count}, but a partition cuts them both off.',
     },
     'early-next': {
       say: 'The other servers never saw that change, so they elect {leader} under the old configuration.',
@@ -83,7 +83,7 @@ export const chapterCaptions = {
       ask: 'This algorithm was published in 2014 and corrected in 2015. Have the class find the two majorities. One is S2 and S3, and the other is S1, S4, and S5.',
     },
     'early-back': {
-      say: 'But {leader} is still using its own unfinished change, and wins under that configuration. None of its voters has the committed entry.',
+      say: 'But {leader} never heard that it was removed. It wins under its own configuration of {all}, and none of its voters has the committed entry.',
     },
     'early-lost': {
       say: '{leader} overwrites a committed entry. This bug was in the published algorithm for about a year before anyone noticed.',

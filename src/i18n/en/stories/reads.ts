@@ -33,7 +33,7 @@ export const chapterCaptions = {
     lease: {
       say: 'A **lease** skips even that round trip. After a heartbeat, followers refuse to vote for a while, so {leader} can answer on its own until then.',
       tryIt:
-        '{leader} is cut off. Under “Clock and disk”, set its clock speed to 0.1. Does its lease still end before there’s a new leader?',
+        '{leader} is cut off. Under “Clock and disk”, set its clock speed to 0.1. Its lease will turn red if it outlasts the next election. Does it?',
       ask: 'Ask what a lease relies on. The clocks have to run at about the same speed, but they don’t have to show the same time.',
     },
     stale: {
@@ -99,7 +99,7 @@ export const chapterCaptions = {
       ask: 'Ask whether anybody would notice this in production. They rarely would, which is what makes it dangerous.',
     },
     'off-consul': {
-      say: 'Before the network healed, the old leader skipped the check and returned a stale value. Consul’s “default” mode briefly risks this.',
+      say: 'The network heals too late, because the old leader has already returned a stale value. Consul’s “default” mode briefly risks this.',
     },
   },
 };

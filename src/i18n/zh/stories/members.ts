@@ -36,7 +36,7 @@ export const chapterCaptions: typeof en = {
       say: '许多系统一次只变更一个节点。{fresh} 的日志还是空的，所以它先作为**学习者**（learner）追赶日志，没有投票权。',
     },
     'one-entry': {
-      say: '{fresh} 追上以后，一个条目就让它成为投票成员。这是安全的，因为新旧配置的多数派一定有交集。',
+      say: '{fresh} 追上以后，一个条目就让它成为投票成员。{behind} 用的还是旧配置，不过新旧配置的多数派一定有交集。',
       ask: '请听众找：三个节点的多数派和四个节点的多数派，能不相交吗？不能。',
     },
     'one-commit': {
@@ -56,7 +56,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：为什么一次只做一项变更？成员只差一个时，多数派才一定相交。',
     },
     'early-add': {
-      say: '新领导者为什么要先提交一个条目？把这条规则关闭试试。{leader} 开始添加 {fresh}，可网络分区把它们隔在了一边。',
+      say: '新领导者为什么要先提交一个条目？关闭这条规则试试。集群原有{count}个成员，{leader} 开始添加 {fresh}，可分区把它俩隔在了一边。',
     },
     'early-next': { say: '其他节点没见过这次变更，于是按旧配置选出了 {leader}。' },
     'early-remove': { say: '{leader} 立即移除 {gone}，而它自己任期的条目还一个都没提交。有那条规则，它就得先等。' },
@@ -65,7 +65,7 @@ export const chapterCaptions: typeof en = {
       ask: '2014 年发表，2015 年更正。请听众找出两个不相交的多数派：S2 和 S3，以及 S1、S4 和 S5。',
     },
     'early-back': {
-      say: '可 {leader} 还在使用自己那次没完成的变更，并按那个配置当选。投给它的节点都没有那个已提交的条目。',
+      say: '可 {leader} 不知道自己已被移除。它按自己那个有{all}个成员的配置当选，而投给它的节点都没有那个已提交的条目。',
     },
     'early-lost': { say: '{leader} 覆盖了一个已提交的条目。这个缺陷在已发表的算法里藏了大约一年才被发现。' },
     'early-rule': {
