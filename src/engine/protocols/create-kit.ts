@@ -91,7 +91,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     firstVoters: ({ config }) => everybody(config.servers),
     viewOf: (host, cluster) => {
       const { role, currentTerm: term } = roleOf(host, cluster);
-      const { state, numbers } = definition.factsOf(host, cluster);
+      const { state, numbers, isBacking } = definition.factsOf(host, cluster);
       return {
         ...NON_RAFT_VIEW_DEFAULTS,
         ...electorate(cluster.hosts.length),
@@ -99,6 +99,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
         role,
         term,
         stateLabel: { state, numbers },
+        ...(isBacking && { isBacking }),
         promisedNumber: definition.promisedNumberOf?.(host) ?? null,
       };
     },

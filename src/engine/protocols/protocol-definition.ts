@@ -115,6 +115,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
 export interface ServerAppearance extends ServerStateLabel {
   /** Whether the server is leading, asking for votes, blocked waiting for others (`doubts`), or none of these. */
   readonly look: 'leads' | 'asks' | 'doubts' | 'plain';
+  readonly isBacking?: boolean;
 }
 
 /** Checks one safety property over the transitions of a run, from its start. */

@@ -123,6 +123,8 @@ export interface ProtocolServerView {
    * null if the protocol has no promises.
    */
   readonly promisedNumber: number | null;
+  /** Set if it's helping to install another server as the leader, so it gets no crown of its own. */
+  readonly isBacking?: true;
   /**
    * How to show each log entry, in protocols where that doesn't follow from its term and commitIndex. Null for Raft.
    */

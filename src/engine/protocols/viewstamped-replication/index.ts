@@ -77,8 +77,9 @@ const VIEWSTAMPED_REPLICATION_DEFINITION: ProtocolDefinition<ViewstampedTypes> =
 function factsOf({ id, server }: ServerHost<ViewstampedTypes>, servers: number): ServerAppearance {
   const { status, view } = server;
   if (status === 'recovering') return { look: 'doubts', state: 'recovering', numbers: [] };
-  if (status === 'viewChange') return { look: 'asks', state: 'changingView', numbers: [view] };
   const primary = primaryOf(view, servers);
+  if (status === 'viewChange')
+    return { look: 'asks', isBacking: primary !== id, state: 'changingView', numbers: [view] };
   return primary === id
     ? { look: 'leads', state: 'leadsView', numbers: [view] }
     : { look: 'plain', state: 'backsUp', numbers: [primary, view] };

@@ -52,7 +52,8 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     r,
     opacity: 1,
     term: scene.hueOf(term),
-    look: !scene.shows('roles') || status === 'crashed' ? 'follower' : isOutsider ? 'outsider' : role,
+    look:
+      !scene.shows('roles') || status === 'crashed' || server.isBacking ? 'follower' : isOutsider ? 'outsider' : role,
     status,
     name: scene.nameOf(id),
     description: accessibleNameOf(scene, server, state),
