@@ -95,6 +95,16 @@ test('in a partition, the follower that won’t vote is one that the lease depen
   expect([...new Set(labeled)]).toEqual(['1', '3']);
 });
 
+test('in a view change, only the next primary gets a crown', async () => {
+  const servers = (await marksAt('viewstamped-replication/logs')).filter((mark) => mark.type === 'server');
+  expect(servers.filter(({ look }) => look !== 'follower').map(({ id }) => id)).toEqual([2]);
+});
+
+test('a no-op that a step has shown stays for the rest of its scene', async () => {
+  const cellsAt = async (step: string) => (await marksAt(step)).filter(({ type }) => type === 'entry').length;
+  expect(await cellsAt('leader-crashes/some-twice')).toBe((await cellsAt('leader-crashes/some-commit')) + 1);
+});
+
 test('a reply shows which server sent it, even if the step before it was skipped', async () => {
   const steps = mainPathOf(await stepsOfChapter('reads'));
   const [{ marks }] = await stillsOfSteps(steps, 'en', LAPTOP_STAGE, {}, 'old-told');

@@ -88,6 +88,7 @@ const alone: ChapterAct = {
 
 const some: ChapterAct = {
   scenario: crashAfterOneCopyScenario,
+  shows: ['indexes'],
   steps: [
     defineStep('some-store', on.append(3, 2), '§5.3', {
       part: 'some',
@@ -109,7 +110,6 @@ const some: ChapterAct = {
     }),
     defineStep('some-commit', on.commit(4, 2), '§5.4.2', {
       about: { servers: [2], cells: [logCells([2], 3, 4)], client: true },
-      shows: ['indexes'],
       holds: (at) => at.value(2, 'x') === 'a' && isWaiting(at),
     }),
     defineStep('some-twice', on.append(5, 2), '§8', {
@@ -125,6 +125,7 @@ const some: ChapterAct = {
 
 const all: ChapterAct = {
   scenario: crashBeforeAcksScenario,
+  shows: ['indexes'],
   steps: [
     defineStep('all-store', on.append(3, 3), '§5.3', {
       part: 'all',
@@ -139,13 +140,11 @@ const all: ChapterAct = {
     }),
     defineStep('all-commit', on.commit(4, 2), '§5.4.2', {
       about: { servers: [2], cells: [logCells([2], 3, 4)] },
-      shows: ['indexes'],
       holds: (at) => at.value(2, 'x') === 'a' && isWaiting(at),
     }),
     defineStep('all-once', on.clientResponse(), '§8', {
       aside: true,
       about: { servers: [2], cells: TWICE, serials: true, client: true },
-      shows: ['indexes'],
       holds: (at) => isDoneOnce(at) && times(at, 2) === 2,
     }),
   ],
@@ -153,6 +152,7 @@ const all: ChapterAct = {
 
 const committed: ChapterAct = {
   scenario: crashAfterCommitScenario,
+  shows: ['indexes'],
   steps: [
     defineStep('committed', on.commit(3, 1), '§5.3', {
       part: 'committed',
@@ -162,7 +162,7 @@ const committed: ChapterAct = {
     }),
     defineStep('committed-crash', on.action('crash', 1), '§5.3', {
       facts: () => ({ dead: fact.servers(1) }),
-      about: { servers: [1], cells: [logCells([1], 3)], client: true, messages: true },
+      about: { servers: [1], cells: [logCells([1], 3)], commitIndex: true, client: true, messages: true },
       holds: (at) => flying(at, 'ClientResponse') === 1 && [2, 3, 4, 5].every((id) => at.server(id).commitIndex === 2),
     }),
     defineStep('committed-told', on.clientResponse(), '§5.3', {

@@ -88,10 +88,11 @@ export const chapter: Chapter = {
           holds: (at) => members(at).join() === '1' && at.value(1, 'x') === '2' && at.holders(5, 1).join() === '1',
         }),
         defineStep('last', on.action('crash', 1), 'D§4.1', {
-          aside: true,
           facts: () => ({ last: fact.servers(1) }),
-          about: { servers: [1] },
-          holds: (at) => at.crashed.join() === '1,2,3',
+          about: { servers: [1], claim: { type: 'members', of: [1, 2, 3] } },
+          stage: 'logs',
+          without: ['logs'],
+          holds: (at) => at.crashed.length === 3 && at.ids.every((id) => members(at, id).length === id),
         }),
         defineStep(
           'strangers',

@@ -66,7 +66,7 @@ export const chapterCaptions = {
       say: 'This time {leader} hears from a majority, commits the write, and replies. No follower knows about the commit yet.',
     },
     'committed-crash': {
-      say: 'What if {dead} crashes right after it commits and replies? It was the only server that knew about the commit.',
+      say: 'What if {dead} crashes right after it commits and replies? Each follower’s commitIndex shows that it doesn’t know about the commit.',
     },
     'committed-told': {
       say: 'The client learns that its write succeeded. The followers all store the entry, though none of them knows that it’s committed.',

@@ -48,7 +48,7 @@ export const chapterCaptions = {
       say: 'Many systems change just one server at a time. {fresh} starts with an empty log, so it first catches up as a **learner**, which has no vote.',
     },
     'one-entry': {
-      say: 'Once {fresh} has caught up, one entry makes it a voter. {behind} still has the old configuration, but any old majority overlaps with any new one.',
+      say: '{leader} appends an entry to make {fresh} a voter. That’s safe, because any old majority overlaps with any new one, like the pair marked “?”.',
       ask: 'Ask for a majority of three and a majority of four that don’t overlap. There are none.',
     },
     'one-commit': {

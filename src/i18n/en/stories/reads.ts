@@ -64,7 +64,7 @@ export const chapterCaptions = {
       ask: 'Ask why a leader that’s cut off can answer on its own. Its lease expires before another server can be elected, as long as clock drift is bounded.',
     },
     'lease-over': {
-      say: 'By the time {leader} wins an election, {old}’s lease has expired. It hasn’t heard about the election, but its own clock tells it that much.',
+      say: 'By the time {leader} wins an election, {old}’s lease has expired. {old} knows that from its own clock, without hearing from anyone.',
     },
     'lease-asks': {
       say: 'Without a lease, {old} has to check with a majority before the next read. It can’t reach one, so it doesn’t answer.',

@@ -32,9 +32,11 @@ export const chapterCaptions = {
     alone: {
       say: 'Suppose you shut down a whole cluster that way. {gone} leaves too, so {leader} is the only member and commits on its own.',
     },
-    last: { say: 'Now {last} stops too. Every server shut down gracefully, and none is running.' },
+    last: {
+      say: 'Now {last} stops too. Each server’s disk has the last configuration that it saw, and they’re all different.',
+    },
     strangers: {
-      say: 'After a restart, {one} doesn’t count {other} as a member, and neither can win. A server should leave only if it isn’t coming back.',
+      say: '{one} and {other} restart, but {one} doesn’t count {other} as a member, so neither can win. A server should leave only if it isn’t coming back.',
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
   },

@@ -43,7 +43,7 @@ export const chapterCaptions = {
       say: '{asks} can’t commit, because S1 may have aborted. It can’t abort, because S1 may have committed. All it can do is ask around.',
     },
     locked: {
-      say: 'The other participants don’t know either, so x stays locked. That’s why two-phase commit is called a **blocking** protocol.',
+      say: 'The others don’t know either, so they all stay prepared, with x locked. That’s why two-phase commit is called a **blocking** protocol.',
     },
     recover: { say: 'S1 restarts and finds no decision in its log, so it aborts the write.' },
     free: { say: 'Only S1’s return releases the locks. It had no decision in its log, so it aborted the write.' },

@@ -26,7 +26,7 @@ export const chapterCaptions = {
       ask: 'Ask who has to remember the numbers, and for how long.',
     },
     once: {
-      say: 'The state machine has seen that number, so it skips the retry. Kafka’s producers work this way. But an expired session’s numbers are lost.',
+      say: 'The state machine has seen that number, so it skips the retry. Kafka’s producers work this way, for as long as the cluster remembers them.',
     },
     if: {
       say: 'Another fix is a **conditional write**. This one records a payment only if there isn’t one yet. Again, the reply gets lost.',
@@ -36,7 +36,7 @@ export const chapterCaptions = {
       say: 'The retry fails its condition, so nobody pays twice. etcd has transactions for this, and ZooKeeper has version numbers.',
     },
     outside: {
-      say: 'Every server applies every command, so a state machine must never call the bank. Let one server do that, with an ID to catch duplicates.',
+      say: 'Every server applies every command, so a state machine mustn’t call the bank. Let the leader call, with an ID so the bank can skip repeats.',
     },
   },
 };

@@ -49,7 +49,9 @@ export const chapterCaptions: typeof en = {
     'all-commit': { say: '无论谁当选都有这次写入，所以它丢不了。不过新领导者要等自己的空条目提交，才知道这一点。' },
     'all-once': { say: '客户端重试，得到了回复。状态机同样跳过了第二份。' },
     committed: { say: '这一次 {leader} 得到多数派的确认，提交了写入，并回复客户端。跟随者还都不知道它已提交。' },
-    'committed-crash': { say: '要是 {dead} 刚提交、刚发出回复就宕机呢？知道这次提交的节点可只有它一个。' },
+    'committed-crash': {
+      say: '要是 {dead} 刚提交、刚发出回复就宕机呢？从 commitIndex 可以看出，跟随者都还不知道这次提交。',
+    },
     'committed-told': {
       say: '客户端得知写入成功。跟随者都存有这个条目，但谁也不知道它已经提交。',
       ask: '问听众：客户端收到了“写入成功”，唯一知情的节点却宕机了。这样行吗？',

@@ -25,9 +25,9 @@ export const chapterCaptions: typeof en = {
     },
     leaves: { say: '节点也可以主动退出，比如用 consul leave 或 Kafka 的 remove-controller。这会把它从配置里移除。' },
     alone: { say: '假设你用这种办法关闭整个集群。{gone} 也退出了，{leader} 成了唯一的成员，自己就能提交。' },
-    last: { say: '现在 {last} 也停了。每个节点都是正常关闭的，已经没有节点在运行。' },
+    last: { say: '现在 {last} 也停了。每个节点的磁盘上都留着它最后见到的配置，而这些配置各不相同。' },
     strangers: {
-      say: '重启之后，{one} 的配置里已经没有 {other}，结果谁也选不上。节点不再回来时，才应该退出集群。',
+      say: '{one} 和 {other} 重启了，可 {one} 的配置里已经没有 {other}，结果谁也选不上。节点不再回来时，才应该退出集群。',
       ask: '问听众：这里谁有多数派？请大家按每份配置数一遍。',
     },
   },

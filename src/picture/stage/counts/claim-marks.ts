@@ -66,7 +66,10 @@ function membersOf(scene: StageScene, id: ServerId, { count, of }: Extract<StepC
   const rows = voteTalliesPerVoterSet(members, (other) => (counts(other) ? 'granted' : 'unknown'));
   const counted =
     typeof count === 'number' ? words.confirmed : count && { votes: words.votedFor(id), running: words.running }[count];
-  const title = of.length > 1 ? words.membersOf(id) : (counted ?? words.membersOf(null));
+  const [older, newer] = sort(of, (one) => servers[one - 1].configurationIndex).map((one) => servers[one - 1]);
+  const isChange = count === undefined && of.length === 2 && older.configurationIndex < newer.configurationIndex;
+  const whose = isChange ? words.halves[Number(id === newer.id)] : words.membersOf(id);
+  const title = of.length > 1 ? whose : (counted ?? words.membersOf(null));
   const spoken = words.spoken.counts;
   return rows.map((row, half) => ({
     says: (ids) => {
