@@ -95,9 +95,12 @@ test('in a partition, the follower that won’t vote is one that the lease depen
   expect([...new Set(labeled)]).toEqual(['1', '3']);
 });
 
-test('in a view change, only the next primary gets a crown', async () => {
-  const servers = (await marksAt('viewstamped-replication/logs')).filter((mark) => mark.type === 'server');
-  expect(servers.filter(({ look }) => look !== 'follower').map(({ id }) => id)).toEqual([2]);
+test.each([
+  ['viewstamped-replication/logs', [2]],
+  ['zab/better', [2, 3]],
+])('in %s, a server that backs another gets no crown', async (step, crowned) => {
+  const servers = (await marksAt(step)).filter((mark) => mark.type === 'server');
+  expect(servers.filter(({ look }) => look !== 'follower').map(({ id }) => id)).toEqual(crowned);
 });
 
 test('a no-op that a step has shown stays for the rest of its scene', async () => {

@@ -51,7 +51,7 @@ const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
   createChecks: createZabChecks,
   decisionOf: zabDecisionOf,
   looks: ['plain', 'asks', 'leads'],
-  factsOf: ({ server }) => factsOf(server),
+  factsOf: ({ server, id }) => factsOf(server, id),
   // Until a majority has its history, a leader takes no requests and its epoch hasn't begun, so it reports 0.
   numberOf: ({ server: { state, phase, acceptedEpoch } }) =>
     state === 'leading' && phase !== 'broadcast' ? 0 : acceptedEpoch,
@@ -88,8 +88,9 @@ const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
   }),
 };
 
-function factsOf({ state, phase, vote, epoch, acceptedEpoch }: ZabServer): ServerAppearance {
-  if (state === 'looking') return { look: 'asks', state: 'looking', numbers: [vote.leader] };
+function factsOf({ state, phase, vote, epoch, acceptedEpoch }: ZabServer, id: number): ServerAppearance {
+  if (state === 'looking')
+    return { look: 'asks', isBacking: vote.leader !== id, state: 'looking', numbers: [vote.leader] };
   if (state === 'leading') {
     if (phase === 'broadcast') return { look: 'leads', state: 'leads', numbers: [epoch] };
     return { look: 'leads', state: phase === 'discovery' ? 'gathering' : 'aligning', numbers: [epoch] };
