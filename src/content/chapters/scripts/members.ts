@@ -134,8 +134,8 @@ export const chapter: Chapter = {
           holds: (at) => at.server(4).log.index === 0 && voters(at, 1).length === 3 && at.server(1).catchUp !== null,
         }),
         defineStep('one-entry', on.rule('changeMember', 1), 'D§4.1, D§4.2.1', {
-          facts: () => ({ fresh: fact.servers(4) }),
-          about: { servers: [4, 1], cells: [logCells([1], 4)], claim: { type: 'members', of: [2, 1] } },
+          facts: (at) => ({ fresh: fact.servers(4), need: fact.count(3), after: fact.count(voters(at, 1).length) }),
+          about: { servers: [4, 1], cells: [logCells([1], 4)], claim: { type: 'members', of: [1] } },
           holds: (at) =>
             at.server(1).matchIndex[4] === 3 &&
             voters(at, 1).length === 4 &&

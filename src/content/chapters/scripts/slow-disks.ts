@@ -89,7 +89,7 @@ export const chapter: Chapter = {
         defineStep('patient', on.commit(2, 1), '§5.6', {
           part: 'cure',
           facts: (at) => ({ ms: waited(at) }),
-          about: { servers: [1], disk: true, client: true },
+          about: { servers: [1], disk: true, client: true, timers: true },
           holds: (at) =>
             isSlow(at, 1) && at.leaders.join() === '1' && at.cluster.timing.electionMin > 5 * at.host(1).disk.max,
         }),
@@ -101,9 +101,9 @@ export const chapter: Chapter = {
         defineStep('quick', on.commit(4, 3), '§5.6', {
           question: 'etcd-slow-disk',
           tryAt: 'follower',
-          facts: (at) => ({ ms: waited(at) }),
-          about: { servers: [3], client: true },
-          holds: (at) => at.leaders.join() === '3' && at.value(3, 'x') === '2',
+          facts: (at) => ({ ms: waited(at), old: fact.servers(1) }),
+          about: { servers: [3, 1], client: true },
+          holds: (at) => isSlow(at, 1) && at.leaders.join() === '3' && at.value(3, 'x') === '2',
         }),
       ],
     },

@@ -79,10 +79,15 @@ export const chapter: Chapter = {
           id: 'better',
           when: on.rule('betterVote', 4),
           section: THESIS,
-          facts: (at) => ({ changes: fact.servers(4), best: fact.servers(Number(at.stateLabel(4).numbers[0])) }),
-          about: { servers: [4, 3] },
+          facts: (at) => ({
+            changes: fact.servers(4),
+            rival: fact.servers(2),
+            best: fact.servers(Number(at.stateLabel(4).numbers[0])),
+          }),
+          about: { servers: [4, 3, 2] },
           shows: ['verdicts'],
-          holds: (at) => at.stateLabel(4).numbers[0] === 3 && at.serversStoring('x=5').includes(3),
+          holds: (at) =>
+            at.stateLabel(4).numbers[0] === 3 && [2, 3].every((id) => at.serversStoring('x=5').includes(id)),
         },
         {
           id: 'elected',

@@ -76,7 +76,7 @@ export const chapterCaptions = {
       say: '{leader} wins. No server could have won without the entry, because it reached a majority in its own term.',
     },
     'committed-kept': {
-      say: 'The write is safe anyway. No server can win without a committed entry, so what the client was told stays true.',
+      say: 'The write is safe anyway. A server that’s missing it can’t win, so what the client was told stays true.',
     },
     'answer-lost': {
       say: 'In the last case, the write commits, but the reply gets lost. To the client, this looks just like the first case.',

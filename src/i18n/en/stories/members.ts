@@ -48,7 +48,7 @@ export const chapterCaptions = {
       say: 'Many systems change just one server at a time. {fresh} starts with an empty log, so it first catches up as a **learner**, which has no vote.',
     },
     'one-entry': {
-      say: '{leader} appends an entry to make {fresh} a voter. That’s safe, because any old majority overlaps with any new one, like the pair marked “?”.',
+      say: 'Once {fresh} has caught up, {leader} appends an entry to make it a voter. That’s safe, since any {need} of the {after} overlap with any old majority.',
       ask: 'Ask for a majority of three and a majority of four that don’t overlap. There are none.',
     },
     'one-commit': {
@@ -56,11 +56,11 @@ export const chapterCaptions = {
       tryIt: 'Remove {leader} itself. How long does it stay the leader, and which servers count toward its majority?',
     },
     'slow-round': {
-      say: 'What if the learner is slow? Each round sends {slow} everything it’s missing, but by the time that arrives, the log has grown again.',
+      say: 'What if the learner’s link is slow? Each round sends {slow} all it’s missing, but by the time that arrives, the log has grown again.',
       ask: 'Ask what would happen if S4 were already a voter. The majority would be larger, and one member could not keep up.',
     },
     slow: {
-      say: 'Each of {rounds} rounds takes longer than an election timeout, so {leader} gives up. As a voter, {slow} could have held up commits.',
+      say: '{slow} is never far behind, but each of {rounds} rounds takes longer than an election timeout. It could hold up commits, so {leader} gives up.',
     },
     'wait-early': {
       say: 'Sometimes a change has to wait. {leader} was just elected, and it refuses any change until it has committed an entry from its own term.',

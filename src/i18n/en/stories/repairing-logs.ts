@@ -32,7 +32,7 @@ export const chapterCaptions = {
       ask: 'Before each repair, ask where the two logs will match. S7 is the hardest one.',
     },
     e: {
-      say: 'The leader backs up until the logs agree. {actor}’s entries from index {conflict} on were from the wrong term, so the leader’s replace them.',
+      say: 'The leader backs up until the logs agree. {actor}’s entries from index {conflict} on were from the wrong term, so the leader overwrites them.',
       tryIt: 'Crash the leader before the last log is repaired. Does the next one have to start over?',
     },
     b: {

@@ -35,11 +35,11 @@ export const chapterCaptions = {
       say: 'Longer timeouts let a slow leader stay in charge, but they don’t make its disk any faster. This write took {ms} ms.',
     },
     'hand-over': {
-      say: 'A better fix is to transfer leadership to a server with a fast disk. {leader} takes over, and {old} is now just a follower.',
+      say: 'A better fix is to transfer leadership to a server with a fast disk. {old} tells {leader} to start an election right away, and {leader} wins.',
       ask: 'Ask which approach fixes the problem and which only hides it.',
     },
     quick: {
-      say: 'Now a write takes only {ms} ms. This is why etcd and ZooKeeper both recommend a fast, dedicated disk.',
+      say: '{old} is still slow, but nobody waits for it, so this write took only {ms} ms. That’s why etcd and ZooKeeper recommend a fast, dedicated disk.',
     },
   },
 };

@@ -13,16 +13,20 @@ export const chapterCaptions = {
       ask: 'Ask whether the client’s reply comes from the leader, S5, or from the server it contacted, S2. It comes from S2.',
     },
     proposed: {
-      say: 'In the broadcast phase, {leader} sends the write to its followers. Each write gets a number, its **zxid**, so that they store writes in order.',
+      say: 'In the broadcast phase, {leader} sends the write to its followers, who store the writes in the order that it sends them.',
     },
-    committed: { say: 'A majority has it on disk, so {leader} commits it and tells the followers to apply it.' },
+    committed: {
+      say: 'A majority has it on disk, so {leader} commits it. The message names it by its **zxid**, which is the leader’s epoch followed by a counter.',
+    },
     crash: {
       say: 'Now the leader crashes. {missed} has been down all along and missed x=5, but it’s about to restart. Who should be the next leader?',
       ask: 'Ask for a show of hands: S4, which has the higher ID, or S3, which has stored more?',
     },
-    vote: { say: 'Each server starts by voting for itself, and tells the others how recent its history is.' },
+    vote: {
+      say: 'As each server finds that there’s no leader, it votes for itself and tells the others how recent its history is.',
+    },
     better: {
-      say: 'Unlike in Raft, a server can switch its vote. {changes} backs {best}, which has a more recent history. Ties go to the highest ID.',
+      say: 'Unlike in Raft, a server can switch its vote, and it backs the most recent history. {rival} and {best} are tied, so {changes} picks the higher ID.',
     },
     elected: {
       say: 'A majority votes for {leader}. It can’t accept writes yet, because the old leader could still be out there.',

@@ -26,9 +26,11 @@ export const chapterCaptions: typeof en = {
     blame: { say: '{slow} 还在写盘，领导者却没有换。etcd 的警告里会提到某个跟随者，但责任并不在它。' },
     patient: { say: '把超时调长，慢盘的领导者就不会被换掉，但磁盘并没有变快。这次写入用了 {ms} 毫秒。' },
     'hand-over': {
-      say: '更好的办法是把领导权移交给磁盘快的节点。{leader} 当选，{old} 只当跟随者。',
+      say: '更好的办法是把领导权移交给磁盘快的节点。{old} 让 {leader} 立即发起选举，{leader} 随即当选。',
       ask: '问听众：哪个办法治本，哪个只是掩盖问题？',
     },
-    quick: { say: '现在一次写入只要 {ms} 毫秒。所以 etcd 和 ZooKeeper 都建议使用独占的快盘。' },
+    quick: {
+      say: '{old} 的磁盘还是慢，但不必再等它，这次写入只用了 {ms} 毫秒。所以 etcd 和 ZooKeeper 都建议使用独占的快盘。',
+    },
   },
 };
