@@ -109,7 +109,7 @@ export const chapter: Chapter = {
             stage: 'logs',
             without: ['logs'],
             holds: (at) =>
-              at.candidates.join() === '2,3' && members(at, 2).join() === '1,2' && members(at, 3).join() === '1,2,3',
+              at.candidates.join() === '2,3' && members(at, 2).join() === '1,2' && at.log(3).length < at.log(2).length,
           },
         ),
       ],

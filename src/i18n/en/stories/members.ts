@@ -60,7 +60,7 @@ export const chapterCaptions = {
       ask: 'Ask what would happen if S4 were already a voter. The majority would be larger, and one member could not keep up.',
     },
     slow: {
-      say: '{slow} is never far behind, but each of {rounds} rounds takes longer than an election timeout. It could hold up commits, so {leader} gives up.',
+      say: '{slow} stays close, but each of {rounds} rounds takes longer than an election timeout. A voter that slow could stall commits, so {leader} gives up.',
     },
     'wait-early': {
       say: 'Sometimes a change has to wait. {leader} was just elected, and it refuses any change until it has committed an entry from its own term.',
@@ -89,7 +89,7 @@ export const chapterCaptions = {
       say: '{leader} overwrites a committed entry. This bug was in the published algorithm for about a year before anyone noticed.',
     },
     'early-rule': {
-      say: 'The entry is lost everywhere. The fix came in 2015. Had {other} first committed an entry from its own term, {leader} couldn’t have won.',
+      say: 'The fix came in 2015. Had {other} first committed an entry from its own term, the servers storing it would have kept {leader} from winning.',
     },
   },
 };

@@ -33,10 +33,10 @@ export const chapterCaptions = {
       ask: 'Ask for examples of commands that are safe to repeat and commands that aren’t.',
     },
     refused: {
-      say: 'The retry fails its condition, so nobody pays twice. etcd has transactions for this, and ZooKeeper has version numbers.',
+      say: 'The retry fails because the first try went through, so nobody pays twice. etcd has transactions for this, and ZooKeeper has versions.',
     },
     outside: {
-      say: 'Every server applies every command, so a state machine mustn’t call the bank. Let the leader call, with an ID so the bank can skip repeats.',
+      say: 'If applying this entry called the bank, the customer would pay {all} times. So let only the leader call it, with an ID to catch repeats.',
     },
   },
 };

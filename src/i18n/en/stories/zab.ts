@@ -16,7 +16,7 @@ export const chapterCaptions = {
       say: 'In the broadcast phase, {leader} sends the write to its followers, who store the writes in the order that it sends them.',
     },
     committed: {
-      say: 'A majority has it on disk, so {leader} commits it. The message names it by its **zxid**, which is the leader’s epoch followed by a counter.',
+      say: 'A majority has the write on disk, so {leader} commits it. Its **zxid**, 1.1, means that it’s the first write of the first epoch.',
     },
     crash: {
       say: 'Now the leader crashes. {missed} has been down all along and missed x=5, but it’s about to restart. Who should be the next leader?',

@@ -16,7 +16,7 @@ export const chapterCaptions: typeof en = {
       say: '在广播阶段，{leader} 把写入发给跟随者，跟随者按发出的顺序保存。',
     },
     committed: {
-      say: '多数派已经存进磁盘，{leader} 提交它。消息里的编号叫 **zxid**，前一半是领导者的纪元，后一半是计数器。',
+      say: '多数派已经存进磁盘，{leader} 提交这次写入。它的编号（**zxid**）是 1.1，表示第一个纪元里的第一次写入。',
     },
     crash: {
       say: '这时领导者宕机了。{missed} 之前一直宕机，错过了 x=5，不过马上就要重启。下一任领导者该是谁？',
