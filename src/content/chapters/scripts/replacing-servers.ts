@@ -104,8 +104,8 @@ export const chapter: Chapter = {
           {
             question: 'leave-or-fail',
             tryAt: 'dead',
-            facts: () => ({ one: fact.servers(2), other: fact.servers(3) }),
-            about: { servers: [2, 3], claim: { type: 'members', of: [2, 3], count: 'votes' } },
+            facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),
+            about: { servers: [2, 3, 1], claim: { type: 'members', of: [2, 3], count: 'votes' } },
             stage: 'logs',
             without: ['logs'],
             holds: (at) =>

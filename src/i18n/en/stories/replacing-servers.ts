@@ -36,7 +36,7 @@ export const chapterCaptions = {
       say: 'Now {last} stops too. Each server’s disk has the last configuration that it saw, and they’re all different.',
     },
     strangers: {
-      say: '{one} and {other} restart, but can’t win. {one} doesn’t count {other}’s vote, and {other}’s log is behind. A server should leave only if it isn’t coming back.',
+      say: '{one} and {other} restart. {one} can’t win without {absent}, and it won’t vote for {other}, whose log is behind. So don’t remove a server that’s coming back.',
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
   },

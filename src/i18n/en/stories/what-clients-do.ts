@@ -36,7 +36,7 @@ export const chapterCaptions = {
       say: 'The retry fails because the first try went through, so nobody pays twice. etcd has transactions for this, and ZooKeeper has versions.',
     },
     outside: {
-      say: 'If applying this entry called the bank, the customer would pay {all} times. So let only the leader call it, with an ID to catch repeats.',
+      say: 'All {all} servers applied this one payment. So a state machine must never move real money, or the customer would pay once per server.',
     },
   },
 };

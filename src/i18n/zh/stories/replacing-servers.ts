@@ -27,7 +27,7 @@ export const chapterCaptions: typeof en = {
     alone: { say: '假设你用这种办法关闭整个集群。{gone} 也退出了，{leader} 成了唯一的成员，自己就能提交。' },
     last: { say: '现在 {last} 也停了。每个节点的磁盘上都留着它最后见到的配置，而这些配置各不相同。' },
     strangers: {
-      say: '{one} 和 {other} 重启了，可谁也选不上：{one} 不计 {other} 的票，而 {other} 的日志又比它旧。只有永久下线的节点才应该退出集群。',
+      say: '{one} 和 {other} 重启了。{one} 少了 {absent} 的票选不上，又不肯投给日志较旧的 {other}。所以，还要回来的节点不要退出集群。',
       ask: '问听众：这里谁有多数派？请大家按每份配置数一遍。',
     },
   },
