@@ -129,10 +129,10 @@ export const chapter: Chapter = {
           holds: (at) => at.log(7).length > at.log(1).length && at.server(7).votedFor === 1,
         }),
         defineStep('result', on.receive('RequestVoteResponse', 1, 6), '§5.4.1', {
-          facts: (at) => ({ votes: fact.count(at.server(1).votesGranted.length) }),
-          about: { servers: [1] },
+          facts: (at) => ({ votes: fact.count(at.server(1).votesGranted.length), late: fact.servers(7) }),
+          about: { servers: [1, 7] },
           shows: ['tallies'],
-          holds: (at) => at.leaders.join() === '1' && at.server(1).votesGranted.length === 4,
+          holds: (at) => at.leaders.join() === '1' && at.flights('RequestVoteResponse', { from: 7 }).length === 1,
         }),
       ],
     },

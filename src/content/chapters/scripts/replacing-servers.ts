@@ -89,9 +89,9 @@ export const chapter: Chapter = {
         }),
         defineStep('last', on.action('crash', 1), 'D§4.1', {
           facts: () => ({ last: fact.servers(1) }),
-          about: { servers: [1], claim: { type: 'members', of: [1, 2, 3] } },
+          about: { servers: [1] },
           stage: 'logs',
-          without: ['logs'],
+          shows: ['logs'],
           holds: (at) => at.crashed.length === 3 && at.ids.every((id) => members(at, id).length === id),
         }),
         defineStep(
@@ -107,7 +107,7 @@ export const chapter: Chapter = {
             facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),
             about: { servers: [2, 3, 1], claim: { type: 'members', of: [2, 3], count: 'votes' } },
             stage: 'logs',
-            without: ['logs'],
+            shows: ['logs'],
             holds: (at) =>
               at.candidates.join() === '2,3' && members(at, 2).join() === '1,2' && at.log(3).length < at.log(2).length,
           },

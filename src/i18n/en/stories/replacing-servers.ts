@@ -24,19 +24,19 @@ export const chapterCaptions = {
     },
     joined: { say: 'Then {fresh} joins. There are {count} members again, so a majority is still just {need}.' },
     'goes-on': {
-      say: 'This time, writes commit even if {fresh} fails. So remove a dead server first. If the old server still works, add the new one first.',
+      say: 'This time, writes commit even if {fresh} fails. So when a server is dead, remove it before you add its replacement.',
     },
     leaves: {
-      say: 'A server can also leave on purpose, with “consul leave” or Kafka’s “remove-controller”. That removes it from the configuration.',
+      say: 'In a healthy cluster, a server can also leave on purpose, as with “consul leave”. That removes it from the configuration.',
     },
     alone: {
       say: 'Suppose you shut down a whole cluster that way. {gone} leaves too, so {leader} is the only member and commits on its own.',
     },
     last: {
-      say: 'Now {last} stops too. Each server’s disk has the last configuration that it saw, and they’re all different.',
+      say: 'Now {last} stops too. A server gets no entries once it’s removed, so each log ends with a different configuration.',
     },
     strangers: {
-      say: '{one} and {other} restart. {one} can’t win without {absent}, and it won’t vote for {other}, whose log is behind. So don’t remove a server that’s coming back.',
+      say: '{one} and {other} restart, but they’re stuck. {one} needs {absent}’s vote, and {other}’s log is too old to win. Don’t remove a server that’s coming back.',
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
   },

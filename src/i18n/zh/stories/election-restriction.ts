@@ -44,6 +44,8 @@ export const chapterCaptions: typeof en = {
       predict: { question: '{next} 的日志也比候选人的长。它会投赞成票吗？', options: ['会', '不会'], right: 0 },
     },
     older: { say: '会。{actor} 的日志虽然更长，末尾却停在任期 {ownTerm}。日志再长，也可能满是从未提交的条目。' },
-    result: { say: '{all}票中的{votes}票一到，{leader} 就当选了。它的日志不必是最新的，只要不比多数派的旧就够了。' },
+    result: {
+      say: '{late} 的票还没送到，{leader} 就以{all}票中的{votes}票当选了。它的日志不必是最新的，只要不比多数派的旧就够了。',
+    },
   },
 };

@@ -21,13 +21,13 @@ export const chapterCaptions: typeof en = {
     },
     joined: { say: '再加入 {fresh}。成员恢复到{count}个，多数派仍然只要{need}个。' },
     'goes-on': {
-      say: '这一次即使 {fresh} 坏了，写入也照样提交。所以坏掉的节点要先移除；如果旧节点还能工作，则应先加入新节点。',
+      say: '这一次即使 {fresh} 坏了，写入也照样提交。所以节点坏了，要先移除它，再加入新节点。',
     },
-    leaves: { say: '节点也可以主动退出，比如用 consul leave 或 Kafka 的 remove-controller。这会把它从配置里移除。' },
+    leaves: { say: '在正常的集群里，节点也可以主动退出，比如用 consul leave。这会把它从配置里移除。' },
     alone: { say: '假设你用这种办法关闭整个集群。{gone} 也退出了，{leader} 成了唯一的成员，自己就能提交。' },
-    last: { say: '现在 {last} 也停了。每个节点的磁盘上都留着它最后见到的配置，而这些配置各不相同。' },
+    last: { say: '现在 {last} 也停了。节点被移除后就收不到新条目，所以各份日志里最新的配置各不相同。' },
     strangers: {
-      say: '{one} 和 {other} 重启了。{one} 少了 {absent} 的票选不上，又不肯投给日志较旧的 {other}。所以，还要回来的节点不要退出集群。',
+      say: '{one} 和 {other} 重启了，却选不出领导者：{one} 缺 {absent} 的票，{other} 的日志又太旧。所以，还要回来的节点不要退出集群。',
       ask: '问听众：这里谁有多数派？请大家按每份配置数一遍。',
     },
   },
