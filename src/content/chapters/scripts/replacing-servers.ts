@@ -105,7 +105,7 @@ export const chapter: Chapter = {
             question: 'leave-or-fail',
             tryAt: 'dead',
             facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),
-            about: { servers: [2, 3, 1], claim: { type: 'members', of: [2, 3], count: 'votes' } },
+            about: { servers: [2, 3, 1] },
             stage: 'logs',
             shows: ['logs'],
             holds: (at) =>

@@ -89,7 +89,7 @@ export const chapterCaptions = {
       say: '{leader} overwrites a committed entry. This bug was in the published algorithm for about a year before anyone noticed.',
     },
     'early-rule': {
-      say: 'The fix came in 2015. Had {other} first committed an entry from its own term, the servers storing it would have kept {leader} from winning.',
+      say: 'The entry is lost. The fix came in 2015. {other} must first commit an entry from its own term, and no server that has it would vote for {leader}.',
     },
   },
 };

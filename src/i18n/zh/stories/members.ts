@@ -69,7 +69,7 @@ export const chapterCaptions: typeof en = {
     },
     'early-lost': { say: '{leader} 覆盖了一个已提交的条目。这个缺陷在已发表的算法里藏了大约一年才被发现。' },
     'early-rule': {
-      say: '补救办法在 2015 年公布：{other} 如果先提交一个自己任期的条目，存有它的节点就不会投给 {leader}，{leader} 也就选不上了。',
+      say: '这个条目彻底丢了。补救办法在 2015 年公布：{other} 要先提交自己任期的条目，存有它的节点就不会再投给 {leader}。',
     },
   },
 };
