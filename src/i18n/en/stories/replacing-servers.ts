@@ -36,7 +36,7 @@ export const chapterCaptions = {
       say: 'Now {last} stops too. A server gets no entries once it’s removed, so each log ends with a different configuration.',
     },
     strangers: {
-      say: '{one} and {other} restart, but neither can win. {one}’s only fellow member is {absent}, and {other}’s log is behind. Don’t remove a server that’s coming back.',
+      say: '{one} and {other} restart, but their configurations differ, so there’s no leader until {absent} returns. Don’t remove a server that’s coming back.',
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
   },

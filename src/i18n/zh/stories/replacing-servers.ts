@@ -27,7 +27,7 @@ export const chapterCaptions: typeof en = {
     alone: { say: '假设你用这种办法关闭整个集群。{gone} 也退出了，{leader} 成了唯一的成员，自己就能提交。' },
     last: { say: '现在 {last} 也停了。节点被移除后就收不到新条目，所以各份日志里最新的配置各不相同。' },
     strangers: {
-      say: '{one} 和 {other} 重启了，却都选不上：{one} 的配置里只剩它和 {absent}，{other} 的日志又太旧。所以，还要回来的节点不要退出集群。',
+      say: '{one} 和 {other} 重启了，可它们的配置不一致，{absent} 不回来就选不出领导者。所以，还要回来的节点不要退出集群。',
       ask: '问听众：这里谁有多数派？请大家按每份配置数一遍。',
     },
   },
