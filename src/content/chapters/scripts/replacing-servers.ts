@@ -94,6 +94,13 @@ export const chapter: Chapter = {
           shows: ['logs'],
           holds: (at) => at.crashed.length === 3 && at.ids.every((id) => members(at, id).length === id),
         }),
+        defineStep('back', on.action('restart', 2), 'D§4.1', {
+          facts: () => ({ one: fact.servers(2), absent: fact.servers(1) }),
+          about: { servers: [2, 1], claim: { type: 'members', of: [2], count: 'running' } },
+          stage: 'logs',
+          shows: ['logs'],
+          holds: (at) => members(at, 2).join() === '1,2' && at.crashed.includes(1),
+        }),
         defineStep(
           'strangers',
           on.allOf(
@@ -104,12 +111,11 @@ export const chapter: Chapter = {
           {
             question: 'leave-or-fail',
             tryAt: 'dead',
-            facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),
-            about: { servers: [2, 3, 1] },
+            facts: () => ({ one: fact.servers(2), other: fact.servers(3) }),
+            about: { servers: [2, 3] },
             stage: 'logs',
             shows: ['logs'],
-            holds: (at) =>
-              at.candidates.join() === '2,3' && members(at, 2).join() === '1,2' && at.log(3).length < at.log(2).length,
+            holds: (at) => at.candidates.join() === '2,3' && at.log(3).length < at.log(2).length,
           },
         ),
       ],

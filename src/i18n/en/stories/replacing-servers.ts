@@ -35,8 +35,11 @@ export const chapterCaptions = {
     last: {
       say: 'Now {last} stops too. A server gets no entries once it’s removed, so each log ends with a different configuration.',
     },
+    back: {
+      say: '{one} restarts. Its log says that the members are {absent} and itself, so it can’t win while {absent} is down.',
+    },
     strangers: {
-      say: '{one} and {other} restart, but their configurations differ, so there’s no leader until {absent} returns. Don’t remove a server that’s coming back.',
+      say: '{other} is back too, but its log is behind, so {one} won’t vote for it. The cluster is stuck. Don’t remove a server that’s coming back.',
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
   },

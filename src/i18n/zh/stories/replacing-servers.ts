@@ -26,8 +26,9 @@ export const chapterCaptions: typeof en = {
     leaves: { say: '在正常的集群里，节点也可以主动退出，比如用 consul leave。这会把它从配置里移除。' },
     alone: { say: '假设你用这种办法关闭整个集群。{gone} 也退出了，{leader} 成了唯一的成员，自己就能提交。' },
     last: { say: '现在 {last} 也停了。节点被移除后就收不到新条目，所以各份日志里最新的配置各不相同。' },
+    back: { say: '{one} 重启了。按它的日志，成员只有 {absent} 和它自己，所以 {absent} 不回来，它就选不上。' },
     strangers: {
-      say: '{one} 和 {other} 重启了，可它们的配置不一致，{absent} 不回来就选不出领导者。所以，还要回来的节点不要退出集群。',
+      say: '{other} 也回来了，可它的日志更旧，{one} 不会投给它，集群就这样卡住了。所以，还要回来的节点不要退出集群。',
       ask: '问听众：这里谁有多数派？请大家按每份配置数一遍。',
     },
   },
