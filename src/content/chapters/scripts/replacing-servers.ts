@@ -111,8 +111,8 @@ export const chapter: Chapter = {
           {
             question: 'leave-or-fail',
             tryAt: 'dead',
-            facts: () => ({ one: fact.servers(2), other: fact.servers(3) }),
-            about: { servers: [2, 3] },
+            facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),
+            about: { servers: [2, 3, 1], claim: { type: 'members', of: [2], count: 'running' } },
             stage: 'logs',
             shows: ['logs'],
             holds: (at) => at.candidates.join() === '2,3' && at.log(3).length < at.log(2).length,

@@ -39,7 +39,7 @@ export const chapterCaptions = {
       say: '{one} restarts. Its log says that the members are {absent} and itself, so it can’t win while {absent} is down.',
     },
     strangers: {
-      say: '{other} is back too, but its log is behind, so {one} won’t vote for it. The cluster is stuck. Don’t remove a server that’s coming back.',
+      say: '{other}’s vote doesn’t count for {one}, and its log is too old to win, so both need {absent}. That’s why you don’t remove a server that’s coming back.',
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
   },
