@@ -3,7 +3,7 @@
  * no dependencies.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { build, type InlineConfig } from 'vite';
@@ -99,6 +99,8 @@ export async function main(): Promise<number> {
       },
     },
   });
+  // npx makes the command executable only when it first links a clone, so a rebuild would break it.
+  chmodSync(join(FOLDER, 'cli/raftarium.js'), 0o755);
   writeFileSync(join(FOLDER, 'licences.txt'), licenses());
   writeTypes();
   return 0;
