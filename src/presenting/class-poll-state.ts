@@ -50,7 +50,6 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
   const { answered = 0, phones = desk?.phones ?? 0 } = begun[phase.round - 1] ?? {};
   const isCutShort = phase.isOpen ? desk?.outage !== null : phase.isCutShort === true;
   const isPartial = isByPhone && isCutShort && answered > 0;
-  const departed = Math.max(0, ...votes.map((round) => round.departed));
   const askIn = async (isNewSitting: boolean) => {
     if (isNewSitting) {
       // A failure needs no message of its own, because the lecture warns of an outage.
@@ -68,7 +67,7 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
     isByPhone,
     isEarlier,
     /** The most answers in one round whose phones have made way for new ones. */
-    departed,
+    departed: Math.max(0, ...votes.map(({ departed }) => departed)),
     /** Whether the instructor has to say whose answers these are. Some phones lock during any vote, so it takes most of them. */
     isInDoubt: desk?.outage === null && votes.some((round) => 2 * round.departed > round.answered),
     /** Whether an outage may have kept some answers out of the last of the `rounds`. */
