@@ -33,7 +33,7 @@ export const chapterCaptions = {
       say: 'Suppose you shut down a whole cluster that way. {gone} leaves too, so {leader} is the only member and commits on its own.',
     },
     last: {
-      say: 'Now {last} stops too. A server gets no entries once it’s removed, so each log ends with a different configuration.',
+      say: 'Now {last} stops too. A server gets no entries once it’s removed, so each log has a different configuration.',
     },
     back: {
       say: '{one} restarts. Its log says that the members are {absent} and itself, so it can’t win while {absent} is down.',
