@@ -96,7 +96,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
     lost: `${committed} ✕`,
     deletedCopy: `${committed} ✕`,
     sentBy: (server) => `${server} →`,
-    deletedBy: (server) => `${server} ✕`,
+    deletedFrom: (server) => `${server} ✕`,
     stalls: { noLeader: `${leader} ✕`, clientWaits: `${client} …`, noCommit: `${committed} ✕` },
     changes: {
       leads: leader,

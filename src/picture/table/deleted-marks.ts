@@ -142,7 +142,7 @@ function marksOf(
   const brief = lost === undefined && gone[0].index <= server.log.index ? `✕ ${labels}` : word;
   // Entries drawn above their row seem to have fallen out of the previous row, so the label names their server.
   const isAmbiguous = lost === undefined && outward < 0 && logs.table !== null && logs.table.rows[0] !== id;
-  const wordings = isAmbiguous ? [verdicts.deletedBy(scene.nameOf(id)), word] : [word, verdicts.changes.deleted];
+  const wordings = isAmbiguous ? [verdicts.deletedFrom(scene.nameOf(id)), word] : [word, verdicts.changes.deleted];
   const places = hasRoom
     ? wordings.flatMap((text) => placesBeside(scene, fallen, text, y, outward))
     : [wordAfterLog(scene, id, [named, afterLog.length > 0 ? word : brief], afterLog.at(-1)?.right)];

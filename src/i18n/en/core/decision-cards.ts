@@ -196,7 +196,7 @@ export const decisionCardTexts = {
   /** The reason for a decision, in the voice of the server that made it. */
   reason,
   sentBy: (server: string): string => `from ${server}`,
-  deletedBy: (server: string): string => `deleted by ${server}`,
+  deletedFrom: (server: string): string => `deleted from ${server}`,
   withReason: (decided: string, why: string): string => `${decided}: ${why}`,
   twoLeaders: (term: number): string => `Two leaders in term ${term}`,
   votedForBoth: (ids: readonly number[]): string =>

@@ -188,7 +188,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   decided: (decision) => `${server(decision.server)} ${decided(decision)}`,
   reason,
   sentBy: (server) => `来自 ${server}`,
-  deletedBy: (server) => `${server} 已删除`,
+  deletedFrom: (server) => `已从 ${server} 删除`,
   withReason: (decided, why) => `${decided}：${why}`,
   twoLeaders: (term) => `任期 ${term} 有两个领导者`,
   votedForBoth: (ids) => `两边都算上了 ${ids.map(server).join('、')} 的票`,
