@@ -26,7 +26,7 @@ export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> =
   'slow-disks': { steps: 11 },
   'election-timeouts': { steps: 8 },
   'lost-quorum': { steps: 10 },
-  'replacing-servers': { steps: 12 },
+  'replacing-servers': { steps: 13 },
   'what-clients-do': { steps: 9 },
   'cluster-size': { steps: 9 },
   'two-phase-commit': { steps: 15 },

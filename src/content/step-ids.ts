@@ -68,7 +68,7 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
   ['slow-disks', 'slow waits stands replaced late down follower blame patient hand-over quick'],
   ['election-timeouts', 'far impatient next churn matched calm pause defaults'],
   ['lost-quorum', 'stored gone back alone repaired kept survivor lacks grown never'],
-  ['replacing-servers', 'dead added fails stuck removed joined goes-on leaves alone last back strangers'],
+  ['replacing-servers', 'dead added fails stuck removed joined goes-on leaves alone last back strangers behind'],
   ['what-clients-do', 'lost each unknown twice numbered once if refused outside'],
   ['cluster-size', 'pair worse many withstands first liar promised forgotten gone'],
   [

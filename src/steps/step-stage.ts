@@ -123,7 +123,13 @@ function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   return {
     parts: without.filter((part) => alike.some((other) => !pictureOf(other).without?.includes(part))),
     claims: alike.flatMap(({ about }) => about?.claim ?? []),
-    subject: { timers: isAbout('timers'), disk: isAbout('disk'), serials: isAbout('serials'), value: isAbout('value') },
+    subject: {
+      timers: isAbout('timers'),
+      disk: isAbout('disk'),
+      serials: isAbout('serials'),
+      value: isAbout('value'),
+      configurations: isAbout('configurations'),
+    },
     you: alike.find(({ picture }) => picture?.you)?.picture?.you,
   };
 }

@@ -69,6 +69,8 @@ export interface StepSubject {
   readonly matchIndex?: boolean;
   /** Whether the step is about the value that the servers store. In rows, each server then gets a state machine. */
   readonly value?: boolean;
+  /** Lists the members in each server's own configuration, in place of its values. */
+  readonly configurations?: boolean;
   /** An entry that was committed before this run and isn't in it. It's drawn as lost, beside this server's log. */
   readonly lost?: { readonly server: ServerId; readonly entry: Entry };
   /** Shows each command's client serial number. */

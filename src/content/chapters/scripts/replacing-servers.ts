@@ -1,8 +1,8 @@
 import { addBeforeRemoveScenario, allMembersLeaveScenario, removeBeforeAddScenario } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
-import type { Chapter, StepCaptionValues } from '../chapter-types';
+import type { Chapter, ChapterLook, StepCaptionValues } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
-import { defineStep } from '../step-builders';
+import { defineStep, logCells } from '../step-builders';
 
 const members = (at: ClusterAtStep, id = 1) => at.server(id).configuration.voters;
 /** How many members the leader's configuration has, and how many make a majority. */
@@ -11,6 +11,8 @@ const count = (at: ClusterAtStep): StepCaptionValues => ({
   need: fact.count(Math.floor(members(at).length / 2) + 1),
 });
 const running = (at: ClusterAtStep) => members(at).filter((id) => at.host(id).status === 'up').length;
+
+const WITH_LOGS: ChapterLook = { stage: 'logs', shows: ['logs'] };
 
 export const chapter: Chapter = {
   id: 'replacing-servers',
@@ -75,10 +77,12 @@ export const chapter: Chapter = {
     {
       scenario: allMembersLeaveScenario,
       stopsGracefully: true,
+      without: ['indexes'],
       steps: [
         defineStep('leaves', on.commit(3, 1), 'D§4.1', {
           part: 'leave',
           question: 'leave-or-fail',
+          facts: () => ({ gone: fact.servers(3) }),
           about: { servers: [3], claim: { type: 'members', of: [1], count: 'running' } },
           holds: (at) => members(at).join() === '1,2' && at.crashed.length === 0,
         }),
@@ -88,36 +92,32 @@ export const chapter: Chapter = {
           holds: (at) => members(at).join() === '1' && at.value(1, 'x') === '2' && at.holders(5, 1).join() === '1',
         }),
         defineStep('last', on.action('crash', 1), 'D§4.1', {
+          ...WITH_LOGS,
           facts: () => ({ last: fact.servers(1) }),
-          about: { servers: [1] },
-          stage: 'logs',
-          shows: ['logs'],
+          about: { servers: [1], configurations: true },
           holds: (at) => at.crashed.length === 3 && at.ids.every((id) => members(at, id).length === id),
         }),
         defineStep('back', on.action('restart', 2), 'D§4.1', {
+          ...WITH_LOGS,
           facts: () => ({ one: fact.servers(2), absent: fact.servers(1) }),
-          about: { servers: [2, 1], claim: { type: 'members', of: [2], count: 'running' } },
-          stage: 'logs',
-          shows: ['logs'],
+          about: { servers: [2, 1], configurations: true },
           holds: (at) => members(at, 2).join() === '1,2' && at.crashed.includes(1),
         }),
-        defineStep(
-          'strangers',
-          on.allOf(
-            on.electionStart(),
-            on.condition(({ hosts }) => hosts[1].server.role === 'candidate' && hosts[2].server.role === 'candidate'),
-          ),
-          'D§4.1',
-          {
-            question: 'leave-or-fail',
-            tryAt: 'dead',
-            facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),
-            about: { servers: [2, 3, 1], claim: { type: 'members', of: [2], count: 'running' } },
-            stage: 'logs',
-            shows: ['logs'],
-            holds: (at) => at.candidates.join() === '2,3' && at.log(3).length < at.log(2).length,
-          },
-        ),
+        defineStep('strangers', on.electionStart(3), 'D§4.1', {
+          ...WITH_LOGS,
+          question: 'leave-or-fail',
+          facts: () => ({ one: fact.servers(2), other: fact.servers(3) }),
+          about: { servers: [2, 3], configurations: true },
+          holds: (at) => at.candidates.join() === '2,3' && !members(at, 2).includes(3),
+        }),
+        defineStep('behind', on.rule('electAgain', 3), 'D§4.1, §5.4.1', {
+          ...WITH_LOGS,
+          question: 'leave-or-fail',
+          tryAt: 'dead',
+          facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),
+          about: { servers: [3, 2, 1], cells: [logCells([2], 3)], configurations: true },
+          holds: (at) => at.crashed.join() === '1' && `${at.log(3)} ${at.log(2)}` === '1,1 1,1,1',
+        }),
       ],
     },
   ],

@@ -27,20 +27,23 @@ export const chapterCaptions = {
       say: 'This time, writes commit even if {fresh} fails. So when a server is dead, remove it before you add its replacement.',
     },
     leaves: {
-      say: 'In a healthy cluster, a server can also leave on purpose, as with “consul leave”. That removes it from the configuration.',
+      say: 'Now take a healthy cluster. {gone} leaves on purpose, as with “consul leave”, which removes it from the configuration.',
     },
     alone: {
       say: 'Suppose you shut down a whole cluster that way. {gone} leaves too, so {leader} is the only member and commits on its own.',
     },
     last: {
-      say: 'Now {last} stops too. A server gets no entries once it’s removed, so each log has a different configuration.',
+      say: 'Now {last} stops too. A server gets no entries once it’s removed, so each log gives a different list of members.',
     },
     back: {
-      say: '{one} restarts. Its log says that the members are {absent} and itself, so it can’t win while {absent} is down.',
+      say: 'Later, you restart {one}. Its configuration lists only {absent} and itself, so it can’t win an election without {absent}’s vote.',
     },
     strangers: {
-      say: '{other}’s vote doesn’t count for {one}, and its log is too old to win, so both need {absent}. That’s why you don’t remove a server that’s coming back.',
+      say: '{other} restarts too, and both start elections. {other} can’t help {one} win, because it isn’t in {one}’s configuration.',
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
+    },
+    behind: {
+      say: '{other} can’t win either, since its log is behind {one}’s. There’s no leader until {absent} returns, so never remove a server just to restart it.',
     },
   },
 };

@@ -23,13 +23,16 @@ export const chapterCaptions: typeof en = {
     'goes-on': {
       say: '这一次即使 {fresh} 坏了，写入也照样提交。所以节点坏了，要先移除它，再加入新节点。',
     },
-    leaves: { say: '在正常的集群里，节点也可以主动退出，比如用 consul leave。这会把它从配置里移除。' },
+    leaves: { say: '再看一个正常的集群。{gone} 主动退出（比如用 consul leave），于是它被移出了配置。' },
     alone: { say: '假设你用这种办法关闭整个集群。{gone} 也退出了，{leader} 成了唯一的成员，自己就能提交。' },
-    last: { say: '现在 {last} 也停了。节点被移除后就收不到新条目，所以各份日志里最新的配置各不相同。' },
-    back: { say: '{one} 重启了。按它的日志，成员只有 {absent} 和它自己，所以 {absent} 不回来，它就选不上。' },
+    last: { say: '现在 {last} 也停了。节点被移除后就收不到新条目，所以每份日志记下的成员名单都不一样。' },
+    back: { say: '之后你重启了 {one}。它的配置里只有 {absent} 和它自己，所以没有 {absent} 的票，它就选不上。' },
     strangers: {
-      say: '{other} 回来也没用：它的票对 {one} 不算数，自己的日志又太旧，只能等 {absent}。所以，还要回来的节点不要退出集群。',
+      say: '{other} 也重启了，两个节点都发起选举。{other} 帮不了 {one}，因为 {one} 的配置里没有它。',
       ask: '问听众：这里谁有多数派？请大家按每份配置数一遍。',
+    },
+    behind: {
+      say: '{other} 的日志比 {one} 旧，同样选不上。{absent} 不回来就没有领导者，所以只是重启的话，不要让节点退出集群。',
     },
   },
 };

@@ -18,9 +18,10 @@ import type { StageScene } from '../scene/stage-scene';
 import { isSilent } from '../scene/veil';
 import { countsDown, gaugeOf } from './gauges';
 import { currentLeader } from './membership-status';
+import { showsRole } from './server-marks';
 import { stageServerStateOf } from './server-state';
 import { hasElectionTimer } from './timer-marks';
-import { valueStatements } from './value-marks';
+import { memberStatements, valueStatements } from './value-marks';
 
 /** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
 const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, change: 5 };
@@ -47,8 +48,9 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
       ...waitingStatements(scene, clock, first),
       ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count, sizes.seat)),
     ];
-    const values = layout.machines ? [] : valueStatements(scene, server, RANK.value);
-    const hasCrown = scene.shows('roles') && server.role !== 'follower' && server.status !== 'crashed';
+    const stored = scene.subject.configurations ? memberStatements : valueStatements;
+    const values = layout.machines ? [] : stored(scene, server, RANK.value);
+    const hasCrown = server.role !== 'follower' && showsRole(scene, server);
     const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
     // In a ring, a new candidate keeps its role label next to the event label, because the role just changed too.
     const isNewCandidate = server.role === 'candidate' && server.status === 'up' && layout.arrangement === 'ring';

@@ -28,6 +28,10 @@ export function serverMarks(scene: StageScene): Mark[] {
   return [...edges, ...servers.map((server) => discOf(scene, server))];
 }
 
+/** Whether a server's disc shows its role, instead of looking like a follower's. */
+export const showsRole = (scene: StageScene, { status, isBacking }: ServerView): boolean =>
+  scene.shows('roles') && status !== 'crashed' && !isBacking;
+
 function discOf(scene: StageScene, server: ServerView): ServerMark {
   const { frame, layout, texts, view } = scene;
   const { id, role, status, term } = server;
@@ -52,8 +56,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     r,
     opacity: 1,
     term: scene.hueOf(term),
-    look:
-      !scene.shows('roles') || status === 'crashed' || server.isBacking ? 'follower' : isOutsider ? 'outsider' : role,
+    look: !showsRole(scene, server) ? 'follower' : isOutsider ? 'outsider' : role,
     status,
     name: scene.nameOf(id),
     description: accessibleNameOf(scene, server, state),
