@@ -44,6 +44,8 @@ test.each([
   ['members/one-entry', [card.change.add([4])]],
   ['members/wait-second', [card.reason({ type: 'changeOpen' }, null)]],
   ['replacing-servers/fails', [card.running, `${card.ofAll(2, 4)}: ${card.majority(false)}`]],
+  ['replacing-servers/strangers', [card.membersOf(2), 'S1 S2']],
+  ['replacing-servers/strangers', [card.membersOf(3), 'S1 S2 S3']],
   ['lost-quorum/lacks', [card.lost]],
   ['slow-disks/waits', [card.stuck(true, 4)]],
   ['what-clients-do/numbered', ['+1 #1', '+1 #1']],
@@ -164,4 +166,10 @@ test('the check finds a count that belongs to another entry than the one it stan
   );
   const earlier = marks.map((mark) => ({ ...mark, key: mark.key.replace('copies 3', 'copies 2') }));
   expect(findFalseCounts(earlier)).toEqual(['S1 counts entry 2, which is not its last, and does not say so']);
+});
+
+test('a client is labeled as waiting, unless its reply is on the way', async () => {
+  expect(wordsOf(await marksAt('replacing-servers/stuck'))).toContain(card.clientWaits);
+  expect(wordsOf(await marksAt('what-clients-do/lost'))).toContain(card.clientWaits);
+  expect(wordsOf(await marksAt('replacing-servers/goes-on'))).not.toContain(card.clientWaits);
 });

@@ -46,6 +46,11 @@ function isLost({ servers }: Frame, client: number, { serial }: Finished): boole
 export const isResultOfStep = ({ view: { subject, playedFrom } }: StageScene, { finishedAt }: Finished): boolean =>
   subject?.client === true && (finishedAt > (playedFrom ?? Infinity) || finishedAt === subject.since);
 
+const isReplyInFlight = ({ history }: StageScene, client: number): boolean =>
+  history.journeys.some(
+    ({ end, flight: { packet } }) => !end && packet.type === 'ClientResponse' && packet.to === client,
+  );
+
 export function clientMarks(scene: StageScene): Mark[] {
   const { frame, layout, texts } = scene;
   const words = texts.verdicts;
@@ -68,7 +73,15 @@ export function clientMarks(scene: StageScene): Mark[] {
       return scene.view.expectsClient && once && (role !== 'leader' || status === 'crashed');
     };
     const waits = (one: Pending) => (isInVain(one) ? words.clientResult('unknown', null) : words.clientWaits);
-    const status = crashed ? texts.crashed : isWaiting ? waits(pending[pending.length - 1]) : result;
+    // If a step ends with the reply in flight, "waiting" would seem to contradict the reply's "done."
+    const endsOnReply = scene.view.isQuiet && [scene, scene.atEnd()].every((one) => isReplyInFlight(one, id));
+    const status = crashed
+      ? texts.crashed
+      : !isWaiting
+        ? result
+        : endsOnReply
+          ? ''
+          : waits(pending[pending.length - 1]);
     const isAnswered = !isWaiting && done?.status === 'ok';
     const missed = isRead && isAnswered && !scene.view.isQuestion ? missedValue(frame, done) : null;
     const isNews = isAnswered && isResultOfStep(scene, done);
