@@ -24,7 +24,7 @@ export const chapterCaptions = {
       ask: 'Ask what could make a server lie in a real cluster, such as a bug or an attacker with the keys.',
     },
     liar: {
-      say: '{liar} votes twice too, and both win. TLS helps keep attackers out, but tolerating even {liars} liar takes {need} servers and a protocol like PBFT.',
+      say: '{liar} votes twice too, so both servers win. Tolerating even {liars} liar takes {need} servers and a different protocol, such as PBFT.',
     },
     promised: {
       say: 'Disks can lie too. With {away} cut off, {other} acknowledges an entry before its disk has really written it, and the leader commits it.',

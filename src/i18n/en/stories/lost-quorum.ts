@@ -21,7 +21,7 @@ export const chapterCaptions = {
       say: 'A read of x returns {value}, so the write has survived. Try this first, because it’s the only option that’s sure to lose nothing.',
     },
     survivor: {
-      say: 'If the other disks can’t be saved, you can override Raft and force a new cluster of one. The survivor, {leader}, wins with just its own vote.',
+      say: 'Now suppose the other disks couldn’t be saved. You can override Raft and force a cluster of one, where {leader} wins with just its own vote.',
     },
     lacks: {
       say: '{leader} accepts writes again, but it never had x←{lost}. That write was committed and acknowledged, and now it’s permanently lost.',
@@ -31,7 +31,7 @@ export const chapterCaptions = {
       say: 'You add new machines under the old names, one at a time. Restoring a backup works the same way, but loses every write since the backup.',
     },
     never: {
-      say: 'The new machines are working. Never restart the ones they replaced, which still have the old configuration and would form a second cluster.',
+      say: 'The rebuilt cluster commits writes again. Just never restart the old machines, which would form a second cluster with the old configuration.',
     },
   },
 };

@@ -19,7 +19,7 @@ export const chapterCaptions = {
       ask: 'Ask who is at fault here. No server has crashed, and they all followed the rules.',
     },
     late: {
-      say: '{old}’s heartbeat finally arrives, and {actor} rejects it. etcd has a warning for this: “failed to send out heartbeat on time”.',
+      say: '{old} finally gets a heartbeat out, but it’s too late, so {actor} rejects it. In this case, etcd logs “failed to send out heartbeat on time”.',
     },
     down: {
       say: '{actor} learns of the higher term and steps down. Its disk is still slow, so if it wins again, the same thing will happen.',

@@ -19,7 +19,7 @@ export const chapterCaptions = {
       say: 'The client gives up without knowing whether it paid. A timeout in etcd or a lost connection in ZooKeeper means the outcome is unknown.',
     },
     twice: {
-      say: 'So the customer presses the button again. To Raft, that’s a new command, and the customer has now paid twice.',
+      say: 'So the customer presses the button again. To Raft, that’s a new command, so the leader applies it too. The customer has now paid twice.',
     },
     numbered: {
       say: 'One fix is to give each command a **serial number** and reuse it for a retry, even if the client has restarted in between.',
@@ -33,7 +33,7 @@ export const chapterCaptions = {
       ask: 'Ask for examples of commands that are safe to repeat and commands that aren’t.',
     },
     refused: {
-      say: 'The retry fails because the first try went through, so nobody pays twice. etcd has transactions for this, and ZooKeeper has versions.',
+      say: 'The retry commits, but its condition is now false, so it fails and nobody pays twice. etcd and ZooKeeper both offer writes like this.',
     },
     outside: {
       say: 'All {all} servers applied this one payment. So a state machine must never move real money, or the customer would pay once per server.',

@@ -26,7 +26,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：在真实的集群里，什么会让节点说谎？比如程序缺陷，或者拿到密钥的攻击者。',
     },
     liar: {
-      say: '{liar} 也重复投票，结果双双当选。TLS 有助于挡住攻击者，但哪怕只容忍{liars}个说谎的节点，也得用 PBFT 这类协议和{need}个节点。',
+      say: '{liar} 也重复投票，于是双方都当选了。哪怕只想容忍{liars}个说谎的节点，也得用{need}个节点，并且换成 PBFT 这类协议。',
     },
     promised: { say: '磁盘也会说谎。{away} 被隔开了，而 {other} 的磁盘其实还没写完就确认了条目，领导者随即提交。' },
     forgotten: {

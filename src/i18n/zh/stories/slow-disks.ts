@@ -16,7 +16,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：这里是谁的错？没有节点宕机，谁都守规则。',
     },
     late: {
-      say: '{old} 的心跳终于到了，却被 {actor} 拒绝。etcd 对此有一条警告：failed to send out heartbeat on time。',
+      say: '{old} 总算发出了心跳，但太晚了，{actor} 拒绝了它。etcd 会警告：failed to send out heartbeat on time。',
     },
     down: { say: '{actor} 得知更高的任期，随即退位。但磁盘还是那么慢，它要是再当选，一切又会重演。' },
     follower: {
