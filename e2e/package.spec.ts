@@ -1,7 +1,18 @@
 /** Packs the npm package, installs it into an empty folder, and does there what docs/guides/package.md says. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  constants,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
@@ -53,6 +64,10 @@ test('every file that the README links to is in the package', () => {
   const links = [...readFileSync(join(installed, 'README.md'), 'utf8').matchAll(/\]\((?!https?:)([^)#]+)/g)];
   expect(links).not.toEqual([]);
   expect(links.map(([, path]) => path).filter((path) => !existsSync(join(installed, path)))).toEqual([]);
+});
+
+test('the command is executable in a clone, where npm doesn’t install it', () => {
+  expect(() => accessSync('lib/cli/raftarium.js', constants.X_OK)).not.toThrow();
 });
 
 const examples = blocks('js');
