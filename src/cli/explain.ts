@@ -35,6 +35,7 @@ const STANDARD_INPUT = 0;
 
 const HELP = `
 Reads logs from a cluster and reports each leader, why its leadership ended, and anything unusual.
+It also looks for bugs in a recording of your own Raft (see "raftarium instrument --help").
 
   raftarium explain etcd-0.log etcd-1.log
   journalctl -u etcd | raftarium explain -
