@@ -151,10 +151,12 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     if (!table?.hasTermsAbove || !begins || (command === null && cell.label !== '')) return [cell];
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
     const last = pieces[(next < 0 ? pieces.length : next) - 1].to;
-    if (isNamedAbove(scene, table, id, from, last, termNumber)) return [cell];
+    // Serial numbers are compared within one log, so they all go on the row that the step is about.
+    const compared = scene.subject.serials ? scene.subject.servers : undefined;
+    if (compared ? !compared.includes(id) : isNamedAbove(scene, table, id, from, last, termNumber)) return [cell];
     // The label of the server above may reach into the first column, so a repeated term starts only where it's needed.
     const needing =
-      i === 0 ? pieces.find(({ to }) => !isNamedAbove(scene, table, id, from, to, termNumber)) : undefined;
+      i === 0 && !compared ? pieces.find(({ to }) => !isNamedAbove(scene, table, id, from, to, termNumber)) : undefined;
     const start = needing?.from ?? from;
     const run = scene.columns.width(start, last);
     const font = scene.view.subject !== undefined && table.gap >= 3.5 * sizes.line ? sizes.cause : sizes.note;
