@@ -168,8 +168,16 @@ test('the check finds a count that belongs to another entry than the one it stan
   expect(findFalseCounts(earlier)).toEqual(['S1 counts entry 2, which is not its last, and does not say so']);
 });
 
+test('the serial numbers of a command and its retry are on the same row', async () => {
+  const serials = (await marksAt('leader-crashes/some-once')).flatMap((mark) =>
+    mark.type === 'text' && mark.text === '#2' ? mark.y : [],
+  );
+  expect(serials).toEqual([serials[0], serials[0]]);
+});
+
 test('a client is labeled as waiting, unless its reply is on the way', async () => {
   expect(wordsOf(await marksAt('replacing-servers/stuck'))).toContain(card.clientWaits);
+  expect(wordsOf(await marksAt('staying-calm/lose'))).toContain(card.clientWaits);
   expect(wordsOf(await marksAt('what-clients-do/lost'))).toContain(card.clientWaits);
   expect(wordsOf(await marksAt('replacing-servers/goes-on'))).not.toContain(card.clientWaits);
 });

@@ -48,7 +48,8 @@ export const isResultOfStep = ({ view: { subject, playedFrom } }: StageScene, { 
 
 const isReplyInFlight = ({ history }: StageScene, client: number): boolean =>
   history.journeys.some(
-    ({ end, flight: { packet } }) => !end && packet.type === 'ClientResponse' && packet.to === client,
+    ({ end, flight: { packet } }) =>
+      !end && 'answer' in packet && packet.to === client && packet.answer.type === 'done',
   );
 
 export function clientMarks(scene: StageScene): Mark[] {
@@ -84,7 +85,7 @@ export function clientMarks(scene: StageScene): Mark[] {
           : waits(pending[pending.length - 1]);
     const isAnswered = !isWaiting && done?.status === 'ok';
     const missed = isRead && isAnswered && !scene.view.isQuestion ? missedValue(frame, done) : null;
-    const isNews = isAnswered && isResultOfStep(scene, done);
+    const isNews = !isWaiting && done !== undefined && done.status !== 'unknown' && isResultOfStep(scene, done);
     const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
       parts: [{ key: `${name} ${id}`, text, look, font: isNews && name === 'result' ? layout.sizes.word : undefined }],
       rank,
@@ -103,7 +104,7 @@ export function clientMarks(scene: StageScene): Mark[] {
     const outcome = isToldLost
       ? say('result', words.doneYetLost, 'fault', 2)
       : {
-          ...say('result', status, isAnswered ? 'strong' : 'quiet', 2),
+          ...say('result', status, isAnswered || isNews ? 'strong' : 'quiet', 2),
           brief: isAnswered ? (isRead ? undefined : '✓') : '',
         };
     // Keep each request with its status, so that it never appears next to another request's result.

@@ -44,14 +44,14 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
     const change = changeStatement(scene, server.id, RANK.change);
     const { place, sizes } = sizeOfLabel(scene, server.id, tally);
+    const hasCrown = server.role !== 'follower' && showsRole(scene, server);
+    const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
     const moving = [
-      ...waitingStatements(scene, clock, first),
+      ...waitingStatements(scene, clock, first, drop > 0),
       ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count, sizes.seat)),
     ];
     const stored = scene.subject.configurations ? memberStatements : valueStatements;
     const values = layout.machines ? [] : stored(scene, server, RANK.value);
-    const hasCrown = server.role !== 'follower' && showsRole(scene, server);
-    const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
     // In a ring, a new candidate keeps its role label next to the event label, because the role just changed too.
     const isNewCandidate = server.role === 'candidate' && server.status === 'up' && layout.arrangement === 'ring';
     const draw = () => {
@@ -196,8 +196,11 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
   ];
 }
 
-/** @param first the time remaining on whichever election timer will expire first */
-function waitingStatements(scene: StageScene, clock: ServerClocks, first: number): Statement[] {
+/**
+ * @param first the time remaining on whichever election timer will expire first
+ * @param isLowered whether the label takes the crown's place, which changes its key so that it fades instead of jumping
+ */
+function waitingStatements(scene: StageScene, clock: ServerClocks, first: number, isLowered: boolean): Statement[] {
   const { server, timer } = clock;
   const words = [...(gaugeOf(scene, clock)?.words ?? [])];
   if (countsDown(scene) && hasElectionTimer(clock) && timer !== null) {
@@ -205,7 +208,13 @@ function waitingStatements(scene: StageScene, clock: ServerClocks, first: number
     words.push({ text, look: timer.remaining === first && !scene.view.isQuestion ? 'strong' : 'quiet' });
   }
   return words.map(({ isLoud, brief, ...one }, i) => ({
-    parts: [{ ...one, font: isLoud ? scene.layout.sizes.word : undefined, key: `waits ${server.id} ${i}` }],
+    parts: [
+      {
+        ...one,
+        font: isLoud ? scene.layout.sizes.word : undefined,
+        key: `waits ${server.id} ${i}${isLowered ? ' low' : ''}`,
+      },
+    ],
     rank: RANK.count - i / 10,
     brief: scene.view.showsTimeLeft ? '' : brief,
   }));

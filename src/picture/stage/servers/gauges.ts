@@ -61,7 +61,8 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
   const inWords = (length: Microseconds) => verdicts.timeLeft(Math.ceil(length / MILLISECOND));
   if (server.status === 'crashed' || !hasGauges(scene)) return null;
   if (diskTime >= SLOW_DISK || (promisesEarly(scene) && writing !== null)) {
-    const waiting = outbox.filter((packet) => isServerToServerPacket<AnyProtocolTypes>(packet));
+    const showsQueue = !scene.view.isQuiet || scene.subject.disk === true;
+    const waiting = outbox.filter((packet) => showsQueue && isServerToServerPacket<AnyProtocolTypes>(packet));
     const areHeartbeats = waiting.every((packet) => scene.kit.appearanceOf(packet).mark === 'heartbeat');
     return {
       words: [

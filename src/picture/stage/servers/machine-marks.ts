@@ -126,8 +126,10 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
 function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[] {
   const { layout, servers, texts } = scene;
   const { sizes, seats, logs } = layout;
-  const y = Math.min(...servers.map(({ id }) => seats[id - 1].y)) - (logs?.table?.head ?? 0);
   const hasIndexes = scene.shows('indexes');
+  // The larger heading would otherwise touch the outline of a highlighted entry.
+  const lift = hasIndexes ? 0 : (sizes.word - sizes.note) / 2;
+  const y = Math.min(...servers.map(({ id }) => seats[id - 1].y)) - (logs?.table?.head ?? 0) - lift;
   const look = hasIndexes ? 'quiet' : 'strong';
   const font = hasIndexes ? sizes.note : sizes.word;
   const heading = (key: string, text: string, from: number, to: number, x: number, brief?: string) =>
