@@ -50,7 +50,7 @@ export const chapter: Chapter = {
         defineStep('replaced', on.elected(4), '§5.2', {
           question: 'etcd-slow-disk',
           facts: () => ({ old: fact.servers(1) }),
-          about: { servers: [4, 1] },
+          about: { servers: [4, 1], disk: true },
           holds: (at) => at.leaders.join() === '4,1' && at.crashed.length === 0,
         }),
         defineStep('late', on.rule('refuseOlderTerm', 4), '§5.1', {
@@ -60,7 +60,6 @@ export const chapter: Chapter = {
           holds: (at) => at.transition.flight?.packet.from === 1 && at.leaders.join() === '4,1',
         }),
         defineStep('down', on.rule('leaderStepsDown', 1), '§5.1', {
-          aside: true,
           about: { servers: [1], disk: true },
           holds: (at) => at.leaders.join() === '4' && isSlow(at, 1),
         }),

@@ -62,7 +62,6 @@ export const chapter: Chapter = {
         },
         {
           id: 'done',
-          aside: true,
           when: on.rule('forget'),
           section: GRAY,
           stage: 'logs',
@@ -186,6 +185,7 @@ export const chapter: Chapter = {
           tryAt: 'all-or-none',
           facts: (at) => ({ has: fact.servers(2), gave: fact.servers(at.serversStoring('x=5', 'void')[0]) }),
           about: { servers: [4, 2], messages: false },
+          focus: { servers: [2, 4] },
           stage: 'logs',
           shows: ['logs', 'verdicts'],
           holds: (at) => at.serversStoring('x=5', 'void').length > 0 && at.serversStoring('x=5', 'sure').includes(2),

@@ -16,6 +16,9 @@ const times = (at: ClusterAtStep) => {
 const hasRefused: StepMatcher = ({ events }) =>
   events.some((event) => event.type === 'return' && event.status === 'fail');
 
+/** The followers apply each command a moment later, which would look like a disagreement. */
+const LEADER = { servers: [1], client: true };
+
 export const chapter: Chapter = {
   id: 'what-clients-do',
   basics: 'tour-3/no-answer',
@@ -28,6 +31,7 @@ export const chapter: Chapter = {
       steps: [
         defineStep('lost', on.action('drop'), '§8', {
           part: 'again',
+          focus: LEADER,
           about: { cells: [logCells([1], 2)], client: true },
           holds: (at) => at.value(1, 'x') === '1' && at.client.pending.length === 1 && at.value(2, 'x') === null,
         }),
@@ -43,10 +47,12 @@ export const chapter: Chapter = {
         ),
         defineStep('unknown', on.clientResponse('unknown'), '§8', {
           question: 'client-retries',
+          focus: LEADER,
           about: { client: true, messages: false },
           holds: (at) => status(at) === 'unknown' && everywhere(at, '1'),
         }),
         defineStep('twice', on.clientResponse(), '§8', {
+          focus: LEADER,
           about: { cells: [logCells([1], 2, 3)], client: true, messages: false },
           holds: (at) => at.value(1, 'x') === '2' && at.client.recent.length === 2,
         }),
@@ -57,10 +63,12 @@ export const chapter: Chapter = {
       steps: [
         defineStep('numbered', on.append(3, 1), '§8; D§6.3', {
           part: 'number',
+          focus: LEADER,
           about: { cells: [logCells([1], 2, 3)], client: true, serials: true, messages: false },
           holds: (at) => times(at) === 2 && at.value(1, 'x') === '1' && at.client.serial === 1,
         }),
         defineStep('once', on.clientResponse(), '§8; D§6.3', {
+          focus: LEADER,
           question: 'charged-once',
           about: { cells: [logCells([1], 2, 3)], client: true, serials: true, messages: false },
           holds: (at) => times(at) === 2 && at.value(1, 'x') === '1' && status(at) === 'ok',
@@ -72,10 +80,12 @@ export const chapter: Chapter = {
       steps: [
         defineStep('if', on.clientResponse('unknown'), '§8', {
           part: 'condition',
+          focus: LEADER,
           about: { cells: [logCells([1], 2)], client: true, messages: false },
           holds: (at) => at.client.recent[0].operation.type === 'cas' && everywhere(at, '1'),
         }),
         defineStep('refused', hasRefused, '§8', {
+          focus: LEADER,
           question: 'client-retries',
           about: { cells: [logCells([1], 3)], client: true, messages: false },
           holds: (at) => status(at) === 'fail' && at.value(1, 'x') === '1' && times(at) === 2,

@@ -12,7 +12,7 @@ export const chapterCaptions = {
     gone: { say: 'Now {dead} crash too, so no server is running.' },
     back: { say: 'Only {back} restarts, and it doesn’t have the write.' },
     alone: {
-      say: 'With both of the others down, {actor} can never get a majority. The cluster has **lost quorum**, and only an operator can bring it back.',
+      say: '{actor} comes back, but the others have crashed, so it can’t get a majority. The cluster has **lost quorum** and needs an operator.',
     },
     repaired: {
       say: 'The first option is to repair one of the failed servers. {leader} still has the write on its disk, so it wins the election.',
@@ -31,7 +31,7 @@ export const chapterCaptions = {
       say: 'You add new machines under the old names, one at a time. Restoring a backup works the same way, but loses every write since the backup.',
     },
     never: {
-      say: 'The rebuilt cluster commits writes again. Just never restart the old machines, which would form a second cluster with the old configuration.',
+      say: 'The rebuilt cluster commits writes again. If the old machines ever turn up, keep them off, or they’d form a second cluster.',
     },
   },
 };

@@ -25,7 +25,7 @@ export const chapterCaptions = {
       say: 'A majority has promised, and none of them had accepted a value before. So in the **accept** phase, {asks} is free to propose x=5.',
     },
     chosen: {
-      say: 'The proposer counts a majority, so it knows that the value is **chosen**. Once a majority had accepted it, nothing could change it.',
+      say: 'When a majority has replied, the proposer knows that the value is **chosen**. Once a majority had accepted it, nothing could change it.',
     },
     crash: {
       say: 'This time every server accepts x=5, but {dead} crashes before it can count the replies. Nobody knows that the value is chosen.',

@@ -85,7 +85,7 @@ export const chapterCaptions = {
       say: '{leader} runs the same checks as for its own reads. It notes its commitIndex and confirms that it’s still the leader.',
     },
     'follower-told': {
-      say: 'Once a majority confirms that it’s still the leader, {leader} tells {reader} how far the log is committed.',
+      say: 'Once a majority confirms that it’s still the leader, {leader} sends {reader} a read index, which says how far the log is committed.',
     },
     'follower-answers': {
       say: '{actor} has applied its log up to that index, so it returns “tea”. etcd and TiKV both support this to take load off the leader.',

@@ -43,7 +43,7 @@ export const chapterCaptions = {
       ask: 'Ask who has a majority here. Have the class count the members in each configuration.',
     },
     behind: {
-      say: '{other} can’t win either, since its log is behind {one}’s. There’s no leader until {absent} returns, so never remove a server just to restart it.',
+      say: '{one} won’t vote for {other} either, since {other}’s log is behind. Nobody wins until {absent} returns, so never remove a server just to restart it.',
     },
   },
 };

@@ -25,14 +25,14 @@ export const chapterCaptions = {
       say: '{actor} learns of the higher term and steps down. Its disk is still slow, so if it wins again, the same thing will happen.',
     },
     follower: {
-      say: 'A slow follower does no harm, because the others make a majority without it. So if heartbeats are late, check the leader’s disk.',
+      say: 'Now suppose the slow disk is a follower’s. The others make a majority without it. So if heartbeats are late, check the leader’s disk.',
       ask: 'The same disk does no harm this time. Ask what’s different.',
     },
     blame: {
       say: '{slow} is still writing, and the leader hasn’t changed. etcd’s warning names a follower, but that follower isn’t to blame.',
     },
     patient: {
-      say: 'Longer timeouts let a slow leader stay in charge, but they don’t make its disk any faster. This write took {ms} ms.',
+      say: 'Here’s the slow leader again, with longer timeouts. It stays in charge, but its disk is no faster, so this write took {ms} ms.',
     },
     'hand-over': {
       say: 'A better fix is to transfer leadership to a server with a fast disk. {old} tells {leader} to start an election right away, and {leader} wins.',

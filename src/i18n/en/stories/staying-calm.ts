@@ -29,7 +29,7 @@ export const chapterCaptions = {
       tryIt: 'Turn on PreVote under “Rules”, let it run, and heal the network after a while. What is different?',
     },
     ask: {
-      say: 'With **PreVote**, a server first asks whether it could win an election. Asking doesn’t raise its term, so {actor} stays in term {actorTerm}.',
+      say: 'Now try that again with **PreVote**. A server first asks whether it could win. Asking doesn’t raise its term, so {actor} stays in term {actorTerm}.',
     },
     would: { say: '{actor} reconnects and asks again whether the others would vote for it.' },
     refuse: {

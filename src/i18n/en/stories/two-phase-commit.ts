@@ -23,9 +23,11 @@ export const chapterCaptions = {
       say: 'Every participant voted yes, so S1 logs “commit”. Once that’s on disk, the decision is final, even if no other server knows it yet.',
     },
     tell: {
-      say: 'In the second phase, called commit, S1 announces its decision. Each participant then stores x=5 and releases its lock.',
+      say: 'In the second phase, called commit, S1 announces its decision.',
     },
-    done: { say: 'After two rounds, every server has the same result.' },
+    done: {
+      say: 'Each participant stores x=5 and releases its lock. After two rounds, every server has the same result.',
+    },
     no: {
       say: 'This time {says} can’t commit, perhaps because its disk is full, so it votes no.',
       next: 'And the others?',

@@ -9,7 +9,7 @@ export const chapterCaptions = {
   },
   steps: {
     lost: {
-      say: 'The state machine counts a customer’s payments. The first payment commits, but the reply gets lost.',
+      say: 'This is the leader of a cluster that counts a customer’s payments. The first payment commits, but the reply gets lost.',
       ask: 'Ask whether the payment went through. The class can see that it did, but the customer can’t.',
     },
     each: {
@@ -19,10 +19,10 @@ export const chapterCaptions = {
       say: 'The client gives up without knowing whether it paid. A timeout in etcd or a lost connection in ZooKeeper means the outcome is unknown.',
     },
     twice: {
-      say: 'So the customer presses the button again. To Raft, that’s a new command, so the leader applies it too. The customer has now paid twice.',
+      say: 'So the customer presses the button again. To Raft, that’s a new command, and the customer has now paid twice.',
     },
     numbered: {
-      say: 'One fix is to give each command a **serial number** and reuse it for a retry, even if the client has restarted in between.',
+      say: 'One fix is to give each command a **serial number** and reuse that number for a retry.',
       ask: 'Ask who has to remember the numbers, and for how long.',
     },
     once: {
@@ -36,7 +36,7 @@ export const chapterCaptions = {
       say: 'The retry commits, but its condition is now false, so it fails and nobody pays twice. etcd and ZooKeeper both offer writes like this.',
     },
     outside: {
-      say: 'All {all} servers applied this one payment. So a state machine must never move real money, or the customer would pay once per server.',
+      say: 'All {all} servers apply this payment, so the state machine mustn’t move real money. Have one server call the bank, with a unique ID.',
     },
   },
 };

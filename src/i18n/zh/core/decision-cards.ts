@@ -167,7 +167,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
     case 'noPriority':
       return '我的优先级是 0';
     case 'noTakeover':
-      return '到时还没有谁接任';
+      return '超时仍无人接任';
     case 'noDecision':
       return '日志里没有“提交”';
     case 'wiped':

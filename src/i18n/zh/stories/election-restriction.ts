@@ -33,7 +33,7 @@ export const chapterCaptions: typeof en = {
     },
     filled: { say: '新领导者把 {actor} 错过的条目发给它。' },
     compare: {
-      say: '论文的图 7 里，格子中的数字是任期。{candidate} 请求投票，每个节点都拿自己的最后一个条目和它的比较。',
+      say: '这是论文的图 7，格子中的数字是任期。{candidate} 请求投票，每个节点都拿自己的最后一个条目和它的比较。',
       ask: '请听众快速判断：较新还是较旧？最后一题多数人会错，因为长的反而旧。',
     },
     longer: {
@@ -45,7 +45,7 @@ export const chapterCaptions: typeof en = {
     },
     older: { say: '会。{actor} 的日志虽然更长，末尾却停在任期 {ownTerm}。日志再长，也可能满是从未提交的条目。' },
     result: {
-      say: '{late} 的票还没送到，{leader} 就以{all}票中的{votes}票当选了。它的日志不必是最新的，只要不比多数派的旧就够了。',
+      say: '{late} 的票还没送到，{leader} 就以{all}票中的{votes}票当选了。它的日志不必最新，不落后于投票给它的节点就行。',
     },
   },
 };

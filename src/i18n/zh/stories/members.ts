@@ -40,7 +40,7 @@ export const chapterCaptions: typeof en = {
       ask: '请听众找：三个节点的多数派和四个节点的多数派，能不相交吗？不能。',
     },
     'one-commit': {
-      say: '节点一存下新**配置**就开始使用它，所以这次变更本身要得到{after}个成员中{count}个的确认才能提交。',
+      say: '节点存下新**配置**后立即开始使用它，所以这次变更本身要得到{after}个成员中{count}个的确认才能提交。',
       tryIt: '把 {leader} 自己移除。它还会领导多久？数多数派时算谁？',
     },
     'slow-round': {

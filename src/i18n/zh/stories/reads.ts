@@ -71,7 +71,9 @@ export const chapterCaptions: typeof en = {
       tryIt: '在 {leader} 回复之前把它隔离。{actor} 还会回复客户端吗？',
     },
     'follower-index': { say: '{leader} 要做的检查和自己处理读取时一样：记下 commitIndex，再确认自己仍是领导者。' },
-    'follower-told': { say: '{leader} 向多数派确认自己仍是领导者后，告诉 {reader} 日志已经提交到了哪里。' },
+    'follower-told': {
+      say: '{leader} 向多数派确认自己仍是领导者后，把读索引发给 {reader}，告诉它日志已经提交到了哪里。',
+    },
     'follower-answers': {
       say: '{actor} 已经把日志应用到这个索引，于是回复“茶”。etcd 和 TiKV 都支持这样为领导者分担读请求。',
       ask: '问听众：这样替领导者省了什么？它仍要处理一个很小的请求，但不用发送数据。',

@@ -32,7 +32,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：这里谁有多数派？请大家按每份配置数一遍。',
     },
     behind: {
-      say: '{other} 的日志比 {one} 旧，同样选不上。{absent} 不回来就没有领导者，所以只是重启的话，不要让节点退出集群。',
+      say: '{other} 的日志更旧，{one} 也不会投给它。{absent} 不回来就没有领导者，所以只是重启的话，不要让节点退出集群。',
     },
   },
 };

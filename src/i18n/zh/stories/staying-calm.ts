@@ -26,7 +26,7 @@ export const chapterCaptions: typeof en = {
       tryIt: '在“规则”中打开 PreVote，往下运行，过一阵再恢复网络。有什么不同？',
     },
     ask: {
-      say: '启用 **PreVote**（预投票）后，节点参选前先问一问自己能不能选上。询问不增加任期，所以 {actor} 仍在任期 {actorTerm}。',
+      say: '启用 **PreVote**（预投票）再来一次。节点参选前先问自己能不能选上，询问不增加任期，所以 {actor} 仍在任期 {actorTerm}。',
     },
     would: { say: '网络恢复，{actor} 再问一遍：你们会投给我吗？' },
     refuse: {
