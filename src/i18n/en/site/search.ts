@@ -86,6 +86,11 @@ export const siteSearchTexts = {
       text: 'The third tour: retries, reads, election timeouts, snapshots, and joint consensus.',
       also: 'third tour, tour 3, raft in practice, rest of the paper',
     },
+    'story=cluster-size': {
+      title: 'Running a cluster',
+      text: 'The chapters for operators, starting with how many servers to run.',
+      also: 'operators, operations, ops, SRE',
+    },
     summary: {
       title: 'Raft on one page',
       text: 'A printable review sheet with the paper’s Figure 2 in plain English, the safety properties, and a glossary.',

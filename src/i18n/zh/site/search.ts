@@ -81,6 +81,7 @@ export const siteSearchTexts: typeof en = {
       text: '第三段导览：重试、读取、选举超时、快照和联合共识。',
       also: '第三段导览, Raft 实战, 工程实践',
     },
+    'story=cluster-size': { title: '运维集群', text: '写给运维人员的几章，从该用几个节点讲起。', also: '运维, SRE' },
     summary: {
       title: '一页 Raft',
       text: '论文图 2 的大白话版，附性质和术语表，可供复习和打印。',
