@@ -88,7 +88,6 @@ const alone: ChapterAct = {
 
 const some: ChapterAct = {
   scenario: crashAfterOneCopyScenario,
-  shows: ['indexes'],
   steps: [
     defineStep('some-store', on.append(3, 2), '§5.3', {
       part: 'some',
@@ -125,7 +124,6 @@ const some: ChapterAct = {
 
 const all: ChapterAct = {
   scenario: crashBeforeAcksScenario,
-  shows: ['indexes'],
   steps: [
     defineStep('all-store', on.append(3, 3), '§5.3', {
       part: 'all',
@@ -152,7 +150,6 @@ const all: ChapterAct = {
 
 const committed: ChapterAct = {
   scenario: crashAfterCommitScenario,
-  shows: ['indexes'],
   steps: [
     defineStep('committed', on.commit(3, 1), '§5.3', {
       part: 'committed',
@@ -188,6 +185,7 @@ const answer: ChapterAct = {
   steps: [
     defineStep('answer-lost', on.action('drop'), '§8', {
       part: 'answer',
+      focus: { servers: [1], client: true },
       about: { cells: [logCells([1], 3)], client: true },
       holds: (at) => flying(at, 'ClientResponse') === 0 && at.value(1, 'x') === 'a' && isWaiting(at),
     }),
@@ -219,7 +217,7 @@ export const chapter: Chapter = {
   id: 'leader-crashes',
   basics: 'tour-3/no-answer',
   words: true,
-  shows: ['client'],
+  shows: ['client', 'indexes'],
   without: ['terms'],
   acts: [before, alone, some, all, committed, answer],
 };

@@ -191,7 +191,6 @@ export const chapter: Chapter = {
     },
     {
       scenario: earlyMembershipChangeScenario,
-      without: ['indexes'],
       steps: [
         defineStep('early-add', on.append(2, 5), 'D§4.1', {
           part: 'early',
@@ -238,8 +237,13 @@ export const chapter: Chapter = {
           'D§4.1',
           {
             tryAt: 'one-commit',
-            facts: () => ({ other: fact.servers(2) }),
-            about: { servers: [1, 2] },
+            facts: () => ({
+              other: fact.servers(2),
+              swing: fact.servers(4),
+              need: fact.count(3),
+              count: fact.count(4),
+            }),
+            about: { servers: [4, 1, 2] },
             holds: (at) => at.ids.every((id) => voters(at, id).length === 5) && isOff(at, 'configBeforeNoop'),
           },
         ),

@@ -19,7 +19,7 @@ export const chapterCaptions = {
     },
     'before-retry': { say: 'The client times out and retries with a different server.' },
     'before-done': {
-      say: 'The client retries until it finds the new leader, which commits the write. The crash only cost some time.',
+      say: 'The client retries until it finds the new leader, which adds the write after its usual empty **no-op** entry. The crash only cost some time.',
     },
     'alone-append': {
       say: 'This time the write reaches {leader}’s log. But {leader} is cut off, so no other server will get it.',
@@ -45,7 +45,7 @@ export const chapterCaptions = {
       tryIt: 'Make S3 time out first. What happens to the entry?',
     },
     'some-commit': {
-      say: 'Here the new leader has it. When {leader} commits its empty **no-op** entry, the write commits too, though the client doesn’t know that.',
+      say: 'Here the new leader has it. When {leader} commits its no-op, the write commits too, though the client doesn’t know that.',
     },
     'some-twice': { say: 'So the client retries, and {leader} appends the same command again.' },
     'some-once': {
@@ -76,7 +76,7 @@ export const chapterCaptions = {
       say: '{leader} wins. No server could have won without the entry, because it reached a majority in its own term.',
     },
     'committed-kept': {
-      say: 'The write is safe anyway. A server that’s missing it can’t win, so what the client was told stays true.',
+      say: 'The write is safe anyway. Only a server that has it can win an election, so what the client was told stays true.',
     },
     'answer-lost': {
       say: 'In the last case, the write commits, but the reply gets lost. To the client, this looks just like the first case.',

@@ -66,7 +66,7 @@ export const chapterCaptions = {
       say: 'Sometimes a change has to wait. {leader} was just elected, and it refuses any change until it has committed an entry from its own term.',
     },
     'wait-second': {
-      say: 'It also refuses a second change while the first is uncommitted. Majorities are sure to overlap only if configurations differ by one server.',
+      say: 'It also refuses a second change while the first is uncommitted. After both changes, the old and new majorities might not overlap.',
       ask: 'Ask why changes go one at a time. Majorities are guaranteed to overlap only if the configurations differ by one server.',
     },
     'early-add': {
@@ -89,7 +89,7 @@ export const chapterCaptions = {
       say: '{leader} overwrites a committed entry. This bug was in the published algorithm for about a year before anyone noticed.',
     },
     'early-rule': {
-      say: 'The entry is lost. The fix came in 2015. {other} must first commit an entry from its own term, and no server that has it would vote for {leader}.',
+      say: 'The fix prevents this overwrite. {other} must first commit its no-op on {need} of the old {count} servers, so {swing} would have it and never vote for {leader}.',
     },
   },
 };

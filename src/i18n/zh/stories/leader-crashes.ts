@@ -18,7 +18,9 @@ export const chapterCaptions: typeof en = {
     },
     'before-lead': { say: '{leader} 当选。它对这次写入一无所知，而客户端还在等旧领导者。' },
     'before-retry': { say: '客户端等到超时，换了一个节点重试。' },
-    'before-done': { say: '客户端不断重试，直到找到当选的新领导者，写入就提交了。宕机只耽误了一点时间。' },
+    'before-done': {
+      say: '客户端不断重试，直到找到当选的新领导者。写入排在新领导者照例追加的**空条目**之后，宕机只耽误了一点时间。',
+    },
     'alone-append': { say: '这一次写入进了 {leader} 的日志。但 {leader} 被隔离了，别的节点都收不到。' },
     'alone-crash': { say: '领导者也可能稍晚一点宕机，这时只有它自己的日志里有这次写入。' },
     'alone-lead': { say: '{leader} 当选了，它从没见过这次写入。' },
@@ -37,7 +39,7 @@ export const chapterCaptions: typeof en = {
       tryIt: '让 S3 先参选。这个条目会怎样？',
     },
     'some-commit': {
-      say: '这里当选的 {leader} 正好有它。新领导者的**空条目**一提交，这次写入也随之提交，只是客户端还不知道。',
+      say: '这里当选的 {leader} 正好有它。新领导者的空条目一提交，这次写入也随之提交，只是客户端还不知道。',
     },
     'some-twice': { say: '于是客户端重试，{leader} 把同一条命令又追加了一次。' },
     'some-once': { say: '这两个条目的**序列号**相同，所以状态机跳过了后一个。写入只生效一次。' },
@@ -57,7 +59,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：客户端收到了“写入成功”，唯一知情的节点却宕机了。这样行吗？',
     },
     'committed-lead': { say: '{leader} 当选。没有这个条目的节点不可能当选，因为它在写入的任期内就到达了多数派。' },
-    'committed-kept': { say: '写入照样是安全的。缺少已提交条目的节点不可能当选，所以客户端得到的回复依然成立。' },
+    'committed-kept': { say: '写入照样是安全的。只有存有它的节点才可能当选，所以客户端得到的回复依然成立。' },
     'answer-lost': { say: '最后一种：写入提交了，回复却在途中丢失。在客户端看来，这和第一种没有区别。' },
     'answer-all': { say: '现在每个节点都应用了这次写入，只有客户端不知道。' },
     'answer-crash': { say: '现在 {dead} 宕机了，客户端没法再问同一个节点。' },

@@ -52,7 +52,7 @@ export const chapterCaptions: typeof en = {
     },
     'wait-early': { say: '有时变更必须等一等。{leader} 刚刚当选，在提交自己任期的条目之前，它拒绝任何变更。' },
     'wait-second': {
-      say: '上一次变更还没提交时，它也拒绝下一次。只有新旧配置相差一个节点时，多数派才一定有交集。',
+      say: '上一次变更还没提交时，它也拒绝下一次。因为连续变更之后，新旧配置的多数派可能没有交集。',
       ask: '问听众：为什么一次只做一项变更？成员只差一个时，多数派才一定相交。',
     },
     'early-add': {
@@ -69,7 +69,7 @@ export const chapterCaptions: typeof en = {
     },
     'early-lost': { say: '{leader} 覆盖了一个已提交的条目。这个缺陷在已发表的算法里藏了大约一年才被发现。' },
     'early-rule': {
-      say: '这个条目彻底丢了。补救办法在 2015 年公布：{other} 要先提交自己任期的条目，存有它的节点就不会再投给 {leader}。',
+      say: '修正后就不会这样被覆盖了。{other} 得先让原来{count}个成员中的{need}个存下它的空条目，这样 {swing} 也会有它，就不会投给 {leader}。',
     },
   },
 };
