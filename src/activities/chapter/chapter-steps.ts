@@ -10,6 +10,7 @@ import {
   sideBySideRunsOfAct,
   tryItValuesAt,
 } from '../../content/chapters';
+import type { RaftOptions } from '../../engine/raft';
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { type ChapterCaptions, fillCaptionPlaceholders, type Texts, tryItTextAtStep } from '../../i18n';
 import { SILENCE, type Step } from '../../steps/step';
@@ -38,7 +39,11 @@ export function stepOfLocated(chapter: Chapter, position: LocatedStep): Step {
 }
 
 /** The steps of a chapter, with their texts filled in from the cluster. */
-export function stepsOfChapter(chapter: Chapter, captions: ChapterCaptions, { common, citation }: Texts): Step[] {
+export function stepsOfChapter(
+  chapter: Chapter,
+  captions: ChapterCaptions,
+  { common, citation, stage }: Texts,
+): Step[] {
   const found = locateSteps(chapter);
   if (!found.ok) throw new Error(`The story has no moment for ${found.error}.`);
   const positions = found.value;
@@ -54,9 +59,14 @@ export function stepsOfChapter(chapter: Chapter, captions: ChapterCaptions, { co
     const facts = captionValuesAt(position.step, clusterAtStep(chapter, position));
     const fill = (template: string) => parseSentence(fillCaptionPlaceholders(template, facts, common));
     const tryIt = tryItTextAtStep(captions, id, position === last) ?? undefined;
+    const { priorities } = step.run.config.options as Partial<RaftOptions>;
     return {
       ...step,
-      picture: { ...pictureOfChapterStep(chapter, position), ...(chapter.words && { words: captions.words ?? {} }) },
+      picture: {
+        ...pictureOfChapterStep(chapter, position),
+        ...(chapter.words && { words: captions.words ?? {} }),
+        ...(priorities?.length && { notes: priorities.map(stage.verdicts.priority) }),
+      },
       sentence: fill(say),
       question: predict && {
         sentence: fill(predict.question),

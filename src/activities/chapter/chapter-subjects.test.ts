@@ -46,6 +46,7 @@ test.each([
   ['replacing-servers/fails', [card.running, `${card.ofAll(2, 4)}: ${card.majority(false)}`]],
   ['replacing-servers/strangers', [card.membersOf(2), 'S1 S2']],
   ['replacing-servers/strangers', [card.membersOf(3), 'S1 S2 S3']],
+  ['staying-calm/never', [card.priority(0)]],
   ['lost-quorum/lacks', [card.lost]],
   ['slow-disks/waits', [card.stuck(true, 4)]],
   ['what-clients-do/numbered', ['+1 #1', '+1 #1']],
@@ -118,9 +119,11 @@ test('a reply shows which server sent it, even if the step before it was skipped
 
 test('a double vote turns red only when it has elected two leaders', async () => {
   const votesAt = async (step: string) =>
-    (await marksAt(step)).flatMap((mark) => (mark.type === 'strip' ? mark.seats.map(({ vote }) => vote) : []));
-  expect(await votesAt('cluster-size/first')).not.toContain('twice');
-  expect(await votesAt('cluster-size/liar')).toContain('twice');
+    (await wholeStateAt('cluster-size', step, { claim: undefined })).flatMap((mark) =>
+      mark.type === 'strip' ? mark.seats.map(({ vote }) => vote) : [],
+    );
+  expect(await votesAt('first')).not.toContain('twice');
+  expect(await votesAt('liar')).toContain('twice');
 });
 
 test('on a phone, the label of a log’s last entry keeps clear of the edge', async () => {

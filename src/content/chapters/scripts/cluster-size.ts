@@ -67,19 +67,19 @@ export const chapter: Chapter = {
     {
       scenario: without('voteTwice'),
       stage: 'ring',
-      shows: ['terms', 'tallies'],
+      shows: ['terms'],
       without: ['logs'],
       steps: [
         defineStep('first', on.elected(1), '§2', {
           part: 'lies',
-          facts: () => ({ liar: fact.servers(2) }),
-          about: { servers: [2, 1] },
+          facts: () => ({ liar: fact.servers(2), away: fact.servers(3) }),
+          about: { servers: [2, 1, 3], claim: { type: 'members', of: [1], count: 'votes' } },
           holds: (at) => isOff(at, 'voteTwice') && at.isPartitioned(1, 3) && `${at.leaders} ${at.candidates}` === '1 2',
         }),
         defineStep('liar', on.elected(2), '§5.2; Figure 3', {
           question: 'malice',
           facts: () => ({ liar: fact.servers(1), need: fact.count(4), liars: fact.count(1) }),
-          about: { servers: [1, 2] },
+          about: { servers: [1, 2], claim: { type: 'members', of: [2], count: 'votes' } },
           shows: ['verdicts'],
           holds: (at) => at.leaders.length === 2 && at.server(1).currentTerm === at.server(2).currentTerm,
         }),

@@ -43,7 +43,7 @@ export const chapter: Chapter = {
           group: GAMMA,
           pause: 'midway',
           facts: () => ({ heir: fact.servers(4) }),
-          about: { servers: [2, 4] },
+          about: { servers: [2, 4], messages: false },
           holds: (at) =>
             at.server(2).transfer?.to === 4 && leads(at, BETA) === '2' && at.flights('TimeoutNow').length === 1,
         }),

@@ -1,5 +1,5 @@
 import { conditionalPaymentScenario, duplicatePaymentScenario, exactlyOnceScenario } from '../../scenarios';
-import { on } from '../../vocabulary';
+import { fact, on } from '../../vocabulary';
 import type { Chapter, StepMatcher } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
 import { defineStep, logCells } from '../step-builders';
@@ -80,6 +80,7 @@ export const chapter: Chapter = {
       steps: [
         defineStep('if', on.clientResponse('unknown'), '§8', {
           part: 'condition',
+          facts: () => ({ before: fact.number(0), after: fact.number(1) }),
           focus: LEADER,
           about: { cells: [logCells([1], 2)], client: true, messages: false },
           holds: (at) => at.client.recent[0].operation.type === 'cas' && everywhere(at, '1'),

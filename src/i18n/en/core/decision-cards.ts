@@ -331,6 +331,7 @@ export const decisionCardTexts = {
     newOnly: (): string => 'new only',
   },
   shortChange: { joint: 'joint', newOnly: 'new' },
+  priority: (value: number): string => `priority ${value}`,
   halves: ['old config', 'new config'],
   membersOf: (id: number | null): string => (id === null ? 'members' : `${server(id)}’s config`),
   /** @param what what's being counted. A number means the acknowledgments of the entry at that index. */

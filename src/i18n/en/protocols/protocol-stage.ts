@@ -32,7 +32,7 @@ export const nonRaftStageTexts = {
       majority: (isReached) => (isReached ? 'unanimous' : 'not unanimous'),
       needs: () => 'needs every vote',
     },
-    paxos: { counts: { copies: 'accepts' } },
+    paxos: { counts: { copies: 'replies' } },
   } as Readonly<Record<string, TallyTexts | undefined>>,
   messageMarks: {
     vote: 'Request',

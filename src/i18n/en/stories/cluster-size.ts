@@ -20,7 +20,7 @@ export const chapterCaptions = {
       say: 'In return, writes still commit with {dead} servers down. Most clusters, including Kafka’s controllers, settle for {few} or {some} servers.',
     },
     first: {
-      say: 'Raft assumes that no server lies. Here, {liar} breaks the rules by voting for itself and also for {leader}, which wins.',
+      say: 'Raft assumes that no server lies. Here, {away} is cut off, and {liar} breaks the rules by voting for itself and also for {leader}, which wins.',
       ask: 'Ask what could make a server lie in a real cluster, such as a bug or an attacker with the keys.',
     },
     liar: {

@@ -28,7 +28,7 @@ export const chapterCaptions = {
       ask: 'Ask what the operators must tell their users now. Some acknowledged writes are gone.',
     },
     grown: {
-      say: 'You add new machines under the old names, one at a time. Restoring a backup works the same way, but loses every write since the backup.',
+      say: 'Then you add new machines, one at a time. Restoring a backup works the same way, but loses every write since the backup.',
     },
     never: {
       say: 'The rebuilt cluster commits writes again. If the old machines ever turn up, keep them off, or they’d form a second cluster.',

@@ -14,7 +14,7 @@ export const chapterCaptions = {
     alpha: { say: 'Each group is a complete Raft cluster with its own log. A write to a/x involves only group α.' },
     beta: { say: 'Each group has its own leader and its own log, so writes to different groups commit independently.' },
     load: {
-      say: '{leader} leads both β and γ, which is twice the work. To spread the load, it transfers leadership of γ to {heir}.',
+      say: '{leader} leads both β and γ, which is twice the work. To spread the load, it will hand γ over to {heir}.',
       ask: 'Ask what decides where the leaders go. Raft leaves that to a scheduler, such as TiKV’s Placement Driver.',
     },
     spread: {
@@ -32,7 +32,7 @@ export const chapterCaptions = {
     },
     back: { say: '{back} restarts as a follower in every group.' },
     same: {
-      say: '{back} comes back as a follower in every group and catches up. CockroachDB and TiKV run thousands of groups like these.',
+      say: '{back} comes back as a follower in every group. CockroachDB and TiKV run thousands of groups like these.',
       ask: 'Ask how many heartbeats a thousand groups send. That’s why real systems let idle groups sleep.',
     },
   },

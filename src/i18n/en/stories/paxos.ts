@@ -49,14 +49,14 @@ export const chapterCaptions = {
       say: 'Two proposers can keep preempting each other with higher ballots. They’re up to {number}, and still nothing is chosen. It’s safe, but stuck.',
     },
     patience: {
-      say: 'The fix is for a preempted proposer to wait a random time, like a Raft candidate. {winner} finishes its round while the other one waits.',
+      say: 'Now rerun that duel, but a preempted proposer waits a random time, like a Raft candidate. {winner} finishes its round while the other one waits.',
       ask: 'Ask where they’ve seen this fix before. Think of two people meeting in a doorway, or two candidates in Raft.',
     },
     leader: {
       say: 'Better still, let one server do all the proposing. {leader} runs the prepare phase once for a whole log, so each value needs only an accept.',
     },
     slots: {
-      say: 'This is **Multi-Paxos**. Unlike in Raft, any server can become the leader and then learn what it missed, and logs can have gaps.',
+      say: 'This is **Multi-Paxos**, which builds a log like Raft’s. The difference is that any server can become the leader, and then learn what it missed.',
       ask: 'Have the class list what this has in common with Raft: a leader, a log, majorities, and ballots that act like terms.',
     },
   },

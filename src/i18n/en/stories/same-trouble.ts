@@ -11,7 +11,7 @@ export const chapterCaptions = {
   },
   steps: {
     dies: {
-      say: 'Four protocols face the same failure. Every server has stored x=2, but the leader dies before it can announce the result.',
+      say: 'Four protocols face the same failure, with Paxos run as Multi-Paxos. Every server has x=2, but the leader dies before announcing the result.',
       ask: 'Ask which of the four will still be waiting tomorrow, and for whom.',
     },
     'taken-over': {

@@ -45,7 +45,7 @@ export const chapterCaptions = {
     },
     stray: { say: '{actor} stops getting heartbeats, so it asks for votes in term {actorTerm}.' },
     ignore: {
-      say: '{gone} asks for votes in term {raised}, but this cluster has a sticky leader. As long as there’s a leader, its servers ignore such requests.',
+      say: '{gone} asks for votes in term {raised}, but this cluster has a **sticky leader**. As long as there’s a leader, its servers ignore such requests.',
     },
     deaf: {
       say: 'A link can fail in just one direction. {leader}’s heartbeats still prevent any election, but it gets no replies and can’t commit anything.',
@@ -71,11 +71,11 @@ export const chapterCaptions = {
       ask: 'Ask why S1 can just continue. It never stepped down.',
     },
     wanted: {
-      say: 'Some systems have a preferred leader, such as the server nearest the clients. {leader} won first, so it hands over to {heir} automatically.',
+      say: 'Some systems let you give each server a **priority**. {leader} won first, but {heir} has the highest, so {leader} hands over to it automatically.',
       ask: 'Ask why you might prefer a particular leader. It could be closest to the clients or the fastest machine.',
     },
     never: {
-      say: '{leader} wins with {actor}’s vote. But {actor} has a priority of zero, so it never starts an election, even when it times out.',
+      say: '{leader} wins. A server with a priority of zero, like {actor}, still votes but never starts an election. That suits one that’s far from the clients.',
     },
   },
 };

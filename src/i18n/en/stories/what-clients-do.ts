@@ -29,14 +29,14 @@ export const chapterCaptions = {
       say: 'The state machine has seen that number, so it skips the retry. Kafka’s producers work this way, for as long as the cluster remembers them.',
     },
     if: {
-      say: 'Another fix is a **conditional write**. This one records a payment only if there isn’t one yet. Again, the reply gets lost.',
+      say: 'Another fix is a **conditional write**, which sets the count to {after} only if it’s still {before}. It succeeds, but again the reply gets lost.',
       ask: 'Ask for examples of commands that are safe to repeat and commands that aren’t.',
     },
     refused: {
-      say: 'The retry commits, but its condition is now false, so it fails and nobody pays twice. etcd and ZooKeeper both offer writes like this.',
+      say: 'The retry commits, but it fails because the first try worked, so nobody pays twice. etcd and ZooKeeper both offer writes like this.',
     },
     outside: {
-      say: 'All {all} servers apply this payment, so the state machine mustn’t move real money. Have one server call the bank, with a unique ID.',
+      say: 'All {all} servers applied the first try, so the state machine mustn’t move real money. Have one server call the bank, with a unique ID.',
     },
   },
 };

@@ -16,7 +16,7 @@ export const chapterCaptions = {
       say: 'In the broadcast phase, {leader} sends the write to its followers, who store the writes in the order that it sends them.',
     },
     committed: {
-      say: 'A majority has the write on disk, so {leader} commits it. Its **zxid**, 1.1, means that it’s the first write of the first epoch.',
+      say: 'A majority has the write on disk, so {leader} commits it. Its **zxid**, 1.1, marks the first write of the first **epoch**, which is like a term.',
     },
     crash: {
       say: 'Now the leader crashes. {missed} has been down all along and missed x=5, but it’s about to restart. Who should be the next leader?',
@@ -32,10 +32,10 @@ export const chapterCaptions = {
       say: 'A majority votes for {leader}. It can’t accept writes yet, because the old leader could still be out there.',
     },
     epoch: {
-      say: '{leader} wins and, in the discovery phase, starts **epoch** {epoch}. Servers that join it ignore older epochs, in case the old leader is still around.',
+      say: '{leader} wins and, in the discovery phase, proposes epoch {epoch}. Servers that accept it ignore older epochs, in case the old leader is still around.',
     },
     share: {
-      say: 'In the synchronization phase, {leader} sends each follower the history that it’s missing. For {missed}, that’s x=5.',
+      say: '{leader}’s epoch can’t begin until a majority has its history. In the synchronization phase, it sends {missed} what it’s missing, which is x=5.',
     },
     history: { say: '{missed} now has x=5, so its history matches the leader’s.' },
     alone: {
@@ -48,7 +48,7 @@ export const chapterCaptions = {
       say: '{old} reconnects and syncs with the new leader. x=5 isn’t in that leader’s history, so {old} discards it.',
     },
     'like-raft': {
-      say: 'Epochs are like Raft’s terms. But a Zab leader syncs a majority before it accepts writes, while a Raft leader repairs logs as it goes.',
+      say: 'Unlike in Raft, a Zab leader syncs a majority before it accepts any writes. A Raft leader repairs logs as it goes.',
     },
   },
 } satisfies ChapterCaptions;

@@ -88,7 +88,7 @@ function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): st
   return `${other} 止于条目 ${theirs.index}，我到 ${own.index}`;
 }
 
-const UNITS = { term: '任期', ballot: '编号', epoch: '纪元', view: '视图', zxid: '末尾', id: '序号' };
+const UNITS = { term: '任期', ballot: '编号', epoch: '纪元', view: '视图', zxid: '末尾', id: '节点 ID' };
 const COUNTED = {
   votes: '票',
   prevotes: '张预投票',
@@ -296,6 +296,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     newOnly: () => '仅新成员',
   },
   shortChange: { joint: '联合', newOnly: '新' },
+  priority: (value) => `优先级 ${value}`,
   halves: ['旧配置', '新配置'],
   membersOf: (id) => (id === null ? '成员' : `${server(id)} 的配置`),
   counted: (what, ids) =>

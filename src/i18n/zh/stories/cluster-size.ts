@@ -22,7 +22,7 @@ export const chapterCaptions: typeof en = {
       say: '换来的是坏了{dead}个节点，写入也照样提交。多数集群只用{few}个或{some}个节点，Kafka 的控制器也一样。',
     },
     first: {
-      say: 'Raft 假定节点不会说谎。这里 {liar} 不守规则，既投自己，又投 {leader}，于是 {leader} 当选。',
+      say: 'Raft 假定节点不会说谎。这里 {away} 被隔开了，而 {liar} 不守规则，既投自己，又投 {leader}，于是 {leader} 当选。',
       ask: '问听众：在真实的集群里，什么会让节点说谎？比如程序缺陷，或者拿到密钥的攻击者。',
     },
     liar: {

@@ -16,7 +16,7 @@ export const chapterCaptions: typeof en = {
     alpha: { say: '每个组都是完整的 Raft 集群，有自己的日志。对 a/x 的写入只涉及 α 组。' },
     beta: { say: '每个组有自己的领导者和自己的日志，所以发给不同组的写入各自独立地提交。' },
     load: {
-      say: '{leader} 既领导 β，又领导 γ，要做双份的事。为了分散负载，它把 γ 的领导权移交给 {heir}。',
+      say: '{leader} 既领导 β，又领导 γ，要做双份的事。为了分散负载，它要把 γ 的领导权移交给 {heir}。',
       ask: '问听众：由谁决定领导者放在哪里？不是 Raft，而是上层的调度器，比如 TiKV 的 PD。',
     },
     spread: { say: '{leader} 当选了，现在每个组的领导者都在不同的机器上。其他组的任期不受影响。' },
@@ -30,7 +30,7 @@ export const chapterCaptions: typeof en = {
     won: { say: '只有 β 需要选举，{leader} 当选。要是所有的组都由宕机的那台机器领导，它们就会全部停下。' },
     back: { say: '{back} 重启了，在每个组里都是跟随者。' },
     same: {
-      say: '{back} 回来后在每个组里都是跟随者，并追上了日志。CockroachDB 和 TiKV 都运行着成千上万个这样的组。',
+      say: '{back} 回来后在每个组里都是跟随者。CockroachDB 和 TiKV 都运行着成千上万个这样的组。',
       ask: '问听众：一千个组要发多少心跳？所以实际系统会让空闲的组休眠。',
     },
   },

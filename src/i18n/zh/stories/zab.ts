@@ -16,7 +16,7 @@ export const chapterCaptions: typeof en = {
       say: '在广播阶段，{leader} 把写入发给跟随者，跟随者按发出的顺序保存。',
     },
     committed: {
-      say: '多数派已经存进磁盘，{leader} 提交这次写入。它的编号（**zxid**）是 1.1，表示第一个纪元里的第一次写入。',
+      say: '多数派已经存进磁盘，{leader} 提交这次写入。它的编号（**zxid**）是 1.1，表示第一个**纪元**（epoch，相当于任期）里的第一次写入。',
     },
     crash: {
       say: '这时领导者宕机了。{missed} 之前一直宕机，错过了 x=5，不过马上就要重启。下一任领导者该是谁？',
@@ -28,9 +28,11 @@ export const chapterCaptions: typeof en = {
     },
     elected: { say: '多数节点选了 {leader}。但它还不能接受写入：说不定旧领导者还在别处工作。' },
     epoch: {
-      say: '{leader} 当选了，但旧领导者说不定还在。所以在发现（discovery）阶段，它先开启**纪元**（epoch）{epoch}，加入的节点不再理会更早的纪元。',
+      say: '{leader} 当选了，但旧领导者说不定还在。所以在发现（discovery）阶段，它先提出纪元 {epoch}，接受的节点不再理会更早的纪元。',
     },
-    share: { say: '在同步（synchronization）阶段，{leader} 把各个跟随者缺的那段历史发过去。{missed} 缺的是 x=5。' },
+    share: {
+      say: '多数派有了 {leader} 的历史，它的纪元才算开始。所以在同步（synchronization）阶段，它把 {missed} 缺的 x=5 发过去。',
+    },
     history: { say: '{missed} 补上了漏掉的 x=5，历史和领导者的一致了。' },
     alone: {
       say: '在这个集群里，领导者被隔离了，自己却没发现。它独自存下了 x=5。这次写入能保留吗？',
@@ -40,7 +42,7 @@ export const chapterCaptions: typeof en = {
     meanwhile: { say: '不能。其他节点已经选出了 {leader}，并在同一个位置提交了 x=7。' },
     cut: { say: '{old} 重新连上，与新领导者同步。新领导者的历史里没有 x=5，所以 {old} 把它丢弃。' },
     'like-raft': {
-      say: '纪元相当于 Raft 的任期。不同的是，ZAB 的领导者要先让多数派完成同步才接受写入，Raft 的领导者则边写入边修复日志。',
+      say: 'ZAB 的领导者要先让多数派完成同步，才接受写入。Raft 则不同，领导者一边写入，一边修复日志。',
     },
   },
 };
