@@ -189,7 +189,9 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   };
   const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel / 2);
   const rowOf = (id: ServerId) => yOf(seating.indexOf(id));
-  const places = hasBand ? clientsBelow(needs, sizes, room) : clientsBeside(needs, sizes, clientX, room, rowOf);
+  const places = hasBand
+    ? clientsBelow(needs, sizes, room, left - font / 2)
+    : clientsBeside(needs, sizes, clientX, room, rowOf);
   // Leave room above a row for the index labels and a deleted entry.
   const reach = {
     up: Math.max(above, head + line / 2 + cellHeight * 0.8),
@@ -245,10 +247,16 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
 
 const straight = (a: Point, b: Point): QuadraticCurve => ({ a, control: interpolatePoint(a, b), b });
 
-function clientsBelow({ clients, width }: LayoutNeeds, { client, line }: Sizes, top: number): ClientPlace[] {
-  const each = Math.min(width / clients.length, width / 2);
+/** @param lane where messages run down between the servers and their logs, which is where a lone client goes */
+function clientsBelow(
+  { clients, width }: LayoutNeeds,
+  { client, line }: Sizes,
+  top: number,
+  lane: number,
+): ClientPlace[] {
+  const each = width / clients.length;
   return clients.map((_, i) => {
-    const [x, y] = [each * i + client + 6, top + line + 2];
+    const [x, y] = [clients.length === 1 ? lane : each * i + client + 6, top + line + 2];
     const left = x + client + 4;
     return { x, y, label: { left, right: each * (i + 1) - 2, x: left, y, lines: 2, grows: 'both' } };
   });
