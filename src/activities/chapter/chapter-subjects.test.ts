@@ -149,8 +149,10 @@ test.each(['earlier-terms/d-all', 'tour-2/conflict', 'tour-2/figure-8'])(
   },
 );
 
-test('where deleted entries have no room, they are listed', async () => {
-  expect(wordsOf(await marksAt('repairing-logs/f'))).toContain('2, 2, 2, 3, 3, 3, 3, 3: deleted');
+test('where deleted entries have no room, they are listed, unless the step is about their server', async () => {
+  const marks = await marksAt('repairing-logs/f');
+  expect(marks.filter((mark) => mark.type === 'entry' && mark.look === 'deleted' && mark.opacity > 0)).toHaveLength(8);
+  expect(wordsOf(await marksAt('repairing-logs/f', { servers: [] }))).toContain('2, 2, 2, 3, 3, 3, 3, 3: deleted');
 });
 
 test('only the loss of a committed entry is named as harm', async () => {
@@ -176,6 +178,11 @@ test('the serial numbers of a command and its retry are on the same row', async 
     mark.type === 'text' && mark.text === '#2' ? mark.y : [],
   );
   expect(serials).toEqual([serials[0], serials[0]]);
+});
+
+test('a Zab leader that’s syncing its followers shows their epoch', async () => {
+  const leaders = (await marksAt('zab/share')).filter((mark) => mark.type === 'server' && mark.look === 'leader');
+  expect(leaders).toMatchObject([{ id: 3, termNumber: '2' }]);
 });
 
 test('a client is labeled as waiting, unless its reply is on the way', async () => {

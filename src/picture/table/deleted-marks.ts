@@ -43,16 +43,18 @@ export function deletedMarks(scene: StageScene): Mark[] {
     ({ server }) => seats[server.id - 1].log.y,
   ).flatMap((deletion, i, all) => {
     const { server, at, entries } = deletion;
-    // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows.
+    // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows. So is an entry
+    // that's deleted from a server that a chapter's step is about.
     const isLost = entries.some((entry) => isHarm(scene, server, entry, at));
     const isLoss = scene.view.subject !== undefined && isLost;
+    const isSubject = scene.view.isQuiet && scene.subject.servers?.includes(server.id);
     const place = placeBesideRow(
       scene,
       server.id,
       at,
       logs,
       taken,
-      scene.view.isHarm || isLoss ? MIN_HEIGHT : 0,
+      scene.view.isHarm || isLoss || isSubject ? MIN_HEIGHT : 0,
       isLost,
     );
     if (place.height >= MIN_HEIGHT) taken.push(place.y);

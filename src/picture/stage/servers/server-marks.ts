@@ -34,7 +34,9 @@ export const showsRole = (scene: StageScene, { status, isBacking }: ServerView):
 
 function discOf(scene: StageScene, server: ServerView): ServerMark {
   const { frame, layout, texts, view } = scene;
-  const { id, role, status, term } = server;
+  const { id, role, status } = server;
+  // A Zab leader has no term until it has synced its followers, but it has accepted their epoch too.
+  const term = server.term || (server.promisedNumber ?? 0);
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
   const { x, y, r = layout.r, isMoving } = layout.seats[id - 1];
   // In other protocols, a pre-candidate is a server that must wait for others, such as one in doubt or recovering.
