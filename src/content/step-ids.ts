@@ -54,7 +54,7 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
   ['snapshots', 'grow full take last own on down restart applied behind send install known usual tail stays late'],
   [
     'members',
-    'jump-ask jump-entry jump-old jump-both jump-told joint-learn joint-begin joint-half joint-commit joint-leave joint-lead one-learn one-entry one-commit slow-round slow wait-early wait-second early-add early-next early-remove early-commit early-back early-lost early-rule',
+    'jump-ask jump-entry jump-old jump-both jump-told joint-learn joint-begin joint-half joint-commit joint-leave joint-lead one-learn one-entry one-commit slow-round slow wait-early wait-second early-add early-next early-remove early-commit early-back early-lost early-rule fixed-waits fixed-safe',
   ],
   [
     'staying-calm',
@@ -67,7 +67,7 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
   ],
   ['slow-disks', 'slow waits stands replaced late down follower blame patient hand-over quick'],
   ['election-timeouts', 'far impatient next churn matched calm pause defaults'],
-  ['lost-quorum', 'stored gone back alone repaired kept survivor lacks grown never'],
+  ['lost-quorum', 'stored gone back alone mended repaired kept survivor lacks grown never'],
   ['replacing-servers', 'dead added fails stuck removed joined goes-on leaves alone last back strangers behind'],
   ['what-clients-do', 'lost each unknown twice numbered once if refused outside'],
   ['cluster-size', 'pair worse many withstands first liar promised forgotten gone'],

@@ -42,6 +42,11 @@ export const chapter: Chapter = {
           shows: ['tallies'],
           holds: (at) => at.crashed.join() === '2,3' && at.log(1).length === 3 && at.majority === 2,
         }),
+        defineStep('mended', on.action('restart', 3), 'D§3.8', {
+          facts: () => ({ back: fact.servers(3) }),
+          about: { servers: [3], cells: [logCells([3], 4)] },
+          holds: (at) => at.crashed.join() === '2' && at.holders(4, 2).includes(3),
+        }),
         defineStep('repaired', on.elected(3), '§5.4.1', {
           about: { servers: [3], cells: [logCells([3], 4)] },
           holds: (at) => at.leaders.join() === '3' && at.log(3).join() === '1,1,1,2' && at.crashed.join() === '2',
@@ -75,6 +80,7 @@ export const chapter: Chapter = {
           'D§4.1',
           {
             question: 'quorum-lost',
+            facts: () => ({ names: fact.servers(2, 3) }),
             about: { servers: [2, 3], cells: [logCells([1], 5, 6)] },
             holds: (at) => members(at, 1).length === 3 && at.value(2, 'x') === '1',
           },

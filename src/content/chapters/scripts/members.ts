@@ -20,6 +20,10 @@ const known = (at: ClusterAtStep, id: ServerId, index: LogIndex) =>
 const votes = (at: ClusterAtStep, id: ServerId) => at.server(id).votesGranted.toSorted();
 const isOff = (at: ClusterAtStep, rule: string) => at.server(1).options.off.join() === rule;
 
+const { run: earlyRun } = earlyMembershipChangeScenario;
+/** The same events as in the bug, with every rule on. */
+const fixedRun = { ...earlyRun, config: { ...earlyRun.config, options: { ...earlyRun.config.options, off: [] } } };
+
 export const chapter: Chapter = {
   id: 'members',
   basics: 'tour-3/swap',
@@ -204,7 +208,6 @@ export const chapter: Chapter = {
           holds: (at) => voters(at, 2).length === 4 && votes(at, 2).join() === '2,3,4' && at.log(2).join() === '1,2',
         }),
         defineStep('early-remove', on.rule('changeMember', 2), 'D§4.1', {
-          aside: true,
           facts: () => ({ gone: fact.servers(1) }),
           about: { servers: [2, 1], cells: [logCells([2], 3)], claim: { type: 'members', of: [2] } },
           holds: (at) =>
@@ -236,17 +239,29 @@ export const chapter: Chapter = {
           on.condition(({ hosts }) => hosts.every(({ server }) => server.log.term === 3)),
           'D§4.1',
           {
-            tryAt: 'one-commit',
-            facts: () => ({
-              other: fact.servers(2),
-              swing: fact.servers(4),
-              need: fact.count(3),
-              count: fact.count(4),
-            }),
-            about: { servers: [4, 1, 2] },
+            aside: true,
+            facts: () => ({ other: fact.servers(2) }),
+            about: { servers: [1, 2] },
             holds: (at) => at.ids.every((id) => voters(at, id).length === 5) && isOff(at, 'configBeforeNoop'),
           },
         ),
+      ],
+    },
+    {
+      scenario: { ...earlyMembershipChangeScenario, id: null, run: fixedRun },
+      steps: [
+        defineStep('fixed-waits', on.rule('refuseEarlyChange', 2), 'D§4.1', {
+          part: 'fixed',
+          about: { servers: [2], cells: [logCells([2], 2)] },
+          shows: ['verdicts'],
+          holds: (at) => at.log(2).join() === '1,2' && at.server(2).commitIndex < 2 && voters(at, 2).length === 4,
+        }),
+        defineStep('fixed-safe', on.rule('truncateConflict', 2), 'D§4.1', {
+          tryAt: 'one-commit',
+          about: { servers: [1, 2] },
+          holds: (at) =>
+            at.leaders.join() === '1' && at.transition.before?.log.term === 2 && at.transition.before.commitIndex < 2,
+        }),
       ],
     },
   ],

@@ -83,14 +83,12 @@ export const chapter: Chapter = {
           ),
           'D§9.6',
           {
-            aside: true,
             pause: 'midway',
             about: { servers: [5] },
             holds: (at) => at.flights('PreVote').length === 4 && !at.isPartitioned(5, 1) && at.term === 1,
           },
         ),
         defineStep('refuse', on.rule('refusePreVote', 3), 'D§9.6', {
-          facts: () => ({ away: fact.servers(5) }),
           about: { servers: [5, 3], messages: true },
           holds: (at) => at.term === 1 && at.server(3).leader === 1 && at.server(3).log.index > at.server(5).log.index,
         }),

@@ -95,6 +95,7 @@ export const chapter: Chapter = {
           question: 'charged-once',
           tryAt: 'unknown',
           about: { cells: [logCells([1, 2, 3], 2)] },
+          without: ['client'],
           holds: (at) => at.server(3).lastApplied === 3 && everywhere(at, '1') && status(at) === 'fail',
         }),
       ],

@@ -41,7 +41,7 @@ export const chapterCaptions = {
       say: '{actor}’s log also ends in term {lastTerm}, but it’s longer. When the last terms are equal, the longer log is more **up-to-date**, so {actor} votes no.',
     },
     newer: {
-      say: '{actor}’s log ends in a later term. That counts for more than length, so {actor} votes no too.',
+      say: '{actor}’s log ends in a later term than the candidate’s. The terms are compared before the lengths, so {actor} votes no too.',
       predict: {
         question: '{next}’s log is also longer than the candidate’s. Does {next} vote yes?',
         options: ['Yes', 'No'],

@@ -14,8 +14,11 @@ export const chapterCaptions = {
     alone: {
       say: '{actor} comes back, but the others have crashed, so it can’t get a majority. The cluster has **lost quorum** and needs an operator.',
     },
+    mended: {
+      say: 'The first option is to repair one of the failed servers. {back} restarts with the write still on its disk.',
+    },
     repaired: {
-      say: 'The first option is to repair one of the failed servers. {leader} still has the write on its disk, so it wins the election.',
+      say: 'Now a majority is running, and {leader} wins because its log is the more up-to-date one.',
     },
     kept: {
       say: 'A read of x returns {value}, so the write has survived. Try this first, because it’s the only option that’s sure to lose nothing.',
@@ -28,10 +31,10 @@ export const chapterCaptions = {
       ask: 'Ask what the operators must tell their users now. Some acknowledged writes are gone.',
     },
     grown: {
-      say: 'Then you add new machines, one at a time. Restoring a backup works the same way, but loses every write since the backup.',
+      say: 'Then you add empty machines, which take over the names {names}. Restoring a backup works the same way, but loses every write since.',
     },
     never: {
-      say: 'The rebuilt cluster commits writes again. If the old machines ever turn up, keep them off, or they’d form a second cluster.',
+      say: 'The new machines are working. If the original ones ever turn up, keep them off, or they’d form a second cluster under the same names.',
     },
   },
 };

@@ -4,7 +4,7 @@ export const chapterCaptions = {
     split: 'Three groups',
     spread: 'Spreading the leaders',
     crash: 'A crash',
-    back: 'Catching up',
+    back: 'A restart',
   },
   steps: {
     split: {

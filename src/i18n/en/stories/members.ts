@@ -7,6 +7,7 @@ export const chapterCaptions = {
     slow: 'Too slow',
     wait: 'When to wait',
     early: 'The 2015 bug',
+    fixed: 'The fix',
   },
   steps: {
     'jump-ask': {
@@ -70,16 +71,16 @@ export const chapterCaptions = {
       ask: 'Ask why changes go one at a time. Majorities are guaranteed to overlap only if the configurations differ by one server.',
     },
     'early-add': {
-      say: 'Why must a new leader commit first? With that rule off, {leader} starts adding {fresh} to a cluster of {count}, but a partition cuts them both off.',
+      say: 'Why must a new leader commit first? Turn that rule off. {leader} starts adding {fresh} to a cluster of {count}, but a partition cuts them both off.',
     },
     'early-next': {
       say: 'The other servers never saw that change, so they elect {leader} under the old configuration.',
     },
     'early-remove': {
-      say: '{leader} removes {gone} right away, before committing anything from its own term. The rule would have made it wait.',
+      say: 'The partition shifts, and {leader} removes {gone} before its own no-op has committed. This is the change that the rule would have stopped.',
     },
     'early-commit': {
-      say: 'The partition shifts. Without waiting, {leader} commits a change of its own. With {gone} removed, {count} of {of} servers are enough.',
+      say: 'With {gone} removed, {count} of {of} servers are a majority, so the change commits.',
       ask: 'This algorithm was published in 2014 and corrected in 2015. Have the class find the two majorities. One is S2 and S3, and the other is S1, S4, and S5.',
     },
     'early-back': {
@@ -89,7 +90,14 @@ export const chapterCaptions = {
       say: '{leader} overwrites a committed entry. This bug was in the published algorithm for about a year before anyone noticed.',
     },
     'early-rule': {
-      say: 'The fix prevents this overwrite. {other} must first commit its no-op on {need} of the old {count} servers, so {swing} would have it and never vote for {leader}.',
+      say: '{other} deletes its copy too, so the committed entry is lost. The rule that prevents this was added in 2015.',
+    },
+    'fixed-waits': {
+      say: 'With the rule on, {actor} must first commit its no-op under the old configuration. Its side of the partition is too small, so the change waits.',
+      ask: 'Ask what would happen if S4 had the no-op too. It would commit, and S4 would never vote for S1.',
+    },
+    'fixed-safe': {
+      say: '{leader} still wins, and it overwrites {actor}’s entry. But that entry never committed, so this time nothing is lost.',
     },
   },
 };

@@ -25,7 +25,7 @@ export const chapterCaptions = {
       say: 'A majority has promised, and none of them had accepted a value before. So in the **accept** phase, {asks} is free to propose x=5.',
     },
     chosen: {
-      say: 'When a majority has replied, the proposer knows that the value is **chosen**. Once a majority had accepted it, nothing could change it.',
+      say: 'A value is **chosen** once a majority has accepted it, and then it can never change. The proposer finds out by counting their replies.',
     },
     crash: {
       say: 'This time every server accepts x=5, but {dead} crashes before it can count the replies. Nobody knows that the value is chosen.',
@@ -49,7 +49,7 @@ export const chapterCaptions = {
       say: 'Two proposers can keep preempting each other with higher ballots. They’re up to {number}, and still nothing is chosen. It’s safe, but stuck.',
     },
     patience: {
-      say: 'Now rerun that duel, but a preempted proposer waits a random time, like a Raft candidate. {winner} finishes its round while the other one waits.',
+      say: 'Now rerun that duel with random waits, as in Raft. {winner} finishes a round while its rival waits, so a value is finally chosen.',
       ask: 'Ask where they’ve seen this fix before. Think of two people meeting in a doorway, or two candidates in Raft.',
     },
     leader: {

@@ -2,8 +2,8 @@ export const chapterCaptions = {
   tryIt: 'Under “Rules”, turn on the conflict hint. How many requests does each follower reject now?',
   parts: {
     diverged: 'Inconsistent logs',
-    repair: 'Repaired',
-    commit: 'Committed',
+    repair: 'Repairing them',
+    commit: 'Committing',
   },
   steps: {
     logs: {

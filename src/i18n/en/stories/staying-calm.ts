@@ -21,7 +21,7 @@ export const chapterCaptions = {
       say: '{actor} reconnects and asks for votes in term {actorTerm}. It can’t win, because its log is missing a committed entry.',
     },
     deposed: {
-      say: 'When it reconnects, its higher term forces {actor} to step down. A healthy cluster is left without a leader and has to hold an election.',
+      say: 'It reconnects with an even higher term, which forces {actor} to step down. A healthy cluster is left without a leader.',
       ask: 'Ask which server did something wrong. None did, because they all followed the rules.',
     },
     again: {
@@ -31,9 +31,11 @@ export const chapterCaptions = {
     ask: {
       say: 'Now try that again with **PreVote**. A server first asks whether it could win. Asking doesn’t raise its term, so {actor} stays in term {actorTerm}.',
     },
-    would: { say: '{actor} reconnects and asks again whether the others would vote for it.' },
+    would: {
+      say: '{actor} keeps asking in vain until the network heals. Then it asks once more whether the others would vote for it.',
+    },
     refuse: {
-      say: 'When {away} reconnects and asks again, {actor} says no, because it’s still hearing from the leader. The others will say the same.',
+      say: '{actor} says no, because it’s still hearing from the leader. The others will say the same.',
     },
     calm: {
       say: 'So {actor} never starts an election, and the next heartbeat makes it a follower again. The leader is never disturbed.',

@@ -14,7 +14,7 @@ export const chapterCaptions = {
       ask: 'Ask who has seen this at work. For example, an order, a payment, and a shipment must all happen, or none of them.',
     },
     ask: {
-      say: '{asks} is the **coordinator**. In the first phase, called prepare, it asks every participant whether it can commit.',
+      say: 'In **two-phase commit**, {asks} is the **coordinator**. In the first phase, called prepare, it asks every participant whether it can commit.',
     },
     promise: {
       say: '{first} can, so it locks x, records that on disk, and votes yes. From now on, it has to wait for the coordinator’s decision.',

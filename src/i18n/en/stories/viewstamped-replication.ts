@@ -44,7 +44,7 @@ export const chapterCaptions = {
       ask: 'Ask which server still has x=5. None does, and they can’t even agree to start over.',
     },
     'like-raft': {
-      say: 'Each server is waiting for another to send it the state, so they’ll wait forever. Raft’s servers would have recovered from their disks.',
+      say: 'Each server waits for another, forever. To survive this, they’d need to keep their state on disk, as Raft’s servers do.',
     },
   },
 } satisfies ChapterCaptions;

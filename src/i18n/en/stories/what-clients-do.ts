@@ -26,14 +26,14 @@ export const chapterCaptions = {
       ask: 'Ask who has to remember the numbers, and for how long.',
     },
     once: {
-      say: 'The state machine has seen that number, so it skips the retry. Kafka’s producers work this way, for as long as the cluster remembers them.',
+      say: 'The state machine has seen that number, so it skips the retry. Kafka handles a producer’s retries the same way.',
     },
     if: {
       say: 'Another fix is a **conditional write**, which sets the count to {after} only if it’s still {before}. It succeeds, but again the reply gets lost.',
       ask: 'Ask for examples of commands that are safe to repeat and commands that aren’t.',
     },
     refused: {
-      say: 'The retry commits, but it fails because the first try worked, so nobody pays twice. etcd and ZooKeeper both offer writes like this.',
+      say: 'The retry commits, but its condition fails, so nobody pays twice. The client can then read the count to learn that its first try worked.',
     },
     outside: {
       say: 'All {all} servers applied the first try, so the state machine mustn’t move real money. Have one server call the bank, with a unique ID.',

@@ -9,7 +9,7 @@ export const chapterCaptions = {
   },
   steps: {
     'passed-on': {
-      say: 'ZooKeeper lets you send a write to any of its servers. {asked} forwards this one to the leader, {leader}.',
+      say: '**Zab** is ZooKeeper’s protocol. You can send a write to any server, and {asked} forwards this one to the leader, {leader}.',
       ask: 'Ask whether the client’s reply comes from the leader, S5, or from the server it contacted, S2. It comes from S2.',
     },
     proposed: {
@@ -35,7 +35,7 @@ export const chapterCaptions = {
       say: '{leader} wins and, in the discovery phase, proposes epoch {epoch}. Servers that accept it ignore older epochs, in case the old leader is still around.',
     },
     share: {
-      say: '{leader}’s epoch can’t begin until a majority has its history. In the synchronization phase, it sends {missed} what it’s missing, which is x=5.',
+      say: 'In the synchronization phase, {leader} sends each follower the history that it’s missing. For {missed}, that’s x=5.',
     },
     history: { say: '{missed} now has x=5, so its history matches the leader’s.' },
     alone: {

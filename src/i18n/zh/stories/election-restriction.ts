@@ -40,7 +40,7 @@ export const chapterCaptions: typeof en = {
       say: '{actor} 的日志也以任期 {lastTerm} 结尾，但更长。末尾任期相同时，长的日志较新，所以 {actor} 拒绝投票。',
     },
     newer: {
-      say: '{actor} 的日志末尾任期更大。任期比长度更重要，所以 {actor} 也拒绝投票。',
+      say: '{actor} 的日志末尾任期比候选人的大。比较时先看任期，再看长度，所以 {actor} 也拒绝投票。',
       predict: { question: '{next} 的日志也比候选人的长。它会投赞成票吗？', options: ['会', '不会'], right: 0 },
     },
     older: { say: '会。{actor} 的日志虽然更长，末尾却停在任期 {ownTerm}。日志再长，也可能满是从未提交的条目。' },

@@ -6,7 +6,7 @@ export const chapterCaptions: typeof en = {
     split: '三个组',
     spread: '分散领导者',
     crash: '一次宕机',
-    back: '追赶日志',
+    back: '重启',
   },
   steps: {
     split: {
@@ -27,7 +27,7 @@ export const chapterCaptions: typeof en = {
     },
     on: { say: 'α 的领导者还在，多数派也在，所以写入照常提交。' },
     wait: { say: '只有 β 需要选举。{actor} 在这个组里超时，成为候选人。' },
-    won: { say: '只有 β 需要选举，{leader} 当选。要是所有的组都由宕机的那台机器领导，它们就会全部停下。' },
+    won: { say: '只有 β 需要选举，{leader} 当选。要是所有的组都由宕机的那台机器领导，它们就都得停下来重新选举。' },
     back: { say: '{back} 重启了，在每个组里都是跟随者。' },
     same: {
       say: '{back} 回来后在每个组里都是跟随者。CockroachDB 和 TiKV 都运行着成千上万个这样的组。',

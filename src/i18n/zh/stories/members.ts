@@ -9,6 +9,7 @@ export const chapterCaptions: typeof en = {
     slow: '太慢了',
     wait: '变更何时必须等待',
     early: '2015 年发现的缺陷',
+    fixed: '修正之后',
   },
   steps: {
     'jump-ask': { say: '这个集群有{count}个成员，我们想同时加入 {fresh}。关闭一条规则，用一个条目就能办到。' },
@@ -59,9 +60,11 @@ export const chapterCaptions: typeof en = {
       say: '新领导者为什么要先提交一个条目？关闭这条规则试试。集群原有{count}个成员，{leader} 开始添加 {fresh}，可分区把它俩隔在了一边。',
     },
     'early-next': { say: '其他节点没见过这次变更，于是按旧配置选出了 {leader}。' },
-    'early-remove': { say: '{leader} 立即移除 {gone}，而它自己任期的条目还一个都没提交。有那条规则，它就得先等。' },
+    'early-remove': {
+      say: '分区的位置变了。{leader} 的空条目还没提交，它就开始移除 {gone}。那条规则要拦住的正是这次变更。',
+    },
     'early-commit': {
-      say: '分区的位置变了。{leader} 没有等待，就提交了自己的变更。移除 {gone} 之后，{of}个节点里有{count}个就够了。',
+      say: '移除 {gone} 之后，{of}个节点里有{count}个就是多数派，于是这次变更提交了。',
       ask: '2014 年发表，2015 年更正。请听众找出两个不相交的多数派：S2 和 S3，以及 S1、S4 和 S5。',
     },
     'early-back': {
@@ -69,7 +72,12 @@ export const chapterCaptions: typeof en = {
     },
     'early-lost': { say: '{leader} 覆盖了一个已提交的条目。这个缺陷在已发表的算法里藏了大约一年才被发现。' },
     'early-rule': {
-      say: '修正后就不会这样被覆盖了。{other} 得先让原来{count}个成员中的{need}个存下它的空条目，这样 {swing} 也会有它，就不会投给 {leader}。',
+      say: '{other} 也删除了自己那一份，已提交的条目彻底丢了。防止这种事的规则是在 2015 年补上的。',
     },
+    'fixed-waits': {
+      say: '打开规则后，{actor} 得先按旧配置提交自己的空条目。它这一侧凑不齐多数派，变更就只能等着。',
+      ask: '问听众：如果 S4 也存下了这个空条目呢？它就能提交，而且 S4 不会再投给 S1。',
+    },
+    'fixed-safe': { say: '{leader} 照样当选，并覆盖了 {actor} 的空条目。但那个条目从未提交，所以这一次什么也没丢。' },
   },
 };

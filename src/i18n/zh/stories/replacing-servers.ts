@@ -9,7 +9,7 @@ export const chapterCaptions: typeof en = {
   },
   steps: {
     dead: {
-      say: '{dead} 彻底坏了，不过{count}个成员还有{need}个在运行，仍是多数派。该先加入新节点，还是先移除它？',
+      say: '{dead} 彻底坏了，不过{count}个成员还有{need}个在运行，仍是多数派。该先加入新节点，还是先移除 {dead}？',
       ask: '请听众表决：先加入还是先移除？多数人想先加入。',
     },
     added: { say: '假设先加入 {fresh}。坏掉的节点仍然算作成员，所以现在{count}个成员里要有{need}个才是多数派。' },

@@ -18,7 +18,7 @@ export const chapterCaptions: typeof en = {
     },
     back: { say: '网络恢复，{actor} 在任期 {actorTerm} 请求投票。它选不上，因为日志里缺少已提交的条目。' },
     deposed: {
-      say: '它一连上，更高的任期就逼得 {actor} 退位。好好的集群没有了领导者，只能重新选举。',
+      say: '它重新连上时任期又高了，逼得 {actor} 退位。好好的集群没有了领导者，只能重新选举。',
       ask: '问听众：这里谁做错了？谁也没错，每个节点都守规则。',
     },
     again: {
@@ -26,11 +26,11 @@ export const chapterCaptions: typeof en = {
       tryIt: '在“规则”中打开 PreVote，往下运行，过一阵再恢复网络。有什么不同？',
     },
     ask: {
-      say: '启用 **PreVote**（预投票）再来一次。节点参选前先问自己能不能选上，询问不增加任期，所以 {actor} 仍在任期 {actorTerm}。',
+      say: '启用 **PreVote**（预投票）再来一次。节点参选前，先问别的节点会不会投给自己。询问不增加任期，所以 {actor} 仍在任期 {actorTerm}。',
     },
-    would: { say: '网络恢复，{actor} 再问一遍：你们会投给我吗？' },
+    would: { say: '{actor} 一遍遍地问，直到网络恢复，大家才收到它的询问：你们会投给我吗？' },
     refuse: {
-      say: '{away} 重新连上后又问了一遍。{actor} 一直收得到领导者的心跳，所以拒绝了它，其他节点也会这样回答。',
+      say: '{actor} 一直收得到领导者的心跳，所以拒绝了它，其他节点也会这样回答。',
     },
     calm: {
       say: '于是 {actor} 根本不会发起选举，下一次心跳就让它变回跟随者。领导者自始至终没有受到打扰。',

@@ -9,7 +9,7 @@ export const chapterCaptions: typeof en = {
   },
   steps: {
     'passed-on': {
-      say: '在 ZooKeeper 里，写入发给哪个节点都行。{asked} 把这次写入转交给领导者 {leader}。',
+      say: '**ZAB** 是 ZooKeeper 的协议。写入发给哪个节点都行，{asked} 把这次写入转交给领导者 {leader}。',
       ask: '问听众：谁来回复客户端？是领导者 S5，还是接到请求的 S2？答案是 S2。',
     },
     proposed: {
@@ -31,7 +31,7 @@ export const chapterCaptions: typeof en = {
       say: '{leader} 当选了，但旧领导者说不定还在。所以在发现（discovery）阶段，它先提出纪元 {epoch}，接受的节点不再理会更早的纪元。',
     },
     share: {
-      say: '多数派有了 {leader} 的历史，它的纪元才算开始。所以在同步（synchronization）阶段，它把 {missed} 缺的 x=5 发过去。',
+      say: '在同步（synchronization）阶段，{leader} 把各个跟随者缺的那段历史发过去。{missed} 缺的是 x=5。',
     },
     history: { say: '{missed} 补上了漏掉的 x=5，历史和领导者的一致了。' },
     alone: {
