@@ -231,6 +231,7 @@ export const chapter: Chapter = {
             at.holders(3, 2).join() === '2,3',
         }),
         defineStep('early-lost', on.rule('truncateConflict', 3), 'D§4.1', {
+          aside: true,
           about: { servers: [1, 3] },
           holds: (at) => at.log(3).join() === '1,1,3' && (at.transition.before?.commitIndex ?? 0) === 3,
         }),
@@ -239,8 +240,6 @@ export const chapter: Chapter = {
           on.condition(({ hosts }) => hosts.every(({ server }) => server.log.term === 3)),
           'D§4.1',
           {
-            aside: true,
-            facts: () => ({ other: fact.servers(2) }),
             about: { servers: [1, 2] },
             holds: (at) => at.ids.every((id) => voters(at, id).length === 5) && isOff(at, 'configBeforeNoop'),
           },

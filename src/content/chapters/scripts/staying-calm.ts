@@ -189,9 +189,11 @@ export const chapter: Chapter = {
             at.server(1).transfer?.to === 3 && at.isPartitioned(1, 3) && at.flights('TimeoutNow').length === 0,
         }),
         defineStep('abandon', on.rule('abandonTransfer', 1), 'D§3.10', {
-          about: { servers: [1] },
+          facts: () => ({ heir: fact.servers(3) }),
+          about: { servers: [1, 3] },
           shows: ['verdicts'],
-          holds: (at) => at.server(1).transfer === null && at.server(1).role === 'leader' && at.isPartitioned(1, 3),
+          holds: (at) =>
+            at.server(1).transfer === null && `${at.leaders} ${at.candidates}` === '1 3' && at.isPartitioned(1, 3),
         }),
       ],
     },

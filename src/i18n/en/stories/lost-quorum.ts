@@ -31,7 +31,7 @@ export const chapterCaptions = {
       ask: 'Ask what the operators must tell their users now. Some acknowledged writes are gone.',
     },
     grown: {
-      say: 'Then you add empty machines, which take over the names {names}. Restoring a backup works the same way, but loses every write since.',
+      say: 'Then you add empty machines, which take the names {names}. Restoring a backup works the same way, but loses every write since the backup.',
     },
     never: {
       say: 'The new machines are working. If the original ones ever turn up, keep them off, or they’d form a second cluster under the same names.',

@@ -84,13 +84,13 @@ export const chapterCaptions = {
       ask: 'This algorithm was published in 2014 and corrected in 2015. Have the class find the two majorities. One is S2 and S3, and the other is S1, S4, and S5.',
     },
     'early-back': {
-      say: 'But {leader} never heard that it was removed. It wins under its own configuration of {all}, and none of its voters has the committed entry.',
+      say: 'But {leader} never heard that it was removed. It wins a new term under its configuration of {all}, and none of its voters has the committed entry.',
     },
     'early-lost': {
-      say: '{leader} overwrites a committed entry. This bug was in the published algorithm for about a year before anyone noticed.',
+      say: 'The network heals, and {leader} starts to overwrite the committed entries.',
     },
     'early-rule': {
-      say: '{other} deletes its copy too, so the committed entry is lost. The rule that prevents this was added in 2015.',
+      say: 'With the partition gone, {leader} overwrites every copy, so committed entries are lost. This bug was in the published algorithm for about a year.',
     },
     'fixed-waits': {
       say: 'With the rule on, {actor} must first commit its no-op under the old configuration. Its side of the partition is too small, so the change waits.',

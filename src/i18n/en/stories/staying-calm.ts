@@ -69,7 +69,7 @@ export const chapterCaptions = {
     },
     lose: { say: 'What if {heir} can’t be reached? The leader waits for it, and meanwhile no client can write.' },
     abandon: {
-      say: 'After an election timeout, {leader} abandons the transfer and accepts writes again. It never stopped being the leader.',
+      say: 'After an election timeout, {leader} abandons the transfer and accepts writes again. {heir} is still cut off, so its own election goes nowhere.',
       ask: 'Ask why S1 can just continue. It never stepped down.',
     },
     wanted: {

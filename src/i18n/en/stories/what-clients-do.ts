@@ -36,7 +36,7 @@ export const chapterCaptions = {
       say: 'The retry commits, but its condition fails, so nobody pays twice. The client can then read the count to learn that its first try worked.',
     },
     outside: {
-      say: 'All {all} servers applied the first try, so the state machine mustn’t move real money. Have one server call the bank, with a unique ID.',
+      say: 'All {all} servers applied the payment, so they mustn’t move real money. Have just one call the bank, with an ID that lets it spot repeats.',
     },
   },
 };

@@ -199,7 +199,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   entries,
   index: (index) => `索引 ${index}`,
   you: '你',
-  notices: { newExample: '换个例子', byTheRules: '按 Raft 的规则再来一遍' },
+  notices: { newExample: '另一个例子', byTheRules: '按 Raft 的规则再来一遍' },
   lost: '已提交，却丢了',
   deletedCopy: '已提交，却被删了',
   veil: {

@@ -21,12 +21,14 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：领导者直接回复，会出什么错？它可能已经不是领导者了。',
     },
     'log-append': { say: '{leader} 把这次读取追加到日志。它什么也不改，每个跟随者却都得存一份。' },
-    'log-done': { say: '被取代的领导者提交不了这个条目，所以绝不会读到旧值。代价是每读一次，每个节点都要写一次磁盘。' },
+    'log-done': {
+      say: '领导者要是已被取代，就提交不了这个条目，所以绝不会读到旧值。代价是每读一次，每个节点都要写一次磁盘。',
+    },
     'index-note': {
       say: '**ReadIndex** 不用写日志。{leader} 记下自己的 commitIndex，再发一轮心跳，确认自己仍是领导者。',
     },
     'index-yes': {
-      say: '多数派确认了，{leader} 等状态机应用到记下的索引，再回复。Consul 的 consistent 模式就是这样读的。',
+      say: '多数派确认了，{leader} 先把日志应用到记下的索引，再回复。Consul 的 consistent 模式就是这样读的。',
       ask: '问听众：ReadIndex 省了什么？省了日志和磁盘，没有省往返。',
     },
     lease: {

@@ -62,7 +62,7 @@ export const chapterCaptions: typeof en = {
     },
     lose: { say: '要是联系不上 {heir} 呢？领导者只好等着，这期间客户端都无法写入。' },
     abandon: {
-      say: '过了一个选举超时，{leader} 放弃移交，重新接受写入。它一直都是领导者。',
+      say: '过了一个选举超时，{leader} 放弃移交，重新接受写入。{heir} 仍被隔开，自己发起选举也选不上。',
       ask: '问听众：S1 为什么可以照常继续？因为它从未退位。',
     },
     wanted: {
