@@ -152,11 +152,14 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
     const last = pieces[(next < 0 ? pieces.length : next) - 1].to;
     // Serial numbers are compared within one log, so they all go on the row that the step is about.
-    const compared = scene.subject.serials ? scene.subject.servers : undefined;
-    if (compared ? !compared.includes(id) : isNamedAbove(scene, table, id, from, last, termNumber)) return [cell];
+    const { serials, servers = [] } = scene.subject;
+    const isCompared = serials && scene.hasSerialsAbove() && entry.command.type === 'client' && servers.length > 0;
+    if (isCompared ? !servers.includes(id) : isNamedAbove(scene, table, id, from, last, termNumber)) return [cell];
     // The label of the server above may reach into the first column, so a repeated term starts only where it's needed.
     const needing =
-      i === 0 && !compared ? pieces.find(({ to }) => !isNamedAbove(scene, table, id, from, to, termNumber)) : undefined;
+      i === 0 && !isCompared
+        ? pieces.find(({ to }) => !isNamedAbove(scene, table, id, from, to, termNumber))
+        : undefined;
     const start = needing?.from ?? from;
     const run = scene.columns.width(start, last);
     const font = scene.view.subject !== undefined && table.gap >= 3.5 * sizes.line ? sizes.cause : sizes.note;

@@ -250,7 +250,7 @@ export class StageInstant {
   }
 
   /** Whether serial numbers go above the cells, where the indexes leave room for them, instead of after each command. */
-  private hasSerialsAbove(): boolean {
+  hasSerialsAbove(): boolean {
     return !this.shows('keys') && this.shows('indexes');
   }
 
