@@ -19,7 +19,7 @@ export const STEP_COUNTS: Readonly<Record<string, { readonly steps: number }>> =
   'leader-crashes': { steps: 29 },
   reads: { steps: 27 },
   snapshots: { steps: 17 },
-  members: { steps: 27 },
+  members: { steps: 28 },
   'staying-calm': { steps: 24 },
   'many-groups': { steps: 11 },
   'where-raft-stands': { steps: 15 },

@@ -54,7 +54,7 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
   ['snapshots', 'grow full take last own on down restart applied behind send install known usual tail stays late'],
   [
     'members',
-    'jump-ask jump-entry jump-old jump-both jump-told joint-learn joint-begin joint-half joint-commit joint-leave joint-lead one-learn one-entry one-commit slow-round slow wait-early wait-second early-add early-next early-remove early-commit early-back early-lost early-rule fixed-waits fixed-safe',
+    'jump-ask jump-entry jump-old jump-both jump-told joint-learn joint-begin joint-half joint-commit joint-leave joint-lead one-learn one-entry one-commit slow-round slow wait-early wait-second early-add early-next early-remove early-commit early-back early-lost early-rule fixed-waits fixed-back fixed-safe',
   ],
   [
     'staying-calm',

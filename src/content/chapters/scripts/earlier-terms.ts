@@ -46,7 +46,7 @@ export const chapter: Chapter = {
         }),
         defineStep('c', on.elected(1), '§5.4.2, Figure 8', {
           part: 'c',
-          facts: () => ({ dead: fact.servers(5), old: fact.number(2) }),
+          facts: () => ({ dead: fact.servers(5), old: fact.number(2), taken: fact.number(3) }),
           about: { servers: [1, 5], cells: [logCells([1], 2)] },
           holds: (at) => at.server(1).currentTerm === 4 && at.log(1)[1] === 2,
         }),
@@ -73,7 +73,7 @@ export const chapter: Chapter = {
         }),
         defineStep('d', on.elected(5), '§5.4.1, §5.4.2', {
           part: 'd',
-          facts: (at) => ({ own: fact.number(at.log(5)[1]) }),
+          facts: () => ({ taken: fact.number(4) }),
           about: { servers: [5], cells: [logCells([2, 3, 5], 2)] },
           holds: (at) => at.server(5).currentTerm === 5 && at.log(5)[1] === 3 && at.log(3)[1] === 2,
         }),

@@ -187,7 +187,8 @@ export const chapter: Chapter = {
           holds: (at) => at.server(1).commitIndex === 0 && at.log(1).join() === '1' && voters(at, 1).length === 4,
         }),
         defineStep('wait-second', on.rule('refuseSecondChange', 1), 'D§4.1', {
-          about: { servers: [1], cells: [logCells([1], 2)] },
+          facts: () => ({ gone: fact.servers(4), fresh: fact.servers(5) }),
+          about: { servers: [1, 4, 5], cells: [logCells([1], 2)] },
           shows: ['verdicts'],
           holds: (at) => at.server(1).configurationIndex > at.server(1).commitIndex && voters(at, 1).join() === '1,2,3',
         }),
@@ -254,6 +255,10 @@ export const chapter: Chapter = {
           about: { servers: [2], cells: [logCells([2], 2)] },
           shows: ['verdicts'],
           holds: (at) => at.log(2).join() === '1,2' && at.server(2).commitIndex < 2 && voters(at, 2).length === 4,
+        }),
+        defineStep('fixed-back', on.elected(1), 'D§4.1', {
+          about: { servers: [1] },
+          holds: (at) => votes(at, 1).join() === '1,4,5' && at.server(2).commitIndex < 2,
         }),
         defineStep('fixed-safe', on.rule('truncateConflict', 2), 'D§4.1', {
           tryAt: 'one-commit',

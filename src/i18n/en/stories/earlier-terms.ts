@@ -24,7 +24,7 @@ export const chapterCaptions = {
     },
     'b-crash': { say: '{dead} crashes too, before it can replicate its entry.' },
     c: {
-      say: '(c) With {dead} down, {leader} comes back and wins term {leaderTerm} on its second try. It still has its entry from term {old}.',
+      say: '(c) With {dead} down, {leader} comes back. It loses term {taken}, whose votes are already cast, but wins term {leaderTerm}. It still has its entry from term {old}.',
     },
     'c-copy': {
       say: '{leader} goes on replicating that old entry, and now a majority stores it.',
@@ -40,7 +40,7 @@ export const chapterCaptions = {
       ask: 'Before you continue, have everyone decide whether the entry is safe.',
     },
     d: {
-      say: '(d) It can. {leader} returns and wins on its second try, because its log ends in term {own} and no voter’s log ends in a later one.',
+      say: '(d) It can. {leader} loses term {taken}, whose votes are already cast. But it wins term {leaderTerm}, because no voter’s log ends in a later term than its own.',
       ask: 'Ask which vote made this possible. That vote was correct, because a log with a later last term is more up-to-date.',
     },
     'd-gone': { say: '{actor} has to match the new leader’s log, so it deletes its entry from term {old}.' },

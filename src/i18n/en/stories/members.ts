@@ -67,7 +67,7 @@ export const chapterCaptions = {
       say: 'Sometimes a change has to wait. {leader} was just elected, and it refuses any change until it has committed an entry from its own term.',
     },
     'wait-second': {
-      say: 'It also refuses a second change while the first is uncommitted. After both changes, the old and new majorities might not overlap.',
+      say: 'Later, {leader} starts removing {gone}. Until that commits, it refuses to add {fresh}, since changes that pile up can create disjoint majorities.',
       ask: 'Ask why changes go one at a time. Majorities are guaranteed to overlap only if the configurations differ by one server.',
     },
     'early-add': {
@@ -96,8 +96,9 @@ export const chapterCaptions = {
       say: 'With the rule on, {actor} must first commit its no-op under the old configuration. Its side of the partition is too small, so the change waits.',
       ask: 'Ask what would happen if S4 had the no-op too. It would commit, and S4 would never vote for S1.',
     },
+    'fixed-back': { say: 'As before, {leader} wins a new term on the other side.' },
     'fixed-safe': {
-      say: '{leader} still wins, and it overwrites {actor}’s entry. But that entry never committed, so this time nothing is lost.',
+      say: 'After the network heals, {leader} overwrites {actor}’s entry. But that entry never committed, so this time nothing is lost.',
     },
   },
 };

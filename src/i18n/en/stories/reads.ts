@@ -99,7 +99,7 @@ export const chapterCaptions = {
       ask: 'Ask whether anybody would notice this in production. They rarely would, which is what makes it dangerous.',
     },
     'off-consul': {
-      say: 'The network heals too late, because the old leader has already returned a stale value. Consul’s “default” mode briefly risks this.',
+      say: 'The network heals, and the old leader will soon step down, but it has already returned a stale value. Consul’s “default” mode risks this.',
     },
   },
 };

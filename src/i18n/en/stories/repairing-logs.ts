@@ -39,7 +39,7 @@ export const chapterCaptions = {
       say: '{actor} was only behind, so it has nothing to delete. Once the logs agree at entry {prev}, the other {count} arrive in one request.',
     },
     f: {
-      say: '{actor} agrees with the leader only through entry {kept}, so the leader’s entries replace all {lost} after that, which no other server had.',
+      say: '{actor} agreed with the leader only through entry {kept}, so the leader’s entries replace all {lost} after that, which no other server had.',
     },
     met: {
       say: 'Every log now matches the leader’s through entry {match}, though {longer} still have their extra entries.',

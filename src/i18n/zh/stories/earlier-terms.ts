@@ -25,7 +25,7 @@ export const chapterCaptions: typeof en = {
     },
     'b-crash': { say: '{dead} 还没来得及复制这个条目，也宕机了。' },
     c: {
-      say: '(c) {dead} 宕机后，{leader} 回来了，先落选一次，然后在任期 {leaderTerm} 当选。任期 {old} 的条目还在它的日志里。',
+      say: '(c) {dead} 宕机后，{leader} 回来了。任期 {taken} 的票已经投完，它先落选，到任期 {leaderTerm} 才当选。任期 {old} 的条目还在它的日志里。',
     },
     'c-copy': {
       say: '{leader} 接着复制这个旧条目，现在多数派都存下了它。',
@@ -39,7 +39,7 @@ export const chapterCaptions: typeof en = {
       ask: '请每个人在这里选定答案：这个条目安全了吗？然后再继续。',
     },
     d: {
-      say: '(d) 能。{leader} 回来后先落选一次，再选就赢了，因为它的日志以任期 {own} 结尾，投票者的都不比它新。',
+      say: '(d) 能。任期 {taken} 的票已经投完，{leader} 先落选一次。但它赢得了任期 {leaderTerm}，因为投票者的日志末尾，任期都不比它的大。',
       ask: '问听众：是哪一票造成的？那一票没有投错：最后一个条目的任期大的较新。',
     },
     'd-gone': { say: '{actor} 只能以新领导者的日志为准，于是删除了任期 {old} 的条目。' },

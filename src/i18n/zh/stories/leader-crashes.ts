@@ -60,7 +60,7 @@ export const chapterCaptions: typeof en = {
     },
     'committed-lead': { say: '{leader} 当选。没有这个条目的节点不可能当选，因为它在写入的任期内就到达了多数派。' },
     'committed-kept': { say: '写入照样是安全的。只有存有它的节点才可能当选，所以客户端得到的回复依然成立。' },
-    'answer-lost': { say: '最后一种：写入提交了，回复却在途中丢失。在客户端看来，这和第一种没有区别。' },
+    'answer-lost': { say: '最后一种情况只看领导者：写入提交了，回复却在途中丢失。在客户端看来，这和第一种没有区别。' },
     'answer-all': { say: '现在每个节点都应用了这次写入，只有客户端不知道。' },
     'answer-crash': { say: '现在 {dead} 宕机了，客户端没法再问同一个节点。' },
     'answer-retry': {

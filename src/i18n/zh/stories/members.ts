@@ -53,7 +53,7 @@ export const chapterCaptions: typeof en = {
     },
     'wait-early': { say: '有时变更必须等一等。{leader} 刚刚当选，在提交自己任期的条目之前，它拒绝任何变更。' },
     'wait-second': {
-      say: '上一次变更还没提交时，它也拒绝下一次。因为连续变更之后，新旧配置的多数派可能没有交集。',
+      say: '稍后，{leader} 开始移除 {gone}。这次变更提交之前，它拒绝添加 {fresh}，因为变更一旦叠加，就可能出现不相交的多数派。',
       ask: '问听众：为什么一次只做一项变更？成员只差一个时，多数派才一定相交。',
     },
     'early-add': {
@@ -78,6 +78,7 @@ export const chapterCaptions: typeof en = {
       say: '打开规则后，{actor} 得先按旧配置提交自己的空条目。它这一侧凑不齐多数派，变更就只能等着。',
       ask: '问听众：如果 S4 也存下了这个空条目呢？它就能提交，而且 S4 不会再投给 S1。',
     },
-    'fixed-safe': { say: '{leader} 照样当选，并覆盖了 {actor} 的空条目。但那个条目从未提交，所以这一次什么也没丢。' },
+    'fixed-back': { say: '和刚才一样，{leader} 在另一侧再次当选。' },
+    'fixed-safe': { say: '网络恢复后，{leader} 覆盖了 {actor} 的空条目。但那个条目从未提交，所以这一次什么也没丢。' },
   },
 };

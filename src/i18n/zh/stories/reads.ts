@@ -86,7 +86,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：在生产环境里能发现这种错误吗？很少能，麻烦就在这里。',
     },
     'off-consul': {
-      say: '网络恢复了，可旧领导者已经返回了旧值。Consul 的 default 模式在更换领导者时短暂地冒这个风险。',
+      say: '网络恢复了，旧领导者很快就会退位，可它已经返回了旧值。Consul 的 default 模式就有这种短暂的风险。',
     },
   },
 };
