@@ -10,6 +10,7 @@ import { boxAround, boxesOverlap, estimateTextWidth } from '../../picture/primit
 import { stagePicture } from '../../picture/stage/stage-picture';
 import { mainPathOf } from '../../steps/parts';
 import { stepToTakeOver } from '../../steps/step';
+import { stillOfStep } from '../../steps/step-stage';
 import {
   LAPTOP_STAGE,
   PHONE_STAGE,
@@ -127,7 +128,11 @@ test('a double vote turns red only when it has elected two leaders', async () =>
 });
 
 test('on a phone, the label of a log’s last entry keeps clear of the edge', async () => {
-  const { marks, viewBox } = await stillOfChapter('members', 'slow', {}, PHONE_STAGE);
+  const steps = await stepsOfChapter('members');
+  const [inRows, last] = steps.filter(({ id }) => id.startsWith('slow'));
+  const step = { ...last, picture: inRows.picture };
+  const { stage: texts } = await loadTexts('en');
+  const { marks, viewBox } = stagePicture(stillOfStep(step, [inRows, step]), null, { size: PHONE_STAGE, texts });
   const label = marks.find(({ key }) => key.startsWith('change committed'));
   if (label?.type !== 'text') return expect.fail('there is no label');
   expect(viewBox.x + viewBox.width - label.x - estimateTextWidth(label.text, label.font) / 2).toBeGreaterThan(6);

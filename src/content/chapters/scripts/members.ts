@@ -172,7 +172,9 @@ export const chapter: Chapter = {
         defineStep('slow', on.rule('giveUpCatchUp', 1), 'D§4.2.1', {
           facts: () => ({ slow: fact.servers(4), rounds: fact.number(10) }),
           about: { servers: [1, 4] },
+          stage: 'ring',
           shows: ['verdicts'],
+          without: ['logs'],
           holds: (at) => at.server(1).catchUp === null && voters(at, 1).join() === '1,2,3' && at.ids.length === 4,
         }),
       ],

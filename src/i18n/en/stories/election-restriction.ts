@@ -52,7 +52,7 @@ export const chapterCaptions = {
       say: 'It does. {actor}’s log is longer, but it ends back in term {ownTerm}. A long log can be full of entries that never committed.',
     },
     result: {
-      say: '{leader} wins with {votes} of {all} votes while {late}’s vote is still on its way. Its log only has to be as up-to-date as a majority’s.',
+      say: '{leader} wins with {votes} of {all} votes while {late}’s vote is still on its way. A winner’s log only has to be as up-to-date as a majority’s.',
     },
   },
 };

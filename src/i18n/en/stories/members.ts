@@ -61,7 +61,7 @@ export const chapterCaptions = {
       ask: 'Ask what would happen if S4 were already a voter. The majority would be larger, and one member could not keep up.',
     },
     slow: {
-      say: '{slow} stays close, but each of {rounds} rounds takes longer than an election timeout. A voter that slow could stall commits, so {leader} gives up.',
+      say: 'After {rounds} rounds, each longer than an election timeout, {leader} gives up on adding {slow}. A voter that slow could stall commits.',
     },
     'wait-early': {
       say: 'Sometimes a change has to wait. {leader} was just elected, and it refuses any change until it has committed an entry from its own term.',

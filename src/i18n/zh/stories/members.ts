@@ -49,7 +49,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：如果 S4 已经有投票权会怎样？多数派变大了，却多了一个跟不上的节点。',
     },
     slow: {
-      say: '{slow} 差得不多，但连续 {rounds} 轮，每轮都超过一个选举超时。它要是参与投票，可能拖慢提交，{leader} 只好放弃。',
+      say: '连续 {rounds} 轮，每轮都超过一个选举超时，{leader} 只好放弃添加 {slow}。这么慢的节点要是参与投票，可能拖慢提交。',
     },
     'wait-early': { say: '有时变更必须等一等。{leader} 刚刚当选，在提交自己任期的条目之前，它拒绝任何变更。' },
     'wait-second': {
