@@ -20,6 +20,9 @@ const known = (at: ClusterAtStep, id: ServerId, index: LogIndex) =>
 const votes = (at: ClusterAtStep, id: ServerId) => at.server(id).votesGranted.toSorted();
 const isOff = (at: ClusterAtStep, rule: string) => at.server(1).options.off.join() === rule;
 
+/** The dissertation has the bug, so the rule's source is the author's correction on the raft-dev list. */
+const BUG_REPORT = 'Ongaro on raft-dev (2015)';
+
 const { run: earlyRun } = earlyMembershipChangeScenario;
 /** The same events as in the bug, with every rule on. */
 const fixedRun = { ...earlyRun, config: { ...earlyRun.config, options: { ...earlyRun.config.options, off: [] } } };
@@ -182,7 +185,7 @@ export const chapter: Chapter = {
     {
       scenario: deferredMembershipChangesScenario,
       steps: [
-        defineStep('wait-early', on.rule('refuseEarlyChange', 1), 'D§4.1', {
+        defineStep('wait-early', on.rule('refuseEarlyChange', 1), BUG_REPORT, {
           part: 'wait',
           about: { servers: [1], cells: [logCells([1], 1)] },
           shows: ['verdicts'],
@@ -199,24 +202,24 @@ export const chapter: Chapter = {
     {
       scenario: earlyMembershipChangeScenario,
       steps: [
-        defineStep('early-add', on.append(2, 5), 'D§4.1', {
+        defineStep('early-add', on.append(2, 5), BUG_REPORT, {
           part: 'early',
           facts: (at) => ({ fresh: fact.servers(5), count: fact.count(voters(at, 2).length) }),
           about: { servers: [1, 5], cells: [logCells([1, 5], 2)] },
           holds: (at) =>
             isOff(at, 'configBeforeNoop') && voters(at, 1).length === 5 && at.holders(2, 1).join() === '1,5',
         }),
-        defineStep('early-next', on.elected(2), 'D§4.1', {
+        defineStep('early-next', on.elected(2), BUG_REPORT, {
           about: { servers: [2], claim: { type: 'members', of: [2], count: 'votes' } },
           holds: (at) => voters(at, 2).length === 4 && votes(at, 2).join() === '2,3,4' && at.log(2).join() === '1,2',
         }),
-        defineStep('early-remove', on.rule('changeMember', 2), 'D§4.1', {
+        defineStep('early-remove', on.rule('changeMember', 2), BUG_REPORT, {
           facts: () => ({ gone: fact.servers(1) }),
           about: { servers: [2, 1], cells: [logCells([2], 3)], claim: { type: 'members', of: [2] } },
           holds: (at) =>
             at.server(2).commitIndex < 2 && voters(at, 2).join() === '2,3,4' && isOff(at, 'configBeforeNoop'),
         }),
-        defineStep('early-commit', on.commit(3, 2), 'D§4.1', {
+        defineStep('early-commit', on.commit(3, 2), BUG_REPORT, {
           facts: (at) => ({
             gone: fact.servers(1),
             count: fact.count(known(at, 2, 3).length),
@@ -225,7 +228,7 @@ export const chapter: Chapter = {
           about: { servers: [2, 1], cells: [logCells([2, 3], 3)], claim: { type: 'members', of: [2], count: 3 } },
           holds: (at) => known(at, 2, 3).join() === '2,3' && at.server(2).commitIndex === 3,
         }),
-        defineStep('early-back', on.elected(1), 'D§4.1', {
+        defineStep('early-back', on.elected(1), BUG_REPORT, {
           about: { servers: [1], claim: { type: 'members', of: [1], count: 'votes' } },
           holds: (at) =>
             votes(at, 1).join() === '1,4,5' &&
@@ -233,7 +236,7 @@ export const chapter: Chapter = {
             at.log(1).join() === '1,1,3' &&
             at.holders(3, 2).join() === '2,3',
         }),
-        defineStep('early-lost', on.rule('truncateConflict', 3), 'D§4.1', {
+        defineStep('early-lost', on.rule('truncateConflict', 3), BUG_REPORT, {
           aside: true,
           about: { servers: [1, 3] },
           holds: (at) => at.log(3).join() === '1,1,3' && (at.transition.before?.commitIndex ?? 0) === 3,
@@ -241,7 +244,7 @@ export const chapter: Chapter = {
         defineStep(
           'early-rule',
           on.condition(({ hosts }) => hosts.every(({ server }) => server.log.term === 3)),
-          'D§4.1',
+          BUG_REPORT,
           {
             about: { servers: [1, 2] },
             holds: (at) => at.ids.every((id) => voters(at, id).length === 5) && isOff(at, 'configBeforeNoop'),
@@ -252,17 +255,17 @@ export const chapter: Chapter = {
     {
       scenario: { ...earlyMembershipChangeScenario, id: null, run: fixedRun },
       steps: [
-        defineStep('fixed-waits', on.rule('refuseEarlyChange', 2), 'D§4.1', {
+        defineStep('fixed-waits', on.rule('refuseEarlyChange', 2), BUG_REPORT, {
           part: 'fixed',
           about: { servers: [2], cells: [logCells([2], 2)] },
           shows: ['verdicts'],
           holds: (at) => at.log(2).join() === '1,2' && at.server(2).commitIndex < 2 && voters(at, 2).length === 4,
         }),
-        defineStep('fixed-back', on.elected(1), 'D§4.1', {
+        defineStep('fixed-back', on.elected(1), BUG_REPORT, {
           about: { servers: [1] },
           holds: (at) => votes(at, 1).join() === '1,4,5' && at.server(2).commitIndex < 2,
         }),
-        defineStep('fixed-safe', on.rule('truncateConflict', 2), 'D§4.1', {
+        defineStep('fixed-safe', on.rule('truncateConflict', 2), BUG_REPORT, {
           tryAt: 'one-commit',
           about: { servers: [1, 2] },
           holds: (at) =>
