@@ -54,5 +54,5 @@ test('a removed server stays removed, whatever it goes on to do', () => {
       .map((frame) => membershipStatusOf(frame.servers[id - 1], currentLeader(frame.servers), frame))
       .filter((status, i, all) => status !== all[i - 1]);
   expect(statusesOf(1)).toEqual(['voter', 'leaving', 'removed']);
-  expect(statusesOf(2)).toEqual(['voter', 'removed']);
+  expect(statusesOf(2)).toEqual(['voter', 'leaving', 'removed']);
 });

@@ -10,7 +10,7 @@ export type ShownConfiguration = ServerView['configuration'];
  * - voter: is in its own configuration, and no leader's configuration is known to have removed it
  * - learner: is catching up before it can vote, or hasn't heard yet that it can
  * - spare: is in neither its own configuration nor the leader's, and its log doesn't say that it was removed
- * - leaving: its own log removes it, but it's still the leader, or the cluster hasn't adopted the change
+ * - leaving: an entry removes it, but it's still the leader, or the change isn't adopted or committed yet
  * - removed: the leader's configuration or a committed one excludes it, whether or not it has that entry
  */
 export type MembershipStatus = 'voter' | 'learner' | 'spare' | 'leaving' | 'removed';
@@ -61,17 +61,25 @@ const isLeftOut = ({ id, configurationIndex }: ServerView, { servers }: Frame): 
   );
 };
 
+/** Whether this leader appended the entry that removes a server, and hasn't committed it yet. */
+function isRemoving({ log, term, commitIndex, configurationIndex }: ServerView, id: ServerId, frame: Frame): boolean {
+  const entry = configurationIndex > commitIndex ? entryAtIndex(log, configurationIndex) : null;
+  const before = entry?.term === term && configurationBefore(entry, frame.firstVoters);
+  return Boolean(before && isIn(before, id));
+}
+
 export function membershipStatusOf(view: ServerView, leader: ServerView | null, frame: Frame): MembershipStatus {
+  const removed = leader !== null && isRemoving(leader, view.id, frame) ? 'leaving' : 'removed';
   if (view.membership === 'voter') {
     if (leader === null)
       return isLeftOut(view, frame) && !hasUnadoptedChange(view, leader, frame) ? 'removed' : 'voter';
     if (leader.id === view.id || isIn(leader.configuration, view.id)) return 'voter';
     const isNews = leader.term >= view.term - 1 && leader.configurationIndex >= view.configurationIndex;
-    return (isNews || isLeftOut(view, frame)) && !hasUnadoptedChange(view, leader, frame) ? 'removed' : 'voter';
+    return (isNews || isLeftOut(view, frame)) && !hasUnadoptedChange(view, leader, frame) ? removed : 'voter';
   }
   if (view.role === 'leader' || hasUnadoptedChange(view, leader, frame)) return 'leaving';
   if (leader !== null && isIn(leader.configuration, view.id)) return view.role === 'follower' ? 'learner' : 'leaving';
-  return hasOwnRemoval(view, frame) ? 'removed' : view.role === 'follower' ? view.membership : 'leaving';
+  return hasOwnRemoval(view, frame) ? removed : view.role === 'follower' ? view.membership : 'leaving';
 }
 
 /**
