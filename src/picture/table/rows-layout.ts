@@ -228,7 +228,9 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       const rows = Math.abs(a.y - b.y) / pitch;
       const bend = lane * (0.3 + (0.36 * (rows - 1)) / Math.max(1, seating.length - 2) + (a.y < b.y ? 0.18 : 0));
       const control = { x: x - 2 * (r * 0.65 + bend), y: (a.y + b.y) / 2 };
-      return { a: toward(a, control, r + 3), control, b: toward(b, control, r + 4) };
+      // An upward path arrives from the side, so that its arrowhead misses the label below the disc.
+      const side = { x: control.x, y: Math.min(control.y, b.y + (x - control.x) / 2) };
+      return { a: toward(a, control, r + 3), control, b: toward(b, side, r + 4) };
     },
     wayOfClient(client, server, isRequest) {
       const seat = { x, y: rowOf(server) };
