@@ -27,7 +27,7 @@ export const chapterCaptions = {
       say: '(c) With {dead} down, {leader} comes back. It loses term {taken}, whose votes are already cast, but wins term {leaderTerm}. It still has its entry from term {old}.',
     },
     'c-copy': {
-      say: '{leader} goes on replicating that old entry, and now a majority stores it.',
+      say: 'Despite a new partition, {leader} replicates that old entry again, and now a majority stores it.',
       predict: { question: 'Is entry {entry} committed once the leader knows that?', options: ['Yes', 'No'], right: 1 },
     },
     'c-held': {

@@ -25,7 +25,7 @@ export const chapterCaptions = {
       say: 'This time the write reaches {leader}’s log. But {leader} is cut off, so no other server will get it.',
     },
     'alone-crash': {
-      say: 'The leader could also crash a moment later, while its own log has the only copy of the write.',
+      say: 'The leader could also be cut off and crash a moment later, while its own log has the only copy of the write.',
     },
     'alone-lead': { say: '{leader} wins without ever having seen the write.' },
     'alone-done': {
@@ -37,7 +37,7 @@ export const chapterCaptions = {
     },
     'some-store': { say: 'This time, a partition lets the write reach {holder} but no other follower.' },
     'some-crash': {
-      say: 'What if {dead} crashes when just one follower has the write? It may or may not survive, depending on which server commits next.',
+      say: 'What if a partition lets the write reach just one follower before {dead} crashes? It may survive, depending on who wins and commits next.',
       ask: 'Ask who could win here. Then take over and have a different server win and commit, which erases the entry.',
     },
     'some-lead': {

@@ -71,7 +71,7 @@ export const chapterCaptions = {
       ask: 'Ask why changes go one at a time. Majorities are guaranteed to overlap only if the configurations differ by one server.',
     },
     'early-add': {
-      say: 'Why must a new leader commit first? Turn that rule off. {leader} starts adding {fresh} to a cluster of {count}, but a partition cuts them both off.',
+      say: 'Why must a new leader commit first? Here that rule is off. {leader} starts adding {fresh} to a cluster of {count}, but a partition cuts both off.',
     },
     'early-next': {
       say: 'The other servers never saw that change, so they elect {leader} under the old configuration.',
@@ -93,7 +93,7 @@ export const chapterCaptions = {
       say: 'With the partition gone, {leader} overwrites every copy, so committed entries are lost. This bug was in the published algorithm for about a year.',
     },
     'fixed-waits': {
-      say: 'With the rule on, {actor} must first commit its no-op under the old configuration. Its side of the partition is too small, so the change waits.',
+      say: 'With the rule on, {actor} must first commit its no-op under the old configuration. It can’t reach a majority, so it rejects the change.',
       ask: 'Ask what would happen if S4 had the no-op too. It would commit, and S4 would never vote for S1.',
     },
     'fixed-back': { say: 'As before, {leader} wins a new term on the other side.' },

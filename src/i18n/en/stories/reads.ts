@@ -31,7 +31,7 @@ export const chapterCaptions = {
       ask: 'Ask what ReadIndex saves. It avoids the log entry and the disk writes, but not the round trip.',
     },
     lease: {
-      say: 'A **lease** skips even that round trip. After a heartbeat, followers refuse to vote for a while, so {leader} can answer on its own until then.',
+      say: 'A **lease** skips even that round trip. Followers won’t vote for a while after a heartbeat, and meanwhile {leader} can answer on its own.',
       tryIt:
         '{leader} is cut off. Under “Clock and disk”, set its clock speed to 0.1. Its lease will turn red if it outlasts the next election. Does it?',
       ask: 'Ask what a lease relies on. The clocks have to run at about the same speed, but they don’t have to show the same time.',
@@ -92,7 +92,7 @@ export const chapterCaptions = {
       ask: 'Ask how this helps the leader. It still handles a small request, but it doesn’t send any data.',
     },
     off: {
-      say: 'Why check at all? With the rule off, {old} assumes that it’s the leader and answers right away, though {leader} has replaced it.',
+      say: 'Why check at all? Without the check, {old} assumes that it’s the leader and answers right away, though {leader} has replaced it.',
     },
     'off-broken': {
       say: 'One client has written “tea”, yet another later reads “milk”. The value went back in time, so reads aren’t **linearizable**.',

@@ -32,14 +32,14 @@ export const chapterCaptions = {
       ask: 'Before each repair, ask where the two logs will match. S7 is the hardest one.',
     },
     e: {
-      say: 'The leader backs up until the logs agree. {actor}’s entries from index {conflict} on were from the wrong term, so the leader overwrites them.',
+      say: 'The leader backs up until the logs agree. From index {conflict} on, {actor}’s entries had the wrong term, so the leader overwrites them.',
       tryIt: 'Crash the leader before the last log is repaired. Does the next one have to start over?',
     },
     b: {
       say: '{actor} was only behind, so it has nothing to delete. Once the logs agree at entry {prev}, the other {count} arrive in one request.',
     },
     f: {
-      say: '{actor} agreed with the leader only through entry {kept}, so the leader’s entries replace all {lost} after that, which no other server had.',
+      say: '{actor} agreed with the leader only through entry {kept}. No other server had the {lost} entries after that, and the leader overwrites them all.',
     },
     met: {
       say: 'Every log now matches the leader’s through entry {match}, though {longer} still have their extra entries.',

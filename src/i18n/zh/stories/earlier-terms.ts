@@ -7,7 +7,7 @@ export const chapterCaptions: typeof en = {
     b: '(b) 任期 3',
     c: '(c) 任期 4',
     d: '(d) 任期 5：被覆盖',
-    committed: '(e) 或被提交',
+    committed: '(e) 另一种结局：提交',
     unsafe: '没有这条规则',
   },
   steps: {
@@ -28,7 +28,7 @@ export const chapterCaptions: typeof en = {
       say: '(c) {dead} 宕机后，{leader} 回来了。任期 {taken} 的票已经投完，它先落选，到任期 {leaderTerm} 才当选。任期 {old} 的条目还在它的日志里。',
     },
     'c-copy': {
-      say: '{leader} 接着复制这个旧条目，现在多数派都存下了它。',
+      say: '网络又分区了，但 {leader} 接着复制这个旧条目，现在多数派都存下了它。',
       predict: { question: '领导者得知以后，条目 {entry} 算提交吗？', options: ['算', '不算'], right: 1 },
     },
     'c-held': { say: '不算。按照**提交规则**，领导者只为当前任期的条目清点副本，而这个条目来自任期 {old}。' },
@@ -39,7 +39,7 @@ export const chapterCaptions: typeof en = {
       ask: '请每个人在这里选定答案：这个条目安全了吗？然后再继续。',
     },
     d: {
-      say: '(d) 能。任期 {taken} 的票已经投完，{leader} 先落选一次。但它赢得了任期 {leaderTerm}，因为投票者的日志末尾，任期都不比它的大。',
+      say: '(d) 能。任期 {taken} 的票已经投完，{leader} 先落选一次。但它赢得了任期 {leaderTerm}，因为比较最后一个条目的任期，它不输给任何投票者。',
       ask: '问听众：是哪一票造成的？那一票没有投错：最后一个条目的任期大的较新。',
     },
     'd-gone': { say: '{actor} 只能以新领导者的日志为准，于是删除了任期 {old} 的条目。' },

@@ -57,7 +57,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：为什么一次只做一项变更？成员只差一个时，多数派才一定相交。',
     },
     'early-add': {
-      say: '新领导者为什么要先提交一个条目？关闭这条规则试试。集群原有{count}个成员，{leader} 开始添加 {fresh}，可分区把它俩隔在了一边。',
+      say: '新领导者为什么要先提交一个条目？这里关闭了这条规则。集群原有{count}个成员，{leader} 开始添加 {fresh}，可分区把它俩隔在了一边。',
     },
     'early-next': { say: '其他节点没见过这次变更，于是按旧配置选出了 {leader}。' },
     'early-remove': {
@@ -72,10 +72,10 @@ export const chapterCaptions: typeof en = {
     },
     'early-lost': { say: '网络恢复，{leader} 开始覆盖已提交的条目。' },
     'early-rule': {
-      say: '分区消失后，{leader} 覆盖了所有副本，已提交的条目就这样丢了。这个缺陷在已发表的算法里藏了大约一年。',
+      say: '分区消失后，{leader} 在每个节点上覆盖了已提交的条目，它们就这样丢了。这个缺陷在已发表的算法里藏了大约一年。',
     },
     'fixed-waits': {
-      say: '打开规则后，{actor} 得先按旧配置提交自己的空条目。它这一侧凑不齐多数派，变更就只能等着。',
+      say: '打开规则后，{actor} 得先按旧配置提交自己的空条目。它这一侧凑不齐多数派，只好先拒绝这次变更。',
       ask: '问听众：如果 S4 也存下了这个空条目呢？它就能提交，而且 S4 不会再投给 S1。',
     },
     'fixed-back': { say: '和刚才一样，{leader} 在另一侧再次当选。' },
