@@ -33,6 +33,8 @@ const [oldConfig, newConfig] = card.halves;
 
 test.each([
   ['reads/index-yes', [card.stillLeader, `${card.ofAll(3, 5)}: ${card.majority(true)}`]],
+  ['reads/index-note', ['commitIndex = 3']],
+  ['reads/index-yes', ['lastApplied = 3']],
   ['reads/cut-few', [card.stillLeader, `${card.ofAll(2, 5)}: ${card.majority(false)}`]],
   ['reads/lease-over', [card.lease(null)]],
   ['reads/old', [card.clientResult('ok', 'milk')]],
@@ -43,6 +45,10 @@ test.each([
   ['members/joint-half', [oldConfig, card.ofAll(1, 3), card.majority(false)]],
   ['members/joint-half', [newConfig, card.ofAll(2, 3), card.majority(true)]],
   ['members/one-entry', [card.change.add([4])]],
+  ['members/slow-round', [card.round(10)]],
+  ['members/slow', ['slow']],
+  ['members/wait-second', ['leaving']],
+  ['members/early-commit', ['removed']],
   ['members/wait-second', [card.reason({ type: 'changeOpen' }, null)]],
   ['replacing-servers/fails', [card.running, `${card.ofAll(2, 4)}: ${card.majority(false)}`]],
   ['replacing-servers/strangers', [card.membersOf(2), 'S1 S2']],
@@ -130,7 +136,7 @@ test('a double vote turns red only when it has elected two leaders', async () =>
 test('on a phone, the label of a log’s last entry keeps clear of the edge', async () => {
   const steps = await stepsOfChapter('members');
   const [inRows, last] = steps.filter(({ id }) => id.startsWith('slow'));
-  const step = { ...last, picture: inRows.picture };
+  const step = { ...last, picture: inRows.picture, about: { ...last.about, catchUp: false } };
   const { stage: texts } = await loadTexts('en');
   const { marks, viewBox } = stagePicture(stillOfStep(step, [inRows, step]), null, { size: PHONE_STAGE, texts });
   const label = marks.find(({ key }) => key.startsWith('change committed'));

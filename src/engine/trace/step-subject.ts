@@ -61,6 +61,10 @@ export interface StepSubject {
   readonly untold?: readonly number[];
   /** Labels each server's bar with its commitIndex. */
   readonly commitIndex?: boolean;
+  /** Labels the leader with the two indexes that a ReadIndex read compares, for pictures without logs. */
+  readonly readIndex?: boolean;
+  /** Draws slow links, and labels each learner with its round of catching up. */
+  readonly catchUp?: boolean;
   /** Shows the leader's nextIndex for each follower. */
   readonly nextIndex?: boolean;
   /** Marks each index at which a follower has rejected the leader's request. */

@@ -167,14 +167,14 @@ export const chapter: Chapter = {
           {
             part: 'slow',
             facts: () => ({ slow: fact.servers(4) }),
-            about: { servers: [4] },
+            about: { servers: [4], catchUp: true },
             holds: (at) =>
               at.server(1).matchIndex[4] < (at.server(1).catchUp?.target ?? 0) && !voters(at, 1).includes(4),
           },
         ),
         defineStep('slow', on.rule('giveUpCatchUp', 1), 'D§4.2.1', {
           facts: () => ({ slow: fact.servers(4), rounds: fact.number(10) }),
-          about: { servers: [1, 4] },
+          about: { servers: [1, 4], catchUp: true },
           stage: 'ring',
           shows: ['verdicts'],
           without: ['logs'],

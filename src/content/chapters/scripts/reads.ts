@@ -36,7 +36,7 @@ const isCut = on.condition(({ network: { groups } }) => groups[0] !== groups[2])
 const isTwoSided = (at: ClusterAtStep) =>
   at.leaders.join() === '3,1' && at.isPartitioned(1, 3) && !at.isPartitioned(1, 2);
 const oldLeader = () => ({ old: fact.servers(1) });
-const IN_ROWS = { stage: 'logs', shows: ['logs'] } as const;
+const IN_ROWS = { stage: 'logs', shows: ['logs', 'indexes'] } as const;
 
 export const chapter: Chapter = {
   id: 'reads',
@@ -78,14 +78,14 @@ export const chapter: Chapter = {
         defineStep('index-note', on.rule('beginRead', 1), '§8; D§6.4', {
           part: 'index',
           pause: 'midway',
-          about: { servers: [1] },
+          about: { servers: [1], readIndex: true },
           holds: (at) =>
             at.server(1).reads[0]?.index === 3 &&
             at.log(1).length === 3 &&
             at.flights('AppendEntries', { from: 1 }).length === 4,
         }),
         defineStep('index-yes', on.rule('serveRead', 1), '§8; D§6.4', {
-          about: { servers: [1], client: true },
+          about: { servers: [1], client: true, readIndex: true },
           shows: ['tallies'],
           holds: (at) =>
             confirmed(at, 1).length === at.majority && at.server(1).reads.length === 0 && at.log(1).length === 3,
@@ -213,6 +213,7 @@ export const chapter: Chapter = {
           part: 'follower',
           pause: 'midway',
           about: { servers: [4, 1], client: true, value: true },
+          ...IN_ROWS,
           holds: (at) =>
             at.server(4).role === 'follower' &&
             at.flights('ReadIndex', { from: 4, to: 1 }).length === 1 &&
@@ -221,19 +222,21 @@ export const chapter: Chapter = {
         }),
         defineStep('follower-index', on.rule('sendReadIndex', 1), 'D§6.4', {
           aside: true,
-          about: { servers: [1], value: true },
+          about: { servers: [1], value: true, readIndex: true },
           shows: ['tallies'],
           holds: (at) => at.server(1).commitIndex === 3 && confirmed(at, 1).length >= at.majority,
         }),
         defineStep('follower-told', on.receive('AppendEntriesResponse', 1), 'D§6.4', {
           pause: 4 * MILLISECOND,
           facts: () => ({ reader: fact.servers(4) }),
-          about: { servers: [1, 4], value: true, messages: true },
+          about: { servers: [1, 4], cells: [logCells([1], 3)], value: true, messages: true },
+          ...IN_ROWS,
           holds: (at) => at.flights('ReadIndexResponse', { from: 1, to: 4 }).length === 1,
         }),
         defineStep('follower-answers', on.rule('followerRead', 4), 'D§6.4', {
           question: 'follower-reads',
-          about: { servers: [4], client: true, value: true },
+          about: { servers: [4], cells: [logCells([4], 3)], client: true, value: true },
+          ...IN_ROWS,
           holds: (at) => at.value(4, 'x') === '2' && at.server(4).lastApplied === 3 && at.server(4).role === 'follower',
         }),
       ],

@@ -56,7 +56,8 @@ function decided({ question, answer, asker, evidence }: DecisionView): string {
     case 'read':
       return isYes ? 'answers the read' : 'delays the read';
     case 'changeMembers':
-      return 'rejects the change';
+      if (evidence?.type === 'tooSlow') return 'gives up on the change';
+      return evidence?.type === 'changeOpen' ? 'rejects another change' : 'rejects the change';
     case 'stepBack':
       return `lowers nextIndex for ${server(question.follower)}`;
     case 'redirect':
@@ -149,7 +150,7 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
     case 'noOwnCommit':
       return 'nothing from my term is committed yet';
     case 'changeOpen':
-      return 'the previous change isn’t committed';
+      return 'the previous one isn’t committed';
     case 'tooSlow':
       return 'the new server isn’t catching up';
     case 'notMember':
@@ -315,6 +316,7 @@ export const decisionCardTexts = {
   appliedTwice: 'applied twice',
   lease: (left: string | null): string => (left === null ? 'no lease' : `lease: ${left}`),
   loyal: (left: string): string => `won’t vote for ${left}`,
+  round: (round: number): string => `round ${round}`,
   slowDisk: (time: string, isWriting: boolean): string =>
     isWriting ? `writing to disk: ${time}` : `slow disk: ${time}`,
   stuck: (areHeartbeats: boolean, count: number): string =>

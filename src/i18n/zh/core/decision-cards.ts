@@ -52,7 +52,8 @@ function decided({ question, answer, asker, evidence }: DecisionView): string {
     case 'read':
       return isYes ? '答复读请求' : '让读请求先等着';
     case 'changeMembers':
-      return '拒绝变更成员';
+      if (evidence?.type === 'tooSlow') return '放弃这次变更';
+      return evidence?.type === 'changeOpen' ? '拒绝新的变更' : '拒绝变更成员';
     case 'stepBack':
       return `调低 ${server(question.follower)} 的 nextIndex`;
     case 'redirect':
@@ -284,6 +285,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   appliedTwice: '执行了两次',
   lease: (left) => (left === null ? '没有租约' : `租约剩 ${left}`),
   loyal: (left) => `${left} 内不投票`,
+  round: (round) => `第 ${round} 轮`,
   slowDisk: (time, isWriting) => (isWriting ? `正在写盘：${time}` : `磁盘很慢：${time}`),
   stuck: (areHeartbeats, count) => `${count} ${areHeartbeats ? '个心跳' : '条消息'}在排队`,
   insteadOf: (word) => `应是${word}`,

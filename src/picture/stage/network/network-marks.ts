@@ -27,17 +27,18 @@ export function shareAtCut(way: QuadraticCurve, cuts: readonly QuadraticCurve[])
   return step < 0 ? null : step / SAMPLES;
 }
 
-/** A point beside the middle of a path, on the side toward which it bends. */
-function labelPointOf(way: QuadraticCurve): Point {
+/** A point beside the middle of a path, on the side toward which it bends, unless that's left of `minX`. */
+function labelPointOf(way: QuadraticCurve, minX: number): Point {
   const { a, b } = way;
   const { x, y } = pointOnCurve(way, 0.5);
   const [across, down] = [a.y - b.y, b.x - a.x];
   const side = Math.sign((x - a.x) * across + (y - a.y) * down) || 1;
   const scale = (side * LABEL_FONT) / Math.hypot(across, down);
-  return { x: x + 1.5 * scale * across, y: y + scale * down };
+  const toward = x + 1.5 * scale * across < minX ? -scale : scale;
+  return { x: x + 1.5 * toward * across, y: y + toward * down };
 }
 
-export function networkMarks({ layout, network, cuts, servers, texts, view }: StageScene): Mark[] {
+export function networkMarks({ layout, network, cuts, servers, subject, texts, view, viewBox }: StageScene): Mark[] {
   const line = (key: string, look: 'cut' | 'broken-link' | 'fault', d: string, says?: string): Mark => ({
     type: 'path',
     key,
@@ -81,11 +82,12 @@ export function networkMarks({ layout, network, cuts, servers, texts, view }: St
     if (own === undefined || isLinkCut(network, from, to)) return null;
     return own.latency.max > network.quality.latency.max ? 'slow' : own.loss > network.quality.loss ? 'lossy' : null;
   };
-  const poorLinks = (view.showsPoorLinks ? cross(ids, ids) : []).flatMap(([from, to]): Mark[] => {
+  const poorLinks = (view.showsPoorLinks || subject.catchUp ? cross(ids, ids) : []).flatMap(([from, to]): Mark[] => {
     const fault = faultOf(from, to);
     const isMutual = fault === faultOf(to, from);
     if (fault === null || (isMutual && from > to)) return [];
-    const way = layout.wayBetween(from, to);
+    // In rows, the upward path is the one that misses the servers' labels.
+    const way = isMutual && view.arrangement === 'rows' ? layout.wayBetween(to, from) : layout.wayBetween(from, to);
     const key = `link ${from} ${to} ${fault}`;
     return [
       line(key, 'broken-link', curvePath(way), texts.link(fault, from, to)),
@@ -99,7 +101,7 @@ export function networkMarks({ layout, network, cuts, servers, texts, view }: St
         anchor: 'middle',
         layer: LAYER.ways,
         opacity: 1,
-        ...labelPointOf(way),
+        ...labelPointOf(way, viewBox.x + 1.5 * LABEL_FONT),
       },
     ];
   });

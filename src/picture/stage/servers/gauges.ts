@@ -9,6 +9,7 @@ import type { ServerClocks } from '../../../engine/trace/frame-at';
 import { talksTo } from '../../../engine/trace/reach';
 import type { Words } from '../../marks/label';
 import type { StageInstant } from '../scene/stage-instant';
+import { currentLeader } from './membership-status';
 
 interface Gauge {
   readonly words: readonly (Omit<Words, 'key'> & { readonly isLoud?: boolean; readonly brief?: string })[];
@@ -70,6 +71,14 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
         { text: waiting.length === 0 ? '' : verdicts.stuck(areHeartbeats, waiting.length), look: 'plain' },
       ],
     };
+  }
+  if (scene.subject.readIndex && server.role === 'leader') {
+    const texts = [`lastApplied = ${server.lastApplied}`, `commitIndex = ${server.commitIndex}`];
+    return { words: texts.map((text) => ({ text, look: 'strong' })) };
+  }
+  const catchUp = scene.subject.catchUp ? currentLeader(scene.frame.servers)?.leaderActivity?.catchUp : null;
+  if (catchUp?.newcomers.includes(server.id)) {
+    return { words: [{ text: verdicts.round(catchUp.round), look: 'strong' }] };
   }
   if (!usesLease(scene)) return null;
   if (server.leaderActivity !== null) {
