@@ -34,7 +34,7 @@ export const chapterCaptions = {
     },
     filled: { say: 'The new leader sends {actor} the entries it missed.' },
     compare: {
-      say: 'In Figure 7 of the paper, each cell shows its term. {candidate} asks for votes, and each voter compares the last entries of their logs.',
+      say: 'In Figure 7 of the paper, each cell shows its term. {candidate} asks for votes, and each voter compares its own last entry with {candidate}’s.',
       ask: 'For each voter, poll the class on which log is more up-to-date. Most people miss the last one, where the longer log loses.',
     },
     longer: {

@@ -79,7 +79,7 @@ export const chapterCaptions = {
       say: 'The write is safe anyway. Only a server that has it can win an election, so what the client was told stays true.',
     },
     'answer-lost': {
-      say: 'In the last case, look at just the leader. The write commits, but the reply gets lost. To the client, this seems just like the first case.',
+      say: 'In the last case, the leader commits the write, but the reply gets lost. To the client, this seems just like the first case.',
     },
     'answer-all': { say: 'Every server has now applied the write. Only the client doesn’t know.' },
     'answer-crash': { say: 'Now {dead} crashes, so the client can’t ask the same server again.' },

@@ -57,7 +57,7 @@ export const chapterCaptions = {
       say: 'The next write reaches {actor} like any other. The leader sends a snapshot only when it no longer has the entries that a follower needs.',
     },
     tail: {
-      say: '{other}’s replies keep getting lost, so the leader thinks it’s behind and sends a snapshot. In fact, {other}’s log goes further, to entry {has}.',
+      say: 'The leader thinks {other} is behind, because its replies keep getting lost, and sends a snapshot. In fact, {other}’s log goes further, to entry {has}.',
       ask: 'Ask whether the follower should discard its whole log or keep the entries after the snapshot. It should keep them, because a commit may depend on those replicas.',
     },
     stays: {

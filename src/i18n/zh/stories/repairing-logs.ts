@@ -17,7 +17,7 @@ export const chapterCaptions: typeof en = {
     },
     probe: { say: '新领导者当选时并不了解跟随者的日志，所以先用心跳问一遍：你有任期 {prevTerm} 的条目 {prev} 吗？' },
     refused: {
-      say: '有{count}个跟随者拒绝了，因为它们的条目 {prev} 不是没有，就是任期不对。',
+      say: '有{count}个跟随者拒绝了，因为它们的条目 {prev} 要么不存在，要么任期不对。',
       predict: { question: '其余跟随者比领导者多出几个条目。这些条目会怎样？', options: ['留着', '被删除'], right: 0 },
     },
     agreed: { say: '暂时留着。跟随者只删除与领导者的日志**冲突**的条目，而领导者在这些位置上还没有条目。' },
