@@ -49,12 +49,12 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
   ],
   [
     'reads',
-    'log-ask log-append log-done index-note index-yes lease stale cut-asks cut-waits cut-few cut-down cut-done old old-told leased lease-over lease-asks new-waits new-own new-done follower-asks follower-index follower-told follower-answers off off-broken off-consul',
+    'log-ask log-append log-done index-note index-yes lease stale cut-asks cut-waits cut-few cut-down cut-done old old-told leased lease-over lease-asks lease-few new-waits new-own new-done follower-asks follower-index follower-told follower-answers off off-broken off-consul',
   ],
   ['snapshots', 'grow full take last own on down restart applied behind send install known usual tail stays late'],
   [
     'members',
-    'jump-ask jump-entry jump-old jump-both jump-told joint-learn joint-begin joint-half joint-commit joint-leave joint-lead one-learn one-entry one-commit slow-round slow wait-early wait-second early-add early-next early-remove early-commit early-back early-lost early-rule fixed-waits fixed-back fixed-safe',
+    'jump-ask jump-entry jump-old jump-both jump-told joint-learn joint-begin joint-half joint-commit joint-leave joint-lead one-learn one-entry one-commit slow-behind slow-round slow wait-early wait-second early-add early-next early-remove early-commit early-back early-lost early-rule fixed-waits fixed-back fixed-safe',
   ],
   [
     'staying-calm',

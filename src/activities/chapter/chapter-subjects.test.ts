@@ -36,6 +36,7 @@ test.each([
   ['reads/index-note', ['commitIndex = 3']],
   ['reads/index-yes', ['lastApplied = 3']],
   ['reads/cut-few', [card.stillLeader, `${card.ofAll(2, 5)}: ${card.majority(false)}`]],
+  ['reads/lease-few', [card.stillLeader, `${card.ofAll(2, 5)}: ${card.majority(false)}`]],
   ['reads/lease-over', [card.lease(null)]],
   ['reads/old', [card.clientResult('ok', 'milk')]],
   ['reads/off-broken', [`✕ ${card.clientResult('ok', 'milk')}`, card.insteadOf('tea')]],
@@ -45,7 +46,7 @@ test.each([
   ['members/joint-half', [oldConfig, card.ofAll(1, 3), card.majority(false)]],
   ['members/joint-half', [newConfig, card.ofAll(2, 3), card.majority(true)]],
   ['members/one-entry', [card.change.add([4])]],
-  ['members/slow-round', [card.round(10)]],
+  ['members/slow-behind', [card.round(4)]],
   ['members/slow', ['slow']],
   ['members/wait-second', ['leaving']],
   ['members/early-commit', ['removed']],
@@ -135,7 +136,7 @@ test('a double vote turns red only when it has elected two leaders', async () =>
 
 test('on a phone, the label of a log’s last entry keeps clear of the edge', async () => {
   const steps = await stepsOfChapter('members');
-  const [inRows, last] = steps.filter(({ id }) => id.startsWith('slow'));
+  const [inRows, last] = steps.filter(({ id }) => id === 'slow-round' || id === 'slow');
   const step = { ...last, picture: inRows.picture, about: { ...last.about, catchUp: false } };
   const { stage: texts } = await loadTexts('en');
   const { marks, viewBox } = stagePicture(stillOfStep(step, [inRows, step]), null, { size: PHONE_STAGE, texts });

@@ -160,12 +160,19 @@ export const chapter: Chapter = {
       scenario: slowNewcomerScenario,
       without: ['indexes'],
       steps: [
+        defineStep('slow-behind', on.append(10, 3), 'D§4.2.1', {
+          part: 'slow',
+          facts: () => ({ slow: fact.servers(4) }),
+          focus: { servers: [1, 4] },
+          about: { servers: [4], cells: [logCells([1], 9, 10)], catchUp: true, messages: true },
+          holds: (at) => at.log(1).length === 10 && at.log(4).length === 8 && !voters(at, 1).includes(4),
+        }),
         defineStep(
           'slow-round',
           on.condition(({ hosts }) => hosts[0].server.catchUp?.round === 10),
           'D§4.2.1',
           {
-            part: 'slow',
+            aside: true,
             facts: () => ({ slow: fact.servers(4) }),
             about: { servers: [4], catchUp: true },
             holds: (at) =>

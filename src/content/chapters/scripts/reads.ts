@@ -38,6 +38,20 @@ const isTwoSided = (at: ClusterAtStep) =>
 const oldLeader = () => ({ old: fact.servers(1) });
 const IN_ROWS = { stage: 'logs', shows: ['logs', 'indexes'] } as const;
 
+/** The old leader's read is confirmed only by the one follower on its side. */
+const tooFew = (id: string) =>
+  defineStep(
+    id,
+    on.condition(({ hosts: [{ server }] }) => server.ackedStamp[2] >= server.reads[0]?.stamp),
+    'D§6.4',
+    {
+      facts: () => ({ old: fact.servers(1), reached: fact.servers(2) }),
+      about: { servers: [1, 2], client: true },
+      shows: ['tallies'],
+      holds: (at) => isTwoSided(at) && !isLeased(at, 1) && at.view(1).leaderActivity?.confirmedBy.join() === '1,2',
+    },
+  );
+
 export const chapter: Chapter = {
   id: 'reads',
   basics: 'tour-3/read',
@@ -122,18 +136,7 @@ export const chapter: Chapter = {
           holds: (at) =>
             isTwoSided(at) && at.server(1).reads.length === 1 && at.isPartitioned(1, 4) && at.isPartitioned(1, 5),
         }),
-        defineStep(
-          'cut-few',
-          on.condition(({ hosts: [{ server }] }) => server.ackedStamp[2] >= server.reads[0]?.stamp),
-          'D§6.4',
-          {
-            aside: true,
-            facts: () => ({ old: fact.servers(1), reached: fact.servers(2) }),
-            about: { servers: [1, 2], client: true },
-            shows: ['tallies'],
-            holds: (at) => isTwoSided(at) && at.view(1).leaderActivity?.confirmedBy.join() === '1,2',
-          },
-        ),
+        { ...tooFew('cut-few'), aside: true },
         defineStep('cut-down', on.rule('leaderStepsDown', 1), '§5.1; D§6.4', {
           aside: true,
           about: { servers: [1] },
@@ -175,10 +178,12 @@ export const chapter: Chapter = {
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(3).options.stickyLeader,
         }),
         defineStep('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {
+          aside: true,
           facts: oldLeader,
           about: { servers: [1], client: true, heartbeats: true },
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(1).reads.length === 1,
         }),
+        tooFew('lease-few'),
       ],
     },
     {
@@ -213,7 +218,6 @@ export const chapter: Chapter = {
           part: 'follower',
           pause: 'midway',
           about: { servers: [4, 1], client: true, value: true },
-          ...IN_ROWS,
           holds: (at) =>
             at.server(4).role === 'follower' &&
             at.flights('ReadIndex', { from: 4, to: 1 }).length === 1 &&

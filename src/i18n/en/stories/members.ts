@@ -56,10 +56,11 @@ export const chapterCaptions = {
       say: 'Servers use a new **configuration** as soon as they store it, so the change itself takes {count} of the {after} members to commit.',
       tryIt: 'Remove {leader} itself. How long does it stay the leader, and which servers count toward its majority?',
     },
-    'slow-round': {
+    'slow-behind': {
       say: 'What if the learner’s link is slow? Each round sends {slow} all it’s missing, but by the time that arrives, the log has grown again.',
       ask: 'Ask what would happen if S4 were already a voter. The majority would be larger, and one member could not keep up.',
     },
+    'slow-round': { say: 'Round after round, {slow} stays behind, because its link is too slow.' },
     slow: {
       say: 'After {rounds} rounds, each longer than an election timeout, {leader} gives up on adding {slow}. A voter that slow could stall commits.',
     },
@@ -71,7 +72,7 @@ export const chapterCaptions = {
       ask: 'Ask why changes go one at a time. Majorities are guaranteed to overlap only if the configurations differ by one server.',
     },
     'early-add': {
-      say: 'Why must a new leader commit first? Here that rule is off. {leader} starts adding {fresh} to a cluster of {count}, but a partition cuts both off.',
+      say: 'Why must a new leader commit first? Here that rule is off. First, {leader} starts adding {fresh} to a cluster of {count}, but both get cut off.',
     },
     'early-next': {
       say: 'The other servers never saw that change, so they elect {leader} under the old configuration.',

@@ -66,8 +66,9 @@ export const chapterCaptions = {
     'lease-over': {
       say: 'By the time {leader} wins an election, {old}’s lease has expired. {old} knows that from its own clock, without hearing from anyone.',
     },
-    'lease-asks': {
-      say: 'Without a lease, {old} has to check with a majority before the next read. It can’t reach one, so it doesn’t answer.',
+    'lease-asks': { say: 'When the next read arrives, {old} has to ask the others whether it’s still the leader.' },
+    'lease-few': {
+      say: 'Without a lease, {old} has to check with a majority before the next read. Only {reached} replies, so {old} doesn’t answer.',
     },
     'new-waits': {
       say: '{leader} has only just won. It has entry {entry}, but it doesn’t know that the entry is committed, so the read has to wait.',
@@ -92,14 +93,14 @@ export const chapterCaptions = {
       ask: 'Ask how this helps the leader. It still handles a small request, but it doesn’t send any data.',
     },
     off: {
-      say: 'Why check at all? Without the check, {old} assumes that it’s the leader and answers right away, though {leader} has replaced it.',
+      say: 'Why must a leader confirm that it’s still the leader? Without that check, {old} answers right away, though {leader} has replaced it.',
     },
     'off-broken': {
       say: 'One client has written “tea”, yet another later reads “milk”. The value went back in time, so reads aren’t **linearizable**.',
       ask: 'Ask whether anybody would notice this in production. They rarely would, which is what makes it dangerous.',
     },
     'off-consul': {
-      say: 'The network heals, and the old leader will soon step down, but it has already returned a stale value. Consul’s “default” mode risks this.',
+      say: 'The network heals and the old leader will step down, but it has already returned a stale value. Consul’s “default” mode briefly risks this.',
     },
   },
 };

@@ -44,10 +44,11 @@ export const chapterCaptions: typeof en = {
       say: '节点存下新**配置**后立即开始使用它，所以这次变更本身要得到{after}个成员中{count}个的确认才能提交。',
       tryIt: '把 {leader} 自己移除。它还会领导多久？数多数派时算谁？',
     },
-    'slow-round': {
+    'slow-behind': {
       say: '要是学习者的网络很慢呢？领导者每一轮都把 {slow} 缺的条目发过去，可等它收到，日志又变长了。',
       ask: '问听众：如果 S4 已经有投票权会怎样？多数派变大了，却多了一个跟不上的节点。',
     },
+    'slow-round': { say: '一轮又一轮过去，{slow} 因为网络太慢，始终落在后面。' },
     slow: {
       say: '连续 {rounds} 轮，每轮都超过一个选举超时，{leader} 只好放弃添加 {slow}。这么慢的节点要是参与投票，可能拖慢提交。',
     },
@@ -64,7 +65,7 @@ export const chapterCaptions: typeof en = {
       say: '分区的位置变了。{leader} 的空条目还没提交，它就开始移除 {gone}。那条规则要拦住的正是这次变更。',
     },
     'early-commit': {
-      say: '移除 {gone} 之后，{of}个节点里有{count}个就是多数派，于是这次变更提交了。',
+      say: '移除 {gone} 之后，{of}个成员里有{count}个就是多数派，于是这次变更提交了。',
       ask: '2014 年发表，2015 年更正。请听众找出两个不相交的多数派：S2 和 S3，以及 S1、S4 和 S5。',
     },
     'early-back': {
@@ -72,7 +73,7 @@ export const chapterCaptions: typeof en = {
     },
     'early-lost': { say: '网络恢复，{leader} 开始覆盖已提交的条目。' },
     'early-rule': {
-      say: '分区消失后，{leader} 在每个节点上覆盖了已提交的条目，它们就这样丢了。这个缺陷在已发表的算法里藏了大约一年。',
+      say: '分区消失后，{leader} 覆盖了那些已提交的条目，一份也没留下。这个缺陷在已发表的算法里藏了大约一年。',
     },
     'fixed-waits': {
       say: '打开规则后，{actor} 得先按旧配置提交自己的空条目。它这一侧凑不齐多数派，只好先拒绝这次变更。',
