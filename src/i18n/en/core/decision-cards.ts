@@ -283,7 +283,7 @@ export const decisionCardTexts = {
   running: 'running',
   countedBy: (what: string, id: number): string => `${what} counted by ${server(id)}`,
   stillWaiting: 'still waiting',
-  stillLeader: 'still leader',
+  stillLeader: (id: number): string => `${server(id)} still leader?`,
   ofAll: (count: number, all: number): string => `${count} of ${all}`,
   majority: (isReached: boolean): string => (isReached ? 'a majority' : 'no majority'),
   needs: (needed: number, all?: number): string => `needs ${needed}${all === undefined ? '' : ` of ${all}`}`,

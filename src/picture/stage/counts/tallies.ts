@@ -104,12 +104,12 @@ function isWaiting(scene: StageScene, leader: ServerView, question: ProtocolDeci
 /** A tally's title. When indexes are hidden, an entry is named by its command. */
 function titleOf(
   scene: StageScene,
-  { log }: ServerView,
+  { id, log }: ServerView,
   question: ProtocolDecision['question'],
   { of }: QuorumCount,
 ): string {
   const { verdicts } = scene.texts;
-  if (question.type === 'read') return verdicts.stillLeader;
+  if (question.type === 'read') return verdicts.stillLeader(id);
   if (question.type !== 'commit') return verdicts.counts[of];
   const entry = scene.shows('indexes') ? null : entryAtIndex(log, question.index);
   return entry === null ? verdicts.entries(question.index, question.index) : scene.labelOf(entry);
