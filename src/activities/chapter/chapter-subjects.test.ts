@@ -32,11 +32,11 @@ const card = en.decisionCard;
 const [oldConfig, newConfig] = card.halves;
 
 test.each([
-  ['reads/index-yes', [card.stillLeader, `${card.ofAll(3, 5)}: ${card.majority(true)}`]],
+  ['reads/index-yes', [card.stillLeader(1), `${card.ofAll(3, 5)}: ${card.majority(true)}`]],
   ['reads/index-note', ['commitIndex = 3']],
   ['reads/index-yes', ['lastApplied = 3']],
-  ['reads/cut-few', [card.stillLeader, `${card.ofAll(2, 5)}: ${card.majority(false)}`]],
-  ['reads/lease-few', [card.stillLeader, `${card.ofAll(2, 5)}: ${card.majority(false)}`]],
+  ['reads/cut-few', [card.stillLeader(1), `${card.ofAll(2, 5)}: ${card.majority(false)}`]],
+  ['reads/lease-few', [card.stillLeader(1), `${card.ofAll(2, 5)}: ${card.majority(false)}`]],
   ['reads/lease-over', [card.lease(null)]],
   ['reads/old', [card.clientResult('ok', 'milk')]],
   ['reads/off-broken', [`✕ ${card.clientResult('ok', 'milk')}`, card.insteadOf('tea')]],
@@ -46,7 +46,7 @@ test.each([
   ['members/joint-half', [oldConfig, card.ofAll(1, 3), card.majority(false)]],
   ['members/joint-half', [newConfig, card.ofAll(2, 3), card.majority(true)]],
   ['members/one-entry', [card.change.add([4])]],
-  ['members/slow-behind', [card.round(4)]],
+  ['members/slow-behind', [card.round(1)]],
   ['members/slow', ['slow']],
   ['members/wait-second', ['leaving']],
   ['members/early-commit', ['removed']],

@@ -160,12 +160,13 @@ export const chapter: Chapter = {
       scenario: slowNewcomerScenario,
       without: ['indexes'],
       steps: [
-        defineStep('slow-behind', on.append(10, 3), 'D§4.2.1', {
+        defineStep('slow-behind', on.append(3, 1), 'D§4.2.1', {
           part: 'slow',
           facts: () => ({ slow: fact.servers(4) }),
           focus: { servers: [1, 4] },
-          about: { servers: [4], cells: [logCells([1], 9, 10)], catchUp: true, messages: true },
-          holds: (at) => at.log(1).length === 10 && at.log(4).length === 8 && !voters(at, 1).includes(4),
+          about: { servers: [4], cells: [logCells([1], 3)], catchUp: true, messages: true },
+          shows: ['indexes'],
+          holds: (at) => at.server(1).catchUp?.target === 2 && at.log(4).length === 0 && !voters(at, 1).includes(4),
         }),
         defineStep(
           'slow-round',
@@ -264,8 +265,7 @@ export const chapter: Chapter = {
       steps: [
         defineStep('fixed-waits', on.rule('refuseEarlyChange', 2), BUG_REPORT, {
           part: 'fixed',
-          about: { servers: [2], cells: [logCells([2], 2)] },
-          shows: ['verdicts'],
+          about: { servers: [2], cells: [logCells([2], 2)], claim: { type: 'members', of: [2] } },
           holds: (at) => at.log(2).join() === '1,2' && at.server(2).commitIndex < 2 && voters(at, 2).length === 4,
         }),
         defineStep('fixed-back', on.elected(1), BUG_REPORT, {

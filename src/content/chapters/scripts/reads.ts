@@ -175,6 +175,7 @@ export const chapter: Chapter = {
         defineStep('lease-over', on.elected(3), 'D§6.4.1', {
           facts: oldLeader,
           about: { servers: [3, 1] },
+          without: ['client'],
           holds: (at) => !isLeased(at, 1) && isTwoSided(at) && at.server(3).options.stickyLeader,
         }),
         defineStep('lease-asks', on.rule('beginRead', 1), 'D§6.4.1', {

@@ -45,7 +45,7 @@ export const chapterCaptions = {
       tryIt: 'Make S3 time out first. What happens to the entry?',
     },
     'some-commit': {
-      say: 'Here the new leader has it. When {leader} commits its no-op, the write commits too, though the client doesn’t know that.',
+      say: 'Here the network heals and {leader} wins. When it commits its no-op, the write commits too, though the client doesn’t know that.',
     },
     'some-twice': { say: 'So the client retries, and {leader} appends the same command again.' },
     'some-once': {

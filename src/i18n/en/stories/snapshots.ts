@@ -45,7 +45,7 @@ export const chapterCaptions = {
       ask: 'Ask why the leader doesn’t just send the entries. It no longer has them.',
     },
     send: {
-      say: '{late} was down for so long that the leader has discarded the entries it needs. So the leader sends its snapshot, using **InstallSnapshot**.',
+      say: '{late} was down for so long that the leader has discarded the entries {late} needs. So the leader sends its snapshot, using **InstallSnapshot**.',
     },
     install: {
       say: 'The snapshot goes further than {actor}’s log, so {actor} discards its whole log and loads the snapshot instead.',
@@ -57,7 +57,7 @@ export const chapterCaptions = {
       say: 'The next write reaches {actor} like any other. The leader sends a snapshot only when it no longer has the entries that a follower needs.',
     },
     tail: {
-      say: 'The leader thinks {other} is behind, because its replies keep getting lost, and sends a snapshot. In fact, {other}’s log goes further, to entry {has}.',
+      say: '{other}’s replies keep getting lost, so the leader thinks {other} is behind and sends a snapshot. In fact, {other}’s log goes further, to entry {has}.',
       ask: 'Ask whether the follower should discard its whole log or keep the entries after the snapshot. It should keep them, because a commit may depend on those replicas.',
     },
     stays: {

@@ -69,7 +69,7 @@ export const chapterCaptions: typeof en = {
       ask: '2014 年发表，2015 年更正。请听众找出两个不相交的多数派：S2 和 S3，以及 S1、S4 和 S5。',
     },
     'early-back': {
-      say: '可 {leader} 不知道自己已被移除。它再次参选，按自己那个有{all}个成员的配置当选，而投给它的节点都没有已提交的那些条目。',
+      say: '可 {leader} 不知道自己已被移除。它再次参选，按自己那个有{all}个成员的配置当选，而投给它的节点都没有刚才提交的两个条目。',
     },
     'early-lost': { say: '网络恢复，{leader} 开始覆盖已提交的条目。' },
     'early-rule': {
