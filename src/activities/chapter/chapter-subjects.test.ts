@@ -137,7 +137,7 @@ test('a double vote turns red only when it has elected two leaders', async () =>
 test('on a phone, the label of a log’s last entry keeps clear of the edge', async () => {
   const steps = await stepsOfChapter('members');
   const [inRows, last] = steps.filter(({ id }) => id === 'slow-round' || id === 'slow');
-  const step = { ...last, picture: inRows.picture, about: { ...last.about, catchUp: false } };
+  const step = { ...last, picture: inRows.picture, about: { ...last.about, cells: undefined, catchUp: false } };
   const { stage: texts } = await loadTexts('en');
   const { marks, viewBox } = stagePicture(stillOfStep(step, [inRows, step]), null, { size: PHONE_STAGE, texts });
   const label = marks.find(({ key }) => key.startsWith('change committed'));

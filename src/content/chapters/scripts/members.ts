@@ -158,6 +158,7 @@ export const chapter: Chapter = {
     },
     {
       scenario: slowNewcomerScenario,
+      hidesCommands: true,
       without: ['indexes'],
       steps: [
         defineStep('slow-behind', on.append(3, 1), 'D§4.2.1', {
@@ -165,7 +166,6 @@ export const chapter: Chapter = {
           facts: () => ({ slow: fact.servers(4) }),
           focus: { servers: [1, 4] },
           about: { servers: [4], cells: [logCells([1], 3)], catchUp: true, messages: true },
-          shows: ['indexes'],
           holds: (at) => at.server(1).catchUp?.target === 2 && at.log(4).length === 0 && !voters(at, 1).includes(4),
         }),
         defineStep(
@@ -182,10 +182,9 @@ export const chapter: Chapter = {
         ),
         defineStep('slow', on.rule('giveUpCatchUp', 1), 'D§4.2.1', {
           facts: () => ({ slow: fact.servers(4), rounds: fact.number(10) }),
-          about: { servers: [1, 4], catchUp: true },
-          stage: 'ring',
+          focus: { servers: [1, 4] },
+          about: { servers: [1, 4], cells: [], catchUp: true },
           shows: ['verdicts'],
-          without: ['logs'],
           holds: (at) => at.server(1).catchUp === null && voters(at, 1).join() === '1,2,3' && at.ids.length === 4,
         }),
       ],
@@ -265,7 +264,9 @@ export const chapter: Chapter = {
       steps: [
         defineStep('fixed-waits', on.rule('refuseEarlyChange', 2), BUG_REPORT, {
           part: 'fixed',
-          about: { servers: [2], cells: [logCells([2], 2)], claim: { type: 'members', of: [2] } },
+          facts: () => ({ gone: fact.servers(1) }),
+          about: { servers: [2, 1], cells: [logCells([2], 2)] },
+          shows: ['verdicts'],
           holds: (at) => at.log(2).join() === '1,2' && at.server(2).commitIndex < 2 && voters(at, 2).length === 4,
         }),
         defineStep('fixed-back', on.elected(1), BUG_REPORT, {
@@ -274,7 +275,7 @@ export const chapter: Chapter = {
         }),
         defineStep('fixed-safe', on.rule('truncateConflict', 2), BUG_REPORT, {
           tryAt: 'one-commit',
-          about: { servers: [1, 2] },
+          about: { servers: [1, 2, 3] },
           holds: (at) =>
             at.leaders.join() === '1' && at.transition.before?.log.term === 2 && at.transition.before.commitIndex < 2,
         }),

@@ -57,7 +57,7 @@ export const chapterCaptions = {
       tryIt: 'Remove {leader} itself. How long does it stay the leader, and which servers count toward its majority?',
     },
     'slow-behind': {
-      say: 'What if the learner’s link is slow? Each round sends {slow} all it’s missing, but by the time that arrives, the log has grown again.',
+      say: 'What if the learner’s link is slow? Each round sends {slow} the entries it’s missing, but by the time they arrive, the log has grown again.',
       ask: 'Ask what would happen if S4 were already a voter. The majority would be larger, and one member could not keep up.',
     },
     'slow-round': { say: 'Round after round, {slow} stays behind, because its link is too slow.' },
@@ -85,7 +85,7 @@ export const chapterCaptions = {
       ask: 'This algorithm was published in 2014 and corrected in 2015. Have the class find the two majorities. One is S2 and S3, and the other is S1, S4, and S5.',
     },
     'early-back': {
-      say: 'But {leader} never heard that it was removed. It wins a new term under its configuration of {all}, and none of its voters has the committed entry.',
+      say: 'But {leader} never heard that it was removed. It wins under its configuration of {all}, and no server that voted for it has the committed entries.',
     },
     'early-lost': {
       say: 'The network heals, and {leader} starts to overwrite the committed entries.',
@@ -94,12 +94,12 @@ export const chapterCaptions = {
       say: 'With the partition gone, {leader} overwrites every copy, so committed entries are lost. This bug was in the published algorithm for about a year.',
     },
     'fixed-waits': {
-      say: 'With the rule on, {actor} must first commit its no-op under the old configuration. It can’t reach a majority, so it rejects the change.',
+      say: 'With the rule on, {actor} must first commit its no-op under the old configuration. It can’t reach a majority, so it refuses to remove {gone}.',
       ask: 'Ask what would happen if S4 had the no-op too. It would commit, and S4 would never vote for S1.',
     },
     'fixed-back': { say: 'As before, {leader} wins a new term on the other side.' },
     'fixed-safe': {
-      say: 'After the network heals, {leader} overwrites {actor}’s entry. But that entry never committed, so this time nothing is lost.',
+      say: 'After the network heals, {leader} overwrites both copies of {actor}’s entry. But that entry never committed, so this time nothing is lost.',
     },
   },
 };
