@@ -155,7 +155,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
     appliedTwice: '2 ×',
     running: '✓',
     confirmed: '✓',
-    stillLeader: `${leader}?`,
+    stillLeader: (id) => `${server(id)}: ${leader}?`,
     insteadOf: (word) => `≠ ${word}`,
     butIs: (value) => `≠ ${value}`,
     change: {
