@@ -311,7 +311,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.goBack();
     await chooseFromMenu(page, en.tour.explore, en.tour.skippedSteps);
     await expect(page).toHaveURL(/#story=reads&cue=log-append$/);
-    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuemax', '27');
+    await expect(page.getByRole('slider')).toHaveAttribute('aria-valuemax', '28');
     // Stepping onto the main path doesn't hide the other skipped steps.
     await page.keyboard.press('ArrowRight');
     await expect(page).toHaveURL(/cue=log-done$/);
