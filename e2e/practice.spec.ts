@@ -157,7 +157,7 @@ test('a student writes an explanation, grades it, and moves it to another device
 });
 
 test('the address of "My mistakes" leads to practice, with the mistakes that were stored before', async ({ page }) => {
-  await page.goto('./#quiz=mistakes');
+  await page.goto('./#practise');
   await expect(page.getByRole('heading', { name: en.progress.practice.nothing })).toBeVisible();
   await page.evaluate(() => localStorage.setItem('raftarium.missed-turns', '["tour-2/turn-vote"]'));
   await page.reload();

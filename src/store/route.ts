@@ -1,5 +1,7 @@
 /** Maps URL hashes to pages. The sandbox's own URLs are parsed in store/address. */
+
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
+import { upgradeUrl } from '../upgrade/urls';
 
 /** A link to a step of a story, such as a tour or a chapter. */
 export interface ChapterLink {
@@ -127,7 +129,7 @@ const SANDBOX_PARAMETERS = ['play', 'algorithm', 'run', 'scenario', 'servers', '
 
 /** The page for a URL's hash; null if it names no page, like an anchor or a mistyped link. */
 export function parseRoute(hash: string): Route | null {
-  const text = hash.startsWith('#') ? hash.slice(1) : hash;
+  const text = upgradeUrl(hash.replace(/^#/, ''));
   if (text === '' || text === 'home') return { page: 'home', run: null };
   if (text === 'learn' || text === 'games' || text === 'reference' || text === 'levels' || text === 'failures')
     return { page: text };
@@ -150,7 +152,7 @@ export function parseRoute(hash: string): Route | null {
     const [run, moves] = ['run', 'moves'].map((name) => fields.get(name) ?? undefined);
     return { page: 'puzzle', puzzle, run, moves, from };
   }
-  if (fields.has('practise') || fields.has('practice') || fields.get('quiz') === 'mistakes')
+  if (fields.has('practise') || fields.has('practice'))
     return { page: 'practise', exercises: (fields.get('practise') ?? fields.get('practice'))?.match(/[^,]+/g) ?? [] };
   const part = fields.get('explain');
   if (part !== null) return { page: 'explain', part, from };

@@ -69,7 +69,7 @@ const ROUTES = {
   challenges: '#challenges',
   challenge: '#challenge=figure-8&v=1',
   puzzle: '#puzzle=two-votes&moves=12',
-  practise: '#practise #quiz=mistakes',
+  practise: '#practise',
   explain: '#explain=tour-2/longest',
   summary: '#summary #summary=glossary',
   class: '#class=code',

@@ -22,7 +22,7 @@ const BASE = [
 ];
 
 /** Each layer may import the base folders and the layers before it. */
-const LAYERS = ['steps', 'figure', 'store', 'views', 'tools', 'activities', 'presenting'];
+const LAYERS = ['steps', 'figure', 'upgrade', 'store', 'views', 'tools', 'activities', 'presenting'];
 
 /** What each folder may import. A folder that isn't listed may import anything. */
 const FOLDERS: Readonly<Record<string, readonly string[]>> = {
