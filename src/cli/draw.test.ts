@@ -95,3 +95,20 @@ test.each([
   writeFileSync(join(folder, 'a.raft'), text);
   expect(await drawWith('--for', '100')).toEqual([2, expect.stringContaining(cause)]);
 });
+
+test.each([
+  ['a.svg', 'a.svg', []],
+  ['a.svg', 'a.svg', ['--as', 'sequence']],
+  ['a.png', 'a.png', []],
+  ['a.mmd', 'a.mmd', ['--as', 'mermaid']],
+  ['slide.svg', 'slide-1.svg', ['--step', 'each']],
+])('--out %s never replaces the user’s %s, but does replace its own (%j)', async (out, name, flags) => {
+  const draw = () => drawWith('--out', join(folder, out), ...flags);
+  const own = '<svg xmlns="http://www.w3.org/2000/svg"></svg>';
+  writeFileSync(join(folder, name), own);
+  expect(await draw()).toEqual([2, expect.stringContaining(name)]);
+  expect(readdirSync(folder)).toHaveLength(2);
+  expect(readFileSync(join(folder, name), 'utf8')).toBe(own);
+  rmSync(join(folder, name));
+  expect([(await draw())[0], (await draw())[0]]).toEqual([0, 0]);
+});

@@ -1,5 +1,5 @@
 /** `raftarium draw FILE`: writes a scenario or a run as SVG, PNG, or Mermaid text. */
-import { readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { ASK_TEXTS } from '../ask';
 import { fileErrorMessage } from '../class-server/file-errors';
 import { requireOptional } from '../class-server/optional-package';
@@ -87,8 +87,8 @@ export async function main(argv: string[]): Promise<number> {
   const options: DrawOptions = { theme, language, width: flags.width === undefined ? undefined : width.value };
   const format = kind === 'mermaid' ? kind : 'svg';
   const write = async (drawn: string) => {
-    if (out === undefined) process.stdout.write(drawn);
-    else await save(out, drawn);
+    if (out !== undefined) return save([[out, drawn]]);
+    process.stdout.write(drawn);
     return 0;
   };
   try {
@@ -107,9 +107,8 @@ export async function main(argv: string[]): Promise<number> {
     for (const note of notesOfLesson(lesson, {}).filter(isAboutDisks))
       process.stderr.write(`${ASK_TEXTS[language].note(note)}\n`);
     if (step === 'each') {
-      for (const one of drawLessonSteps(lesson, options))
-        await save(`${out?.slice(0, -4)}-${one.step}${out?.slice(-4)}`, one.svg);
-      return 0;
+      const pathOf = (step: number) => `${out?.slice(0, -4)}-${step}${out?.slice(-4)}`;
+      return await save(drawLessonSteps(lesson, options).map((one) => [pathOf(one.step), one.svg]));
     }
     const [first, last] = [from, step].map((one) => (one === undefined ? one : Number(one)));
     const drawn =
@@ -129,6 +128,15 @@ export async function main(argv: string[]): Promise<number> {
 /** A PNG has this many pixels per pixel of the picture, so that it's sharp on slides and phones. */
 const PNG_SCALE = 2;
 
+const PNG_HEADER_BYTES = 33;
+
+/** A PNG text chunk that names the software, with its length and checksum. */
+const PNG_SIGNATURE = Buffer.from('\0\0\0\x12tEXtSoftware\0Raftarium\x5c\x3c\x3a\xc8', 'latin1');
+
+/** Matches the beginning of the SVG, Mermaid, and PNG files that this command writes. */
+const DRAWN_HERE =
+  /^<svg [^>]* role="img" font-family="Arial, 'Liberation Sans'|^sequenceDiagram\s+%%\{init: \{"sequence": \{"width"|^.{37}tEXtSoftware\0Raftarium/s;
+
 async function pngOf(svg: string): Promise<Buffer> {
   const { createCanvas, loadImage } = requireOptional<typeof import('@napi-rs/canvas')>('@napi-rs/canvas');
   const larger = svg.replace(
@@ -138,10 +146,20 @@ async function pngOf(svg: string): Promise<Buffer> {
   const image = await loadImage(Buffer.from(larger));
   const canvas = createCanvas(image.width, image.height);
   canvas.getContext('2d').drawImage(image, 0, 0);
-  return canvas.encode('png');
+  const png = await canvas.encode('png');
+  return Buffer.concat([png.subarray(0, PNG_HEADER_BYTES), PNG_SIGNATURE, png.subarray(PNG_HEADER_BYTES)]);
 }
 
-async function save(path: string, svg: string): Promise<void> {
-  writeFileSync(path, /\.png$/i.test(path) ? await pngOf(svg) : svg);
-  process.stdout.write(`${path}\n`);
+/** Writes all of the files or none, and returns the exit code. */
+async function save(files: readonly (readonly [path: string, drawn: string])[]): Promise<number> {
+  for (const [path] of files) {
+    const there = existsSync(path) ? readFileSync(path, 'latin1') : '';
+    if (there !== '' && !DRAWN_HERE.test(there))
+      return printUsageError('draw', `${path} wasn't drawn by Raftarium; move that file or choose another name`);
+  }
+  for (const [path, drawn] of files) {
+    writeFileSync(path, /\.png$/i.test(path) ? await pngOf(drawn) : drawn);
+    process.stdout.write(`${path}\n`);
+  }
+  return 0;
 }

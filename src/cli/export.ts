@@ -1,12 +1,14 @@
 /** `raftarium export DIR`: writes the page and the embed as files for any static host. */
-import { cpSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
 import { EMBED_FILES, EMBED_INDEX_PAGE } from '../engine/share/embed-files';
 import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
+import { writeExport } from './export-folder';
 import { PACKAGE_ROOT } from './package-info';
 
 const HELP = `
 Writes the page and the embed to a folder that you can serve from any path on a static host.
+It updates an earlier export, but never replaces a file that you wrote or edited.
 
   raftarium export DIR [--site https://your.host/path/] [--embed]
 
@@ -26,10 +28,8 @@ export async function main(argv: string[]): Promise<number> {
   }
   const [folder] = positionals;
   try {
-    const isOther = existsSync(folder) && readdirSync(folder).length > 0 && !existsSync(join(folder, 'embed-deck.js'));
-    if (isOther) return printUsageError('export', `${folder} contains other files; choose a new folder`);
-    if (flags.embed) writeEmbed(folder);
-    else await write(folder, site);
+    const written = writeExport(folder, flags.embed ? embedFiles(folder) : await siteFiles(site));
+    if (!written.ok) return printUsageError('export', written.error);
   } catch (error) {
     process.stderr.write(`export: ${error instanceof Error ? error.message : String(error)}\n`);
     return 1;
@@ -38,21 +38,26 @@ export async function main(argv: string[]): Promise<number> {
   return 0;
 }
 
-function writeEmbed(folder: string): void {
-  const built = join(PACKAGE_ROOT, 'dist');
-  const names = [...EMBED_FILES, ...JSON.parse(readFileSync(join(built, 'embed-files.json'), 'utf8'))];
-  for (const name of names) cpSync(join(built, name), join(folder, name));
-  // If a full site was exported here before, keep its index page.
-  if (!existsSync(join(folder, 'index.html'))) writeFileSync(join(folder, 'index.html'), EMBED_INDEX_PAGE);
+const BUILT = join(PACKAGE_ROOT, 'dist');
+
+const builtFiles = (paths: readonly string[]) =>
+  new Map<string, Buffer | string>(paths.map((path) => [path, readFileSync(join(BUILT, path))]));
+
+function embedFiles(folder: string) {
+  const files = builtFiles([...EMBED_FILES, ...JSON.parse(readFileSync(join(BUILT, 'embed-files.json'), 'utf8'))]);
+  // An index page that's already there is the user's, or belongs to an export of the whole site.
+  return existsSync(join(folder, 'index.html')) ? files : files.set('index.html', EMBED_INDEX_PAGE);
 }
 
-async function write(folder: string, site: string | null): Promise<void> {
-  cpSync(join(PACKAGE_ROOT, 'dist'), folder, { recursive: true });
+async function siteFiles(site: string | null) {
+  const files = builtFiles(
+    readdirSync(BUILT, { recursive: true, withFileTypes: true })
+      .filter((item) => item.isFile())
+      .map((item) => relative(BUILT, join(item.parentPath, item.name)).replaceAll('\\', '/')),
+  );
   // Loaded on demand, because it includes all texts.
   const { linkPreviewPages } = await import('../build/link-preview-pages');
-  const pictures = readdirSync(join(folder, 'preview')).map((name) => name.replace(/\.jpg$/, ''));
-  for (const { path, text } of linkPreviewPages(site, new Set(pictures))) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), text);
-  }
+  const pictures = readdirSync(join(BUILT, 'preview')).map((name) => name.replace(/\.jpg$/, ''));
+  for (const { path, text } of linkPreviewPages(site, new Set(pictures))) files.set(path, text);
+  return files;
 }

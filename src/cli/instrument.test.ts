@@ -51,7 +51,7 @@ func (cfg *config) applier(i int, applyCh chan ApplyMsg) {
 
 let folder = '';
 
-function write(files: Readonly<Record<string, string>>): void {
+function write(files: Readonly<Record<string, string | Buffer>>): void {
   for (const [name, text] of Object.entries(files)) {
     mkdirSync(join(folder, name, '..'), { recursive: true });
     writeFileSync(join(folder, name), text);
@@ -146,4 +146,44 @@ test('what is not known is refused with a sentence, and stays as it is', () => {
   );
   expect(refusal({ 'src/tester1/group.go': 'runDaemon(' })).toContain('Nothing was changed');
   expect(instrumentMitLab(folder, true)).toMatchObject({ ok: false });
+});
+
+const INLINE_TESTER = '\tfor m := range applyCh {\n\t\tif m.CommandValid == false {\n';
+
+/** Installs the tracer, and then edits the tester's file. */
+function installAndEdit(edit: (text: string) => string): Record<string, string> {
+  write({ 'src/labrpc/labrpc.go': RPC, 'src/raft/config.go': INLINE_TESTER });
+  const before = allFiles();
+  instrumentMitLab(folder, false);
+  write({ 'src/raft/config.go': edit(allFiles()['src/raft/config.go']) });
+  return before;
+}
+
+test('undo restores a lab after gofmt has spread an inserted `if` over three lines', () => {
+  const before = installAndEdit((text) =>
+    text.replace(/\tif m.CommandValid \{ (.*) \}/, '\t\tif m.CommandValid {\n\t\t\t$1\n\t\t}'),
+  );
+  expect(allFiles()['src/raft/config.go']).toContain('\n\t\t} // raftarium\n');
+  expect(instrumentMitLab(folder, true)).toMatchObject({ ok: true });
+  expect(allFiles()).toEqual(before);
+});
+
+test('undo changes nothing if a student has added to an inserted line', () => {
+  installAndEdit((text) => text.replace('m.Command) }', 'm.Command); count++ }'));
+  const edited = allFiles();
+  expect(instrumentMitLab(folder, true)).toMatchObject({ ok: false, error: expect.stringContaining('config.go:2 ') });
+  expect(allFiles()).toEqual(edited);
+});
+
+test('comments that aren’t UTF-8 keep their bytes', () => {
+  const tester = Buffer.from(`// \xc8\xd5\xd6\xbe\n${TESTER}`, 'latin1');
+  write({ 'src/labrpc/labrpc.go': RPC, 'src/raft/config.go': tester });
+  expect([false, true].map((isUndo) => instrumentMitLab(folder, isUndo).ok)).toEqual([true, true]);
+  expect(readFileSync(join(folder, 'src/raft/config.go'))).toEqual(tester);
+});
+
+test('undo doesn’t delete a student’s file that has the tracer’s name', () => {
+  write({ 'src/labrpc/labrpc.go': RPC, 'src/raft/config.go': TESTER, 'src/labrpc/raftarium.go': 'package labrpc' });
+  expect(instrumentMitLab(folder, true)).toMatchObject({ ok: false });
+  expect(allFiles()['src/labrpc/raftarium.go']).toBe('package labrpc');
 });

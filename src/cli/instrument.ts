@@ -29,9 +29,12 @@ export async function main(argv: string[]): Promise<number> {
   return 0;
 }
 
-/** Every inserted line ends with this, so that undoing can find it. */
+/** Every inserted line ends with this, which tells a student where it came from. */
 const MARKER = '// raftarium';
 const TRACER = 'raftarium.go';
+
+/** Latin-1 writes back every byte that it read, so comments in any encoding survive. */
+const BYTES = 'latin1';
 
 interface Insertion {
   /** The Go function to insert the line into, or null to insert it at every match of `at` in the file. */
@@ -163,7 +166,7 @@ export function instrumentMitLab(path: string, isUndo: boolean): Result<string[]
   const added = join(folder, 'labrpc', TRACER);
   const shown = (file: string) => relative('.', resolve(file)) || file;
   const read = (name: string, insertionsIn: (text: string) => readonly Insertion[]) => {
-    const text = readFileSync(join(folder, name), 'utf8');
+    const text = readFileSync(join(folder, name), BYTES);
     return { file: join(folder, name), text, insertions: insertionsIn(text) };
   };
   const texts = [
@@ -171,10 +174,22 @@ export function instrumentMitLab(path: string, isUndo: boolean): Result<string[]
     read(tester, (text) => [testerLine(text)]),
     ...(processes === undefined ? [] : [read(processes, () => PROCESS_HOOKS)]),
   ];
-  const isIn = texts.some(({ text }) => text.includes(MARKER));
+  if (existsSync(added) && !readIfAny(added).includes('`raftarium instrument`'))
+    return errorResult(`${shown(added)} wasn't written by Raftarium; rename that file. Nothing was changed`);
+  const isIn = texts.some(({ text }) => TRACER_USE.test(text));
   if (isUndo) {
     if (!isIn && !existsSync(added)) return errorResult(`there is no tracer in ${path}`);
-    for (const { file, text } of texts) writeFileSync(file, without(text));
+    for (const { file, text } of texts) {
+      const left = without(text)
+        .split('\n')
+        .find((line) => TRACER_USE.test(line));
+      if (left === undefined) continue;
+      const where = `${shown(file)}:${text.split('\n').lastIndexOf(left) + 1}`;
+      return errorResult(
+        `${where} uses the tracer but has been edited; remove the tracer's code there and try again. Nothing was changed`,
+      );
+    }
+    for (const { file, text } of texts) writeFileSync(file, without(text), BYTES);
     rmSync(added, { force: true });
     return okResult([...texts.map(({ file }) => `${shown(file)}: restored`), `${shown(added)}: removed`]);
   }
@@ -187,7 +202,7 @@ export function instrumentMitLab(path: string, isUndo: boolean): Result<string[]
       return errorResult(`${shown(file)} has unexpected contents: ${changed.error}. Nothing was changed`);
     changes.push({ file, ...changed.value });
   }
-  for (const { file, text } of changes) writeFileSync(file, text);
+  for (const { file, text } of changes) writeFileSync(file, text, BYTES);
   writeFileSync(added, processes === undefined ? tracer : tracer + CROSS_PROCESS_TRACER);
   return okResult([
     `${shown(added)}: new`,
@@ -200,11 +215,19 @@ const readIfAny = (file: string): string => (existsSync(file) ? readFileSync(fil
 const testerLine = (text: string): Insertion =>
   !/checkLogs\(/i.test(text) && text.includes('m.CommandValid == false') ? LEGACY_APPLY_HOOK : APPLY_HOOK;
 
+/** Matches code that wouldn't compile without the tracer, and the marker. */
+const TRACER_USE = /\btracing(?:\.[a-z]\w*\(| != nil)|\blabrpc\.(?:Applied|Starting|Stopped)\(|\/\/ raftarium[ \t]*$/m;
+
+/** Removes each inserted statement, however it has been formatted. gofmt spreads an `if` over three lines. */
 function without(text: string): string {
-  return text
-    .split('\n')
-    .filter((line) => !line.trimEnd().endsWith(MARKER))
-    .join('\n');
+  const all = [...RPC, ...RPC_BETWEEN_PROCESSES, ...PROCESS_HOOKS, APPLY_HOOK, LEGACY_APPLY_HOOK];
+  const patterns = all.map(({ line }) =>
+    line
+      .replace(/[.(){}]/g, '\\$&')
+      .replace('$1', '[\\w.]+')
+      .replaceAll(' ', '\\s*'),
+  );
+  return text.replace(new RegExp(`^[ \\t]*(?:${patterns.join('|')})[ \\t]*(?:${MARKER})?[ \\t]*\\r?\\n`, 'gm'), '');
 }
 
 function insert(text: string, insertions: readonly Insertion[]): Result<{ text: string; lines: string[] }> {
