@@ -2,20 +2,21 @@
 import { acceptCompletion } from '@codemirror/autocomplete';
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
-import { Compartment, type Extension, Transaction } from '@codemirror/state';
+import { Compartment, type EditorState, type Extension, Transaction } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
 import { useEffect, useId, useRef } from 'react';
 import { useLatest } from '../../ui/useLatest';
-import { changedRange } from './changed-range';
+import { changedRange, coversAll } from './changed-range';
 
 export interface TextEditorProps {
   readonly label: string;
   /** Tells screen reader users how to leave the editor with the keyboard. */
   readonly hint?: string;
   readonly source: string;
-  readonly onChange: (source: string) => void;
+  /** `replacesAll` is true if the edit replaced a selection of the whole text, or undid such an edit. */
+  readonly onChange: (source: string, replacesAll: boolean) => void;
   /** Called when the user types or moves the cursor. Line numbers start at 1. */
   readonly onCursor?: (line: number) => void;
   /** Passing a new object moves the cursor to this line, without moving the focus. */
@@ -48,6 +49,8 @@ const EDITOR_THEME = [
 /** Marks a transaction that came from a prop (`source` or `goTo`) rather than from the user. */
 const GIVEN = Transaction.remote.of(true);
 
+const isAllSelected = ({ doc, selection: { main } }: EditorState) => coversAll(doc.toString(), main.from, main.to);
+
 /** Holds the editor's accessible name, which changes with the language while the undo history stays. */
 const NAME = new Compartment();
 
@@ -71,9 +74,9 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
         EDITOR_THEME,
         EditorView.lineWrapping,
         NAME.of([]),
-        EditorView.updateListener.of(({ docChanged, selectionSet, state, transactions }) => {
+        EditorView.updateListener.of(({ docChanged, selectionSet, startState, state, transactions }) => {
           if (transactions.some((one) => one.annotation(Transaction.remote))) return;
-          if (docChanged) current.current.onChange(state.doc.toString());
+          if (docChanged) current.current.onChange(state.doc.toString(), [startState, state].some(isAllSelected));
           if (docChanged || selectionSet)
             current.current.onCursor?.(state.doc.lineAt(state.selection.main.head).number);
         }),

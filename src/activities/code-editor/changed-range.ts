@@ -7,3 +7,7 @@ export function changedRange(before: string, after: string): { from: number; to:
   while (from + rest < shorter && before.at(-1 - rest) === after.at(-1 - rest)) rest++;
   return { from, to: before.length - rest, insert: after.slice(from, after.length - rest) };
 }
+
+/** Whether a selection leaves out nothing of a text but white space. */
+export const coversAll = (text: string, from: number, to: number): boolean =>
+  from < to && (text.slice(0, from) + text.slice(to)).trim() === '';

@@ -7,7 +7,6 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { withoutNoteLines } from '../../engine/share/note-lines';
 import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { type ExampleLink, exampleAddress } from '../../store/route';
-import { changedRange } from '../code-editor/changed-range';
 import { useInCurrentLanguage } from '../code-editor/useInCurrentLanguage';
 import { latestText, type SavedText, savedTexts, saveText } from './saved-texts';
 
@@ -28,9 +27,10 @@ export interface ExampleText {
   readonly isUnsaved: boolean;
   /** Opens another scenario, without overwriting the saved copy of the current one. */
   open(text: string): void;
-  type(text: string): void;
+  /** An edit that replaces everything starts a new scenario, so the saved one stays. */
+  type(text: string, replacesAll: boolean): void;
   /** Like `type`, but overwrites only the saved text with this key, and saves a copy of any other. Returns the key used. */
-  typeInto(key: string | undefined, text: string): string | undefined;
+  typeInto(key: string | undefined, text: string, replacesAll: boolean): string | undefined;
   /** Replaces the text after a click, which `undo` can revert. Typing uses the editor's own undo instead. */
   replace(text: string): void;
   readonly undo: (() => void) | null;
@@ -45,12 +45,6 @@ function textIn({ text, run }: ExampleLink): string | null {
 const textOfHistoryEntry = () => savedTexts().find(({ key }) => key === historyState().text)?.text;
 
 const nameInHistoryEntry = (saved: SavedText | null) => updateHistoryState({ text: saved?.key });
-
-/** Whether an edit replaces nearly everything, as after "select all". That starts a new text. */
-function replacesAll(before: string, after: string): boolean {
-  const { from, to } = changedRange(before, after);
-  return before.trim().includes('\n') && to - from > 0.9 * before.length;
-}
 
 export function useExampleText(link: ExampleLink, first: string): ExampleText {
   const stateOf = (text: string, opened: number, isUnreadable = false) => {
@@ -78,8 +72,8 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
     setState({ ...state, versions: next, saved: saved ?? before, isUnreadable: false, isUnsaved: !isEmpty && !saved });
     return saved?.key;
   };
-  const typeInto = (key: string | undefined, typed: string) =>
-    keep([typed], key !== state.saved?.key || replacesAll(text, typed) ? null : state.saved);
+  const typeInto = (key: string | undefined, typed: string, replacesAll: boolean) =>
+    keep([typed], key !== state.saved?.key || replacesAll ? null : state.saved);
   return {
     ...state,
     text,
@@ -88,7 +82,7 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
       nameInHistoryEntry(next.saved);
       setState({ ...next, stepId: undefined });
     },
-    type: (typed) => void typeInto(state.saved?.key, typed),
+    type: (typed, replacesAll) => void typeInto(state.saved?.key, typed, replacesAll),
     typeInto,
     replace: (next) => void keep([...versions.slice(0, -1), text, next]),
     undo: versions.length < 2 ? null : () => void keep(versions.slice(0, -1)),

@@ -1,7 +1,8 @@
-import { useDeferredValue, useMemo, useState } from 'react';
+import { useDeferredValue, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import { TOUR_PARTS, type TourPart } from '../../activities/chapter/tour-parts';
+import { coversAll } from '../../activities/code-editor/changed-range';
 import { savedTexts } from '../../activities/example/saved-texts';
 import { useExampleText } from '../../activities/example/useExampleText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
@@ -53,6 +54,8 @@ interface FigureDraft {
 const textOfPart = (part: TourPart) =>
   forAudience({ text: textOfParts(part.title, [part]) }).text.replace(/\n{3,}/g, '\n\n');
 
+const isAllSelected = (field: HTMLTextAreaElement) => coversAll(field.value, field.selectionStart, field.selectionEnd);
+
 /** A figure's preview, next to the steps that put it in a post. */
 export function FigureBuilder({ given, place }: { readonly given: string | null; readonly place: FilesPlace }) {
   const { figure: texts, files, part: partLabel } = useTexts(EMBED_BUILDER_TEXTS);
@@ -69,10 +72,18 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const [link] = useState({ text: draft.edited?.own ?? given, run: null });
   const own = useExampleText(link, texts.first);
   const isSample = link.text === null && own.saved === null && !own.isUnsaved && own.text.trim() !== '';
-  const setText = (text: string) => {
+  const setText = (text: string, replacesAll = false) => {
     const isNew = savedTexts().every((saved) => saved.text !== text);
-    const textKey = own.typeInto(draft.textKey, text);
+    const textKey = own.typeInto(draft.textKey, text, replacesAll);
     change({ edited: undefined, ...(isNew && { textKey }) });
+  };
+  const wasAllSelected = useRef(false);
+  // React's `onBeforeInput` doesn't fire for deletions.
+  const watchSelection = (field: HTMLTextAreaElement | null) => {
+    if (field !== null)
+      field.onbeforeinput = () => {
+        wasAllSelected.current = isAllSelected(field);
+      };
   };
   // The editor continues the same saved text, so its changes are here after Back, even if it starts a new one.
   const handToEditor = () => {
@@ -131,6 +142,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
         {source === 'own' && (
           <>
             <textarea
+              ref={watchSelection}
               translate="no"
               className="input builder__source"
               aria-label={texts.text}
@@ -138,7 +150,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
               rows={8}
               spellCheck={false}
               autoCapitalize="off"
-              onChange={(event) => setText(event.target.value)}
+              onChange={({ target }) => setText(target.value, wasAllSelected.current || isAllSelected(target))}
               onSelect={({ currentTarget: { value, selectionStart } }) =>
                 setCursorLine(value.slice(0, selectionStart).split('\n').length)
               }
