@@ -78,7 +78,7 @@ export async function main(argv: string[]): Promise<number> {
     if (host === '0.0.0.0' && address === undefined)
       endings.push(watchLanAddresses((all) => process.stdout.write(`The network has changed.\n${invite(all)}\n`)));
     if (phones.value > 0) {
-      const site = address ?? own.replace('localhost', '127.0.0.1');
+      const site = address ?? own;
       const report = (text: string) => void process.stdout.write(`${text}\n`);
       endings.push(simulatePhones({ site, code, key, phones: phones.value, report }));
     }

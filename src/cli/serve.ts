@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import open from 'open';
 import type { HttpRequestHandler } from '../class-server/request-handler';
 import { parseCliFlags, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
+import { createMoveHandler } from './move-work';
 import { DEFAULT_PORT, PACKAGE_ROOT } from './package-info';
 import { createStaticFileHandler } from './static-files';
 
@@ -71,17 +72,22 @@ export async function serveSite(
   }
   const { port: found } = server.address() as AddressInfo;
   if (port !== 0 && found !== port)
-    process.stderr.write(`Port ${port} is in use, so Raftarium is using port ${found}.\n`);
+    process.stderr.write(
+      `Port ${port} is in use, so Raftarium is using port ${found}. Your browser saves your work separately for each port.\n`,
+    );
   const { hash, handler, announcement, exitWarning } = siteAt(found);
   const sendFile = createStaticFileHandler(join(PACKAGE_ROOT, 'dist'));
+  const isHome = browserHostName(host) === '127.0.0.1';
+  const move = isHome ? createMoveHandler(found) : undefined;
   server.on('request', (request, response) => {
     const path = pathOf(request.url ?? '/');
-    if (path === null || !handler?.(path, request, response)) sendFile(path, request, response);
+    const isHandled = path !== null && (handler?.(path, request, response) || move?.(path, request, response));
+    if (!isHandled) sendFile(request, response);
   });
-  const address = `http://${browserHostName(host)}:${found}/${hash}`;
+  const site = `http://${browserHostName(host)}:${found}/`;
   const ended = interruption(exitWarning);
-  process.stdout.write(`${announcement ?? `Raftarium is at ${address}`}\nPress Ctrl+C to stop.\n`);
-  if (opensBrowser) openBrowser(address);
+  process.stdout.write(`${announcement ?? `Raftarium is at ${site}${hash}`}\nPress Ctrl+C to stop.\n`);
+  if (opensBrowser) openBrowser(`${site}${isHome ? 'move' : ''}${hash}`);
   await ended;
   server.close();
   server.closeAllConnections();
@@ -100,9 +106,9 @@ const interruption = (atStake: ServeSiteHooks['exitWarning']): Promise<unknown> 
     });
   });
 
-/** Formats a host for a URL. A wildcard address becomes `localhost`. */
+/** Formats a host for a URL. Every command has to open the same name, because a browser saves work under it. */
 export function browserHostName(host: string): string {
-  if (host === '0.0.0.0' || host === '::') return 'localhost';
+  if (host === '0.0.0.0' || host === '::') return '127.0.0.1';
   return host.includes(':') ? `[${host}]` : host;
 }
 
