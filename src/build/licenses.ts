@@ -6,6 +6,8 @@ import { join } from 'node:path';
 const BUNDLED = [
   'codemirror',
   '@codemirror/lang-javascript',
+  '@exodus/bytes',
+  'compression',
   'd3',
   'fflate',
   'framer-motion',
@@ -18,6 +20,7 @@ const BUNDLED = [
   'react',
   'react-dom',
   'reveal.js',
+  'sirv',
   'uqr',
   'zustand',
 ];

@@ -4,7 +4,8 @@ import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { fileErrorMessage, firstSentenceOfError } from '../class-server/file-errors';
-import { detectEncoding, stripCodeFences } from '../diagnose/recordings/detect-file-type';
+import { stripCodeFences } from '../diagnose/recordings/detect-file-type';
+import { decodeText } from '../engine/share/decode-text';
 import { closestSpelling } from '../engine/spelling-suggestions';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { packageVersion } from './package-info';
@@ -80,11 +81,15 @@ export function readIntegerFlag(
   return errorResult(`--${name} must be a whole number from ${low} to ${high}, not "${String(text)}"`);
 }
 
-/** The text of a UTF-8 or UTF-16 file without any Markdown code fences, or an error. */
+/** What a message calls a file. `-` is standard input. */
+export const nameOfInput = (path: string): string => (path === '-' ? 'standard input' : path);
+
+/** The text of a file or of standard input, without any Markdown code fences. */
 export function readTextFile(path: string): Result<string> {
   try {
-    const bytes = readFileSync(path);
-    return okResult(stripCodeFences(new TextDecoder(detectEncoding(bytes) ?? 'utf-8').decode(bytes)));
+    const text = decodeText(readFileSync(path === '-' ? 0 : path));
+    if (text === null) return errorResult(`${nameOfInput(path)} isn't UTF-8 text; save it as UTF-8 and try again`);
+    return okResult(stripCodeFences(text));
   } catch (error) {
     return errorResult(fileErrorMessage(error, path));
   }
@@ -109,7 +114,7 @@ export function listFilesRecursively(paths: readonly string[]): InputFilePath[] 
       .map((item) => join(item.parentPath, item.name))
       .sort();
   });
-  const names = all.map((path) => (path === '-' ? 'standard input' : basename(path)));
+  const names = all.map((path) => basename(nameOfInput(path)));
   return all.map((path, i) => ({
     path,
     name: names.indexOf(names[i]) === names.lastIndexOf(names[i]) ? names[i] : path,

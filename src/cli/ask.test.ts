@@ -9,7 +9,7 @@ import { main } from './raftarium';
 afterEach(() => vi.restoreAllMocks());
 
 /** Runs the command on a file with this text. Returns the exit code and the output. */
-async function runOn(text: string, ...argv: string[]): Promise<readonly [number, string]> {
+async function runOn(text: string | Buffer, ...argv: string[]): Promise<readonly [number, string]> {
   const folder = mkdtempSync(join(tmpdir(), 'raftarium-ask-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, 'example.raft');
@@ -102,4 +102,9 @@ test.each(['\x1b]2J', 'A\x1bc: 1:"\x9b2J"\nB: 1\nC: 1'])('ask passes no escape t
   const [, said] = await runOn(text, 'ask');
   expect([...said].filter((letter) => '\x1b\x9b'.includes(letter))).toEqual([]);
   expect(said).toContain('\ufffd');
+});
+
+test('a scenario in GBK or Latin-1 is refused instead of garbled', async () => {
+  const bytes = Buffer.from(`# \xc8\xd5\xd6\xbe\n${TABLE}`, 'latin1');
+  expect(await runOn(bytes, 'ask')).toEqual([2, expect.stringContaining('save it as UTF-8')]);
 });

@@ -1,8 +1,6 @@
 /** `raftarium ask FILE`: describes a scenario or a run, and answers three questions about its logs. */
-import { readFileSync } from 'node:fs';
 import { ASK_TEXTS, type AskReport, ask } from '../ask';
 import { printable } from '../engine/scenario-text';
-import { okResult } from '../engine/utils';
 import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
 import { readLinkOrFile } from './trace';
 
@@ -34,11 +32,7 @@ export async function main(argv: string[]): Promise<number> {
     return printUsageError('ask', '--step must be a number or "last"');
   if (positionals.length !== 1)
     return printUsageError('ask', 'specify one scenario file, one link, or - for standard input');
-  const [given] = positionals;
-  const input =
-    given === '-'
-      ? okResult({ text: readFileSync(0, 'utf8'), name: 'standard input' })
-      : readLinkOrFile(given, 'the link');
+  const input = readLinkOrFile(positionals[0], 'the link');
   if (!input.ok) return printUsageError('ask', input.error);
   try {
     const report = ask(input.value.text, { language, ...(step !== undefined && { step }) });

@@ -5,7 +5,6 @@ import { fileErrorMessage } from '../class-server/file-errors';
 import { requireOptional } from '../class-server/optional-package';
 import { type DrawOptions, drawLesson, drawLessonSequence, drawLessonSteps, lessonIn } from '../draw';
 import { isAboutDisks, isRunText, isScenarioText, notesOfLesson } from '../engine/scenario-text';
-import { okResult } from '../engine/utils';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
 import { drawRun, readRunToDraw } from './draw-run';
 import { readLinkOrFile } from './trace';
@@ -75,11 +74,7 @@ export async function main(argv: string[]): Promise<number> {
     return refuse('--out must name a file that ends in .svg or .png');
   if (step === 'each' && out === undefined) return refuse('--step each needs --out, such as --out slide.svg');
   if (positionals.length !== 1) return refuse('specify one link or file, or - for standard input');
-  const [file] = positionals;
-  const input =
-    file === '-'
-      ? okResult({ text: readFileSync(0, 'utf8'), name: 'standard input' })
-      : readLinkOrFile(file, 'the link');
+  const input = readLinkOrFile(positionals[0], 'the link');
   if (!input.ok) return refuse(input.error);
   const length = readIntegerFlag(flags, 'for', 1, MAX_LENGTH_MS, 0);
   if (!length.ok) return refuse(length.error);

@@ -102,11 +102,7 @@ function readFiles(
   piped: Map<string, Uint8Array[]> | null,
 ): Result<null> {
   for (const { path, name } of files) {
-    const unpacker = createArchiveUnpacker(
-      path === '-' ? 'standard input' : name,
-      sink,
-      (encoding) => new TextDecoder(encoding),
-    );
+    const unpacker = createArchiveUnpacker(name, sink);
     try {
       for (const bytes of piped?.get(path) ?? piecesOf(path, piped)) unpacker.push(bytes, false);
       unpacker.push(new Uint8Array(0), true);

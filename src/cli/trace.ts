@@ -15,6 +15,7 @@ import { chaosProtocolRun, faultFreeProtocolRun } from '../lab/random-protocol-r
 import {
   type CliFlags,
   didYouMean,
+  nameOfInput,
   parseCliFlags,
   printHelpIfAsked,
   printUsageError,
@@ -197,5 +198,5 @@ export function readLinkOrFile(given: string, linkName: string): Result<{ text: 
   if (linkFragmentOf(given) !== null && !existsSync(given)) return okResult({ text: given, name: linkName });
   if (/^https?:\/\//.test(given)) return errorResult(`${given} isn't a link to a run or a scenario`);
   const file = readTextFile(given);
-  return file.ok ? okResult({ text: file.value, name: given }) : file;
+  return file.ok ? okResult({ text: file.value, name: nameOfInput(given) }) : file;
 }

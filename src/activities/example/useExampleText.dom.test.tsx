@@ -1,5 +1,4 @@
-import { undo } from '@codemirror/commands';
-import { EditorView } from '@codemirror/view';
+import { EditorView, runScopeHandlers } from '@codemirror/view';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test } from 'vitest';
@@ -44,7 +43,7 @@ test.each([0, 1])('pasting a similar scenario over all but %i line breaks keeps 
   paste(FIRST);
   paste(SIMILAR.slice(0, SIMILAR.length - breaks), 0, FIRST.length - breaks);
   expect(saved()).toEqual([FIRST, SIMILAR]);
-  act(() => void undo(view));
+  act(() => void runScopeHandlers(view, new KeyboardEvent('keydown', { key: 'z', ctrlKey: true }), 'editor'));
   expect(view.state.doc.toString()).toBe(FIRST);
   expect(saved()).toEqual([FIRST, SIMILAR]);
 });

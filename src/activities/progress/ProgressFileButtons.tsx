@@ -1,4 +1,5 @@
 import { useRef, useState } from 'react';
+import { decodeFile } from '../../engine/share/decode-text';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { Button } from '../../ui';
 import { downloadBlob } from '../../ui/download';
@@ -13,15 +14,16 @@ const MAX_FILE_SIZE = 5_000_000;
 export function ProgressFileButtons() {
   const texts = useTexts(PROGRESS_TEXTS).file;
   const input = useRef<HTMLInputElement>(null);
-  const { missing } = useTexts().app;
-  const [result, setResult] = useState<OpeningResult | 'missing' | null>(null);
+  const { missing, notText } = useTexts().app;
+  const [result, setResult] = useState<OpeningResult | 'missing' | 'notText' | null>(null);
   const fail = () => setResult('missing');
   const save = () =>
     loadProgressFile().then(({ progressFileText }) => {
       downloadBlob(new Blob([progressFileText()], { type: 'application/json' }), 'raftarium-challenges.json');
     }, fail);
   const open = async (file: File) => {
-    const text = file.size > MAX_FILE_SIZE ? '' : await file.text().catch(() => '');
+    const text = file.size > MAX_FILE_SIZE ? '' : await decodeFile(file).catch(() => '');
+    if (text === null) return setResult('notText');
     await loadProgressFile().then(({ openProgressFile }) => setResult(openProgressFile(text)), fail);
   };
   return (
@@ -38,7 +40,9 @@ export function ProgressFileButtons() {
           target.value = '';
         }}
       />
-      <span aria-live="polite">{result === 'missing' ? missing.text : result && texts[result]}</span>
+      <span aria-live="polite">
+        {result === 'missing' ? missing.text : result === 'notText' ? notText : result && texts[result]}
+      </span>
     </>
   );
 }

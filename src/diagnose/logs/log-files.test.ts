@@ -291,7 +291,7 @@ describe('unpacks files', () => {
     ['UTF-16', wide, ['night.log']],
   ])('%s', (_, packed, names) => {
     const reader = new LogFileReader();
-    const unpacker = createArchiveUnpacker('night.log', reader, (encoding) => new TextDecoder(encoding));
+    const unpacker = createArchiveUnpacker('night.log', reader);
     for (let at = 0; at < packed.length; at += 500) unpacker.push(packed.subarray(at, at + 500), false);
     unpacker.push(new Uint8Array(0), true);
     expect(reader.files.map(({ name }) => name)).toEqual(names);
@@ -307,7 +307,7 @@ describe('unpacks files', () => {
     for (const [at, text] of Object.entries(fields)) tar.set(new TextEncoder().encode(text), Number(at));
     tar.set(bytes, 512);
     const reader = new LogFileReader();
-    createArchiveUnpacker('night.tar', reader, (encoding) => new TextDecoder(encoding)).push(tar, true);
+    createArchiveUnpacker('night.tar', reader).push(tar, true);
     expect(reader.files.map((file) => file.unread)).toEqual(unread);
     expect(reader.files[0].lines).toBe(NIGHT.length);
   });
@@ -336,7 +336,7 @@ describe('takes off what services put around lines', () => {
     ['a block in a chat', `\`\`\`json\n${NIGHT.map(zap).join('\n')}\n\`\`\``],
   ])('%s', (_, text) => {
     const reader = new LogFileReader();
-    const unpacker = createArchiveUnpacker('night', reader, (encoding) => new TextDecoder(encoding));
+    const unpacker = createArchiveUnpacker('night', reader);
     const bytes = new TextEncoder().encode(text);
     for (let at = 0; at < bytes.length; at += 997) unpacker.push(bytes.subarray(at, at + 997), false);
     unpacker.push(new Uint8Array(0), true);

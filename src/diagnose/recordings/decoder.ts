@@ -133,7 +133,7 @@ class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
     const { reader } = this;
     reader.line++;
     // Ignores a byte order mark.
-    const line = (reader.line === 1 ? text.replace(/^\uFEFF/, '') : text).trim();
+    const line = text.trim();
     if (line === '') return;
     const value = parseJson(line);
     if (value === undefined && isJsonTooDeep(line)) reader.refuse(null, { type: 'shallow' }, line);

@@ -1,5 +1,5 @@
 export { createRecordingDecoder, decodeRecording, type RecordingDecodeResult, type RecordingDecoder } from './decoder';
-export { detectEncoding, FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from './detect-file-type';
+export { FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from './detect-file-type';
 export { createMultiRunRecordingReader, type MultiRunRecordingReader, type RecordedRuns } from './multi-run-reader';
 export { type ExpectedFieldValue, formatRecordingParseError, type RecordingParseError } from './parse-error';
 export type { ServerStatePatch } from './recorded-step';

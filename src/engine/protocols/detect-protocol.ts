@@ -16,7 +16,7 @@ export function detectProtocol(text: string): string | null {
   const head = text.slice(0, 10_000);
   const named =
     /(?:[#&]|^)(?:protocol=|scenario=(?=[\w-]+(?:\/|%2F)))([\w-]+)/i.exec(head) ??
-    /^\uFEFF?\s*\{.*?"protocol":\s*"([\w-]+)"/s.exec(head);
+    /^\s*\{.*?"protocol":\s*"([\w-]+)"/s.exec(head);
   const run = /(?:[#&]|^)run=([\w-]+)/.exec(head);
   return named?.[1] ?? (run === null ? null : protocolInLink(run[1]));
 }

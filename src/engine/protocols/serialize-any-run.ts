@@ -16,7 +16,7 @@ export const serializeAnyRun = (run: AnyRun): string =>
 
 /** The protocol that a file specifies, or null for Raft. */
 const protocolInFile = (text: string): string | null =>
-  /^\uFEFF?\s*\{\s*"version":\s*3,.*?"protocol":\s*"([\w-]+)"/s.exec(text.slice(0, 10_000))?.[1] ?? null;
+  /^\s*\{\s*"version":\s*3,.*?"protocol":\s*"([\w-]+)"/s.exec(text.slice(0, 10_000))?.[1] ?? null;
 
 /** Parses the JSON of a run of any protocol, which must already be loaded. Never throws. */
 export function parseAnyRun(text: string): Result<AnyRun> {

@@ -8,7 +8,7 @@ test.each([
   ['a trailing comma in an object', '{\n  "seed": 1,\n}', 2, 12],
   ['a trailing comma in a list', '{"actions": [{}, [], -1.5e3, null,]}', 1, 34],
   ['a missing comma', '{"seed": 1\r\n "version": 1}', 2, 2],
-  ['a key without quotes', '\uFEFF{seed: 1}', 1, 2],
+  ['a key without quotes', '{seed: 1}', 1, 2],
   ['single quotes', `{"text": 'a'}`, 1, 10],
   ['a string that never ends', '{"text": "a\\"b}', 1, 10],
   ['the wrong bracket', '{"actions": [1}', 1, 15],

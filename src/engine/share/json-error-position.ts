@@ -30,8 +30,7 @@ function errorOffset(text: string): number {
   return text.trimEnd().length;
 }
 
-export function jsonErrorPosition(text: string): TextPosition {
-  const json = text.replace(/^\uFEFF/, '');
+export function jsonErrorPosition(json: string): TextPosition {
   const lines = json.slice(0, errorOffset(json)).split('\n');
   return { line: lines.length, column: lines[lines.length - 1].length + 1 };
 }

@@ -16,7 +16,8 @@ const SENTENCES = {
   trace: 'This is the trace of a run, from which the run cannot be opened: the run itself is another file.',
 } as const;
 
-type LinkErrorCode = keyof typeof SENTENCES | 'invalid';
+/** `notText` and `longScenario` are found while reading a file, before anything is parsed. */
+type LinkErrorCode = keyof typeof SENTENCES | 'invalid' | 'notText' | 'longScenario';
 
 /** Lines and columns start at 1. */
 export interface TextPosition {

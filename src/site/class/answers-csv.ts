@@ -1,4 +1,5 @@
 /** Turns a class's answers into a readable table, because the server only knows the indexes of the chosen options. */
+import { csvFormatRow, csvParseRows } from 'd3';
 import { type ClassPollTexts, LEVEL_TEXTS, type LevelTexts, type Texts } from '../../i18n';
 import { createLectureStepLoader } from '../../presenting/plan/custom-lecture-plan';
 import type { PollCounts } from '../../presenting/sync/class-messages';
@@ -21,11 +22,8 @@ export async function downloadClassAnswers(
   downloadBlobWithSafeName(new Blob([table], { type: 'text/csv' }), [words.desk.title, ...date].join('-'), 'csv');
 }
 
-const cell = (text: string): string => {
-  // Escape text that starts like a formula, or a spreadsheet would evaluate it.
-  const plain = text.replaceAll('\u00a0', ' ').replace(/^(?=[=+@\t-])/, "'");
-  return /[",\r\n]/.test(plain) ? `"${plain.replaceAll('"', '""')}"` : plain;
-};
+/** Escapes text that starts like a formula, or a spreadsheet would evaluate it. */
+const cell = (text: string): string => text.replaceAll('\u00a0', ' ').replace(/^(?=[=+@\t-])/, "'");
 
 interface AnswerTexts {
   readonly words: ClassPollTexts;
@@ -49,10 +47,7 @@ function groupRow(name: string, chosen: string, { levels, texts }: AnswerTexts):
 export async function readableAnswersCsv(csv: string, all: AnswerTexts, links: LinkCodec): Promise<string> {
   const { words, texts, wordings = {} } = all;
   const load = createLectureStepLoader({ texts, links });
-  const rows = csv
-    .split('\r\n')
-    .slice(1, -1)
-    .map((line) => line.split(','));
+  const rows = csvParseRows(csv).slice(1);
   const names = [...new Set(rows.map(([name]) => name))];
   const steps = await Promise.all(
     names.map(async (name) => {
@@ -102,5 +97,5 @@ export async function readableAnswersCsv(csv: string, all: AnswerTexts, links: L
     columns.sitting,
   ];
   // Excel needs the byte order mark to read UTF-8.
-  return `\ufeff${[head, ...table].map((row) => row.map(cell).join(',')).join('\r\n')}\r\n`;
+  return `\ufeff${[head, ...table].map((row) => csvFormatRow(row.map(cell))).join('\r\n')}\r\n`;
 }

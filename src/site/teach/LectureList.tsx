@@ -7,6 +7,7 @@ import {
   saveText,
   withTitles,
 } from '../../activities/example/saved-texts';
+import { decodeFile } from '../../engine/share/decode-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { latestFirst } from '../../presenting/lecture-copies';
@@ -32,6 +33,7 @@ export function LectureList() {
   const { app } = useTexts();
   const shelf = getSavedLectureStore();
   const all = useStoreSelector(shelf);
+  const { notText } = useTexts().app;
   const tools = useLectureFileActions();
   const [own, setOwn] = useState(savedTexts);
   useEffect(() => followSavedTexts(setOwn), []);
@@ -46,7 +48,9 @@ export function LectureList() {
     if (chosen === undefined) return;
     setRemoval(null);
     const { lectureStepsOfFile } = await import('../../presenting/plan/create-lecture-steps');
-    const found = await lectureStepsOfFile(await chosen.text().catch(() => ''));
+    const text = await decodeFile(chosen).catch(() => '');
+    if (text === null) return tools.say(notText);
+    const found = await lectureStepsOfFile(text);
     if (!found.ok) return tools.say(lectureFileErrorText(found.fault, texts));
     const [first] = found.steps;
     // Lecture files contain a name. Treat an unnamed scenario as a lesson, and open it in the scenario editor.

@@ -11,6 +11,7 @@ import {
 import { validateProtocolFuzzResult } from '../../activities/user-protocol/validate-worker-output';
 import { consoleOutputIn, recordedCallsOf } from '../../engine/protocols/user-defined/recorded-call-cache';
 import { compressUserCode, decompressUserCode } from '../../engine/share/compress-text';
+import { decodeFile } from '../../engine/share/decode-text';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { PROTOCOL_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 import { actionSentence } from '../../picture/texts/protocol-sentences';
@@ -266,7 +267,14 @@ interface FilesProps {
 /** The controls for loading an example protocol and for sharing, saving, and opening the code. */
 function Files({ source, onOpen }: FilesProps) {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
+  const { notText } = useTexts().app;
   const [shared, setShared] = useState<string | null>(null);
+  const [isRefused, setRefused] = useState(false);
+  const open = async (file: File) => {
+    const text = await decodeFile(file);
+    setRefused(text === null);
+    if (text !== null) onOpen(text);
+  };
   const share = () => {
     const address = new URL(`#write=own&code=${compressUserCode(source)}`, window.location.href).href;
     // The clipboard API needs HTTPS, so fall back to putting the link in the address bar.
@@ -302,12 +310,13 @@ function Files({ source, onOpen }: FilesProps) {
           type="file"
           accept=".js,.mjs,.txt"
           onChange={({ target }) => {
-            void target.files?.[0]?.text().then(onOpen);
+            if (target.files?.[0]) void open(target.files[0]);
             // Choosing the same file again has to fire another change event.
             target.value = '';
           }}
         />
       </label>
+      {isRefused && <span role="alert">{notText}</span>}
     </div>
   );
 }

@@ -2,12 +2,12 @@
 import { createMistakeSearch, type FoundMistake } from '../../diagnose/causes';
 import {
   createRecordingDecoder,
-  detectEncoding,
   MAX_RECORDING_BYTES,
   type RecordingDecoder,
   traceOfRecording,
 } from '../../diagnose/recordings';
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
+import { type Decoder, decoderFor } from '../../engine/share/decode-text';
 import { extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { areRecordedNamesUsable } from '../../i18n/server-display-names';
@@ -84,10 +84,10 @@ async function read(store: AppStore, file: Blob, name: string | null): Promise<L
 
 /** Feeds the file to the decoder. Returns false only if the user canceled, because errors are reported later. */
 async function decodeFile(decoder: RecordingDecoder, file: Blob, progress: ImportProgressReporter): Promise<boolean> {
-  let text: TextDecoder | null = null;
+  let text: Decoder | null = null;
   for (let at = 0; at < file.size; at += CHUNK_BYTES) {
     const bytes = new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer());
-    text ??= new TextDecoder(detectEncoding(bytes) ?? 'utf-8');
+    text ??= decoderFor(bytes);
     if (decoder.feed(text.decode(bytes, { stream: true })) !== null) return true;
     if (!(await progress.rest(READING_SHARE * (at / file.size)))) return false;
   }

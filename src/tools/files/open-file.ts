@@ -1,5 +1,6 @@
 /** Opens files and text that were chosen, dropped or pasted. */
-import { detectEncoding, FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from '../../diagnose/recordings';
+import { FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from '../../diagnose/recordings';
+import { decodeFile, decoderFor } from '../../engine/share/decode-text';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { jsonDamageOf } from '../../engine/share/text-damage';
 import type { AppStore } from '../../store';
@@ -40,7 +41,8 @@ export async function openFiles(store: AppStore, given: readonly File[]): Promis
   const heads = await Promise.all(files.map(headOf));
   const link = linkOfTrace(heads[0]);
   if (link !== null) return store.importRun(link, file.name);
-  if (another === undefined && (await openScenarioFile(file))) return true;
+  const asScenario = another === undefined ? await openScenarioFile(store, file, heads[0]) : null;
+  if (asScenario !== null) return asScenario;
   // Next to a log, a short file is a log too, unless the folder also holds runs, recordings, or scenarios.
   const areAllLogs = heads.some(mayBeLog) && !heads.some(isRunOrRecording) && !files.some(isNamedAsScenario);
   const logs = files.filter((_, i) => (areAllLogs ? heads[i] !== '' : mayBeLog(heads[i])));
@@ -51,26 +53,38 @@ export async function openFiles(store: AppStore, given: readonly File[]): Promis
   return isOpen;
 }
 
-/** The most bytes to read as a scenario. A larger `.raft` file is truncated. */
-const SCENARIO_FILE_MOST = 100_000;
+/** The most characters that the editor is given. It says which line goes past the scenario's own, lower limit. */
+const SCENARIO_TEXT_MOST = 100_000;
 
 const isNamedAsScenario = ({ name }: File): boolean => /\.raft$/i.test(name);
 
-async function openScenarioFile(file: File): Promise<boolean> {
-  const isNamed = isNamedAsScenario(file);
-  if (!isNamed && file.size > SCENARIO_FILE_MOST) return false;
-  const text = await textOf(file.slice(0, SCENARIO_FILE_MOST)).catch(() => null);
-  return text !== null && openScenario(text, isNamed);
+function refuse(store: AppStore, { name }: File, code: 'notText' | 'longScenario'): false {
+  store.notify({ type: 'notOpened', name, part: 'run', error: { code, detail: '' } });
+  return false;
 }
 
-/**
- * Opens "Your own example" if the text is a scenario or a table of logs, even one with errors. Returns whether it is.
- */
-export async function openScenario(text: string, isKnown = false): Promise<boolean> {
-  if (text.length > SCENARIO_FILE_MOST || (!isKnown && /^\s*\{|^\S*$/.test(text))) return false;
-  const isScenario = isKnown || (await import('../../engine/scenario-text').catch(() => null))?.beginsAsScenario(text);
-  if (isScenario) navigate(exampleAddress(text));
-  return isScenario === true;
+/** Whether the file was opened as a scenario, or null if it isn't one or can't be read. */
+async function openScenarioFile(store: AppStore, file: File, head: string): Promise<boolean | null> {
+  if (!isNamedAsScenario(file) && !(await isScenario(head))) return null;
+  if (file.size > FILE_SNIFF_LENGTH || head.length > SCENARIO_TEXT_MOST) return refuse(store, file, 'longScenario');
+  const text = await decodeFile(file).catch(() => undefined);
+  if (text === undefined) return null;
+  if (text === null) return refuse(store, file, 'notText');
+  navigate(exampleAddress(text));
+  return true;
+}
+
+/** Whether the text is a scenario or a table of logs, even one with errors. */
+async function isScenario(text: string): Promise<boolean> {
+  if (text.length > SCENARIO_TEXT_MOST || /^\s*\{|^\S*$/.test(text)) return false;
+  return (await import('../../engine/scenario-text').catch(() => null))?.beginsAsScenario(text) === true;
+}
+
+/** Opens "Your own example" if the text is a scenario. Returns whether it is. */
+export async function openScenario(text: string): Promise<boolean> {
+  const isOne = await isScenario(text);
+  if (isOne) navigate(exampleAddress(text));
+  return isOne;
 }
 
 /** Whether the files were opened as logs, or null if the caller should try to open them another way. */
@@ -82,16 +96,20 @@ async function openReport(store: AppStore, files: readonly File[]): Promise<bool
 
 /** The file without the Markdown code fence that a chat may put around its text. */
 async function unfenced(file: File): Promise<File> {
-  const isFenced = (await textOf(file.slice(0, 200)).catch(() => '')).trimStart().startsWith('```');
-  return isFenced ? new File([stripCodeFences(await textOf(file)).trimStart()], file.name) : file;
+  const isFenced = (await headOf(file.slice(0, 200))).trimStart().startsWith('```');
+  const text = isFenced ? await decodeFile(file) : null;
+  return text === null ? file : new File([stripCodeFences(text).trimStart()], file.name);
 }
 
-const headOf = (file: File): Promise<string> => textOf(file.slice(0, FILE_SNIFF_LENGTH)).catch(() => '');
-
-/** The text of a file in UTF-8 or UTF-16, without its byte order mark. */
-async function textOf(file: Blob): Promise<string> {
-  const bytes = new Uint8Array(await file.arrayBuffer());
-  return new TextDecoder(detectEncoding(bytes) ?? 'utf-8').decode(bytes);
+/** The beginning of a file, which tells what kind it is even if some of its bytes aren't text. */
+async function headOf(file: Blob): Promise<string> {
+  const bytes = new Uint8Array(
+    await file
+      .slice(0, FILE_SNIFF_LENGTH)
+      .arrayBuffer()
+      .catch(() => new ArrayBuffer(0)),
+  );
+  return decoderFor(bytes).decode(bytes);
 }
 
 /**
@@ -109,7 +127,7 @@ const isRunOrRecording = (head: string): boolean =>
 
 /** The URL hash of the run that a non-Raft protocol's trace names, or null for any other file. */
 export function linkOfTrace(head: string): string | null {
-  const trace = /^\uFEFF?\s*\{"v":"protocol-trace\/1".*?"protocol":"([\w-]+)".*?"run":"([\w-]+)"/.exec(head);
+  const trace = /^\s*\{"v":"protocol-trace\/1".*?"protocol":"([\w-]+)".*?"run":"([\w-]+)"/.exec(head);
   return trace === null ? null : `#protocol=${trace[1]}&run=${trace[2]}`;
 }
 
@@ -119,7 +137,9 @@ async function openFile(store: AppStore, file: File, head: string): Promise<bool
   if (recorded !== null) return recorded;
   // A UTF-16 code unit takes at most three bytes in UTF-8, so a larger file must be over the limit and isn't read.
   if (file.size > 3 * RUN_LIMITS.json) return store.importRun('x'.repeat(RUN_LIMITS.json + 1), file.name);
-  return store.importRun(await textOf(file).then(readable, () => null), file.name);
+  const text = await decodeFile(file).catch(() => undefined);
+  if (text === null) return refuse(store, file, 'notText');
+  return store.importRun(text === undefined ? null : await readable(text), file.name);
 }
 
 /** Like `openFiles`, but for pasted text, which is treated as a file without a name. */

@@ -21,8 +21,6 @@ import { ImportProgressReporter } from '../files/import-recording';
 /** How many bytes to read at once. Processing them takes a few milliseconds. */
 const CHUNK_BYTES = 1 << 17;
 
-const decoderOf = (encoding: string) => new TextDecoder(encoding);
-
 /** Reads the files into a report, or returns null if the user canceled. */
 export async function readLogFiles(store: AppStore, files: readonly File[]): Promise<LogReport | null> {
   const reader = new LogFileReader();
@@ -31,7 +29,7 @@ export async function readLogFiles(store: AppStore, files: readonly File[]): Pro
   let done = 0;
   try {
     for (const file of files) {
-      const unpacker = createArchiveUnpacker(file.name, reader, decoderOf);
+      const unpacker = createArchiveUnpacker(file.name, reader);
       for (let at = 0; at < file.size; at += CHUNK_BYTES) {
         unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
         if (!(await pace.rest((done + at) / size))) return null;
@@ -49,7 +47,7 @@ export async function readLogFiles(store: AppStore, files: readonly File[]): Pro
 export async function readQuotedLines(files: readonly File[], proof: EvidenceLines): Promise<readonly QuotedLogLine[]> {
   const found = new QuotedLogLineReader(proof);
   for (const file of files) {
-    const unpacker = createArchiveUnpacker(file.name, found, decoderOf);
+    const unpacker = createArchiveUnpacker(file.name, found);
     for (let at = 0; at < file.size && !found.isDone; at += CHUNK_BYTES) {
       unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
     }

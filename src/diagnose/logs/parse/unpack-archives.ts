@@ -1,9 +1,9 @@
 /**
- * Decompresses files, extracts archives, and decodes text in any supported encoding. Passes the text to a sink, one
+ * Decompresses files, extracts archives, and decodes text. Passes the text to a sink, one
  * file at a time.
  */
 import { Gunzip, Unzip, type UnzipFile, UnzipInflate, UnzipPassThrough } from 'fflate';
-import { detectEncoding } from '../../recordings/detect-file-type';
+import { type Decoder, decoderFor } from '../../../engine/share/decode-text';
 import { LogRecordSplitter } from './record-splitter';
 
 export interface UnpackedTextSink {
@@ -16,11 +16,6 @@ export interface UnpackedTextSink {
 
 export type UnreadableFileReason = 'packed' | 'binary' | 'broken' | 'tooDeep';
 
-/** The part of `TextDecoder` that's needed here, which both browsers and Node provide. */
-interface ArchiveDecoder {
-  decode(bytes?: Uint8Array, options?: { stream?: boolean }): string;
-}
-
 interface Unpacker {
   push(bytes: Uint8Array, isLast: boolean): void;
 }
@@ -28,26 +23,17 @@ interface Unpacker {
 /** How many bytes are needed to identify a file's type. */
 const DETECTION_BYTES = 1024;
 
-/** @param decoderOf creates a decoder for a named encoding */
-export function createArchiveUnpacker(
-  name: string,
-  sink: UnpackedTextSink,
-  decoderOf: (encoding: string) => ArchiveDecoder,
-): Unpacker {
-  return new File(name, sink, decoderOf);
-}
+export const createArchiveUnpacker = (name: string, sink: UnpackedTextSink): Unpacker => new File(name, sink);
 
 class File implements Unpacker {
   private readonly name: string;
   private readonly sink: UnpackedTextSink;
-  private readonly decoderOf: (encoding: string) => ArchiveDecoder;
   private head: Uint8Array | null = new Uint8Array(0);
   private inner: Unpacker | null = null;
 
-  constructor(name: string, sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder) {
+  constructor(name: string, sink: UnpackedTextSink) {
     this.name = name;
     this.sink = sink;
-    this.decoderOf = decoderOf;
   }
 
   push(bytes: Uint8Array, isLast: boolean): void {
@@ -67,23 +53,30 @@ class File implements Unpacker {
   }
 
   private reader(head: Uint8Array): Unpacker | null {
-    const { name, sink, decoderOf } = this;
+    const { name, sink } = this;
     const begins = (...bytes: number[]) => bytes.every((byte, i) => head[i] === byte);
-    if (begins(0x1f, 0x8b)) return unzipped(new File(name.replace(/\.t?gz$/i, ''), sink, decoderOf), name, sink);
-    if (begins(0x50, 0x4b, 3, 4)) return archive(sink, decoderOf);
-    if (isTar(head)) return new Tar(name, sink, decoderOf);
+    if (begins(0x1f, 0x8b)) return unzipped(new File(name.replace(/\.t?gz$/i, ''), sink), name, sink);
+    if (begins(0x50, 0x4b, 3, 4)) return archive(sink);
+    if (isTar(head)) return new Tar(name, sink);
     const isPacked =
       begins(0xfd, 0x37, 0x7a) ||
       begins(0x28, 0xb5, 0x2f, 0xfd) ||
       begins(0x42, 0x5a, 0x68) ||
       begins(0x37, 0x7a, 0xbc, 0xaf);
-    const encoding = detectEncoding(head);
-    if (isPacked || encoding === null) {
+    if (isPacked || isBinary(head)) {
       sink.skip(name, isPacked ? 'packed' : 'binary');
       return null;
     }
-    return new Text(name, sink, decoderOf(encoding));
+    return new Text(name, sink, decoderFor(head));
   }
+}
+
+/** Null bytes alone don't make a file binary, because a power failure leaves runs of them in a log. */
+function isBinary(head: Uint8Array): boolean {
+  const text = decoderFor(head).decode(head.subarray(0, DETECTION_BYTES));
+  const rest = text.replaceAll('\0', '');
+  const controls = [...rest].filter((letter) => letter < ' ' && !'\t\n\r\u001b'.includes(letter));
+  return rest !== text && controls.length >= rest.length / 50;
 }
 
 /** Strips leading null bytes, which appear when a log is truncated while its program is still writing to it. */
@@ -96,9 +89,9 @@ function withoutHole(bytes: Uint8Array): Uint8Array {
 class Text implements Unpacker {
   private readonly records = new LogRecordSplitter();
   private readonly sink: UnpackedTextSink;
-  private readonly decoder: ArchiveDecoder;
+  private readonly decoder: Decoder;
 
-  constructor(name: string, sink: UnpackedTextSink, decoder: ArchiveDecoder) {
+  constructor(name: string, sink: UnpackedTextSink, decoder: Decoder) {
     this.sink = sink;
     this.decoder = decoder;
     sink.open(name);
@@ -131,10 +124,10 @@ function unzipped(inner: File, name: string, sink: UnpackedTextSink): Unpacker {
 /** Matches hidden files that file managers add to folders and archives, such as .DS_Store and __MACOSX. */
 const HIDDEN = /(?:^|\/)(?:\.[^/]|__MACOSX\/)/;
 
-function archive(sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder): Unpacker {
+function archive(sink: UnpackedTextSink): Unpacker {
   const unzip = new Unzip((file: UnzipFile) => {
     if (file.name.endsWith('/') || HIDDEN.test(file.name)) return;
-    const inner = new File(file.name, sink, decoderOf);
+    const inner = new File(file.name, sink);
     let isBroken = false;
     file.ondata = (error, bytes, isLast) => {
       if (isBroken) return;
@@ -160,17 +153,15 @@ const textIn = (bytes: Uint8Array, from: number, length: number): string =>
 class Tar implements Unpacker {
   private readonly name: string;
   private readonly sink: UnpackedTextSink;
-  private readonly decoderOf: (encoding: string) => ArchiveDecoder;
   private rest = new Uint8Array(0);
   private inner: File | null = null;
   /** How many bytes remain of the current file and of its padding. */
   private left = 0;
   private filling = 0;
 
-  constructor(name: string, sink: UnpackedTextSink, decoderOf: (encoding: string) => ArchiveDecoder) {
+  constructor(name: string, sink: UnpackedTextSink) {
     this.name = name;
     this.sink = sink;
-    this.decoderOf = decoderOf;
   }
 
   push(bytes: Uint8Array, isLast: boolean): void {
@@ -211,9 +202,6 @@ class Tar implements Unpacker {
     const name = `${folder === '' ? '' : `${folder}/`}${textIn(header, 0, 100)}`;
     this.left = size;
     this.filling = (TAR_BLOCK_BYTES - (size % TAR_BLOCK_BYTES)) % TAR_BLOCK_BYTES;
-    this.inner =
-      (type === '0' || type === '') && size > 0 && !HIDDEN.test(name)
-        ? new File(name, this.sink, this.decoderOf)
-        : null;
+    this.inner = (type === '0' || type === '') && size > 0 && !HIDDEN.test(name) ? new File(name, this.sink) : null;
   }
 }

@@ -23,10 +23,7 @@ const logOf = (lines: readonly Line[], level = 'INFO'): string =>
 
 function feed<T extends UnpackedTextSink>(sink: T, files: readonly string[]): T {
   for (const [i, text] of files.entries())
-    createArchiveUnpacker(`${i}.log`, sink, (encoding) => new TextDecoder(encoding)).push(
-      new TextEncoder().encode(text),
-      true,
-    );
+    createArchiveUnpacker(`${i}.log`, sink).push(new TextEncoder().encode(text), true);
   return sink;
 }
 

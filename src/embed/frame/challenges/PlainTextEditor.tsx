@@ -12,7 +12,7 @@ export function PlainTextEditor({ label, source, onChange }: CodeEditorProps) {
       spellCheck={false}
       autoCapitalize="off"
       autoComplete="off"
-      onChange={({ currentTarget }) => onChange(currentTarget.value)}
+      onChange={({ currentTarget }) => onChange(currentTarget.value, false)}
     />
   );
 }

@@ -110,6 +110,7 @@ export const startupTexts = {
     /** The default caption before the first leader is elected. */
     quiet: 'There’s no leader yet. Each ring is a timer counting down to an election.',
     /** The loading and error messages for parts of the page that load on demand. */
+    notText: 'This file isn’t UTF-8 text. Save it as UTF-8 and try again.',
     missing: {
       loading: 'Loading…',
       text: 'Couldn’t load this part of the page. Check your connection.',

@@ -92,6 +92,8 @@ interface LinkFaultFacts {
 /** Why a run from a link or a file cannot be opened. */
 const RUN_FAULTS = {
   tooLong: (): string => 'it’s too long to be a run',
+  longScenario: (): string => 'it’s too long for a scenario, so split it into several files',
+  notText: (): string => 'it isn’t UTF-8 text, so save it again as UTF-8',
   notALink: (): string => 'it contains invalid characters',
   damaged: (): string => 'it’s incomplete or corrupted',
   newer: (): string => 'it was made by a newer version of Raftarium',

@@ -78,6 +78,7 @@ export const startupTexts: typeof en = {
       describe: '集群的文字说明',
     },
     quiet: '还没有领导者。外圈是定时器，谁的先走完，谁就参选。',
+    notText: '这个文件不是 UTF-8 文本。请用 UTF-8 编码保存后重试。',
     missing: {
       loading: '正在加载…',
       text: '这一部分未能加载，请检查网络连接。',

@@ -76,6 +76,8 @@ const PARTS = {
 
 const RUN_FAULTS = {
   tooLong: () => '内容太长，不可能是一次运行记录',
+  longScenario: () => '它超出了场景的长度上限，请拆成几个文件',
+  notText: () => '它不是 UTF-8 文本，请用 UTF-8 编码重新保存',
   notALink: () => '其中含有运行记录不会使用的字符',
   damaged: () => '内容已损坏，其中一部分缺失或被改动',
   newer: () => '它来自更高版本的 Raftarium',
