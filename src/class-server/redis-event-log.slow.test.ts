@@ -4,7 +4,7 @@ import { type AddressInfo, createServer } from 'node:net';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import type { PhoneDisplayState, ServerToLecturerMessage } from '../presenting/sync/class-messages';
 import {
-  listenToEventStream,
+  listenToState,
   postJson,
   SAMPLE_POLL_QUESTION as question,
   startTestClassRoom,
@@ -52,9 +52,9 @@ async function joinClass(port: string, isNew = false, isRehearsal = false) {
     hasJoined: log.hasJoined,
     warn,
     close: log.close,
-    counted: await listenToEventStream<ServerToLecturerMessage>(`${desk}/count`),
+    counted: await listenToState<ServerToLecturerMessage>(`${desk}/count`),
     ask: () => postJson(`${desk}/steer`, { question, look: null }),
-    enter: (name: string) => listenToEventStream<PhoneDisplayState>(`${room}/steering?phone=${testPhoneName(name)}`),
+    enter: (name: string) => listenToState<PhoneDisplayState>(`${room}/steering?phone=${testPhoneName(name)}`),
     vote: (name: string, place: number) => postJson(`${room}/vote`, { phone: testPhoneName(name), ballot: [[place]] }),
     answers: async () => (await (await fetch(`${desk}/answers.csv`)).text()).trim().split('\r\n').slice(1),
   };

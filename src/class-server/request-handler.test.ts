@@ -1,8 +1,8 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { PhoneDisplayState, PollCounts } from '../presenting/sync/class-messages';
-import type { PolledState } from '../presenting/sync/server-sent-events';
+import type { PolledState } from '../presenting/sync/long-polling';
 import {
-  listenToEventStream,
+  listenToState,
   postJson,
   SAMPLE_POLL_QUESTION as question,
   startTestClassRoom,
@@ -15,13 +15,13 @@ const newLog = () => createMemoryClassLog({ code: 'room-code', key: 'desk-key' }
 
 test('phones follow what the lecturer asks, and their votes are counted', async () => {
   const base = await startTestClassRoom(newLog());
-  const counted = await listenToEventStream<PollCounts>(`${base}/class/desk-key/count`);
+  const counted = await listenToState<PollCounts>(`${base}/class/desk-key/count`);
   expect(await counted()).toMatchObject({ phones: 0, votes: {} });
   const typed = await fetch(`${base}/room-code`, { redirect: 'manual' });
   expect(typed.headers.get('Location')).toBe('./#class=room-code');
   const names = ['one', 'two', 'three'].map(testPhoneName);
   const phones = await Promise.all(
-    names.map((name) => listenToEventStream<PhoneDisplayState>(`${base}/class/room-code/steering?phone=${name}`)),
+    names.map((name) => listenToState<PhoneDisplayState>(`${base}/class/room-code/steering?phone=${name}`)),
   );
   for (const phone of phones) expect(await phone()).toEqual({ question: null, look: null });
   expect(await postJson(`${base}/class/desk-key/steer`, { question, look: '#seed=1' })).toBe(204);
@@ -42,7 +42,7 @@ test.each(['ROOM-CODE', 'Room-code/', 'room-code/index.html'])('/%s leads to the
   expect(new URL(target, typed).href).toBe(new URL('/#class=room-code', typed).href);
 });
 
-test('a phone that polls hears of a question, votes, and leaves once it stops polling', async () => {
+test('a phone hears of a question, votes, and leaves once it stops polling', async () => {
   const log = newLog();
   const passed: string[] = [];
   const append: typeof log.append = (event) => {
@@ -68,7 +68,7 @@ test('a phone that polls hears of a question, votes, and leaves once it stops po
 test('only the instructor starts a new class, and the phones stay in it', async () => {
   const base = await startTestClassRoom(newLog());
   const phone = testPhoneName('one');
-  const heard = await listenToEventStream<PhoneDisplayState>(`${base}/class/room-code/steering?phone=${phone}`);
+  const heard = await listenToState<PhoneDisplayState>(`${base}/class/room-code/steering?phone=${phone}`);
   await postJson(`${base}/class/desk-key/steer`, { question, look: null });
   await heard((steering) => steering.question !== null);
   await postJson(`${base}/class/room-code/vote`, { phone, ballot: [[0]] });
@@ -93,7 +93,7 @@ test('what does not count is not passed on to other processes', async () => {
   const phone = testPhoneName('one');
   const vote = (ballot: unknown, round?: string) => postJson(`${base}/class/room-code/vote`, { phone, ballot, round });
   expect(await vote([[0]])).toBe(409);
-  await listenToEventStream(`${base}/class/room-code/steering?phone=${phone}`);
+  await listenToState(`${base}/class/room-code/steering?phone=${phone}`);
   await postJson(`${base}/class/desk-key/steer`, { question, look: null });
   expect([await vote([[9]]), await vote([[0]], 'near-tie.1 1'), await vote([[0]], 'healing.2 1')]).toEqual([
     409, 409, 204,
@@ -123,4 +123,19 @@ test('new names from one address are limited, but not known ones or other addres
   const statuses = [];
   for (const name of ['one', 'two', 'three', 'one']) statuses.push(await enter(name, `${name}, 192.0.2.1`));
   expect([...statuses, await enter('three', '192.0.2.2')]).toEqual([200, 200, 429, 200, 200]);
+});
+
+test('a phone that closes the page is no longer counted, without a wait', async () => {
+  const base = await startTestClassRoom(newLog());
+  const counted = await listenToState<PollCounts>(`${base}/class/desk-key/count`);
+  const address = `${base}/class/room-code/steering?phone=${testPhoneName('one')}&seen=`;
+  const { version } = await (await fetch(address)).json();
+  const page = new AbortController();
+  fetch(address + version, { signal: page.signal }).catch(() => undefined);
+  await counted(({ phones }) => phones === 1);
+  const timeout = vi.spyOn(globalThis, 'setTimeout');
+  onTestFinished(() => timeout.mockRestore());
+  page.abort();
+  await counted(({ phones }) => phones === 0);
+  expect(timeout).not.toHaveBeenCalledWith(expect.anything(), POLL_GRACE_MS);
 });

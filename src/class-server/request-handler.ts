@@ -3,6 +3,7 @@
  */
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import { finished } from 'node:stream';
 import {
   isPhoneName,
   isPhoneServerId,
@@ -23,10 +24,10 @@ const MAX_CONTROL_BYTES = 30_000;
 /** The minimum time between two votes from a phone, and between two updates of the instructor's counts. */
 const THROTTLE_MS = 150;
 
-/** How long a phone that polls counts as connected between two requests. */
+/** How long a phone counts as connected between two requests. */
 export const POLL_GRACE_MS = 10_000;
 
-/** The presence of a phone that polls, which lasts for many requests. */
+/** A phone's presence, which lasts for many requests. */
 interface Visit {
   readonly connection: string;
   requests: number;
@@ -96,7 +97,7 @@ export function createClassRequestHandler(
   };
   follow(onEvent, (found) => {
     trouble = found;
-    // Closing the streams makes the phones show that they are offline. They reconnect by themselves.
+    // Failing their requests makes the phones show that they are offline. They reconnect by themselves.
     if (trouble === 'redisAway') phones.disconnect();
     count();
   });
@@ -108,21 +109,24 @@ export function createClassRequestHandler(
   const leave = (phone: string, connection: string) =>
     void append({ type: 'leave', phone, connection }).catch(() => undefined);
 
-  /** Keeps a phone that polls in the room. Returns the function to call when its request ends. */
-  const extendVisit = (phone: string, connection: string) => {
+  /** Keeps a phone in the room until its next request is overdue. One that hangs up has left at once. */
+  const extendVisit = (phone: string, connection: string, response: ServerResponse) => {
     const known = visits.get(phone);
     const visit = known?.connection === connection ? known : { connection, requests: 0 };
     visits.set(phone, visit);
     visit.requests += 1;
     clearTimeout(visit.expiry);
-    return () => {
+    finished(response, (hasHungUp) => {
       visit.requests -= 1;
       if (visit.requests > 0) return;
-      visit.expiry = setTimeout(() => {
-        if (visits.get(phone) === visit) visits.delete(phone);
-        leave(phone, connection);
-      }, POLL_GRACE_MS).unref();
-    };
+      visit.expiry = setTimeout(
+        () => {
+          if (visits.get(phone) === visit) visits.delete(phone);
+          leave(phone, connection);
+        },
+        hasHungUp ? 0 : POLL_GRACE_MS,
+      ).unref();
+    });
   };
 
   const listen = async (request: IncomingMessage, response: ServerResponse) => {
@@ -131,14 +135,15 @@ export function createClassRequestHandler(
     const server = Number(fields.get('server') ?? 0);
     const seen = fields.get('seen');
     if (!isPhoneName(phone) || !isPhoneServerId(server) || trouble === 'redisAway') return refuse(response, 503);
-    // A phone's first poll always joins, because it replaces a stream that's about to close.
+    // A phone's first poll always joins, because it may have chosen another server.
     const visit = seen && room.isConnected(phone) ? visits.get(phone) : undefined;
     const connection = visit?.connection ?? randomUUID();
     if (visit === undefined) {
       const isAdmitted = room.knows(phone) || admitsNewName(clientAddress(request, forPhones));
       if (!isAdmitted || !(await tell({ type: 'join', phone, connection, server }))) return refuse(response, 429);
     }
-    phones.serve(response, seen, seen === null ? () => leave(phone, connection) : extendVisit(phone, connection));
+    extendVisit(phone, connection, response);
+    phones.serve(response, seen);
   };
 
   const vote = async (request: IncomingMessage, response: ServerResponse) => {

@@ -33,7 +33,7 @@ test('phones vote through a proxy that passes on only complete responses', { tim
     request.pipe(upstream);
   });
   const reported = rehearse(proxy, 30);
-  expect(await reported('joined')).toContain('30 of them got no event stream');
+  await reported('30 simulated phones joined');
   await postJson(`${proxy}/class/desk-key/steer`, { question, look: null });
   await reported('30 phones answered');
   const csv = await (await fetch(`${proxy}/class/desk-key/answers.csv`)).text();

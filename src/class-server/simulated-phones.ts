@@ -6,7 +6,7 @@ import { randomBytes } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { type PhoneDisplayState, pollRoundKey, type ServerToLecturerMessage } from '../presenting/sync/class-messages';
 import { deliverVote } from '../presenting/sync/deliver-vote';
-import { subscribeToEventStream } from '../presenting/sync/server-sent-events';
+import { subscribeToState } from '../presenting/sync/long-polling';
 import type { ClassSecrets } from './event-log';
 
 /** The longest that a simulated student takes to answer, in milliseconds. */
@@ -42,13 +42,9 @@ export function simulatePhones(rehearsal: Rehearsal): () => void {
   const clients: { close(): void }[] = [];
   const inTurn = createQueue(Math.ceil(phones / PHONES_PER_VOTE_IN_FLIGHT));
   let isOver = false;
-  let [joined, polling] = [0, 0];
-  const onJoin = (isPolling: boolean) => {
-    joined += 1;
-    if (isPolling) polling += 1;
-    if (joined < phones) return;
-    const how = ` ${polling} of them got no event stream and use polling instead, as they do behind a proxy that buffers.`;
-    report(`${phones} simulated phones joined through ${site}.${polling > 0 ? how : ''}`);
+  let joined = 0;
+  const onJoin = () => {
+    if (++joined === phones) report(`${phones} simulated phones joined through ${site}.`);
   };
   const start = async () => {
     for (let reported = ''; ; ) {
@@ -59,7 +55,7 @@ export function simulatePhones(rehearsal: Rehearsal): () => void {
       reported = obstacle;
       await sleep(CHECK_AGAIN_MS, null, { ref: false });
     }
-    clients.push(subscribeToEventStream(`${site}class/${key}/count`, timing.onCount, () => undefined));
+    clients.push(subscribeToState(`${site}class/${key}/count`, timing.onCount, () => undefined));
     while (!isOver && clients.length <= phones) {
       clients.push(simulatePhone(rehearsal, onJoin, timing.onTap, inTurn));
       await sleep(JOIN_INTERVAL_MS);
@@ -89,7 +85,7 @@ async function findObstacle({ site, code }: Rehearsal): Promise<string | null> {
 
 function simulatePhone(
   { site, code, thinkingTimeMs = THINKING_TIME_MS }: Rehearsal,
-  onJoin: (isPolling: boolean) => void,
+  onJoin: () => void,
   onTap: (round: string) => void,
   inTurn: ReturnType<typeof createQueue>,
 ) {
@@ -98,7 +94,7 @@ function simulatePhone(
   let hasJoined = false;
   let stopAnswering = () => {};
   const onSteering = ({ question }: PhoneDisplayState) => {
-    if (!hasJoined) onJoin(stream.isPolling());
+    if (!hasJoined) onJoin();
     hasJoined = true;
     stopAnswering();
     const round = pollRoundKey(question);
@@ -117,7 +113,7 @@ function simulatePhone(
     const thinking = setTimeout(tap, Math.random() * thinkingTimeMs);
     stopAnswering = () => clearTimeout(thinking);
   };
-  const stream = subscribeToEventStream(`${site}class/${code}/steering?phone=${phone}`, onSteering, () => undefined);
+  const stream = subscribeToState(`${site}class/${code}/steering?phone=${phone}`, onSteering, () => undefined);
   return {
     close: () => {
       stopAnswering();

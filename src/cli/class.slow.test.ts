@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { lectureToJson } from '../engine/share/lecture-file';
 import {
-  listenToEventStream,
+  listenToState,
   postJson,
   SAMPLE_POLL_QUESTION as question,
   startTestServer,
@@ -45,7 +45,7 @@ async function startClass(home: string, ...args: string[]) {
   const [address, base, code] = /(?<=students: )(.*)\/(\w+)/.exec(output) ?? [];
   const desk = `${base}/class/${/key=([\w-]+)/.exec(output)?.[1]}`;
   const vote = async (name: string, place: number) => {
-    await listenToEventStream(`${base}/class/${code}/steering?phone=${testPhoneName(name)}`);
+    await listenToState(`${base}/class/${code}/steering?phone=${testPhoneName(name)}`);
     return postJson(`${base}/class/${code}/vote`, { phone: testPhoneName(name), ballot: [[place]] });
   };
   const answers = async () => (await (await fetch(`${desk}/answers.csv`)).text()).trim().split('\r\n').slice(1);

@@ -2,10 +2,10 @@
 import { once } from 'node:events';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { expect, onTestFinished } from 'vitest';
+import { onTestFinished } from 'vitest';
 import type { ClassEventLog } from '../class-server/event-log';
 import { type ClassRoomOptions, createClassRequestHandler } from '../class-server/request-handler';
-import { readServerSentEvents } from '../presenting/sync/server-sent-events';
+import { subscribeToState } from '../presenting/sync/long-polling';
 
 export const SAMPLE_POLL_QUESTION = { id: 'healing.2', parts: [3], round: 1, isOpen: true, isShown: false };
 
@@ -33,15 +33,17 @@ export function startTestClassRoom(log: ClassEventLog, options?: ClassRoomOption
 }
 
 /** Returns a function that waits for the next matching message, skipping any before it. */
-export async function listenToEventStream<Message>(address: string) {
-  const response = await fetch(address);
-  expect(response.status).toBe(200);
+export async function listenToState<Message>(address: string) {
   const queue: Message[] = [];
   let wake = () => {};
-  readServerSentEvents<Message>(response, (message) => {
-    queue.push(message);
-    wake();
-  }).catch(() => undefined);
+  await new Promise<void>((resolve, reject) => {
+    wake = resolve;
+    const onMessage = (message: Message) => {
+      queue.push(message);
+      wake();
+    };
+    onTestFinished(subscribeToState(address, onMessage, reject).close);
+  });
   return async (fits: (message: Message) => boolean = () => true): Promise<Message> => {
     for (;;) {
       const message = queue.shift();

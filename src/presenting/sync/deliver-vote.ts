@@ -1,5 +1,5 @@
 import type { PollBallot } from './class-messages';
-import { postWithin } from './server-sent-events';
+import { postWithin } from './long-polling';
 
 /** How long the first request may take. Each later one gets that much longer, in case the network is only slow. */
 const VOTE_TIMEOUT_MS = 5000;

@@ -5,8 +5,8 @@
 import { useSyncExternalStore } from 'react';
 import { loadText, storeText } from '../../store/browser-storage';
 import type { PhoneDisplayState, ServerToLecturerMessage, SittingChange } from './class-messages';
-import { type EventStream, postWithin } from './server-sent-events';
-import { subscribeToSharedEventStream } from './shared-event-stream';
+import { postWithin, type Subscription } from './long-polling';
+import { subscribeAcrossTabs } from './shared-subscription';
 
 /** The latest state from the server. */
 export interface LecturerState extends ServerToLecturerMessage {
@@ -19,7 +19,7 @@ const SEND_TIMEOUT_MS = 10_000;
 
 let state: LecturerState | null = null;
 let hasFailed = false;
-let connection: { readonly key: string; readonly stream: EventStream } | null = null;
+let connection: { readonly key: string; readonly stream: Subscription } | null = null;
 const listeners = new Set<() => void>();
 
 export const savedLecturerKey = (): string | null => loadText(KEY);
@@ -48,7 +48,7 @@ function connect(key: string | null): void {
   if (key === null || key === connection?.key) return;
   connection?.stream.close();
   hasFailed = false;
-  const stream = subscribeToSharedEventStream<ServerToLecturerMessage>(
+  const stream = subscribeAcrossTabs<ServerToLecturerMessage>(
     addressOf(key, 'count'),
     (message) => set({ ...message, outage: message.trouble === 'notWritten' ? null : message.trouble }),
     (why) => {

@@ -11,8 +11,8 @@ import {
   pollRoundKey,
 } from '../../presenting/sync/class-messages';
 import { deliverVote } from '../../presenting/sync/deliver-vote';
-import type { DisconnectReason, EventStream } from '../../presenting/sync/server-sent-events';
-import { subscribeToSharedEventStream } from '../../presenting/sync/shared-event-stream';
+import type { DisconnectReason, Subscription } from '../../presenting/sync/long-polling';
+import { subscribeAcrossTabs } from '../../presenting/sync/shared-subscription';
 import { usePhoneStorage } from './usePhoneStorage';
 
 export interface PhoneConnection {
@@ -36,13 +36,13 @@ export function usePhoneConnection(code: string): PhoneConnection {
   const [{ name, server, answer }, remember] = usePhoneStorage(code);
   const [steering, setSteering] = useState<PhoneDisplayState | null>(null);
   const [connection, setConnection] = useState<PhoneConnection['connection']>('connecting');
-  const stream = useRef<EventStream | null>(null);
+  const stream = useRef<Subscription | null>(null);
   useEffect(() => {
     const onMessage = (message: unknown) => {
       setSteering(parsePhoneDisplayState(message));
       setConnection('connected');
     };
-    const events = subscribeToSharedEventStream(
+    const events = subscribeAcrossTabs(
       addressOf(code, `steering?phone=${name}&server=${server}`),
       onMessage,
       setConnection,

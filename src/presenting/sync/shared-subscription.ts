@@ -1,28 +1,28 @@
 /**
- * Shares one event stream among all tabs, because a browser opens only six connections to a host. The tab that claimed
- * the stream last relays it, and another takes over if that one goes silent. Web Locks would work too, but require
+ * Shares one subscription among all tabs, because a browser opens only six connections to a host. The tab that claimed
+ * it last relays it, and another takes over if that one goes silent. Web Locks would work too, but require
  * HTTPS.
  */
-import { type DisconnectReason, type EventStream, subscribeToEventStream } from './server-sent-events';
+import { type DisconnectReason, type Subscription, subscribeToState } from './long-polling';
 
 const HEARTBEAT_MS = 1000;
 const TAKE_OVER_AFTER_MS = 3000;
 
 type News<Message> = { readonly message: Message } | { readonly why: DisconnectReason };
 
-/** A message between tabs. The tab with the highest `claim` keeps the stream, and a null claim gives it up. */
+/** A message between tabs. The tab with the highest `claim` keeps the subscription, and a null claim gives it up. */
 interface Relay<Message> {
   readonly claim: number | null;
   readonly news?: News<Message>;
 }
 
-export function subscribeToSharedEventStream<Message>(
+export function subscribeAcrossTabs<Message>(
   address: string,
   onMessage: (message: Message) => void,
   onDisconnect: (why: DisconnectReason) => void,
-): EventStream {
+): Subscription {
   const channel = new BroadcastChannel(`raftarium ${address}`);
-  let own: EventStream | null = null;
+  let own: Subscription | null = null;
   let claim = 0;
   let timer: ReturnType<typeof setInterval> | undefined;
   const post = (relay: Relay<Message>) => channel.postMessage(relay);
@@ -41,7 +41,7 @@ export function subscribeToSharedEventStream<Message>(
     claim = Math.max(Date.now(), claim + 1) + Math.random();
     post({ claim });
     timer = setInterval(() => post({ claim }), HEARTBEAT_MS);
-    own = subscribeToEventStream<Message>(
+    own = subscribeToState<Message>(
       address,
       (message) => pass({ message }),
       (why) => pass({ why }),
@@ -63,8 +63,7 @@ export function subscribeToSharedEventStream<Message>(
   window.addEventListener('pagehide', giveUp);
   takeOver();
   return {
-    // An existing stream remembers whether it has to poll.
-    reconnect: () => (own === null ? takeOver() : own.reconnect()),
+    reconnect: takeOver,
     close: () => {
       window.removeEventListener('pagehide', giveUp);
       giveUp();
