@@ -43,10 +43,10 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
     ['#embed', '.builder__figure'],
     ['#embed&scenario=split-vote', 'iframe'],
   ],
-  lecture: [['#lecture=leader-election', STAGE]],
+  lecture: [['#lecture=tour&cue=asks', STAGE]],
   teach: [['#teach', 'main .outlets']],
   course: [['#course=weeks', 'main h1']],
-  handout: [['#handout=leader-election', '.server__disc']],
+  handout: [['#handout=tour', '.server__disc']],
   sheet: [['#sheet=near-tie.3,healing.1', 'main h1']],
   quiz: [['#quiz=near-tie.3,healing.1', 'main h1']],
   // This page needs a class server, which class-fixture.ts starts.

@@ -1,25 +1,21 @@
 /** The chapters' captions, for browser tests. Load this file through Vite, which discovers the available languages. */
 
-import { CHAPTERS, chapterTextsId } from '../src/content/chapters';
-import { parseSentence } from '../src/engine/scenario-text/syntax/sentences';
-import { fillCaptionPlaceholders, LANGUAGES, loadChapterCaptions } from '../src/i18n';
-import { loadAllTextsSync } from '../src/i18n/all-texts-eager';
+import { loadStory } from '../src/activities/chapter/load-story';
+import { CHAPTERS } from '../src/content/chapters';
+import { LANGUAGES } from '../src/i18n';
+import { mainPathOf } from '../src/steps/parts';
+import { FROZEN_CHAPTER_IDS } from '../src/upgrade/chapters/catalog';
 
-// Load everything up front, because Vite can't load anything more once this file has run.
+// Load these up front, because Vite can't load anything more once this file has run.
 const ALL = new Map(
   await Promise.all(
     LANGUAGES.flatMap((language) =>
-      CHAPTERS.map(chapterTextsId).map(
-        async (name) => [`${language} ${name}`, await loadChapterCaptions(language, name)] as const,
+      [...CHAPTERS.map(({ id }) => id), ...FROZEN_CHAPTER_IDS].map(
+        async (id) => [`${language} ${id}`, mainPathOf((await loadStory(language, id))!.steps)] as const,
       ),
     ),
   ),
 );
 
-export const captionsOf = (language: string, name: string) => ALL.get(`${language} ${name}`)?.steps ?? {};
-
-export const fillCaptionText = (
-  language: string,
-  template: string,
-  facts: Parameters<typeof fillCaptionPlaceholders>[1],
-): string => parseSentence(fillCaptionPlaceholders(template, facts, loadAllTextsSync(language).common)).text;
+export const captionsOf = (language: string, chapter: string) =>
+  ALL.get(`${language} ${chapter}`)!.map(({ id, sentence }) => ({ id, caption: sentence.text }));

@@ -31,7 +31,7 @@ function overlapsIn(page: Page): Promise<string[]> {
     const kinds = {
       '.stage-text': 0.25,
       '.strip': 0.15,
-      '.drawing text, :is(.beside, .outcomes) :is(th, td)': 0.15,
+      '.outcomes :is(th, td)': 0.15,
       '[data-server] .server__disc': 0.2,
       '.broken-mark span': 0.1,
       '[data-cell] .entry__body': 0.1,
@@ -136,7 +136,7 @@ for (const language of LANGUAGES) {
           const main = steps.filter(({ aside }) => !aside);
           for (const step of steps) {
             const number = (step.aside ? steps : main).indexOf(step) + 1;
-            const picture = step.figure === undefined ? '[data-server]' : ':is(.beside, .outcomes, .drawing)';
+            const picture = step.showsVerdicts ? '.outcomes' : '[data-server]';
             await showStep(page, id, step.id, number, picture);
             expect.soft(await overlapsIn(page), `${id}/${step.id}`).toEqual([]);
           }

@@ -12,6 +12,7 @@ import {
   ANY_TEXT,
   en,
   exactly,
+  frozenTextsOf,
   inOrder,
   inState,
   matching,
@@ -305,7 +306,7 @@ test('in a deck it plays when its slide is shown, also after a reload, pages thr
   await page.goto(`${sites.hosts.url}deck.html#/1`);
   const embed = embedIn(page, '.present iframe');
   const caption = embed.locator('.why__sentence');
-  await expect(caption).toContainText(matching(en.leaderElectionChapter.steps.timeout.say));
+  await expect(caption).toContainText(frozenTextsOf('leader-election/timeout').say);
   // The embed matches the dark deck, even though the deck doesn't declare a color scheme.
   await expect(embed.locator('html')).toHaveAttribute('data-theme', 'dark');
   // All text is large enough to read from the back of a classroom.

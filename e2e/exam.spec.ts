@@ -10,6 +10,7 @@ import {
   en,
   exactly,
   facts,
+  frozenTextsOf,
   matching,
   startingWith,
   titleOf,
@@ -38,7 +39,7 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '1');
 
   await page.goto('./#story=partition&cue=down');
-  await page.getByRole('button', { name: en.partitionChapter.steps.down.predict.options[0] }).click();
+  await page.getByRole('button', { name: frozenTextsOf('partition/down').options[0] }).click();
   await expect(page.getByText(en.stepQuestion.right)).toBeVisible();
   await page.goto('./#story=tour-3&cue=swap-closing');
   await page.getByRole('button', { name: en.tour.test, exact: true }).click();

@@ -1,6 +1,6 @@
 /** The page with a screen reader: announcements are whole sentences, and the focus is never lost. */
 import type { Page } from '@playwright/test';
-import { ANY, ANY_TEXT, en, exactly, facts, matching } from '../src/testing/wording';
+import { ANY, ANY_TEXT, en, exactly, facts, frozenTextsOf, matching } from '../src/testing/wording';
 import { guess } from './exercises.ts';
 import {
   displayedTime,
@@ -166,7 +166,7 @@ test('a question is heard once, after the focus has moved, and the verdict comes
 }) => {
   await recordAnnouncements(page);
   await goTo(page, '#story=partition&cue=down');
-  const { question, options } = en.partitionChapter.steps.down.predict;
+  const { question, options } = frozenTextsOf('partition/down');
   await heardUntil(page, matching(question));
   await page.keyboard.press('ArrowLeft');
   await heardUntil(page, /\S/);
@@ -229,7 +229,7 @@ test('while a chapter moves on, each of its sentences is said once', async ({ pa
   await expect(page.getByRole('slider')).toHaveAttribute('aria-valuenow', '3');
   await takeAnnouncements(page);
   await page.keyboard.press('ArrowRight');
-  const said = await heardUntil(page, matching(en.leaderElectionChapter.steps.vote.say.replace('{actor}', 'S5')));
+  const said = await heardUntil(page, matching(frozenTextsOf('leader-election/vote').say));
   expect(new Set(said).size).toBe(said.length);
 });
 

@@ -12,6 +12,7 @@ import {
   en,
   exactly,
   facts,
+  frozenTextsOf,
   matching,
   messageLabel,
   serverLabel,
@@ -311,9 +312,7 @@ test('a lecturer collects steps, and takes them away as slides that live without
   const classroom = await browser.newContext({ offline: true });
   const deck = await classroom.newPage();
   await deck.goto(pathToFileURL(info.outputPath('index.html')).href);
-  await expect(
-    deck.getByRole('heading', { name: matching(en.leaderElectionChapter.steps.vote.say.replace('{actor}', 'S5')) }),
-  ).toBeVisible();
+  await expect(deck.getByRole('heading', { name: matching(frozenTextsOf('leader-election/vote').say) })).toBeVisible();
   await expect(
     deck.frameLocator('iframe >> nth=0').getByRole('button', { name: serverLabel(4, 'candidate') }),
   ).toBeVisible();

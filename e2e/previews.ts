@@ -127,7 +127,7 @@ async function draw(browser: Browser, url: string, { hash, titles }: Subject): P
     localStorage.setItem('raftarium.settings', JSON.stringify({ version: 1, theme: 'light' })),
   );
   await page.goto(`${url}${hash}`);
-  const stage = page.locator('.stage-svg, .drawing').first();
+  const stage = page.locator('.stage-svg').first();
   await stage.waitFor();
   await page.evaluate('document.fonts.ready');
   await settle(page);

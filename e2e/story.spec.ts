@@ -3,14 +3,14 @@
  */
 import type { Page } from '@playwright/test';
 import { runnerImport } from 'vite';
-import { CHAPTERS, captionValuesAt, chapterTextsId, clusterAtStep, locateSteps } from '../src/content/chapters';
+import { CHAPTERS } from '../src/content/chapters';
 import type { Language } from '../src/i18n';
-import { LISTED_CHAPTERS } from '../src/store/texts/listed-chapters';
 import {
   ANY_TEXT,
   captionOf,
   describeServer,
   en,
+  frozenTextsOf,
   inState,
   matching,
   startingWith,
@@ -44,23 +44,8 @@ interface Said {
 
 /** The texts of a chapter at each step of its main path. */
 async function saidIn(id: string, language: Language): Promise<readonly Said[]> {
-  const entry = CHAPTERS.find((one) => one.id === id);
-  if (entry === undefined) throw new Error(`there is no chapter ${id}`);
   loading ??= loadTexts();
-  const [{ chapter }, { module: texts }] = await Promise.all([entry.load(), loading]);
-  const steps = texts.captionsOf(language, chapterTextsId(chapter));
-  const positions = locateSteps(chapter);
-  if (!positions.ok) throw new Error(positions.error);
-  return positions.value
-    .filter(({ step }) => !step.aside)
-    .map((position) => ({
-      id: position.step.id,
-      caption: texts.fillCaptionText(
-        language,
-        steps[position.step.id].say,
-        captionValuesAt(position.step, clusterAtStep(chapter, position)),
-      ),
-    }));
+  return (await loading).module.captionsOf(language, id);
 }
 
 /** Lists the parts that are off screen, truncated, or overlapping. */
@@ -190,17 +175,13 @@ test.describe('on a screen of 1280 × 720', () => {
     await openPage(page, '#story=where-raft-stands');
     await page.keyboard.press('Space');
     await expectStep(page, said[1], 1);
-    await expect(
-      page.getByRole('img', { name: en.whereRaftStandsChapter.figures.titles['commit-lost'] }),
-    ).toBeVisible();
+    await expect(page.locator('.drawing').getByRole('img')).toBeVisible();
     await expect(serverLocator(page, 1)).toBeHidden();
     await page.getByRole('button', { name: en.pages.story.takeOver }).click();
     await expect(serverLocator(page, 1)).toHaveAccessibleName(inState('leader'));
     await page.getByRole('link', { name: en.pages.backToStory }).click();
     await expectStep(page, said[1], 1);
-    await expect(
-      page.getByRole('img', { name: en.whereRaftStandsChapter.figures.titles['commit-lost'] }),
-    ).toBeVisible();
+    await expect(page.locator('.drawing').getByRole('img')).toBeVisible();
   });
 
   test('take over, break something, return to the same step, and reload there', async ({ page }) => {
@@ -217,7 +198,7 @@ test.describe('on a screen of 1280 × 720', () => {
     const place = await serverLocator(page, 4).boundingBox();
     await page.getByRole('button', { name: en.pages.story.takeOver }).click();
     await expect(page.getByRole('link', { name: en.pages.backToStory })).toBeVisible();
-    await expect(page.getByRole('main')).toContainText(matching(en.leaderElectionChapter.steps.requests.tryIt));
+    await expect(page.getByRole('main')).toContainText(frozenTextsOf('leader-election/requests').tryIt);
     await page.locator('.slot').getByRole('button', { name: en.app.close }).click();
     await expect(page.getByRole('region', { name: en.bookmark.told })).toHaveText(said[2].caption);
     // The sandbox's buttons take a little more room, so allow a small shift.
@@ -339,7 +320,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await page.goto('./#story=nobody');
     await expect(page.getByRole('heading')).toHaveText(en.pages.story.noChapter);
     await page.getByRole('link', { name: en.pages.reference }).click();
-    for (const { id } of LISTED_CHAPTERS) await expect(page.locator(`a[href^="#story=${id}"]`).first()).toBeAttached();
+    for (const { id } of CHAPTERS) await expect(page.locator(`a[href^="#story=${id}"]`).first()).toBeAttached();
     await openPage(page, '#story=split-votes&cue=nonsense');
     await expect(page.getByText(en.pages.story.noSuchStep)).toBeVisible();
     await expectStep(page, (await saidIn('split-votes', 'en'))[0], 0);

@@ -1,7 +1,17 @@
 /** The tour, both for a reader who interacts with it and for one who only watches. */
 import { readFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { ANY_TEXT, captionOf, en, lineOf, serverLabel, startingWith, titleOf, turnOf } from '../src/testing/wording';
+import {
+  ANY_TEXT,
+  captionOf,
+  en,
+  frozenTextsOf,
+  lineOf,
+  serverLabel,
+  startingWith,
+  titleOf,
+  turnOf,
+} from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import { chooseFromMenu, emulateReducedMotion, expect, openPage, serverLocator, test } from './helpers.ts';
 
@@ -138,7 +148,7 @@ test('a term in bold opens its line, and a chapter that was opened from a step l
   await page.keyboard.press('Escape');
   await expect(page.getByRole('link', { name: startingWith(en.tour.chapter(ANY_TEXT)) })).toHaveCount(0);
   await page.goto('./#story=consistency-check&cue=matching&from=tour-2/log-matching');
-  await expect(sentence(page)).toContainText(en.consistencyCheckChapter.steps.matching.say);
+  await expect(sentence(page)).toContainText(frozenTextsOf('consistency-check/matching').say);
   await page.keyboard.press('ArrowLeft');
   await page.reload();
   await page.getByRole('link', { name: en.tour.backTo(en.chapters['tour-2'].title) }).click();

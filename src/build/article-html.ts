@@ -123,7 +123,7 @@ export async function renderArticle(language: Language, root: string | null): Pr
       return `<section id="${section.anchor}"><${tag}>${escapeHtml(section.title)}</${tag}>\n${await renderSection(section, language)}</section>`;
     }),
   );
-  const picture = 'preview/c-leader-election.jpg';
+  const picture = 'preview/c-tour.jpg';
   return `<!doctype html>
 <html lang="${language}">
 <head>

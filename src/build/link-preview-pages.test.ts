@@ -6,6 +6,7 @@ import { SCENARIOS } from '../content/scenarios';
 import { TOURS } from '../content/tours/catalog';
 import { LANGUAGES, languageSuffix } from '../i18n';
 import { en, zh } from '../testing/wording';
+import { FROZEN_CHAPTER_IDS } from '../upgrade/chapters/catalog';
 import { linkPreviewPages, localizedHomePages } from './link-preview-pages';
 
 const site = 'https://example.org/raft';
@@ -17,6 +18,7 @@ test('every scenario, chapter and question has a page in every language', () => 
   const paths = linkPreviewPages(null, new Set()).map(({ path }) => path);
   const names = [
     ...[...TOURS, ...CHAPTERS].map(({ id }) => `c/${id}`),
+    ...FROZEN_CHAPTER_IDS.map((id) => `c/${id}`),
     ...SCENARIOS.map(({ id }) => `s/${id}`),
     ...['index', ...FAQ_QUESTIONS.map(({ id }) => id)].map((id) => `q/${id}`),
   ];
@@ -84,7 +86,7 @@ test('the home page’s hreflang links are absolute when the site’s URL is kno
 test('a link to a run has the picture of the first page, and keeps its own address', () => {
   const page = readFileSync('index.html', 'utf8');
   for (const { text, path } of localizedHomePages(page, site)) {
-    expect(text, path).toContain(`<meta property="og:image" content="${site}/preview/c-leader-election.jpg" />`);
+    expect(text, path).toContain(`<meta property="og:image" content="${site}/preview/c-tour.jpg" />`);
     expect(text).not.toContain('og:url');
   }
   expect(localizedHomePages(page, null)[0].text).not.toContain('og:image');
@@ -102,7 +104,7 @@ test('a page describes its subject in its language and links to it', () => {
   expect(found('s/two-leaders.zh.html')).toContain('<a href="../index.zh.html#scenario=two-leaders">');
   expect(found('c/leader-election.html')).toContain('<a href="../#story=leader-election">');
   // A scenario without its own preview image gets the site's default.
-  expect(found('s/replication.html')).toContain(`content="${site}/preview/c-leader-election.jpg"`);
+  expect(found('s/replication.html')).toContain(`content="${site}/preview/c-tour.jpg"`);
 });
 
 test('the oEmbed file exists and contains a frame', () => {

@@ -19,6 +19,7 @@ import {
   languageSuffix,
   SCENARIO_TEXTS,
 } from '../i18n';
+import { FROZEN_CHAPTER_IDS } from '../upgrade/chapters/catalog';
 import { LINK_PREVIEW_CSP } from './content-security-policy';
 import {
   type BuildOutputFile,
@@ -139,11 +140,14 @@ function subjectsIn(
   contents: ChapterListTexts,
   scenes: Readonly<Record<string, string>>,
 ): Subject[] {
+  const frozen = FROZEN_CHAPTER_IDS.map((id) => ({ id }));
   return [
-    ...[...TOURS, ...CHAPTERS].map(({ id, together = false }: { id: string; together?: boolean }): Subject => {
-      const { title, about } = contents[id as keyof ChapterListTexts];
-      return { kind: 'c', id, hash: `#story=${id}`, title, about, isEmbeddable: !together };
-    }),
+    ...[...TOURS, ...CHAPTERS, ...frozen].map(
+      ({ id, together = false }: { id: string; together?: boolean }): Subject => {
+        const { title, about } = contents[id as keyof ChapterListTexts];
+        return { kind: 'c', id, hash: `#story=${id}`, title, about, isEmbeddable: !together };
+      },
+    ),
     ...SCENARIOS.map(({ id }): Subject => {
       const title = scenes[id] ?? id;
       return { kind: 's', id, hash: `#scenario=${id}`, title, about: words.scenario(title), isEmbeddable: true };
@@ -155,7 +159,7 @@ const pathOf = ({ kind, id }: Subject, language: Language) => `${kind}/${id}${la
 const oembedPath = ({ kind, id }: Subject, language: Language) =>
   `oembed/${kind}-${id}${languageSuffix(language)}.json`;
 
-const GENERAL = 'preview/c-leader-election.jpg';
+const GENERAL = 'preview/c-tour.jpg';
 
 /** The preview image for a scenario or chapter, falling back to the site's default image. */
 function pictureOf({ kind, id }: Subject, pictures: ReadonlySet<string>): string {

@@ -1,6 +1,7 @@
 /** Prerenders pages to HTML. It runs in a separate process because it installs browser globals. */
 
 import { builtinEnvironments } from 'vitest/runtime';
+import { CHAPTERS } from '../content/chapters/catalog';
 import { COURSE } from '../content/course';
 import { FAQ_QUESTIONS } from '../content/faq';
 import { SCENARIO_PLANS } from '../content/protocols';
@@ -16,7 +17,6 @@ import { LANGUAGES, languageFolder } from '../i18n/language';
 import type { Size } from '../picture/primitives/geometry';
 import type { PrerenderedEmbeds } from '../store/loading/prerendered';
 import { parseRoute, puzzleAddress, stepAddress } from '../store/route';
-import { LISTED_CHAPTERS } from '../store/texts/listed-chapters';
 
 const WINDOWS = { narrow: { width: 390, height: 844 }, wide: { width: 1280, height: 800 } };
 
@@ -41,7 +41,7 @@ const PUZZLE_LINKS = PUZZLES.map(({ id }) => puzzleAddress({ puzzle: id }));
 
 /** Other links that people share. */
 const DEEP_LINKS = [
-  ...LISTED_CHAPTERS.map(({ id }) => stepAddress(id)),
+  ...CHAPTERS.map(({ id }) => stepAddress(id)),
   ...FAQ_QUESTIONS.map(({ id }) => `#question=${id}`),
   ...SCENARIOS.map(({ id }) => `#scenario=${id}`),
   ...Object.keys(SCENARIO_PLANS).flatMap((protocol) => [

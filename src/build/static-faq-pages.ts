@@ -55,7 +55,7 @@ export function staticFaqPages(root: string | null, pictures: ReadonlySet<string
 /** The question's preview image, falling back to that of its scenario or chapter, and then to the site's default. */
 function pictureOf({ id, at }: FaqQuestion, pictures: ReadonlySet<string>): string {
   const name = [`q-${id}`, 'scenario' in at ? `s-${at.scenario}` : `c-${at.chapter}`].find((one) => pictures.has(one));
-  return `preview/${name ?? 'c-leader-election'}.jpg`;
+  return `preview/${name ?? 'c-tour'}.jpg`;
 }
 
 function pageOf(question: FaqQuestion, texts: Texts, root: string | null, pictures: ReadonlySet<string>): string {
@@ -94,7 +94,7 @@ function listOf(texts: Texts, root: string | null): string {
       )}`,
   ).join('\n');
   const { title, about } = contents;
-  return htmlOf({ id: 'index', title, about, picture: 'preview/c-leader-election.jpg' }, texts, root, body);
+  return htmlOf({ id: 'index', title, about, picture: 'preview/c-tour.jpg' }, texts, root, body);
 }
 
 const listOfLinks = (links: readonly (readonly [address: string, title: string])[]) =>

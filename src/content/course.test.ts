@@ -1,8 +1,8 @@
 /** The course outline refers only to content that exists, and leaves none out. */
 import { expect, test } from 'vitest';
-import { CHAPTER_SUBJECTS, LISTED_CHAPTERS } from '../store/texts/listed-chapters';
+import { CHAPTER_SUBJECTS } from '../store/texts/listed-chapters';
 import { CHALLENGES } from './challenges/catalog';
-import { findChapter } from './chapters/catalog';
+import { CHAPTERS, findChapter } from './chapters/catalog';
 import { COURSE, placeAfter, readingMinutesOf } from './course';
 import { PUZZLES } from './puzzles';
 import { STEP_IDS } from './step-ids';
@@ -36,7 +36,7 @@ test('every challenge and every puzzle is offered by a part, or by a chapter of 
 });
 
 test('the reference has each listed chapter once', () => {
-  expect(Object.values(CHAPTER_SUBJECTS).flat().sort()).toEqual(LISTED_CHAPTERS.map(({ id }) => id).sort());
+  expect(Object.values(CHAPTER_SUBJECTS).flat().sort()).toEqual(CHAPTERS.map(({ id }) => id).sort());
 });
 
 test('the first tour takes the 15 minutes that its title promises, and the course at most 75', () => {

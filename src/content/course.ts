@@ -17,10 +17,7 @@ interface PartPlan {
   readonly exercises?: readonly [] | readonly [string];
   /** Optional exercises, as `puzzle/ID` or `challenge/ID`. */
   readonly offered?: readonly string[];
-  /**
-   * The "Go deeper" chapter and the range of its steps to show. It's offered only if `CHAPTER_SUBJECTS.deeper` lists
-   * it. The others stay here so that old links work.
-   */
+  /** The "Go deeper" chapter and the range of its steps to show. */
   readonly deeper?: readonly [chapter: string, first: string, last?: string];
   /** Optional steps that the main path skips and offers at the end of the part. */
   readonly asides?: readonly string[];
@@ -48,13 +45,11 @@ const PLANS = {
       ...challenges('whose-answer', 'first-candidate', 'near-tie', 'healing', 'four-or-five'),
       ...puzzles('anybody-leads', 'half'),
     ],
-    deeper: ['replicated-state', 'list', 'plums'],
   },
   'tour-2/entries': {
     anchor: 'log-entries',
     thumbnail: ['differ', 1, 2],
     line: 'apply',
-    deeper: ['log-replication', 'direct'],
   },
   'tour-2/append': {
     anchor: 'consistency-check',

@@ -4,6 +4,8 @@ import { loadTour } from '../activities/chapter/load-lesson';
 import { LANGUAGES, languageFolder } from '../i18n/language';
 import { partsOf } from '../steps/parts';
 import { expectGoldenFile } from '../testing/golden';
+import { FROZEN_CHAPTER_IDS, frozenFileOf } from '../upgrade/chapters/catalog';
+import { loadFrozenChapter } from '../upgrade/chapters/load-frozen-chapter';
 import { CHAPTERS } from './chapters/catalog';
 import { isAside } from './course';
 import { TOURS } from './tours/catalog';
@@ -24,7 +26,10 @@ test('the counts of steps are those of the tours and chapters', async () => {
     const { chapter } = await load();
     return lineOf(id, `steps: ${chapter.acts.flatMap(({ steps }) => steps).findLastIndex(({ aside }) => !aside) + 1}`);
   });
-  const lines = await Promise.all([...tours, ...chapters]);
+  const frozen = FROZEN_CHAPTER_IDS.map(async (id) =>
+    lineOf(id, `steps: ${(await loadFrozenChapter('en', id)).steps.length}`),
+  );
+  const lines = await Promise.all([...tours, ...chapters, ...frozen]);
   expectGoldenFile(join(import.meta.dirname, 'step-counts.ts'), [HEAD, ...lines, '};'].join('\n'));
 });
 
@@ -35,11 +40,16 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([`;
 
 test('the ids of steps are those of the tours and chapters', async () => {
   const tours = TOURS.map(async ({ id }) => [id, (await loadTour('en', id)).steps.map((step) => step.id)] as const);
-  const chapters = CHAPTERS.map(async ({ id, load, released }) => {
+  const chapters = CHAPTERS.map(async ({ id, load }) => {
     const steps = (await load()).chapter.acts.flatMap((act) => act.steps.map((step) => step.id));
-    return [id, [...steps, ...(released?.steps.split(' ') ?? [])]] as const;
+    return [id, steps] as const;
   });
-  const lines = (await Promise.all([...tours, ...chapters])).map(([id, steps]) => {
+  const frozen = FROZEN_CHAPTER_IDS.map(async (id) => {
+    const files = new Set([id, frozenFileOf(id, null, true)!]);
+    const versions = await Promise.all([...files].map((file) => loadFrozenChapter('en', file)));
+    return [id, versions.flatMap(({ steps }) => steps.map((step) => step.id))] as const;
+  });
+  const lines = (await Promise.all([...tours, ...chapters, ...frozen])).map(([id, steps]) => {
     const items = [`'${id}'`, `'${steps.filter((step) => /^\p{L}/u.test(step)).join(' ')}'`];
     const line = `  [${items.join(', ')}],`;
     // Match Biome's formatting, so that the generated file passes the linter.

@@ -14,25 +14,6 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
     'tour-3',
     'no-answer waits answer-lost other-client retry twice serial same-serial once who-leads redirect found turn-retry turn-retry-answer turn-retry-2 turn-retry-2-answer read deposed written stale read-again asks-first silent fresh lags read-own-term linearizable turn-read turn-read-answer turn-read-2 turn-read-2-answer timeouts broadcast room quick world too-short no-leader longer price timing turn-timeout turn-timeout-answer turn-timeout-2 turn-timeout-2-answer grows outdated needs-log snapshot last-included each behind install installed turn-snapshot turn-snapshot-answer turn-snapshot-2 turn-snapshot-2-answer swap at-once in-force switched old-list two-majorities swap-again catch-up joint both joint-commits new-list one-server one-at-a-time first-change second-change leave leaves-early undone again leave-again leads-on steps-down turn-members turn-members-answer turn-members-2 turn-members-2-answer turn-members-3 turn-members-3-answer turn-members-4 turn-members-4-answer end',
   ],
-  [
-    'replicated-state',
-    'one lost three still charge noted copies promise list race plums enough alone asks log send safe follow order same crash lead read answer',
-  ],
-  [
-    'majorities',
-    'asking elected kept apart both-lead one-vote bread plums neither silent milk odds meet votes stored cut two shared few many crash stuck restart on odd',
-  ],
-  ['terms-and-roles', 'quiet candidate requests adopts leader cut next two back refuse down end'],
-  [
-    'leader-election',
-    'timers timeout requests vote disk counted wins announce reset heartbeat crash silence both second wins-again yields',
-  ],
-  ['split-votes', 'crash both crossing given late tie wait again tie-again first votes too-late wins end'],
-  [
-    'log-replication',
-    'quiet asks redirect append send check disk stored first-yes commit answer tell learn same direct round agree pulse count counted',
-  ],
-  ['consistency-check', 'crash without leader restart probe refuse step again down meet match matching'],
   ['repairing-logs', 'logs leader probe refused agreed a e b f met own d commit'],
   [
     'election-restriction',
@@ -42,7 +23,6 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
     'earlier-terms',
     'a a-crash b b-entry b-crash c c-copy c-held c-own d-crash d d-gone d-all again e-own e e-refuse e-safe off off-commit off-gone off-broken',
   ],
-  ['partition', 'cut asks few stands two asks-too many told heal refuse down gone retry end agree'],
   [
     'leader-crashes',
     'before-crash before-lead before-retry before-done alone-append alone-crash alone-lead alone-done alone-gone some-store some-crash some-lead some-commit some-twice some-once all-store all-lead all-commit all-once committed committed-crash committed-told committed-lead committed-kept answer-lost answer-all answer-crash answer-retry answer-once',
@@ -61,12 +41,7 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
     'cut grows back deposed again ask would refuse calm removed stray ignore deaf unheard lost heard begin hold stand handed lose abandon wanted never',
   ],
   ['many-groups', 'split alpha beta load spread crash on wait won back same'],
-  [
-    'where-raft-stands',
-    'asked commit-lost paxos-lost zab-lost raft-lost raft-elects raft-goes-on parted commit-cut paxos-cut zab-cut raft-two raft-told raft-heals raft-stays',
-  ],
   ['slow-disks', 'slow waits stands replaced late down follower blame patient hand-over quick'],
-  ['election-timeouts', 'far impatient next churn matched calm pause defaults'],
   ['lost-quorum', 'stored gone back alone mended repaired kept survivor lacks grown never'],
   ['replacing-servers', 'dead added fails stuck removed joined goes-on leaves alone last back strangers behind'],
   ['what-clients-do', 'lost each unknown twice numbered once if refused outside'],
@@ -84,5 +59,30 @@ export const STEP_IDS: Readonly<Record<string, string>> = Object.fromEntries([
   [
     'same-trouble',
     'dies taken-over answered back splits both-sides through heals gone nobody return slow not-waiting last beside',
+  ],
+  [
+    'replicated-state',
+    'one lost three still charge noted copies promise list race plums enough alone asks log send safe follow order same crash lead read answer',
+  ],
+  [
+    'log-replication',
+    'quiet asks redirect append send check disk stored first-yes commit answer tell learn same direct round agree pulse count counted',
+  ],
+  [
+    'majorities',
+    'asking elected kept apart both-lead one-vote bread plums neither silent milk odds meet votes stored cut two shared few many crash stuck restart on odd',
+  ],
+  ['terms-and-roles', 'quiet candidate requests adopts leader cut next two back refuse down end'],
+  [
+    'leader-election',
+    'timers timeout requests vote disk counted wins announce reset heartbeat crash silence both second wins-again yields',
+  ],
+  ['split-votes', 'crash both crossing given late tie wait again tie-again first votes too-late wins end'],
+  ['partition', 'cut asks few stands two asks-too many told heal refuse down gone retry end agree'],
+  ['consistency-check', 'crash without leader restart probe refuse step again down meet match matching'],
+  ['election-timeouts', 'far impatient next churn matched calm pause defaults'],
+  [
+    'where-raft-stands',
+    'asked commit-lost paxos-lost zab-lost raft-lost raft-elects raft-goes-on parted commit-cut paxos-cut zab-cut raft-two raft-told raft-heals raft-stays',
   ],
 ]);

@@ -1,11 +1,9 @@
 import { expect, it } from 'vitest';
 import { minutesOf, TOUR_PARTS } from '../activities/chapter/tour-parts';
 import { findChallenge } from './challenges';
-import { findSandboxGoalTask } from './challenges/sandbox-tasks';
 import { parseWorksheet, serializeWorksheet } from './challenges/worksheet-items';
-import { CHAPTERS } from './chapters';
 import { findPuzzle } from './puzzles';
-import { SYLLABI, SYLLABI_OF_CHAPTERS, type SyllabusItem } from './syllabi';
+import { SYLLABI, type SyllabusItem } from './syllabi';
 
 const parts = await TOUR_PARTS.load('en');
 const keys = parts.map(({ key }) => key);
@@ -13,14 +11,13 @@ const keys = parts.map(({ key }) => key);
 const isThere = ({ kind, id }: SyllabusItem): boolean => {
   if (kind === 'quiz') return serializeWorksheet(parseWorksheet(id)) === id;
   if (kind === 'part') return keys.includes(id);
-  if (kind === 'chapter') return CHAPTERS.some((chapter) => chapter.id === id);
-  return { challenge: findChallenge, puzzle: findPuzzle, task: findSandboxGoalTask }[kind](id) !== null;
+  return { challenge: findChallenge, puzzle: findPuzzle }[kind](id) !== null;
 };
 
 const partsIn = (items: readonly SyllabusItem[]) => items.flatMap(({ kind, id }) => (kind === 'part' ? id : []));
 
 it('a course names only what exists', () => {
-  const items = [SYLLABI, SYLLABI_OF_CHAPTERS].flatMap(({ lecture, weeks }) => [...lecture, ...weeks]);
+  const items = [...SYLLABI.lecture, ...SYLLABI.weeks];
   expect(items.filter((item) => !isThere(item))).toEqual([]);
 });
 

@@ -1,6 +1,6 @@
 /** One item of a sample syllabus for instructors to copy, such as a tour part, a challenge, or a quiz. */
 export interface SyllabusItem {
-  readonly kind: 'part' | 'chapter' | 'challenge' | 'puzzle' | 'task' | 'quiz';
+  readonly kind: 'part' | 'challenge' | 'puzzle' | 'quiz';
   /** For a part, its tour and first step. For a quiz, its questions, in the format of `serializeWorksheet`. */
   readonly id: string;
   /** In a lecture, the item's length in minutes (by default, the tour part's length). Otherwise, its scheduled day. */
@@ -9,10 +9,8 @@ export interface SyllabusItem {
 
 const parts = (tour: string, ids: string, when?: number): SyllabusItem[] =>
   ids.split(' ').map((id) => ({ kind: 'part', id: `${tour}/${id}`, when }));
-const chapter = (id: string, when: number): SyllabusItem => ({ kind: 'chapter', id, when });
 const challenge = (id: string, when: number): SyllabusItem => ({ kind: 'challenge', id, when });
 const puzzle = (id: string, when: number): SyllabusItem => ({ kind: 'puzzle', id, when });
-const task = (id: string, when: number): SyllabusItem => ({ kind: 'task', id, when });
 const quiz = (id: string, when: number): SyllabusItem => ({ kind: 'quiz', id, when });
 
 export const SYLLABI = {
@@ -48,55 +46,8 @@ export const SYLLABI = {
   ],
 } as const satisfies Readonly<Record<string, readonly SyllabusItem[]>>;
 
-/**
- * Older versions of the syllabi that use chapters instead of tours. They're kept for classes that already have them.
- */
-export const SYLLABI_OF_CHAPTERS = {
-  lecture: [
-    chapter('replicated-state', 10),
-    chapter('leader-election', 15),
-    challenge('first-candidate', 5),
-    chapter('log-replication', 15),
-    chapter('election-restriction', 10),
-    task('two-leaders', 10),
-    chapter('earlier-terms', 10),
-    quiz('near-tie.1,short-log.1,whose-answer.1,healing.1,figure-8.1', 15),
-  ],
-  weeks: [
-    chapter('replicated-state', 1),
-    chapter('majorities', 1),
-    challenge('four-or-five', 1),
-    chapter('terms-and-roles', 2),
-    chapter('leader-election', 2),
-    challenge('first-candidate', 2),
-    chapter('split-votes', 3),
-    challenge('near-tie', 3),
-    chapter('log-replication', 4),
-    challenge('whose-answer', 4),
-    chapter('consistency-check', 5),
-    chapter('repairing-logs', 5),
-    challenge('possible-followers', 5),
-    quiz('first-candidate.5,near-tie.5,forgotten-vote.5,whose-answer.5,legal-logs.5', 5),
-    chapter('election-restriction', 6),
-    challenge('short-log', 6),
-    chapter('earlier-terms', 7),
-    challenge('figure-8', 7),
-    task('overwritten', 7),
-    chapter('partition', 8),
-    task('two-leaders', 8),
-    chapter('leader-crashes', 8),
-    chapter('reads', 9),
-    challenge('stale-read', 9),
-    chapter('snapshots', 9),
-    chapter('members', 10),
-    challenge('joint-majority', 10),
-    quiz('short-log.5,figure-8.5,healing.5,stale-read.5,snapshot-gap.5,joint-majority.5', 10),
-  ],
-} as const satisfies Readonly<Record<keyof typeof SYLLABI, readonly SyllabusItem[]>>;
-
-/** An item's URL fragment. Tasks link to the list of challenges, because a direct link would need an encoded run. */
+/** An item's URL fragment. */
 export function syllabusItemAddress({ kind, id }: SyllabusItem): string {
-  if (kind === 'task') return '#challenges';
   if (kind === 'puzzle') return `#puzzle=${id}`;
   if (kind === 'quiz') return `#quiz=${id}`;
   return kind === 'challenge' ? `#challenge=${id}&v=1` : `#story=${id.replace('/', '&cue=')}`;

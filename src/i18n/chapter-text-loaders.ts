@@ -43,20 +43,6 @@ export interface ChapterCaptions {
   readonly words?: Readonly<Record<string, string>>;
   /** For chapters that compare protocols: how each of them fares, by part and protocol. */
   readonly outcomes?: Readonly<Record<string, Readonly<Record<string, string>>>>;
-  /** The texts for the chapter's diagrams, if it has any. */
-  readonly figures?: FigureTexts;
-}
-
-/** The texts in drawings of other protocols, and in the table that compares them. */
-export interface FigureTexts {
-  /** Titles of the drawings, by their ids. */
-  readonly titles: Readonly<Record<string, string>>;
-  /** The labels for roles, states, and messages. */
-  readonly words: Readonly<Record<string, string>>;
-  readonly table: {
-    readonly head: readonly string[];
-    readonly rows: readonly (readonly string[])[];
-  };
 }
 
 const CAPTIONS = import.meta.glob<ChapterCaptions>('./*/stories/*.ts', { import: 'chapterCaptions' });

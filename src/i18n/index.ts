@@ -6,7 +6,6 @@ export {
 export {
   type ChapterCaptions,
   type ChapterListTexts,
-  type FigureTexts,
   fillCaptionPlaceholders,
   loadChapterCaptions,
   tryItTextAtStep,

@@ -29,7 +29,7 @@ const createChapterPlayer = (
     options,
   );
 
-const entry = findChapter('leader-election');
+const entry = findChapter('election-restriction');
 if (entry === null) throw new Error('the chapter has gone');
 const { chapter } = await entry.load();
 const found = locateSteps(chapter);
@@ -160,6 +160,7 @@ it('reopens its run after the store has shown another', () => {
 });
 
 it('selects what the step is about', () => {
+  player.retell(player.steps.with(1, { ...player.steps[1], point: () => ({ type: 'server', id: 4 }) }));
   player.goTo(1);
   expect(store.getState().view.selection).toEqual({ type: 'server', id: 4 });
 });

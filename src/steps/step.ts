@@ -1,12 +1,12 @@
 /** The lesson step format shared by pages, embeds, lectures, phones, slides, handouts, videos, and figures. */
 
-import type { Chapter, ChapterFigure, SideBySideRun } from '../content/chapters';
+import type { Chapter, SideBySideRun } from '../content/chapters';
 import type { ProofWay } from '../content/proof';
 import type { RuleSwitch } from '../engine/raft';
 import type { Lesson, QuestionOption, Sentence, StepDetails } from '../engine/scenario-text';
 import type { AnyRun, Microseconds } from '../engine/sim';
 import type { StepSubject } from '../engine/trace/step-subject';
-import type { ChapterCaptions, FigureTexts } from '../i18n';
+import type { ChapterCaptions } from '../i18n';
 import type { StageSelectionTarget } from '../picture/stage/scene/decision-to-show';
 import type { Hold, StageView } from '../picture/stage/stage-view';
 import type { AnimationClock } from './animation-clock';
@@ -70,7 +70,9 @@ export interface Voice {
 }
 
 export type StepFigure =
-  | (Exclude<ChapterFigure, { type: 'verdicts' }> & { readonly words: FigureTexts })
+  /** A drawing or table that ships with the site. It's inserted unescaped, so it must never come from a user. */
+  | { readonly type: 'markup'; readonly markup: string }
+  /** Each protocol's outcome in each part of a chapter. */
   | {
       readonly type: 'verdicts';
       readonly chapter: Chapter;
@@ -157,6 +159,8 @@ export interface Story {
   readonly tryIt?: string;
   /** The key of the course part that teaches what a chapter takes for granted. */
   readonly basics?: string;
+  /** For a chapter that's no longer listed, the course part or chapter that replaced it. */
+  readonly replacement?: string;
   /** Custom title and list slides that replace the generated ones, and the steps that an instructor can skip. */
   readonly deck?: {
     readonly subtitle: string;

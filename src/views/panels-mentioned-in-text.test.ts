@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CHAPTERS, chapterTextsId } from '../content/chapters';
+import { CHAPTERS } from '../content/chapters';
 import { LANGUAGES, loadChapterCaptions } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { nonRaftProtocolTexts as english } from '../i18n/en/protocols/protocols';
@@ -23,7 +23,7 @@ test('the tasks of a chapter have the same buttons in all languages', async () =
   for (const entry of CHAPTERS) {
     const [first, ...others] = await Promise.all(
       LANGUAGES.map(async (language) => {
-        const { tryIt, steps } = await loadChapterCaptions(language, chapterTextsId(entry));
+        const { tryIt, steps } = await loadChapterCaptions(language, entry.id);
         const { actions } = loadAllTextsSync(language);
         return [tryIt, ...Object.values(steps).map((step) => step.tryIt ?? '')].map((task) =>
           panelsMentionedIn(task, actions),

@@ -1,9 +1,8 @@
-import './protocol-diagram.css';
+import './drawing.css';
 import type { ComponentType } from 'react';
-import type { FigureTexts } from '../../i18n';
 import type { Step } from '../../steps/step';
+import { ScrollRightButton, useFocusableScroll } from '../../ui';
 import { LAZY_COMPARISONS } from './lazy-pictures';
-import { ProtocolDiagramFigure } from './ProtocolDiagramFigure';
 import type { ProtocolComparisonProps } from './side-by-side/ProtocolComparison';
 import type { ProtocolComparisonResultsProps } from './side-by-side/ProtocolComparisonResults';
 
@@ -20,38 +19,16 @@ export function ChapterFigures({ step, comparisons = LAZY_COMPARISONS, ...layout
   const { figure, together } = step;
   if (figure === undefined) return together && <comparisons.Runs runs={together} {...layout} />;
   if (figure.type === 'verdicts') return <comparisons.Results {...figure} onOpen={layout.onOpen} />;
-  return figure.type === 'table' ? <ComparisonTable {...figure} /> : <ProtocolDiagramFigure {...figure} />;
+  return <Drawing key={step.id} markup={figure.markup} />;
 }
 
-/** A table that compares protocols. */
-function ComparisonTable({ words: { table } }: { readonly words: FigureTexts }) {
-  const [corner, ...columns] = table.head;
+function Drawing({ markup }: { readonly markup: string }) {
+  const scroll = useFocusableScroll<HTMLDivElement>();
   return (
-    <div className="beside">
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{corner}</th>
-            {columns.map((column) => (
-              <th key={column} scope="col">
-                {column}
-              </th>
-            ))}
-          </tr>
-        </thead>
-        <tbody>
-          {table.rows.map(([name, ...cells]) => (
-            <tr key={name}>
-              <th scope="row">{name}</th>
-              {cells.map((cell, i) => (
-                <td key={cell} data-head={columns[i]}>
-                  {cell}
-                </td>
-              ))}
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
+    <figure className="drawing">
+      {/* biome-ignore lint/security/noDangerouslySetInnerHtml: the markup ships with the site. */}
+      <div {...scroll} dangerouslySetInnerHTML={{ __html: markup }} />
+      <ScrollRightButton box={scroll.ref} />
+    </figure>
   );
 }

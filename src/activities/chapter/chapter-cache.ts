@@ -1,7 +1,7 @@
 /** Caches each chapter with its text, so that nothing flickers when a reader leaves to experiment and comes back. */
 
 import type { Chapter } from '../../content/chapters';
-import { chapterTextsId, findChapterByTextsId } from '../../content/chapters/catalog';
+import { findChapter } from '../../content/chapters/catalog';
 import { type ChapterCaptions, createLazyCache, type Language, loadChapterCaptions } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 
@@ -11,15 +11,15 @@ export interface LoadedChapter {
 }
 
 async function loadContent(language: Language, id: string): Promise<LoadedChapter | null> {
-  const entry = findChapterByTextsId(id);
+  const entry = findChapter(id);
   if (entry === null) return null;
   const [{ chapter }, captions] = await Promise.all([
     entry.load(),
-    loadChapterCaptions(language, chapterTextsId(entry)),
+    loadChapterCaptions(language, id),
     preloadProtocolPageTexts(language, entry.id),
   ]);
   return { chapter, captions };
 }
 
-/** Keyed by `chapterTextsId`. The value is null if there's no such chapter. */
+/** Keyed by the chapter's ID. The value is null if there's no such chapter. */
 export const CHAPTER_CACHE = createLazyCache((language, id = '') => loadContent(language as Language, id));

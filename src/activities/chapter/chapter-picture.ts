@@ -1,33 +1,8 @@
 /** How the stage shows a step of a chapter. */
-import {
-  type Chapter,
-  type ChapterLook,
-  type LocatedStep,
-  TEACHABLE_PICTURE_SYMBOLS,
-  type TeachablePictureSymbol,
-} from '../../content/chapters';
+import type { Chapter, ChapterLook, LocatedStep } from '../../content/chapters';
 import type { StagePart, StepSubject } from '../../engine/trace/step-subject';
 import type { StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
-
-/** The symbols that no caption has introduced by the step at `index`. */
-function unintroducedSymbolsAt(
-  { knows = TEACHABLE_PICTURE_SYMBOLS, acts }: Chapter,
-  index: number,
-): readonly TeachablePictureSymbol[] {
-  const steps = acts.flatMap((act) => act.steps).slice(0, index + 1);
-  return TEACHABLE_PICTURE_SYMBOLS.filter(
-    (symbol) => !knows.includes(symbol) && !steps.some(({ introduces }) => introduces?.includes(symbol)),
-  );
-}
-
-const PARTS_OF_SYMBOL: Readonly<Record<TeachablePictureSymbol, readonly StagePart[]>> = {
-  role: ['roles'],
-  message: ['messages'],
-  vote: ['tallies'],
-  timer: ['timers'],
-  term: ['terms', 'verdicts'],
-};
 
 const wordCrashesAsShutdowns: StepPicture['wording'] = ({ verdicts, ...texts }) => ({
   ...texts,
@@ -42,19 +17,16 @@ function idlePartsOf({ timers, value, client }: StepSubject = {}): StagePart[] {
 }
 
 /** Chooses what the stage shows for a step. `words` is left empty, and `stepsOfChapter` adds the localized labels. */
-export function pictureOfChapterStep(chapter: Chapter, { step, act, index }: LocatedStep): StepPicture {
+export function pictureOfChapterStep(chapter: Chapter, { step, act }: LocatedStep): StepPicture {
   const { logs = true, showsAll, words } = chapter;
   const { scenario, hidesCommands, stopsGracefully } = chapter.acts[act];
   const looks: readonly ChapterLook[] = [chapter, chapter.acts[act], step];
   const stage = looks.findLast((look) => look.stage)?.stage;
   const hasLogs = logs || words === true || stage !== undefined;
-  const unintroduced = unintroducedSymbolsAt(chapter, index);
   const isRows = stage === undefined ? pictureOfRun(scenario.run, logs).arrangement === 'rows' : stage !== 'ring';
-  const hasNoClient = !(hasLogs || chapter.client || step.about?.client);
   const usual: readonly StagePart[] = [
-    ...unintroduced.flatMap((symbol) => PARTS_OF_SYMBOL[symbol]),
     ...(hasLogs ? [] : (['logs', 'values'] as const)),
-    ...(showsAll ? (hasNoClient ? (['client'] as const) : []) : idlePartsOf(step.about)),
+    ...(showsAll ? [] : idlePartsOf(step.about)),
     ...(words ? (['indexes', 'keys'] as const) : []),
     ...(hidesCommands ? (['values'] as const) : []),
   ];
@@ -63,7 +35,7 @@ export function pictureOfChapterStep(chapter: Chapter, { step, act, index }: Loc
     focus: step.focus,
     isChosen: hasLogs && (!showsAll || step.without !== undefined),
     isQuiet: !showsAll,
-    keepsHues: !unintroduced.includes('term'),
+    keepsHues: true,
     showsNext: stage === 'next',
     hidesCommands,
     wording: stopsGracefully ? wordCrashesAsShutdowns : undefined,

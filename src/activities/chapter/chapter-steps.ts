@@ -1,6 +1,5 @@
 import {
   type Chapter,
-  type ChapterFigure,
   captionValuesAt,
   clusterAtStep,
   type LocatedStep,
@@ -33,7 +32,6 @@ export function stepOfLocated(chapter: Chapter, position: LocatedStep): Step {
     group: raftGroupOfStep(step),
     about: { since, ...(!hasMessages && { messages: false }), ...step.about },
     picture: pictureOfChapterStep(chapter, position),
-    point: () => step.point?.(clusterAtStep(chapter, position)) ?? null,
     together: scene.sideBySide && sideBySideRunsOfAct(scene),
   };
 }
@@ -48,12 +46,8 @@ export function stepsOfChapter(
   if (!found.ok) throw new Error(`The story has no moment for ${found.error}.`);
   const positions = found.value;
   const last = positions.findLast(({ step }) => !step.aside);
-  const figureOf = (figure: ChapterFigure): Step['figure'] =>
-    figure.type === 'verdicts'
-      ? { ...figure, chapter, captions }
-      : captions.figures && { ...figure, words: captions.figures };
   return positions.map((position) => {
-    const { id, part, section, question: details, tryAt, figure } = position.step;
+    const { id, part, section, question: details, tryAt, showsVerdicts } = position.step;
     const { say, predict, next, ask } = captions.steps[id];
     const step = stepOfLocated(chapter, position);
     const facts = captionValuesAt(position.step, clusterAtStep(chapter, position));
@@ -78,7 +72,7 @@ export function stepsOfChapter(
       source: { section, details, text: common.capital(citation(section)) },
       tryIt: tryIt && fillCaptionPlaceholders(tryIt, tryItValuesAt(chapter, positions, position), common),
       tryAt,
-      figure: figure && figureOf(figure),
+      figure: showsVerdicts && { type: 'verdicts', chapter, captions },
     };
   });
 }

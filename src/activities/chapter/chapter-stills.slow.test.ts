@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import { CHAPTERS } from '../../content/chapters/catalog';
 import { LANGUAGES, type Language } from '../../i18n';
 import { mainPathOf } from '../../steps/parts';
-import { LISTED_CHAPTERS } from '../../store/texts/listed-chapters';
 import {
   LANDSCAPE_STAGE,
   LAPTOP_STAGE,
@@ -45,7 +45,7 @@ describe.each(STAGED_CHAPTER_IDS)('%s', (id) => {
   );
 });
 
-describe.each(LISTED_CHAPTERS.filter(({ together }) => !together))('the main path of $id', ({ id }) => {
+describe.each(CHAPTERS.filter(({ together }) => !together))('the main path of $id', ({ id }) => {
   test.each(LANGUAGES)('in %s, no word is covered and no count is false, even on a short phone', async (language) => {
     const steps = mainPathOf(await stepsOfChapter(id, language));
     const stills = await Promise.all(

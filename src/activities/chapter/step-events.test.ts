@@ -1,10 +1,10 @@
 /** A caption stays on screen while its step plays, so it has to agree with every event, not only the last frame. */
 import { describe, expect, test } from 'vitest';
+import { CHAPTERS } from '../../content/chapters/catalog';
 import { isReadyLecture, LECTURE_EDITIONS, TOURS } from '../../content/tours/catalog';
 import { LANGUAGES, type Language } from '../../i18n';
 import { mainPathOf } from '../../steps/parts';
 import { showsStage } from '../../steps/step';
-import { LISTED_CHAPTERS } from '../../store/texts/listed-chapters';
 import { expectGolden } from '../../testing/golden';
 import { findUnmentionedEvents } from '../../testing/teaching/find-unmentioned-events';
 import { type PlayedStep, playedStepsOf } from '../../testing/teaching/played-steps';
@@ -33,7 +33,7 @@ describe.each([...TOURS.map(({ id }) => id), ...LECTURE_EDITIONS, 'bugs', 'failu
   });
 });
 
-describe.each(LISTED_CHAPTERS)('the chapter $id', ({ id }) => {
+describe.each(CHAPTERS)('the chapter $id', ({ id }) => {
   const stepsIn = async (language: Language) => (await loadStory(language, id))?.steps ?? [];
 
   test.each(LANGUAGES)('in %s, each caption mentions its events, even those of skipped asides', async (language) => {

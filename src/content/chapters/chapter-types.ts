@@ -7,11 +7,6 @@ import type { AnyRun, Microseconds, SimulatedCluster, Transition } from '../../e
 import type { StagePart, StepFocus, StepSubject } from '../../engine/trace/step-subject';
 import type { PartKey } from '../course';
 import type { ClusterAtStep } from './cluster-at-step';
-import type { ProtocolDiagram } from './protocol-diagram';
-
-/** Symbols of the picture that chapters introduce, each at the step that needs it. */
-export const TEACHABLE_PICTURE_SYMBOLS = ['role', 'message', 'vote', 'timer', 'term'] as const;
-export type TeachablePictureSymbol = (typeof TEACHABLE_PICTURE_SYMBOLS)[number];
 
 /**
  * Changes to the picture, for a chapter, an act, or a step. The most specific one wins. By default, the picture is
@@ -32,21 +27,12 @@ export interface Chapter extends ChapterLook {
   readonly id: string;
   /** Set to false to hide the logs, unless `words` or `stage` is set. */
   readonly logs?: boolean;
-  /** Whether to draw the cluster's whole state in every step, as the unlisted chapters do. */
+  /** Whether to draw the cluster's whole state, as in an FAQ answer's picture of a scenario. */
   readonly showsAll?: true;
-  /** With `showsAll`, whether the stage shows a client even without logs. */
-  readonly client?: boolean;
   /** The key of the course part that teaches what this chapter takes for granted. */
   readonly basics?: PartKey;
-  /** The ID of the chapter's texts, if it differs from `id`. */
-  readonly captions?: string;
   /** Whether values are drawn as the words in the chapter's texts, without keys, indexes, or no-ops. */
   readonly words?: boolean;
-  /**
-   * The symbols that readers know from earlier chapters, which defaults to all. Others are hidden until a step
-   * introduces them.
-   */
-  readonly knows?: readonly TeachablePictureSymbol[];
   /** The chapter's runs, in order. */
   readonly acts: readonly ChapterAct[];
 }
@@ -107,32 +93,13 @@ export interface ChapterStep extends ChapterLook {
    * step, it applies to the chapter's task, which otherwise must work from every step.
    */
   readonly tryAt?: string;
-  /** The symbols that this step introduces. */
-  readonly introduces?: readonly TeachablePictureSymbol[];
   /** The servers to draw. By default, all of them are drawn. */
   readonly focus?: StepFocus;
   /** What the caption is about, in every language. Defaults to the whole cluster. */
   readonly about?: StepSubject;
-  /** The server or message to select. */
-  readonly point?: (at: ClusterAtStep) => StepHighlightTarget | null;
-  /** A figure to show instead of the cluster. */
-  readonly figure?: ChapterFigure;
+  /** Shows each protocol's outcome in each part of the chapter, instead of the cluster. */
+  readonly showsVerdicts?: true;
 }
-
-export type ChapterFigure =
-  /**
-   * A diagram of another protocol, with a check of what the caption claims. Its step comes shortly after the previous
-   * one.
-   */
-  | {
-      readonly type: 'diagram';
-      readonly diagram: ProtocolDiagram;
-      readonly holds: (diagram: ProtocolDiagram) => boolean;
-    }
-  /** A comparison of several protocols as a table. */
-  | { readonly type: 'table' }
-  /** Each protocol's outcome in each part of the chapter. */
-  | { readonly type: 'verdicts' };
 
 /** Whether a transition is the one to find, given the cluster right after it. */
 export type StepMatcher = (transition: Transition, cluster: SimulatedCluster) => boolean;
@@ -142,11 +109,6 @@ type Pause =
   | 'midway'
   /** This many microseconds later, or earlier if it's negative. */
   | Microseconds;
-
-export type StepHighlightTarget =
-  | { readonly type: 'server'; readonly id: ServerId }
-  /** A message in transit, by its flight key. */
-  | { readonly type: 'message'; readonly key: number };
 
 /** The value of a placeholder. */
 export type StepCaptionValue =

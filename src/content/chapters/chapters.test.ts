@@ -16,6 +16,7 @@ import {
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers';
 import { findContradictedClaims } from '../../testing/teaching/find-false-caption-claims';
+import { FROZEN_CHAPTER_IDS } from '../../upgrade/chapters/catalog';
 import { lastClientRequestAt } from '../protocols/chapter-helpers';
 import { COMPARED_PROTOCOLS } from '../protocols/comparison-runs';
 import { findScenario } from '../scenarios';
@@ -26,10 +27,7 @@ import {
   type Chapter,
   type ClusterAtStep,
   captionValuesAt,
-  chapterTextsId,
   clusterAtStep,
-  diagramTextKeys,
-  findChapter,
   type LocatedStep,
   locateSteps,
   runOfChapterAct,
@@ -40,19 +38,13 @@ import {
 const STEPS_MAX = 30;
 /** A Han character is twice as wide as a letter. */
 const isWide = (text: string) => /\p{sc=Han}/u.test(text);
-/** A listed chapter has the tours' limit. */
-const captionMax = (text: string, { showsAll }: Chapter) => (isWide(text) ? 72 : showsAll ? 160 : 140);
+const captionMax = (text: string) => (isWide(text) ? 72 : 140);
 /** The most times that a caption may name a server before the reader loses track. */
 const NAMES_MAX = 5;
 /** The suggestion to try something may be a little longer than a caption. */
 const tryMax = (text: string) => (isWide(text) ? 80 : 180);
 
-const newest = await Promise.all(CHAPTERS.map(async (entry) => (await entry.load()).chapter));
-/** Released versions of chapters, which old links and embeds open. */
-const released = await Promise.all(
-  CHAPTERS.flatMap(({ released: one }) => (one === undefined ? [] : one.load().then(({ chapter }) => chapter))),
-);
-const chapters = [...newest, ...released];
+const chapters = await Promise.all(CHAPTERS.map(async (entry) => (await entry.load()).chapter));
 const contents = await Promise.all(
   LANGUAGES.map(async (language) => [language, await CHAPTER_LIST_TEXTS.load(language)] as const),
 );
@@ -70,7 +62,7 @@ const HARMLESS =
   /\b(Two leaders|[Tt]wo-phase|two leaders|two servers|two followers|two logs|Figure 7|Figure 8|in 2015)\b|两个|两位|两份日志|图 [78]|2015 年/g;
 
 for (const chapter of chapters) {
-  describe(chapterTextsId(chapter), async () => {
+  describe(chapter.id, async () => {
     const positions = positionsOf(chapter);
     const steps = positions.map((position) => ({ position, at: clusterAtStep(chapter, position) }));
     const last = positions.findLast(({ step }) => !step.aside) ?? positions[0];
@@ -92,19 +84,7 @@ for (const chapter of chapters) {
       }
     });
 
-    for (const { position } of steps.filter(({ position: { step } }) => step.figure?.type === 'diagram')) {
-      test(`${position.step.id}: its claim is true of its diagram and of no other`, async () => {
-        const { figure } = position.step;
-        if (figure?.type !== 'diagram') throw new Error('it has no drawing');
-        expect(figure.holds(figure.diagram)).toBe(true);
-        const drawings = steps.flatMap(({ position: { step } }) =>
-          step.figure?.type === 'diagram' ? step.figure.diagram : [],
-        );
-        for (const other of drawings) if (other !== figure.diagram) expect(figure.holds(other), other.id).toBe(false);
-      });
-    }
-
-    for (const { position, at } of steps.filter(({ position: { step } }) => step.figure?.type !== 'diagram')) {
+    for (const { position, at } of steps) {
       test(`${position.step.id}: its claim is true, but not always`, () => {
         expect(position.step.holds?.(at)).toBe(true);
         const others = steps.filter((other) => other.position !== position);
@@ -130,7 +110,7 @@ for (const chapter of chapters) {
     });
 
     for (const language of LANGUAGES) {
-      const words = await loadChapterCaptions(language, chapterTextsId(chapter));
+      const words = await loadChapterCaptions(language, chapter.id);
       const { common, citation } = loadAllTextsSync(language);
 
       test(`${language}: it has all its texts, and no others`, () => {
@@ -160,22 +140,11 @@ for (const chapter of chapters) {
         }
       });
 
-      test(`${language}: its diagrams have all their texts, and no others`, () => {
-        const drawings = positions.flatMap(({ step: { figure } }) =>
-          figure?.type === 'diagram' ? figure.diagram : [],
-        );
-        expect(Object.keys(words.figures?.titles ?? {})).toEqual(drawings.map(({ id }) => id));
-        const used = new Set(drawings.flatMap(diagramTextKeys));
-        expect(Object.keys(words.figures?.words ?? {}).sort()).toEqual([...used].sort());
-        const table = words.figures?.table;
-        for (const row of table?.rows ?? []) expect(row.length).toBe(table?.head.length);
-      });
-
       test(`${language}: no server that a caption names is dimmed`, () => {
         const dimmed = steps.flatMap(({ position: { step, act }, at }) => {
-          if (step.figure !== undefined || chapter.acts[act].sideBySide !== undefined) return [];
+          if (step.showsVerdicts || chapter.acts[act].sideBySide !== undefined) return [];
           const { say, predict } = words.steps[step.id];
-          const text = chapter.showsAll ? say : `${say} ${predict?.question ?? ''}`;
+          const text = `${say} ${predict?.question ?? ''}`;
           const said = fillCaptionPlaceholders(text, captionValuesAt(step, at), common);
           const missing = at.ids.filter((id) => said.includes(`S${id}`) && !step.about?.servers?.includes(id));
           return missing.map((id) => `${step.id}: S${id}`);
@@ -185,7 +154,7 @@ for (const chapter of chapters) {
 
       test(`${language}: what it counts is what one sees`, () => {
         const wrong = steps.flatMap(({ position, at }) => {
-          if (position.step.figure !== undefined) return [];
+          if (position.step.showsVerdicts) return [];
           const said = fillCaptionPlaceholders(
             words.steps[position.step.id].say,
             captionValuesAt(position.step, at),
@@ -197,14 +166,13 @@ for (const chapter of chapters) {
       });
 
       test(`${language}: the reader guesses once or twice in the core, with the same answer in each language`, async () => {
-        const english = await loadChapterCaptions('en', chapterTextsId(chapter));
+        const english = await loadChapterCaptions('en', chapter.id);
         const asking = steps.filter(
           ({ position }) =>
             (words.steps[position.step.id].predict ?? english.steps[position.step.id].predict) !== undefined,
         );
         const isCore =
-          newest.includes(chapter) &&
-          CHAPTERS.findIndex(({ id }) => id === chapter.id) <= CHAPTERS.findIndex(({ id }) => id === 'partition');
+          CHAPTERS.findIndex(({ id }) => id === chapter.id) <= CHAPTERS.findIndex(({ id }) => id === 'earlier-terms');
         expect(isCore ? [1, 2] : [0]).toContain(asking.length);
         for (const { position, at } of asking) {
           const { question = '', options = [], right = -1 } = words.steps[position.step.id].predict ?? {};
@@ -223,8 +191,8 @@ for (const chapter of chapters) {
           const facts = captionValuesAt(position.step, at);
           const said = parseSentence(fillCaptionPlaceholders(say, facts, common)).text;
           expect(said).not.toMatch(/[{}]|[一二三四五六七八九] /);
-          expect(said.length, said).toBeLessThanOrEqual(captionMax(said, chapter));
-          if (!chapter.showsAll) expect(said.match(/S\d/g)?.length ?? 0, said).toBeLessThanOrEqual(NAMES_MAX);
+          expect(said.length, said).toBeLessThanOrEqual(captionMax(said));
+          expect(said.match(/S\d/g)?.length ?? 0, said).toBeLessThanOrEqual(NAMES_MAX);
           // A run that was written for the chapter determines who does what, so its captions may name servers and
           // numbers.
           const isPlanned = chapter.acts[position.act].scenario.id === null;
@@ -241,7 +209,7 @@ for (const chapter of chapters) {
     }
 
     test('where the closing task is to write, no write that was lost comes back by itself', async () => {
-      if (!/\bwrite\b/i.test((await loadChapterCaptions('en', chapterTextsId(chapter))).tryIt)) return;
+      if (!/\bwrite\b/i.test((await loadChapterCaptions('en', chapter.id)).tryIt)) return;
       const taken = stepToOpenInSandbox(positions, last);
       const { run } = runOfChapterAct(chapter, taken.act);
       const trace = createTrace({ ...run, actions: run.actions.filter(({ at }) => at <= taken.time) } as typeof run);
@@ -279,20 +247,17 @@ function holdsAt({ step }: LocatedStep, at: ClusterAtStep): boolean {
 }
 
 test('the list of chapters matches the chapters, with a title for each in all languages', () => {
-  expect(newest.map(({ id }) => id)).toEqual(CHAPTERS.map(({ id }) => id));
-  for (const chapter of newest)
+  expect(chapters.map(({ id }) => id)).toEqual(CHAPTERS.map(({ id }) => id));
+  for (const chapter of chapters)
     expect(positionsOf(chapter).map(({ step }) => step.id)).toContain(THUMBNAIL_STEPS[chapter.id]);
   for (const [language, titles] of contents) {
-    expect(Object.keys(titles), language).toEqual([
-      ...TOURS.map(({ id }) => id),
-      ...READY_LECTURES,
-      ...CHAPTERS.map(({ id }) => id),
-    ]);
+    const ids = [...TOURS, ...CHAPTERS].map(({ id }) => id);
+    expect(Object.keys(titles).sort(), language).toEqual([...ids, ...READY_LECTURES, ...FROZEN_CHAPTER_IDS].sort());
   }
 });
 
 test('the table of outcomes says what became of each request', async () => {
-  const chapter = newest.find(({ id }) => id === 'same-trouble')!;
+  const chapter = chapters.find(({ id }) => id === 'same-trouble')!;
   const { outcomes = {} } = await loadChapterCaptions('en', chapter.id);
   /** What each word claims about the request, at the failure's verdict and once the failure is over. */
   const CLAIMS: Readonly<Record<string, string>> = {
@@ -316,23 +281,8 @@ test('the table of outcomes says what became of each request', async () => {
   }
 });
 
-test('addresses that name a released step open the chapter as it was released', async () => {
-  for (const { id, released: old } of CHAPTERS) {
-    if (old === undefined) continue;
-    const { chapter } = await old.load();
-    const steps = chapter.acts.flatMap((act) => act.steps.map((step) => step.id));
-    expect(old.steps.split(' ')).toEqual(steps);
-    const { chapter: newer } = await (findChapter(id)?.load() ?? old.load());
-    expect(
-      newer.acts.flatMap((act) => act.steps.map((step) => step.id)).filter((stepId) => steps.includes(stepId)),
-    ).toEqual([]);
-    for (const stepId of steps) expect(chapterTextsId(findChapter(id, stepId) ?? { id: '' })).toBe(id);
-    expect(chapterTextsId(findChapter(id) ?? { id: '' })).toBe(newer.captions);
-  }
-});
-
 test('the checks detect a false claim, a placeholder without a fact, and a bare number', () => {
-  const [chapter] = chapters;
+  const chapter = chapters.find(({ id }) => id === 'election-restriction')!;
   const [first, second] = positionsOf(chapter);
   expect(second.step.holds?.(clusterAtStep(chapter, first))).toBe(false);
   const { common } = loadAllTextsSync('en');

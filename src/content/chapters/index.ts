@@ -1,13 +1,10 @@
-export { CHAPTERS, chapterTextsId, findChapter } from './catalog';
-export {
-  type Chapter,
-  type ChapterFigure,
-  type ChapterLook,
-  type SideBySideRun,
-  type StepCaptionValues,
-  type StepMatcher,
-  TEACHABLE_PICTURE_SYMBOLS,
-  type TeachablePictureSymbol,
+export { CHAPTERS, findChapter } from './catalog';
+export type {
+  Chapter,
+  ChapterLook,
+  SideBySideRun,
+  StepCaptionValues,
+  StepMatcher,
 } from './chapter-types';
 export { ClusterAtStep } from './cluster-at-step';
 export {
@@ -21,11 +18,3 @@ export {
   stepToOpenInSandbox,
   tryItValuesAt,
 } from './locate-steps';
-export {
-  type DiagramLanePeriod,
-  type DiagramLaneState,
-  type DiagramMark,
-  type DiagramMessage,
-  diagramTextKeys,
-  type ProtocolDiagram,
-} from './protocol-diagram';

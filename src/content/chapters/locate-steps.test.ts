@@ -9,7 +9,6 @@ import { defineStep } from './step-builders';
 const chapterOf = (...steps: ChapterStep[]): Chapter => ({
   id: 'trial',
   logs: false,
-  client: false,
   acts: [{ scenario: replicationScenario, steps }],
 });
 
@@ -116,7 +115,6 @@ it('of another group is searched for in that group, and can query any group', ()
   const chapter: Chapter = {
     id: 'trial',
     logs: false,
-    client: false,
     acts: [{ scenario: multiRaftScenario, steps: [lead] }],
   };
   const instant = at(chapter);

@@ -8,7 +8,6 @@ import {
   type AnyCluster,
   type AnyRun,
   type AnyTransition,
-  MILLISECOND,
   type Microseconds,
   runOfRaftGroup,
   type SimulatedCluster,
@@ -28,12 +27,10 @@ export interface LocatedStep {
   /** The index of the step's act. */
   readonly act: number;
   readonly time: Microseconds;
-  /**
-   * The time of the transition that the step matched. For a diagram or in an act with several runs, it equals `time`.
-   */
+  /** The time of the transition that the step matched. In an act with several runs, it equals `time`. */
   readonly since: Microseconds;
   /**
-   * The number of the transition that the step matched. It's 0 for a diagram or the start of the run, and Infinity in
+   * The number of the transition that the step matched. It's 0 for the start of the run, and Infinity in
    * an act with several runs.
    */
   readonly seq: number;
@@ -68,13 +65,9 @@ export function locateSteps(chapter: Chapter): Result<readonly LocatedStep[]> {
   return okResult(positions);
 }
 
-/** A diagram comes this long after the previous step. */
-const DIAGRAM_DELAY = 5 * MILLISECOND;
-
 type StepMatch = Pick<LocatedStep, 'time' | 'since' | 'seq'>;
 
 function findStep(step: ChapterStep, until: Microseconds, after: Microseconds, search: Search): StepMatch | null {
-  if (step.figure?.type === 'diagram') return placeAt(Math.max(0, after + DIAGRAM_DELAY), 0);
   if (step.when === on.start) return placeAt(0, 0);
   const found = search(raftGroupOfStep(step), until, after, step.when as StepMatcher);
   return found === null ? null : stepMatchOf(found, step);

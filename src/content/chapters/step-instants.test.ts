@@ -4,8 +4,7 @@ import { CHAPTERS, locateSteps } from '.';
 
 /** Links, embeds, and saved lectures refer to steps, so the golden file may gain lines, but none may change. */
 test('every step of a chapter stays at its instant', async () => {
-  const versions = CHAPTERS.flatMap((entry) => (entry.released === undefined ? entry : [entry, entry.released]));
-  const lines = (await Promise.all(versions.map(({ load }) => load()))).flatMap(({ chapter }) => {
+  const lines = (await Promise.all(CHAPTERS.map(({ load }) => load()))).flatMap(({ chapter }) => {
     const positions = locateSteps(chapter);
     if (!positions.ok) throw new Error(`${positions.error} is not found`);
     return positions.value.map(({ step, act, time }) => `${chapter.id} ${step.id}: act ${act + 1}, ${time} µs`);

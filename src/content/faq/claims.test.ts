@@ -2,7 +2,6 @@ import { describe, expect, test } from 'vitest';
 import { entriesBetween } from '../../engine/cluster-model';
 import { type Run, SECOND } from '../../engine/sim';
 import { loadAnswerStep } from '../../site/questions/load-answer-step';
-import { REPLACED_CHAPTERS } from '../../store/texts/listed-chapters';
 import { runStateAt } from '../challenges/run-queries';
 import { type ClusterAtStep, clusterAtStep } from '../chapters';
 import { isBuiltInLesson } from '../tours/catalog';
@@ -176,11 +175,6 @@ async function clusterAt(at: FaqIllustration): Promise<ClusterAtStep> {
   const { chapter, position } = await loadFaqIllustration(at);
   return clusterAtStep(chapter, position);
 }
-
-test('no answer shows an unlisted chapter, whose link would open another run', () => {
-  const unlisted = FAQ_QUESTIONS.filter(({ at }) => 'chapter' in at && at.chapter in REPLACED_CHAPTERS);
-  expect(unlisted.map(({ id }) => id)).toEqual([]);
-});
 
 describe('the run of a question shows what its answer says', () => {
   // Real bugs have a test of their own.

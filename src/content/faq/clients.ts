@@ -45,7 +45,7 @@ export const clientFaq: FaqTopic = {
       id: 'ask-any-server',
       article: 'client-retries',
       at: chapterStepRef('tour-3', 'redirect'),
-      next: ['story=log-replication', 'question=read-from-leader'],
+      next: ['story=tour/ready', 'question=read-from-leader'],
     },
     {
       id: 'requests-without-leader',

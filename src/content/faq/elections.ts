@@ -7,25 +7,25 @@ export const electionFaq: FaqTopic = {
       id: 'voted-for-null',
       article: 'leader-election',
       at: chapterStepRef('staying-calm', 'deposed'),
-      next: ['story=terms-and-roles', 'question=why-voted-for', 'story=leader-election'],
+      next: ['story=tour/raft', 'question=why-voted-for'],
     },
     {
       id: 'why-voted-for',
       article: 'leader-election',
       at: chapterStepRef('tour', 'only-one'),
-      next: ['question=voted-for-null', 'scenario=break-voteTwice', 'story=split-votes'],
+      next: ['question=voted-for-null', 'scenario=break-voteTwice', 'story=tour/what-if'],
     },
     {
       id: 'candidate-hears-leader',
       article: 'leader-election',
       at: chapterStepRef('tour-2', 'gives-way'),
-      next: ['story=leader-election', 'question=leader-steps-down', 'scenario=candidate-yields'],
+      next: ['story=tour/raft', 'question=leader-steps-down', 'scenario=candidate-yields'],
     },
     {
       id: 'win-early',
       article: 'leader-election',
       at: chapterStepRef('tour', 'leader'),
-      next: ['story=leader-election', 'question=wait-for-all'],
+      next: ['story=tour/raft', 'question=wait-for-all'],
     },
     {
       id: 'leader-steps-down',
@@ -37,7 +37,7 @@ export const electionFaq: FaqTopic = {
       id: 'random-timeouts',
       article: 'leader-failure',
       at: chapterStepRef('tour', 'random'),
-      next: ['story=split-votes', 'lab=figure-16', 'question=endless-elections', 'challenge=near-tie'],
+      next: ['story=tour/what-if', 'lab=figure-16', 'question=endless-elections', 'challenge=near-tie'],
     },
     {
       id: 'endless-elections',
@@ -61,7 +61,7 @@ export const electionFaq: FaqTopic = {
       article: 'timeouts',
       at: chapterStepRef('tour-3', 'no-leader'),
       next: [
-        'story=election-timeouts',
+        'story=tour-3/timeouts',
         'lab=churn-latency',
         'question=timeouts-across-sites',
         'challenge=slow-heartbeats',
@@ -77,7 +77,7 @@ export const electionFaq: FaqTopic = {
       id: 'terms-differ',
       article: 'network-partitions',
       at: chapterStepRef('tour', 'elect'),
-      next: ['story=terms-and-roles', 'question=voted-for-null'],
+      next: ['story=tour/raft', 'question=voted-for-null'],
     },
     {
       id: 'returning-server',

@@ -25,7 +25,7 @@ export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFa
     const chapter: Chapter = { id: at.scenario, showsAll: true, acts: [{ scenario, hidesCommands, steps: [step] }] };
     return { chapter, position: { step, index: 0, act: 0, time, since: time, seq: found.seq } };
   }
-  const entry = findChapter(at.chapter, at.stepId);
+  const entry = findChapter(at.chapter);
   assert(entry !== null, `there is a chapter ${at.chapter}`);
   const { chapter } = await entry.load();
   const acts = chapter.acts.filter(({ steps }) => steps.some(({ id }) => id === at.stepId));

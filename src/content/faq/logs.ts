@@ -43,7 +43,7 @@ export const logFaq: FaqTopic = {
       id: 'committed-or-applied',
       article: 'log-entries',
       at: chapterStepRef('tour-2', 'unaware'),
-      next: ['story=log-replication', 'question=volatile-commit-index', 'challenge=safe-to-apply'],
+      next: ['story=tour/ready', 'question=volatile-commit-index', 'challenge=safe-to-apply'],
     },
     {
       id: 'three-indexes',
@@ -55,7 +55,7 @@ export const logFaq: FaqTopic = {
         without: ['client', 'values', 'tallies', 'verdicts'],
       },
       next: [
-        'story=consistency-check',
+        'story=tour-2/append',
         'question=committed-or-applied',
         'question=faster-back-up',
         'challenge=wrong-next-index',
@@ -65,7 +65,7 @@ export const logFaq: FaqTopic = {
       id: 'wait-for-all',
       article: 'log-replication',
       at: chapterStepRef('tour', 'enough'),
-      next: ['story=log-replication', 'lab=write-latency', 'question=cluster-size'],
+      next: ['story=tour/ready', 'lab=write-latency', 'question=cluster-size'],
     },
     {
       id: 'different-logs',
@@ -88,7 +88,7 @@ export const logFaq: FaqTopic = {
         about: { servers: [2], messages: true },
         without: ['client', 'tallies'],
       },
-      next: ['scenario=break-overTruncate', 'story=consistency-check', 'challenge=repeated-network'],
+      next: ['scenario=break-overTruncate', 'story=tour-2/append', 'challenge=repeated-network'],
     },
     {
       id: 'faster-back-up',
@@ -105,7 +105,7 @@ export const logFaq: FaqTopic = {
       id: 'two-checks',
       article: 'consistency-check',
       at: chapterStepRef('tour-2', 'request-vote'),
-      next: ['story=election-restriction', 'story=consistency-check'],
+      next: ['story=election-restriction', 'story=tour-2/append'],
     },
     {
       id: 'saved-vote',

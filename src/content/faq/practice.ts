@@ -76,7 +76,7 @@ export const operatorFaq: FaqTopic = {
       id: 'many-elections',
       article: 'timeouts',
       at: chapterStepRef('tour-3', 'too-short'),
-      next: ['story=election-timeouts', 'question=etcd-slow-disk', 'lab=churn-loss', 'question=timeouts-across-sites'],
+      next: ['story=tour-3/timeouts', 'question=etcd-slow-disk', 'lab=churn-loss', 'question=timeouts-across-sites'],
       sources: [
         { title: 'etcd: alerts', url: 'https://github.com/etcd-io/etcd/blob/main/contrib/mixin/mixin.libsonnet' },
         { title: 'etcd: Metrics', url: `${ETCD}metrics/` },
@@ -100,7 +100,7 @@ export const operatorFaq: FaqTopic = {
       id: 'timeouts-across-sites',
       article: 'timeouts',
       at: chapterStepRef('tour-3', 'longer'),
-      next: ['story=election-timeouts', 'lab=churn-latency', 'question=two-sites', 'challenge=go-worldwide'],
+      next: ['story=tour-3/timeouts', 'lab=churn-latency', 'question=two-sites', 'challenge=go-worldwide'],
       sources: [ETCD_TUNING, CONSUL_PERFORMANCE, KAFKA_SETTINGS, ZOOKEEPER_ADMIN],
     },
     {

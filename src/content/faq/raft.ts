@@ -9,7 +9,7 @@ export const generalRaftFaq: FaqTopic = {
       id: 'what-is-raft',
       article: 'why-consensus',
       at: chapterStepRef('tour', 'committed'),
-      next: ['story=tour', 'story=leader-election', 'story=log-replication'],
+      next: ['story=tour', 'story=tour/raft', 'story=tour/ready'],
       sources: [RAFT_SITE],
     },
     {
@@ -28,7 +28,7 @@ export const generalRaftFaq: FaqTopic = {
       id: 'name',
       article: 'introduction',
       at: chapterStepRef('tour', 'log'),
-      next: ['question=paxos', 'story=replicated-state'],
+      next: ['question=paxos', 'story=tour/server'],
       sources: [{ title: 'Why the “Raft” name?', url: 'https://groups.google.com/g/raft-dev/c/95rZqptGpmU' }],
     },
   ],

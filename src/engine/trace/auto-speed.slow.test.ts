@@ -133,7 +133,7 @@ describe.each(CHAPTERS)('chapter $id', (entry) => {
     for (const [i, { act, step, time }] of found.value.entries()) {
       const before = found.value[i - 1];
       // There's nothing to play between different runs, or to or from a figure.
-      if (before?.act !== act || before.step.figure !== undefined || step.figure !== undefined) continue;
+      if (before?.act !== act || step.showsVerdicts) continue;
       const { run } = runOfChapterAct(chapter, act);
       const group = raftGroupOfStep(step);
       const move = planAnimation(stepOfLocated(chapter, before), stepOfLocated(chapter, found.value[i]));

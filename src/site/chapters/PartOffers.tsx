@@ -29,11 +29,10 @@ export function PartOffers({ part, contents, skip }: PartOffersProps) {
       address: chapterAddress({ chapter: tour, stepId: asides[0], from }),
     },
     hasArticle() && { label: pages.article.section, address: articleAddress(language, untold[0].anchor) },
-    deeper &&
-      CHAPTER_SUBJECTS.deeper.includes(deeper[0]) && {
-        label: texts.deeper(contents[deeper[0]].title),
-        address: chapterAddress({ chapter: deeper[0], stepId: `${deeper[1]}-opening`, from }),
-      },
+    deeper && {
+      label: texts.deeper(contents[deeper[0]].title),
+      address: chapterAddress({ chapter: deeper[0], stepId: `${deeper[1]}-opening`, from }),
+    },
     line && { label: texts.inSummary(pages.summary), address: summaryAddress(line) },
   ].flatMap((link) => link || []);
   return (

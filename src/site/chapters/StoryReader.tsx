@@ -137,7 +137,7 @@ function PlayedStory({ story, link, contents, reading, player, wanted, word, onW
   const wayOn =
     afterPart?.end ??
     wayBack ??
-    (reading.type === 'own' ? wayAfterLesson(story.id, words) : wayAfterChapter(link.chapter, words));
+    (reading.type === 'own' ? wayAfterLesson(story.id, words) : wayAfterChapter(story, words));
   const address = wayOn?.address;
   const leave = useCallback(() => {
     if (address === undefined) player.goTo(0);

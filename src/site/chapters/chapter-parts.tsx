@@ -38,7 +38,7 @@ function Figure(props: Pick<ChapterPictureProps, 'onOpen'> & { readonly step: St
 }
 
 /**
- * A term in bold opens its definition, and pointing at a server's name highlights that server on the stage. Unlisted
+ * A term in bold opens its definition, and pointing at a server's name highlights that server on the stage. Frozen
  * chapters have no bold, so all of their terms open. The glossary is Raft's, so none opens beside another protocol.
  */
 export function ChapterWords({ sentence, step }: { readonly sentence: Sentence; readonly step: Step }) {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { loadStory } from '../../activities/chapter/load-story';
+import { CHAPTERS } from '../../content/chapters/catalog';
 import { COURSE, findPart } from '../../content/course';
 import { LANGUAGES, TOUR_TEXTS } from '../../i18n';
-import { LISTED_CHAPTERS } from '../../store/texts/listed-chapters';
 import { readingOf, stepsToRead } from './reading';
 
 async function idsAt(chapter: string, stepId: string | null, from?: string) {
@@ -37,7 +37,7 @@ test('a chapter skips its asides, and a link to one shows them all', async () =>
   expect((await idsAt('same-trouble', 'back')).slice(0, 4)).toEqual(['dies', 'taken-over', 'answered', 'back']);
 });
 
-test.each(LISTED_CHAPTERS)('every step of $id opens by its name', async ({ id }) => {
+test.each(CHAPTERS)('every step of $id opens by its name', async ({ id }) => {
   const { steps, basics } = (await loadStory('en', id))!;
   for (const step of steps) expect(await idsAt(id, step.id)).toContain(step.id);
   expect(steps.filter(({ picture }) => !picture?.isQuiet)).toEqual([]);
@@ -52,13 +52,10 @@ test.for(COURSE.flatMap(({ deeper }) => (deeper ? [deeper] : [])))(
 );
 
 test('a deeper chapter has only what is new, after a sentence that sets its scene', async () => {
-  expect(await idsAt('replicated-state', 'list-opening', 'tour/end')).toEqual([
-    'list-opening',
-    'list',
-    'race',
-    'plums',
-  ]);
-  expect(await idsAt('replicated-state', 'list')).toContain('one');
+  const ids = await idsAt('election-restriction', 'compare-opening', 'tour-2/longest-closing');
+  expect(ids.slice(0, 2)).toEqual(['compare-opening', 'compare']);
+  expect(ids).not.toContain('away');
+  expect(await idsAt('election-restriction', 'away')).toContain('away');
 });
 
 test.each(LANGUAGES)('every deeper chapter and every aside has its words in %s', async (language) => {

@@ -4,8 +4,9 @@ import { type CoursePart, findPart, partEndingAt, placeAfter } from '../../conte
 import { isFailureStory } from '../../content/tours/catalog';
 import type { ChapterListTexts, Texts } from '../../i18n';
 import type { tourTexts } from '../../i18n/en/site/tour';
+import type { Story } from '../../steps/step';
 import { algorithmToReturnTo, placeAddress, puzzleAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
-import { CHAPTER_SUBJECTS, REPLACED_CHAPTERS } from '../../store/texts/listed-chapters';
+import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
 import { titleOfPart } from '../../store/texts/part-title';
 
 export interface WayOn {
@@ -48,10 +49,10 @@ export function wayBackTo(from: string | undefined, words: Words): WayOn | undef
 }
 
 /** Links to this chapter's replacement, or else to the next reference chapter, or else back to the reference page. */
-export function wayAfterChapter(id: string, words: Words): WayOn {
-  const inOrder: readonly string[] = [...CHAPTER_SUBJECTS.running, ...CHAPTER_SUBJECTS.protocols];
-  const next = REPLACED_CHAPTERS[id] ?? (inOrder.includes(id) ? inOrder.at(inOrder.indexOf(id) + 1) : undefined);
-  if (next === undefined) return { label: words.texts.backTo(words.pages.reference), address: '#reference' };
+export function wayAfterChapter({ id, replacement }: Story, words: Words): WayOn {
+  const inOrder: readonly (string | null)[] = [...CHAPTER_SUBJECTS.running, ...CHAPTER_SUBJECTS.protocols];
+  const next = replacement ?? (inOrder.includes(id) ? inOrder.at(inOrder.indexOf(id) + 1) : undefined);
+  if (!next) return { label: words.texts.backTo(words.pages.reference), address: '#reference' };
   return { label: words.texts.nextPart(titleAt(next, words) ?? ''), address: stepAddress(next) };
 }
 

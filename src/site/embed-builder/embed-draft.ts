@@ -77,7 +77,7 @@ export const DEFAULT_EMBED_DRAFT: EmbedDraft = {
   content: 'scenario',
   scenario: 'split-vote',
   protocol: 'raft',
-  story: 'log-replication',
+  story: 'tour',
   challenge: 'first-candidate',
   variant: '1',
   code: '',

@@ -5,7 +5,7 @@ import { useAppState, useAppStore } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { openAsLectureOrHandout } from '../../store/address/open-as-lecture';
 import { storePlayback } from '../../store/playback/store-playback';
-import { listedAddressOf } from '../../store/texts/listed-chapters';
+import { lookupAddress } from '../../store/texts/listed-chapters';
 import { Button, Icon } from '../../ui';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 import { LiveStage } from '../../views/LiveStage';
@@ -71,7 +71,7 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
           {contents.again}
         </Button>
         {safeWay && <Button onClick={() => show(1 - shown)}>{shown === 1 ? contents.harm : contents.safeWay}</Button>}
-        {'chapter' in at ? <a href={listedAddressOf(at)}>{contents.chapter}</a> : null}
+        {'chapter' in at ? <a href={lookupAddress(at)}>{contents.chapter}</a> : null}
       </div>
       <ScreenReaderText announces />
     </FaqAnswer>

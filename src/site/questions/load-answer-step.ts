@@ -1,7 +1,7 @@
 /** Loads the step that illustrates an FAQ answer, from a built-in lesson, a chapter, or a scenario's key moment. */
 
 import { stepOfLocated } from '../../activities/chapter/chapter-steps';
-import { captionValuesAt, chapterTextsId, clusterAtStep, findChapter } from '../../content/chapters';
+import { captionValuesAt, clusterAtStep } from '../../content/chapters';
 import type { ChapterStepRef, FaqIllustration } from '../../content/faq/faq-types';
 import { loadFaqIllustration } from '../../content/faq/load-faq-illustration';
 import { isBuiltInLesson } from '../../content/tours/catalog';
@@ -64,7 +64,6 @@ async function captionOf(
     const moments: Readonly<Record<string, { readonly sees: string }>> = await SCENARIO_CLIMAX_TEXTS.load(language);
     return { say: moments[at.scenario]?.sees ?? '' };
   }
-  const entry = findChapter(at.chapter, at.stepId);
-  const { steps, words } = await loadChapterCaptions(language, entry === null ? at.chapter : chapterTextsId(entry));
+  const { steps, words } = await loadChapterCaptions(language, at.chapter);
   return { say: steps[at.stepId].say, words };
 }

@@ -2,14 +2,14 @@ import './opening-picture.css';
 import type { ReactNode } from 'react';
 import type { ChapterStepRef } from '../../content/faq/faq-types';
 import { useTexts } from '../../i18n';
-import { listedAddressOf } from '../../store/texts/listed-chapters';
+import { lookupAddress } from '../../store/texts/listed-chapters';
 import { StepStill } from './StepStill';
 
-/** The step of a chapter that each page opens with. */
+/** The step of a tour that each page opens with. */
 const OPENING_STEPS = {
-  lab: { chapter: 'split-votes', stepId: 'tie' },
-  questions: { chapter: 'terms-and-roles', stepId: 'two' },
-  levels: { chapter: 'leader-election', stepId: 'counted' },
+  lab: { chapter: 'tour', stepId: 'split' },
+  questions: { chapter: 'tour', stepId: 'two-leaders' },
+  levels: { chapter: 'tour', stepId: 'asks' },
 } as const satisfies Record<string, ChapterStepRef>;
 
 interface OpeningPictureProps {
@@ -29,7 +29,7 @@ export function OpeningPicture({ page, children }: OpeningPictureProps) {
           <StepStill {...step} />
         </div>
         <figcaption>
-          <a href={listedAddressOf(step)}>{useTexts().pages.openings[page]}</a>
+          <a href={lookupAddress(step)}>{useTexts().pages.openings[page]}</a>
         </figcaption>
       </figure>
     </div>

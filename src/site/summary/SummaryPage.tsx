@@ -7,7 +7,7 @@ import { SUMMARY_TEXTS, useTexts } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import { replaceUrl } from '../../store/address/url-writer';
 import { SELF_TEST_ADDRESS, summaryAddress } from '../../store/route';
-import { listedAddressOf } from '../../store/texts/listed-chapters';
+import { lookupAddress } from '../../store/texts/listed-chapters';
 import { Button } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { usePageLayout } from '../../views/layout/layout-hooks';
@@ -105,7 +105,7 @@ function Glossary() {
           .sort(([, one], [, other]) => one.name.localeCompare(other.name, language))
           .map(([id, { name, says }]) => (
             <li key={id} className="summary-line">
-              <a href={listedAddressOf(GLOSSARY_TERMS[id])}>
+              <a href={lookupAddress(GLOSSARY_TERMS[id])}>
                 <strong>{name}</strong>
               </a>{' '}
               {says}

@@ -1,7 +1,7 @@
 import { useState } from 'react';
+import { CHAPTERS } from '../../content/chapters/catalog';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
-import { LISTED_CHAPTERS } from '../../store/texts/listed-chapters';
 import { Icon, IconButton } from '../../ui';
 
 /** Links to each chapter as a lecture, and its downloads. */
@@ -12,7 +12,7 @@ export function ChapterOutlets() {
   return (
     <>
       <ol className="teach__chapters ruled">
-        {LISTED_CHAPTERS.map(({ id }) => (
+        {CHAPTERS.map(({ id }) => (
           <li key={id}>
             <a href={`#story=${id}`}>{chapters[id].title}</a>
             <a href={`#lecture=${id}`} aria-label={texts.presentOf(chapters[id].title)}>

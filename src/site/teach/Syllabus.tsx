@@ -1,16 +1,13 @@
 import { useState } from 'react';
-import { runAddress } from '../../activities/challenge/run-address';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { findSandboxGoalTask } from '../../content/challenges/sandbox-tasks';
 import { parseWorksheet } from '../../content/challenges/worksheet-items';
 import { puzzleTitleOf } from '../../content/puzzles';
-import { SYLLABI, SYLLABI_OF_CHAPTERS, type SyllabusItem, syllabusItemAddress } from '../../content/syllabi';
+import { SYLLABI, type SyllabusItem, syllabusItemAddress } from '../../content/syllabi';
 import { escapeHtml } from '../../engine/share/text-encoding';
-import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { CHALLENGE_LIST_TEXTS, PUZZLE_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { PublicUrlPrompt } from '../../presenting/qr/CurrentStateQrCode';
 import { lectureAddress } from '../../presenting/saved-lectures';
 import { publicPageUrl } from '../../store/address/public-url';
-import { withSandboxOrigin } from '../../store/route';
 import { Button } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { lectureOfParts } from './chosen-parts';
@@ -27,7 +24,6 @@ export function Syllabus({ id, alone = false }: SyllabusProps) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const parts = useTexts(TOUR_PARTS);
   const partOf = ({ id }: SyllabusItem) => parts.find(({ key }) => key === id);
-  const chapters = useTexts(CHAPTER_LIST_TEXTS);
   const challenges = useTexts(CHALLENGE_LIST_TEXTS);
   const puzzles = useTexts(PUZZLE_TEXTS);
   const [copied, setCopied] = useState(false);
@@ -37,30 +33,12 @@ export function Syllabus({ id, alone = false }: SyllabusProps) {
   const titleOf = (item: SyllabusItem): string => {
     const part = partOf(item);
     if (part !== undefined) return common.labeled(part.tour.title, part.title);
-    if (item.kind === 'chapter') return chapters[item.id].title;
     if (item.kind === 'puzzle') return puzzleTitleOf(puzzles[item.id as keyof typeof puzzles]);
     if (item.kind === 'quiz') return texts.quizOf(parseWorksheet(item.id).length);
-    return item.kind === 'challenge'
-      ? titles[item.id]
-      : challenges.tasks[item.id as keyof typeof challenges.tasks].title;
-  };
-  const hrefOf = (item: SyllabusItem): string => {
-    const task = item.kind === 'task' ? findSandboxGoalTask(item.id) : null;
-    return task === null ? syllabusItemAddress(item) : withSandboxOrigin(runAddress(task.start), { task: task.id });
+    return titles[item.id];
   };
   const whenOf = (item: SyllabusItem) =>
     (id === 'lecture' ? texts.minutes : texts.day)(item.when ?? partOf(item)?.minutes ?? 0);
-  const listOf = (listed: readonly SyllabusItem[]) => (
-    <ul className="ruled">
-      {listed.map((item) => (
-        <li key={`${item.kind} ${item.id}`}>
-          <span>{whenOf(item)}</span>
-          <span>{texts.kinds[item.kind]}</span>
-          <a href={hrefOf(item)}>{titleOf(item)}</a>
-        </li>
-      ))}
-    </ul>
-  );
   const lecture = lectureOfParts(
     texts.courseNames[id],
     items.flatMap((item) => partOf(item) ?? []),
@@ -72,7 +50,7 @@ export function Syllabus({ id, alone = false }: SyllabusProps) {
     const lines = items.map((item) => ({
       when: common.labeled(whenOf(item), texts.kinds[item.kind]),
       title: titleOf(item),
-      href: `${address}${hrefOf(item)}`,
+      href: `${address}${syllabusItemAddress(item)}`,
     }));
     const plain = lines.map(({ when, title, href }) => `- ${common.parts([when, `[${title}](${href})`])}`).join('\n');
     const html = lines.map(({ when, title, href }) => {
@@ -97,7 +75,15 @@ export function Syllabus({ id, alone = false }: SyllabusProps) {
           <a href={`#course=${id}`}>{texts.courseNames[id]}</a>
         </h3>
       )}
-      {listOf(items)}
+      <ul className="ruled">
+        {items.map((item) => (
+          <li key={`${item.kind} ${item.id}`}>
+            <span>{whenOf(item)}</span>
+            <span>{texts.kinds[item.kind]}</span>
+            <a href={syllabusItemAddress(item)}>{titleOf(item)}</a>
+          </li>
+        ))}
+      </ul>
       <div className="wrap">
         <Button onClick={copy}>{copied ? texts.copied : texts.copy}</Button>
         {id === 'lecture' && (
@@ -107,12 +93,6 @@ export function Syllabus({ id, alone = false }: SyllabusProps) {
         )}
       </div>
       {isAsking && <PublicUrlPrompt onKnown={copy} />}
-      {alone && (
-        <details className="teach__fold">
-          <summary>{texts.courseOfChapters}</summary>
-          {listOf(SYLLABI_OF_CHAPTERS[id])}
-        </details>
-      )}
     </article>
   );
 }

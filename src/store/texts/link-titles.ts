@@ -13,7 +13,6 @@ import {
 } from '../../i18n';
 import { loadFaqTexts } from '../../i18n/faq-text-loaders';
 import { LOOKUP, stepAddress } from '../route';
-import { REPLACED_CHAPTERS } from './listed-chapters';
 import { titleOfPart } from './part-title';
 
 type Titles = Readonly<Record<string, string>>;
@@ -51,16 +50,10 @@ export interface TitledLink {
   readonly title: string;
 }
 
-/**
- * Loads the titles for links. A link to an unlisted chapter points to its replacement instead. Rejects if a title can't
- * be fetched.
- */
+/** Rejects if a title can't be fetched. */
 export function loadLinkTitles(language: Language, addresses: readonly string[]): Promise<readonly TitledLink[]> {
-  const listed = addresses.map((address) =>
-    address.replace(/^story=(.*)/, (_, id) => `story=${REPLACED_CHAPTERS[id] ?? id}`),
-  );
   return Promise.all(
-    [...new Set(listed)].map(async (address) => {
+    addresses.map(async (address) => {
       const [kind, id = ''] = address.split('=') as [PlaceKind, string?];
       const part = findPart(id);
       if (part !== undefined) return { kind, address: stepAddress(id, LOOKUP), title: titleOfPart(part, language) };

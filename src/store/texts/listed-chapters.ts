@@ -1,31 +1,14 @@
-/** The chapters that the site lists, and the replacements for the unlisted ones. */
+/** How the site lists its chapters. */
 
 import { CHAPTERS, type ChapterCatalogEntry } from '../../content/chapters/catalog';
-import { COURSE, type PartKey } from '../../content/course';
+import { COURSE } from '../../content/course';
 import { isTour, TOURS } from '../../content/tours/catalog';
 import type { ChapterListTexts } from '../../i18n';
-import { type ChapterLink, chapterAddress, LOOKUP, stepAddress } from '../route';
-
-/**
- * Chapters that only repeat a part of the course or another chapter. Their URLs still work, but they aren't listed
- * anywhere.
- */
-export const REPLACED_CHAPTERS: Readonly<Record<string, PartKey | 'two-phase-commit' | undefined>> = {
-  'replicated-state': 'tour/server',
-  'log-replication': 'tour/ready',
-  majorities: 'tour/five',
-  'terms-and-roles': 'tour/raft',
-  'leader-election': 'tour/raft',
-  'split-votes': 'tour/what-if',
-  partition: 'tour/five',
-  'consistency-check': 'tour-2/append',
-  'election-timeouts': 'tour-3/timeouts',
-  'where-raft-stands': 'two-phase-commit',
-};
+import { type ChapterLink, chapterAddress, LOOKUP } from '../route';
 
 /** The reference chapters, grouped by subject. The groups after `deeper` are meant to be read in order. */
 export const CHAPTER_SUBJECTS = {
-  deeper: COURSE.flatMap(({ deeper }) => deeper?.[0] ?? []).filter((id) => !(id in REPLACED_CHAPTERS)),
+  deeper: COURSE.flatMap(({ deeper }) => deeper?.[0] ?? []),
   running: [
     'cluster-size',
     'what-clients-do',
@@ -38,29 +21,20 @@ export const CHAPTER_SUBJECTS = {
   protocols: ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication', 'same-trouble'],
 } as const satisfies Record<string, readonly string[]>;
 
-/** The URL hash of a step, or of the replacement for its chapter. */
-export function listedAddressOf(link: ChapterLink): string {
-  const replacement = REPLACED_CHAPTERS[link.chapter];
-  const from = isTour(replacement?.split('/')[0] ?? link.chapter) ? LOOKUP : undefined;
-  return replacement === undefined ? chapterAddress({ ...link, from }) : stepAddress(replacement, from);
-}
+/** The URL hash of a step to look up, which doesn't move the reader's place in a tour. */
+export const lookupAddress = (link: ChapterLink): string =>
+  chapterAddress({ ...link, from: isTour(link.chapter) ? LOOKUP : undefined });
 
-export type ListedChapter = Pick<ChapterCatalogEntry, 'id' | 'together'>;
-
-const isListed = ({ id }: ListedChapter) => REPLACED_CHAPTERS[id] === undefined;
-
-export const LISTED_CHAPTERS: readonly ListedChapter[] = CHAPTERS.filter(isListed);
-
-/** The tours and the listed chapters, which authors choose from when they build a lecture or an embed. */
-export const TOUR_AND_CHAPTERS: readonly ListedChapter[] = [...TOURS, ...LISTED_CHAPTERS];
+/** The tours and the chapters, which authors choose from when they build a lecture or an embed. */
+export const TOUR_AND_CHAPTERS: readonly Pick<ChapterCatalogEntry, 'id' | 'together'>[] = [...TOURS, ...CHAPTERS];
 
 /** What comes before and after this tour or chapter in a lecture. */
 export function adjacentChapters(id: string, contents: ChapterListTexts) {
-  const all = isTour(id) ? TOURS : CHAPTERS;
-  const place = all.findIndex((one) => one.id === id);
-  const next = place < 0 ? undefined : all.slice(place + 1).find(isListed)?.id;
+  const ids: readonly string[] = (isTour(id) ? TOURS : CHAPTERS).map((one) => one.id);
+  const place = ids.indexOf(id);
+  const next = place < 0 ? undefined : ids.at(place + 1);
   return {
-    before: all.slice(0, Math.max(0, place)).findLast(isListed)?.id,
+    before: place > 0 ? ids[place - 1] : undefined,
     next: next === undefined ? undefined : { id: next, title: contents[next].title },
   };
 }

@@ -18,7 +18,7 @@ import { violationAt } from '../../steps/violation-at';
 import { playedStepsOf } from '../teaching/played-steps';
 import { type Film, findMotionFaults } from './find-motion-faults';
 
-export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 11)].map(({ id }) => id);
+export const CORE_CHAPTER_IDS = [...TOURS, ...CHAPTERS.slice(0, 3)].map(({ id }) => id);
 /** The chapters that have a single stage. Those that show several protocols at once are tested with their component. */
 export const STAGED_CHAPTER_IDS = [...TOURS, ...CHAPTERS.filter(({ together }) => !together)].map(({ id }) => id);
 export const LAPTOP_STAGE: Size = { width: 1200, height: 480 };

@@ -13,6 +13,7 @@ import { decodeLecture, lectureFromJson } from '../../engine/share/lecture-file'
 import { runFromText } from '../../engine/share/parse-run-text';
 import { parseRoute } from '../../store/route';
 import { linkOfTrace } from '../../tools/files/open-file';
+import { currentStepId } from '../../upgrade/renamed-steps';
 
 const pathOf = (name: string) => join(import.meta.dirname, name);
 const rowsOf = (name: string) =>
@@ -49,9 +50,9 @@ test('a reader’s code comes back out of its link', () => {
   );
 });
 
-test.each(rowsOf('steps.txt'))('%s keeps every released step name', (story, names) => {
+test.each(rowsOf('steps.txt'))('every released step of %s exists or migrates', (story, names) => {
   const current = STEP_IDS[story].split(' ');
-  expect(names.split(' ').filter((name) => !current.includes(name))).toEqual([]);
+  expect(names.split(' ').filter((name) => !current.includes(currentStepId(story, name)))).toEqual([]);
 });
 
 const ROUTES = {

@@ -47,3 +47,10 @@ export function turnOf(key: string) {
     harm: afterColon('if'),
   };
 }
+
+/** The texts of the step `CHAPTER/STEP` in a frozen chapter. */
+export function frozenTextsOf(key: string): { say: string; tryIt: string; question: string; options: string[] } {
+  const [chapter, stepId] = key.split('/');
+  const { steps } = JSON.parse(readFileSync(`src/upgrade/chapters/${chapter}.json`, 'utf8'));
+  return steps.find(({ id }: { id: string }) => id === stepId).en;
+}

@@ -19,7 +19,7 @@ test.each([
   { width: 171, height: 135 },
 ])('at $width × $height, each protocol can be read at each step, and followed between', (size) => {
   const positions = locateSteps(chapter);
-  const steps = positions.ok ? positions.value.filter(({ step }) => step.figure === undefined) : [];
+  const steps = positions.ok ? positions.value.filter(({ step }) => !step.showsVerdicts) : [];
   expect(steps).toHaveLength(14);
   const faults = steps.flatMap(({ step, act, time }, i) =>
     sideBySideRunsOfAct(chapter.acts[act]).flatMap(({ run, shift }) => {

@@ -192,7 +192,7 @@ export const chapter: Chapter = {
           when: { 'two-phase-commit': on.rule('forget') },
           section: SOURCE,
           holds: (at) => at.of('two-phase-commit').who('coordinator').length === 1,
-          figure: { type: 'verdicts' },
+          showsVerdicts: true,
         },
       ],
     },

@@ -11,11 +11,8 @@ import { embeddedSteps } from './step-range';
 
 export async function fetchEmbedStory(plain: EmbedContent, id: string, language: Language): Promise<EmbedContent> {
   const { t } = plain.what;
-  const entry = findChapter(id);
-  // If the chapter has been rewritten, a link with a time refers to its earlier, released version, whose cache key is
-  // the chapter's ID.
-  const key = entry?.released && plain.time > 0 ? id : storyKeyOf(id, t.type === 'cue' ? t.id : null);
-  if (key === '' || entry?.together) return { ...plain, fault: 'story' };
+  const key = storyKeyOf(id, t.type === 'cue' ? t.id : null, plain.time > 0);
+  if (key === '' || findChapter(id)?.together) return { ...plain, fault: 'story' };
   const story = await STORY_CACHE.load(language, key);
   return story === null ? { ...plain, fault: 'story' } : withStory(plain, story, key);
 }

@@ -6,9 +6,6 @@ const asides: Readonly<Record<string, string>> = {
 
 /** The opening caption for each chapter that a reader can open from the end of a course part. */
 const openings: Readonly<Record<string, string>> = {
-  'replicated-state': 'Three servers have each stored two writes. Why do they always end up with the same value?',
-  'log-replication':
-    'In a real system, entries are commands, such as setting a key. These five servers have just set x.',
   'repairing-logs':
     'After many crashes, these seven servers have different logs. The new leader has to repair them all.',
   'election-restriction':

@@ -15,8 +15,6 @@ export const tourTexts: typeof english = {
   inSummary: (title) => `在“${title}”里看这条规则`,
   deeper: (title) => `深入了解“${title}”`,
   openings: {
-    'replicated-state': '三个节点已经存了两个词。为什么它们最后记住的总是同一个？',
-    'log-replication': '实际的条目是针对键和值的命令。五个节点刚给键 x 赋了值。',
     'repairing-logs': '七个节点经历了多次宕机。一个领导者要把它们的日志全部修好。',
     'election-restriction': '七个节点，日志各不相同，还没有领导者。每个节点都得自己比一比。',
     'earlier-terms': '论文的图 8 有五个节点，从 (a) 画到 (e)。现在让它动起来。',

@@ -4,7 +4,7 @@ import { createPortal } from 'react-dom';
 import { GLOSSARY_TERMS } from '../../../content/faq/glossary';
 import { useLocalizedResource, useTexts } from '../../../i18n';
 import { GLOSSARY_TEXTS, type GlossaryTermId } from '../../../i18n/faq-text-loaders';
-import { listedAddressOf } from '../../../store/texts/listed-chapters';
+import { lookupAddress } from '../../../store/texts/listed-chapters';
 import { positionBesideAnchor } from '../../../ui/place-menu';
 import { useClosedFromOutside } from '../../../ui/useClosedFromOutside';
 import { type GlossaryMatch, markGlossaryTerms } from './find-terms';
@@ -152,7 +152,7 @@ function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
     >
       <strong id={name}>{words.name}</strong>
       <p>{words.says}</p>
-      <a href={listedAddressOf(GLOSSARY_TERMS[id])} aria-describedby={name}>
+      <a href={lookupAddress(GLOSSARY_TERMS[id])} aria-describedby={name}>
         {pages.seeTerm}
       </a>
     </div>

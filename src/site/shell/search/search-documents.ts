@@ -2,6 +2,7 @@
 
 import { articleSectionsIn, notesOf, paragraphsOf } from '../../../activities/chapter/article-sections';
 import { findChallenge, PROTOCOL_CHALLENGE_TOPICS } from '../../../content/challenges/catalog';
+import { CHAPTERS } from '../../../content/chapters/catalog';
 import { COURSE } from '../../../content/course';
 import { FAILURE_RULES } from '../../../content/failure-stories';
 import { FAQ_TOPICS, findFaqQuestion } from '../../../content/faq';
@@ -44,7 +45,7 @@ import {
   summaryAddress,
 } from '../../../store/route';
 import { articleAddress, hasArticle } from '../../../store/texts/article-address';
-import { CHAPTER_SUBJECTS, LISTED_CHAPTERS, listedAddressOf } from '../../../store/texts/listed-chapters';
+import { CHAPTER_SUBJECTS, lookupAddress } from '../../../store/texts/listed-chapters';
 import { titleOfPart } from '../../../store/texts/part-title';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import { explanationsOf } from './rule-explanations';
@@ -156,7 +157,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
   return [
     ...Object.entries(terms)
       .filter(([id]) => !TERMS_WITH_QUESTION.includes(id))
-      .map(([id, { name, forms, says }]) => made('term', id, listedAddressOf(GLOSSARY_TERMS[id]), name, says, forms)),
+      .map(([id, { name, forms, says }]) => made('term', id, lookupAddress(GLOSSARY_TERMS[id]), name, says, forms)),
     ...Object.entries(questions).map(([id, { ask, answer, also }]) =>
       made(findFaqQuestion(id)?.bug ? 'bug' : 'question', id, `#question=${id}`, ask, answer, also.split(', ')),
     ),
@@ -174,7 +175,7 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       ...made('section', section.anchor, articleAddress(language, section.anchor), section.title, ''),
       paragraphs: paragraphsOf(section),
     })),
-    ...LISTED_CHAPTERS.map(({ id }) =>
+    ...CHAPTERS.map(({ id }) =>
       made('chapter', id, `#story=${id}`, chapters[id].title, chapters[id].about, namesIn(search.chapters, id)),
     ),
     ...BUILT_IN_PROTOCOL_IDS.flatMap((protocol) => {
