@@ -43,7 +43,6 @@ import '../tools/bookmarks/bookmarks.css';
 import '../picture/timeline/TimelineViolationProof.css';
 import '../views/inspector/inspector.css';
 import '../activities/chapter/side-by-side/protocol-comparison.css';
-import '../activities/chapter/drawing.css';
 import '../activities/progress/next-step.css';
 import '../steps/step-progress.css';
 import '../views/stage-pane.css';
