@@ -32,20 +32,23 @@ export function NeededRulesSection({ found, names, children }: NeededRulesSectio
     return sentences([...cut, isEmpty ? texts.none : texts.unchecked]);
   };
   return (
-    <section className="needed-rules">
-      <h3>{title}</h3>
-      {children}
-      <p className={nearMiss ? 'near-miss' : 'quiet'} role="status">
-        {found.phase === 'done' && !isEmpty && !nearMiss && (
-          <span className="unseen">{sentence(labeled(title, list(names.map((name) => `“${name}”`))))} </span>
+    <>
+      <section className="needed-rules">
+        <h3>{title}</h3>
+        {children}
+        <p className={nearMiss ? 'near-miss' : 'quiet'} role="status">
+          {found.phase === 'done' && !isEmpty && !nearMiss && (
+            <span className="unseen">{sentence(labeled(title, list(names.map((name) => `“${name}”`))))} </span>
+          )}
+          {status()}
+        </p>
+        {nearMiss && (
+          <ComparisonLink rule={nearMiss.rule} luck={nearMiss.luck} className="button button--primary">
+            {luck.see}
+          </ComparisonLink>
         )}
-        {status()}
-      </p>
-      {nearMiss && (
-        <ComparisonLink rule={nearMiss.rule} luck={nearMiss.luck} className="button button--primary">
-          {luck.see}
-        </ComparisonLink>
-      )}
-    </section>
+      </section>
+      <h3>{texts.others}</h3>
+    </>
   );
 }

@@ -16,7 +16,7 @@ import { useCurrentClimaxTexts } from '../../views/useCurrentClimaxTexts';
 import { FailureLink } from '../algorithm/FailureLink';
 import { NeededRulesSection } from '../compare/NeededRulesSection';
 import { RuleConsequence } from '../compare/RuleConsequence';
-import { useNeededRules } from '../compare/useNeededRules';
+import { useListedRules } from '../compare/useListedRules';
 import { useRuleName } from '../compare/useRuleName';
 import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
 import { Fold } from './Fold';
@@ -132,26 +132,6 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
       )}
     </div>
   );
-}
-
-/**
- * The rules that the run depended on or, if it violates safety, the ones that are off. A rule stays listed after the
- * reader turns it off, so that its switch doesn't move.
- */
-function useListedRules() {
-  const found = useNeededRules();
-  const [listed, setListed] = useState<readonly string[]>([]);
-  if (found.phase === 'done') {
-    const next = [
-      ...new Set([
-        ...(found.broken ? [] : listed),
-        ...found.needed.map(({ rule }) => rule),
-        ...(found.broken?.off ?? []),
-      ]),
-    ];
-    if (String(next) !== String(listed)) setListed(next);
-  }
-  return { found, listed };
 }
 
 interface RuleProps {
