@@ -37,6 +37,11 @@ export interface RaftOptions {
    * new leader appends it once more.
    */
   readonly retryLookup?: boolean;
+  /**
+   * A server that doesn't wait for fsync keeps handling messages while its disk writes, so a leader can commit an entry
+   * that it hasn't persisted. Absent: it sends early, but handles nothing more until the write is done.
+   */
+  readonly backgroundWrites?: boolean;
 }
 
 /**

@@ -50,6 +50,9 @@ export function handleClientCommand(server: RaftServer, command: ClientCommand, 
   server.requests.push(server.log.index);
   replicateLastEntry(server, out);
   if (isRuleDisabled(server.options, 'countSentAsAcked')) commitReplicatedOnMajority(server, out);
+  // A sole voter waits for nothing but its own disk.
+  if (server.options.backgroundWrites && isRuleDisabled(server.options, 'ackBeforeFsync'))
+    commitAsSoleVoter(server, out);
 }
 
 /**

@@ -49,23 +49,49 @@ test.each([
   expect(notesOfLesson(lesson, {})).toEqual([]);
 });
 
+test.each(
+  [
+    'servers 1 / elect S1 / write x=1 at S1 / crash S1 / restart S1',
+    'servers 1 / with no-op / elect S1 / write x=1 / S1 crashes and restarts',
+    'servers 2 / elect S1 / write x=1 / crash all / restart all',
+    'servers 5 / elect S1 / write x=1 / crash all / restart all',
+    'servers 3 / elect S1 / write y=1, only to S1 / write x=1 / crash all / restart all',
+  ].flatMap((story) => [story, story.replace('elect', 'slow disk 5000 ms / elect')]),
+)('without fsync, even the leader loses a write that it acknowledged: %s', (story) => {
+  const lesson = lessonOf(`without fsync-before-reply / ${story}`);
+  const { clients, hosts } = simulateRaftRun(lesson.scenes[0].run, lesson.scenes[0].end);
+  expect(clients[0].recent.at(-1)?.status).toBe('ok');
+  expect(hosts.map(({ server }) => JSON.stringify(server.log.command)).join()).not.toContain('"x"');
+  expect(notesOfLesson(lesson, {})).toEqual([]);
+});
+
 test.each([
   ['elect S1 / write k=7 / wait 100 ms', POWER_CUT],
-  ['elect S1 / write k=7, until the client hears', POWER_CUT],
   ['delay 50 ms / elect S1 / write k=7', POWER_CUT],
 ])('if the disks finish first, a note says so, and its advice loses the write: %s', (before, after) => {
   const story = `${NO_FSYNC} / ${before} / ${after}`;
   const line = story.split(' / ').indexOf('crash all') + 1;
-  const hint = before.includes('wait') ? 'crash all' : undefined;
-  expect(notesOfLesson(lessonOf(story), {})).toEqual([{ type: 'disksFinished', line, text: 'S2 S3', hint }]);
-  expect(brokenIn(lessonOf(story.replace('write', 'slow disk S2 S3 5000 ms / write')))).toBe('leaderCompleteness');
+  expect(notesOfLesson(lessonOf(story), {})).toEqual([{ type: 'disksFinished', line, text: '' }]);
+  expect(brokenIn(lessonOf(story.replace('write', 'slow disk 5000 ms / write')))).toBe('leaderCompleteness');
 });
 
-test('if only the old leader keeps the write and wins again, a note says that it was luck', () => {
-  const lesson = lessonOf(`${NO_FSYNC} / elect S1 / write k=7 / crash all / restart all / elect S1`);
-  expect(notesOfLesson(lesson, {})).toMatchObject([{ type: 'luckyWrite', line: 5, text: 'S2' }]);
-  const one = lessonOf(`${NO_FSYNC} / elect S1 / write k=7 / crash S2`);
-  expect(notesOfLesson(one, {})).toMatchObject([{ type: 'luckyWrite', text: '' }]);
+test('if another server still has the entry, a note says so', () => {
+  const lesson = lessonOf(`${NO_FSYNC} / elect S1 / write k=7 / crash S2`);
+  expect(notesOfLesson(lesson, {})).toMatchObject([{ type: 'luckyWrite', line: 5 }]);
+});
+
+test('a link from when a leader waited for its own disk keeps its steps and the leader’s copy', () => {
+  const run = decodeRun(
+    'BgBKFcaxDYAgEAXQ_qa4BSyMhZVTOAGSTyASMf9OCdsbu9eL5_a4JhtXnA6kRkzEXYcY-IKmi6Aiuu6zdBaHntsqkcGyhlqFMA_03x8BAEf-C7xHlIyGnoCfEHEHEDAPjVpIA__ehMf_-IMdBi1zx__zX-AAgv_9JjkCRQDPSw',
+  );
+  const released = (run.ok && lessonOfRun(run.value)) || expect.fail();
+  const lengths = ({ scenes: [{ run, end }] }: Lesson) =>
+    simulateRaftRun(run, end).hosts.map(({ server }) => server.log.index);
+  expect(released.scenes[0].run).toEqual(run.ok && run.value);
+  expect([lengths(released), lengths(lessonOf(released.text))]).toEqual([
+    [1, 0, 0],
+    [0, 0, 0],
+  ]);
 });
 
 test('a released link still waits for the disks, and so does a text that can’t run otherwise', () => {
@@ -88,6 +114,22 @@ test.each<[RuleSwitch, boolean, string]>([
   ['ackBeforeFsync', true, `servers 3 / elect S1 / write k=7 / ${POWER_CUT}`],
   ['ackBeforeFsync', true, `servers 3 / slow disk 5000 ms / elect S1 / write k=7 / ${POWER_CUT}`],
   ['ackBeforeFsync', true, 'servers 3 / elect S1 by S2 / S2 crashes and restarts / S3 times out, only to S2'],
+  ['ackBeforeFsync', true, 'servers 1 / elect S1 / write x=1 / crash S1 / restart S1 / elect S1'],
+  [
+    'ackBeforeFsync',
+    true,
+    'servers 3 / elect S1 / write x=3, only to S3 / write x=5 / crash all / restart all / heal / S3 times out, only to S2 / isolate S2',
+  ],
+  [
+    'ackBeforeFsync',
+    true,
+    'servers 3 / elect S1 / write z=1, only to S2 / write x=3 / crash all / restart all / S1 times out, only to S3',
+  ],
+  [
+    'ackBeforeFsync',
+    true,
+    'servers 3 / elect S1 / write x=1 / crash S2 / restart S2 / write y=2 / crash all / restart all / elect S3',
+  ],
   ['ackBeforeFsync', false, `servers 3 / elect S1 / write k=7 / wait 100 ms / ${POWER_CUT}`],
   ['ackBeforeFsync', false, `servers 3 / elect S1 / write k=7 / read k / ${POWER_CUT}`],
   ['ackBeforeFsync', false, `servers 3 / delay 50 ms / elect S1 / write k=7 / ${POWER_CUT}`],
@@ -107,8 +149,8 @@ test.each<[RuleSwitch, boolean, string]>([
 test('turning fsync off in a running cluster slows only the disks that take no time', () => {
   const [{ run, end }] = lessonOf('servers 3 / slow disk S2 5 ms').scenes;
   expect(actionsToTurnOff(simulateRaftRun(run, end), ['ackBeforeFsync'])).toMatchObject([
-    { options: { off: ['ackBeforeFsync'] } },
-    { server: 1, latency: { max: 30_000 } },
-    { server: 3, latency: { max: 30_000 } },
+    { options: { off: ['ackBeforeFsync'], backgroundWrites: true } },
+    { server: 1, latency: { max: 50_000 } },
+    { server: 3, latency: { max: 50_000 } },
   ]);
 });

@@ -198,6 +198,7 @@ const options = changedFieldsCodec<RaftOptions>(LINK_V1_BASE_CONFIG.options, {
   heartbeatsWait: booleanCodec,
   followerReads: booleanCodec,
   retryLookup: booleanCodec,
+  backgroundWrites: booleanCodec,
 });
 
 export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(LINK_V1_BASE_CONFIG, {

@@ -11,7 +11,16 @@ import { validateRunWithBookmarks } from './validate-bookmarks';
 import { isObject, oneOfValidator } from './validator-combinators';
 
 /** The versions of the file format for Raft runs. Version 3 is used by the other protocols. */
-const VERSIONS = { plain: 1, bookmarks: 2, scenario: 4, sentOnce: 5, wipeOrAskVote: 6, inMemory: 7, steadyLoad: 8 };
+const VERSIONS = {
+  plain: 1,
+  bookmarks: 2,
+  scenario: 4,
+  sentOnce: 5,
+  wipeOrAskVote: 6,
+  inMemory: 7,
+  steadyLoad: 8,
+  backgroundWrites: 9,
+};
 
 /**
  * Writes the oldest version that can hold the run, so that older releases either read all of it or report that it's too
@@ -21,6 +30,8 @@ export const runToJson = (run: Run): string => JSON.stringify({ ...run, version:
 
 function versionOf({ text, bookmarks, config, actions }: Run): number {
   const ungrouped = actions.map(({ action }) => (action.type === 'inGroup' ? action.action : action));
+  if ([config, ...ungrouped].some((one) => 'options' in one && 'backgroundWrites' in one.options))
+    return VERSIONS.backgroundWrites;
   if (ungrouped.some((action) => 'steady' in action)) return VERSIONS.steadyLoad;
   if (config.initial?.some(({ inMemory }) => inMemory !== undefined)) return VERSIONS.inMemory;
   if (config.servers === 2) return VERSIONS.wipeOrAskVote;

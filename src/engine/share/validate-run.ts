@@ -138,6 +138,7 @@ const options: Validator = objectValidator({
   heartbeatsWait: optionalValidator(booleanValidator),
   followerReads: optionalValidator(booleanValidator),
   retryLookup: optionalValidator(booleanValidator),
+  backgroundWrites: optionalValidator(booleanValidator),
 } satisfies Checks<RunConfig['options']>);
 
 /** The voters of a membership change: at least one, no duplicates, in ascending order. */

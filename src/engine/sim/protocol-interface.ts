@@ -125,6 +125,8 @@ export interface Protocol<P extends ProtocolTypes> {
   act(action: P['action'], host: ServerHost<P> | null): void;
   /** Whether the server sends messages before its disk write is done, which happens only with a rule turned off. */
   sendsEarly(host: ServerHost<P>): boolean;
+  /** Whether a server that sends early also keeps handling messages and timers while its disk writes. */
+  writesInBackground?(host: ServerHost<P>): boolean;
   /** Whether a client that knows no leader may send its request to this server. */
   takesRequests(host: ServerHost<P>): boolean;
   /** Chooses an automatic operation for a client, using a random number. */

@@ -177,6 +177,10 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     return isRuleDisabled(server.options, 'ackBeforeFsync');
   }
 
+  writesInBackground(host: RaftHost): boolean {
+    return host.server.options.backgroundWrites === true && this.sendsEarly(host);
+  }
+
   takesRequests({ id, server }: RaftHost): boolean {
     return isMember(server.configuration, id);
   }

@@ -191,12 +191,16 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   /** When the server next acts on its own, or Infinity if it's crashed, is paused, or has nothing to do. */
   private dueAt(host: ServerHost<P>): Microseconds {
     if (host.status !== 'up') return NEVER;
-    if (host.writeDoneAt < NEVER) return host.writeDoneAt;
-    const timer = host.electionAt < host.heartbeatAt ? host.electionAt : host.heartbeatAt;
+    if (this.waitsForDisk(host)) return host.writeDoneAt;
+    const timer = Math.min(host.electionAt, host.heartbeatAt, host.writeDoneAt);
     const next = this.nextWaiting(host);
     if (next < 0) return timer;
     const { due } = host.inbox[next];
     return due < timer ? due : timer;
+  }
+
+  private waitsForDisk(host: ServerHost<P>): boolean {
+    return host.writeDoneAt < NEVER && !this.protocol.writesInBackground?.(host);
   }
 
   /** The index of the first message in the inbox that the protocol is ready for, or -1 if there's none. */
@@ -208,11 +212,11 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   }
 
   /**
-   * Handles the server's next event. A disk write in progress finishes first. Otherwise it's the waiting message or the
+   * Handles the server's next event. A disk write that's due finishes first. Otherwise it's the waiting message or the
    * timer that became due first, and a message wins a tie.
    */
   private wakeHost(host: ServerHost<P>): void {
-    if (host.writeDoneAt < NEVER) {
+    if (host.writeDoneAt <= this.now) {
       this.completeWrite(host);
       return;
     }
@@ -262,7 +266,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
       this.touched = host;
       if (host.status === 'crashed') {
         this.lose(flight, 'crashed');
-      } else if (host.status === 'paused' || host.writeDoneAt < NEVER || this.protocol.isEarly?.(host, packet)) {
+      } else if (host.status === 'paused' || this.waitsForDisk(host) || this.protocol.isEarly?.(host, packet)) {
         host.inbox.push(flight);
         this.wait(flight);
       } else {
@@ -423,6 +427,11 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     this.dirty = false;
     const host = this.host as ServerHost<P>;
     this.rule(this.protocol.writeRule);
+    // A change made during a background write reaches the disk along with that write.
+    if (host.writeDoneAt < NEVER && this.protocol.writesInBackground?.(host)) {
+      this.emit({ type: 'write', doneAt: host.writeDoneAt });
+      return;
+    }
     const { min, max } = host.disk;
     if (max === 0) {
       this.store(host);

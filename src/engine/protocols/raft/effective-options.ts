@@ -3,7 +3,7 @@ import type { RaftOptions, RuleSwitch } from '../../raft';
 
 export type OnOffOption = Exclude<
   keyof RaftOptions,
-  'off' | 'batchMax' | 'snapshotEvery' | 'priorities' | 'retryLookup'
+  'off' | 'batchMax' | 'snapshotEvery' | 'priorities' | 'retryLookup' | 'backgroundWrites'
 >;
 
 /** The options that each switch cancels. The first one stands for the switch in the interface. */

@@ -197,7 +197,7 @@ export class ExchangeRunner {
       return needsHeartbeat && appends && this.servers.leads(id) && status === 'up';
     };
     this.rest = { id, isNeeded };
-    return this.send(action, line, watch) || recorder.settle(watch) || this.finishRequest(watch);
+    return this.send(action, line, watch) || this.disks.settleMessages(watch, isNeeded) || this.finishRequest(watch);
   }
 
   /** Returns whether the line ended early. */

@@ -1,7 +1,7 @@
 /** Turns an instruction into actions on the real engine, or rejects it with the reason why Raft doesn't allow it. */
 import type { ServerId } from '../../cluster-model';
 import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
-import { actionsToTurnOff } from '../../protocols/raft/without-rule';
+import { actionsToSet, optionsWithout } from '../../protocols/raft/without-rule';
 import { MILLISECOND, type Microseconds, SECOND, type ServerHost, type Transition } from '../../sim';
 import { refuse, SCENARIO_LIMITS } from '../scenario-errors';
 import type { Instruction, InstructionOf, ReadingNote, ScenarioView, ServerRef, Until } from '../scenario-types';
@@ -51,7 +51,7 @@ export class InstructionRunner {
     this.servers = new ScenarioServers(recorder, names);
     this.ends = new LineEnds(recorder, this.servers);
     this.isExact = isExact;
-    this.disks = new UnsyncedDisks(recorder, this.servers);
+    this.disks = new UnsyncedDisks(recorder);
     this.exchanges = new ExchangeRunner(recorder, this.servers, this.ends, this.disks, isExact);
     this.goals = new GoalRunner(recorder, this.servers, this.disks, isExact);
   }
@@ -94,8 +94,10 @@ export class InstructionRunner {
         recorder.act({ ...instruction, server: this.servers.id(instruction.server) });
         return;
       case 'without': {
-        const off = [...new Set([...recorder.cluster.options.off, instruction.rule])];
-        const actions = actionsToTurnOff(recorder.cluster, off);
+        const { options } = recorder.cluster;
+        const off = [...new Set([...options.off, instruction.rule])];
+        const next = recorder.version >= 7 ? optionsWithout(off, options) : { ...options, off };
+        const actions = actionsToSet(next, recorder.cluster);
         for (const action of recorder.version >= 6 ? actions : actions.slice(0, 1)) recorder.act(action);
         return;
       }

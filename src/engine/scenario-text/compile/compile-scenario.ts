@@ -1,6 +1,7 @@
 /** Compiles a scenario's text into a run and a list of steps, each at a point in that run. */
 import { hasImpossibleStart } from '../../log-questions/impossible-start';
-import { diskWithout, stateWithout } from '../../protocols/raft/without-rule';
+import { diskWithout, optionsWithout, stateWithout } from '../../protocols/raft/without-rule';
+import type { RuleSwitch } from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
 import { isLuckyScene } from '../lesson-notes';
@@ -48,7 +49,9 @@ export function compileLesson(text: string): ScenarioResult<Lesson> {
   const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0]));
   const result = compile(text);
   // A published figure must keep playing, even if it relies on a write that a crash would now lose.
-  const released = result.ok || !/fsync/i.test(text) ? result : attempt(() => lessonOf(text, 5));
+  let released = result;
+  for (const version of /fsync/i.test(text) ? ([6, 5] as const) : [])
+    if (!released.ok) released = attempt(() => lessonOf(text, version));
   if (released.ok) return released;
   const { line = 0, hint = null } = result.ok || result.error.type !== 'unknownLine' ? {} : result.error;
   if (hint === null || !/^(?:(?:crash and )?restart|resume|rejoin|add|加入) |重启$|重新联网$/.test(hint)) return result;
@@ -75,6 +78,9 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
     [
       actions.map(({ at, action }) => [at, action.type, 'server' in action && action.server]),
       config.options.off.toSorted(),
+      [config, ...actions.map(({ action }) => action)].map(
+        (one) => 'options' in one && 'backgroundWrites' in one.options,
+      ),
       config.timerStops?.map(({ from, to }) => [from, to]),
       (config as Run['config']).initial?.map(({ votedFor, inMemory }) => [votedFor, inMemory]),
     ].join(' ');
@@ -83,6 +89,26 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
     if (lesson.ok && lesson.value.scenes.some((scene) => courseOf(scene.run) === courseOf(run))) return lesson.value;
   }
   return null;
+}
+
+/**
+ * Plays a run's scene again with one more `without` line, up to the first line that then fails. Null if the run has no
+ * text that compiles. The run follows its text before `typedUntil`, and the reader's own actions from then on.
+ */
+export function sceneWithout(rule: RuleSwitch, run: Run): { run: Run; typedUntil: Microseconds } | null {
+  const lesson = compileLesson(run.text ?? '');
+  if (!lesson.ok) return null;
+  const partings = lesson.value.scenes.map(({ run: { config, actions } }) => {
+    if (String(config.initial?.map(({ log }) => log)) !== String(run.config.initial?.map(({ log }) => log))) return 0;
+    return run.actions.find(({ at }, i) => at !== actions[i]?.at)?.at ?? Number.POSITIVE_INFINITY;
+  });
+  const typedUntil = Math.max(...partings);
+  const parsed = readLesson(lesson.value.text).scenes[partings.indexOf(typedUntil)];
+  const scene = { ...parsed, options: { ...parsed.options, off: [...parsed.options.off, rule] } };
+  const recorder = new RunRecorder(runOf(scene, COMPILER_VERSIONS[0]), 0);
+  const played = attempt(() => compileScene(scene, scene.steps, recorder).run);
+  const partial = played.ok ? played : attempt(() => recorder.finish());
+  return partial.ok ? { run: partial.value, typedUntil } : null;
 }
 
 function lessonOf(typed: string, requested: CompilerVersion): Lesson {
@@ -256,7 +282,8 @@ export function continueRun(run: Run, time: Microseconds, line: string): Scenari
 const ownNames = (names: readonly string[]) => (names.some((name, i) => name !== `S${i + 1}`) ? { names } : {});
 
 function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
-  const { table, names, options, timing } = scene;
+  const { table, names, options: typed, timing } = scene;
+  const options = version >= 7 ? optionsWithout(typed.off, { ...typed, off: [] }) : typed;
   const clients = linesOfScene(scene).map(({ instruction }) => ('client' in instruction && instruction.client) || 1);
   // The board sends reads from a second client.
   if (scene.steps.some(({ allows }) => allows?.includes('read'))) clients.push(2);
@@ -281,7 +308,7 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
     timing: { ...usual.timing, heartbeat },
     network: { ...usual.network, latency: LATENCY },
     clients: { ...usual.clients, count: Math.max(1, ...clients) },
-    disk: diskWithout(options.off, { min: 0, max: 0 }),
+    disk: diskWithout(options, { min: 0, max: 0 }),
     initial: Array.from({ length: servers }, (_, i) => states[i] ?? { currentTerm: 0, votedFor: null, log: [] }),
     ...ownNames(names),
     ...(firstIndex > 1 && { firstIndex }),

@@ -2,11 +2,11 @@
  * Lets a crash catch a disk in the middle of a write when servers reply before they persist. Otherwise, the line before
  * the crash would wait for every disk, and the rule would never seem to matter.
  */
+import { entryAt, type Log } from '../../cluster-model';
 import { isRuleDisabled } from '../../raft';
 import type { Microseconds, ServerHost, Transition } from '../../sim';
 import type { Instruction, ReadingNote, ServerRef } from '../scenario-types';
 import { type RunRecorder, TIE, type Watch } from './run-recorder';
-import type { ScenarioServers } from './scenario-servers';
 
 /** Whether a line depends on the messages in flight or sends new ones, so that the line before it has to finish. */
 const movesMessages = (line: Instruction): boolean =>
@@ -31,23 +31,26 @@ interface Crash {
 
 export class UnsyncedDisks {
   private readonly recorder: RunRecorder;
-  private readonly servers: ScenarioServers;
   /** The crashes that come before any line that sends messages. */
   private ahead: readonly Crash[] = [];
   /** The losses of the line that ended early, which still apply to the rest of its messages. */
   private unfinished: Watch | null = null;
-  private followsRequest = false;
-  private lossNote: ReadingNote | null = null;
+  /** The first crash that cost a server entries, and the log that the server had until then. */
+  private loss: { readonly line: number; readonly log: Log } | null = null;
   private finishNote: ReadingNote | null = null;
 
-  constructor(recorder: RunRecorder, servers: ScenarioServers) {
-    this.servers = servers;
+  constructor(recorder: RunRecorder) {
     this.recorder = recorder;
   }
 
   /** Says why the scene's crashes did no harm. It applies only if safety never breaks. */
   get notes(): ReadingNote[] {
-    return [this.lossNote ?? this.finishNote ?? []].flat();
+    if (this.loss === null) return [this.finishNote ?? []].flat();
+    const { line, log } = this.loss;
+    const survives = this.recorder.cluster.hosts.some(
+      ({ server }) => entryAt(server.log, log.index)?.term === log.term,
+    );
+    return survives ? [{ type: 'luckyWrite', line, text: '' }] : [];
   }
 
   /** Carries out a line. The messages that an earlier line left in flight are delivered after the last crash. */
@@ -61,7 +64,6 @@ export class UnsyncedDisks {
     const before = recorder.cluster.hosts.map((host) => ({ ...host }));
     carryOut();
     if (crashes(instruction)) this.noteCrash(line, before);
-    this.followsRequest = instruction.type === 'request';
     if (instruction.type === 'wait') this.unfinished = null;
     if (this.unfinished === null || this.ahead.length > 0) return;
     recorder.settle(this.unfinished);
@@ -89,6 +91,21 @@ export class UnsyncedDisks {
     return { ...watch, ends };
   }
 
+  /**
+   * Like `RunRecorder.settle`, but a line that still has more to do goes on without waiting for the disks if a crash
+   * follows it.
+   */
+  settleMessages(watch: Watch, hasMoreToDo: () => boolean): boolean {
+    if (this.ahead.length === 0 || this.recorder.version < 7) return this.recorder.settle(watch);
+    let hasEnded = false;
+    const ends = (transition: Transition) => {
+      hasEnded = watch.ends?.(transition) ?? false;
+      return hasEnded || (this.areServersIdle() && hasMoreToDo());
+    };
+    this.recorder.settle({ ...watch, ends });
+    return hasEnded;
+  }
+
   /** The latest time at which the line can end so that its crashes interrupt every write that they still can. */
   private deadline(): Microseconds {
     const { cluster } = this.recorder;
@@ -110,19 +127,9 @@ export class UnsyncedDisks {
     const { hosts } = this.recorder.cluster;
     // A crash replaces the server's memory with what's on its disk.
     const crashed = before.filter(({ id, server }) => hosts[id - 1].server !== server && server.log.index > 0);
-    const loses = ({ server, durable }: ServerHost) => server.log !== durable.log;
-    const follows = ({ server }: ServerHost) => server.role === 'follower' && server.peers.length > 0;
-    if (crashed.filter(follows).some(loses)) {
-      // If a majority has lost the entry, the story needs only one of those servers to win the next election.
-      const losers = crashed.filter(follows).filter(loses);
-      const text = losers.length > hosts.length / 2 ? this.servers.name(losers[0].id) : '';
-      this.lossNote ??= { type: 'luckyWrite', line, text };
-    } else if (crashed.length > 0 && !crashed.some(loses)) {
-      const followers = before.filter(follows).map(({ id }) => this.servers.name(id));
-      const isPrompt = this.followsRequest && crashed.length === hosts.length;
-      const hint = isPrompt ? undefined : 'crash all';
-      this.finishNote ??= { type: 'disksFinished', line, text: followers.join(' '), hint };
-    }
+    const loser = crashed.find(({ server, durable }) => server.log !== durable.log);
+    if (loser) this.loss ??= { line, log: loser.server.log };
+    else if (crashed.length > 0) this.finishNote ??= { type: 'disksFinished', line, text: '' };
   }
 }
 

@@ -14,7 +14,7 @@ import {
 import { createLookaheadTrace } from '../find-transitions';
 import { frameAt } from '../frame-at';
 import { leadersOf } from '../reach';
-import { clusterAt, forkTrace } from '../trace-operations';
+import { clusterAt, forkTrace, transitionAt } from '../trace-operations';
 import type { Trace } from '../trace-types';
 
 type RecordedAction = AnyRun['actions'][number];
@@ -27,6 +27,17 @@ export interface OtherRun {
   readonly skipped: readonly RecordedAction[];
   /** Whether it's a branch plus what the reader has done since the comparison opened. */
   readonly repeats?: boolean;
+}
+
+/**
+ * The microsecond closest to `time`, going in one direction, in which nothing else happens. Anywhere else, one more
+ * action would delay an event, and with it everything that follows.
+ */
+export function freeTimeFrom(time: Microseconds, direction: 1 | -1, { actions }: AnyRun, trace: Trace): Microseconds {
+  const lookahead = createLookaheadTrace(trace);
+  let free = time;
+  while (transitionAt(lookahead, free)?.at === free || actions.some(({ at }) => at === free)) free += direction;
+  return free;
 }
 
 /** The fields of a message that count or link to what was sent before it, and so say nothing about the message. */

@@ -315,6 +315,8 @@ function describeProblem(problem: ScenarioProblem): string {
   }
 }
 
+const TO_LOSE_A_WRITE = 'To lose a write, put “slow disk 5000 ms” before it and “crash all” right after it.';
+
 const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) => string>> = {
   heading: (text) => `“${text}” looks like a heading, so it was skipped.`,
   indexes: (text) => `“${text}” was read as a header of indexes rather than a server.`,
@@ -330,10 +332,10 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   endsCut: () => 'This replaces the previous partition. To keep both, list every group, as in “cut S1 | S2 | S3”.',
   knowsNoLeader: (text) =>
     `${text} isn’t the leader and doesn’t know of one, so it rejects the request. To make it the leader, add “, leader” to its row or write “elect ${text}” first.`,
-  disksFinished: (followers, hint) =>
-    `The disks finished writing before this crash, so it loses nothing. On a real machine, a write that isn’t synced can sit in the page cache for seconds. ${followers === '' ? 'A simulated leader always finishes its own write first, so use “servers 3” to see the loss.' : `To crash sooner, put “slow disk ${followers} 5000 ms” before the write${hint === undefined ? '' : ' and “crash all” right after it'}.`}`,
-  luckyWrite: (loser) =>
-    `A follower loses an entry here that it had already acknowledged. The entry survives only by luck, on a disk that finished in time. To see it lost, ${loser === '' ? 'put “crash all” right after the write, restart the servers, and elect one of the followers' : `elect ${loser} once the servers have restarted`}.`,
+  disksFinished: () =>
+    `The disks finished writing before this crash, so it loses nothing. On a real machine, a write that isn’t synced can sit in the page cache for seconds. ${TO_LOSE_A_WRITE}`,
+  luckyWrite: () =>
+    `This crash erases an entry that wasn’t on disk yet. The entry survives only because another server still has it. ${TO_LOSE_A_WRITE}`,
   unknownStep: (text, hint) => `There’s no step named “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
   moreRows: (text) => `The table has more rows than the “servers” line specifies. All ${text} rows are used.`,
   neverDecided: (text) =>

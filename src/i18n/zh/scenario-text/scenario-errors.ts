@@ -300,6 +300,8 @@ function describeProblem(problem: ScenarioProblem): string {
   }
 }
 
+const TO_LOSE_A_WRITE = '想看到写入丢失，请在写入之前加上“磁盘耗时 5000 毫秒”，写入之后紧接着写“全部宕机”。';
+
 const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) => string>> = {
   heading: (text) => `“${text}”被当作标题，跳过了。`,
   indexes: (text) => `“${text}”被当作索引，而不是节点。`,
@@ -313,10 +315,9 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   endsCut: () => '先前的分区到此结束。两个都要保留，就把各方写全：“分区 S1 | S2 | S3”。',
   knowsNoLeader: (text) =>
     `${text} 不是领导者，也不知道谁是，所以拒绝了请求。想让它当领导者，请在它那一行末尾加上“，领导者”，或先写“${text} 当选”。`,
-  disksFinished: (followers, hint) =>
-    `这次宕机之前磁盘已经写完，所以什么也没丢。在真实的机器上，没有 fsync 的数据可能在页缓存（page cache）里停留好几秒。${followers === '' ? '模拟的领导者总会先写完自己的磁盘，想看到数据丢失，请改用三个节点。' : `想赶在落盘之前宕机，请在写入之前加上“磁盘耗时 ${followers} 5000 毫秒”${hint === undefined ? '' : '，写入之后紧接着写“全部宕机”'}。`}`,
-  luckyWrite: (loser) =>
-    `有跟随者已经确认了条目，却在这次宕机中把它丢了。条目还在，只是因为别的磁盘碰巧写完了。想看到它彻底丢失，${loser === '' ? '请在写入的下一行写“全部宕机”，重启之后让一个跟随者当选' : `请在重启之后让 ${loser} 当选`}。`,
+  disksFinished: () =>
+    `这次宕机之前磁盘已经写完，所以什么也没丢。在真实的机器上，没有 fsync 的数据可能在页缓存（page cache）里停留好几秒。${TO_LOSE_A_WRITE}`,
+  luckyWrite: () => `这次宕机抹掉了一个还没落盘的条目。条目还在，只是因为别的节点上还有一份。${TO_LOSE_A_WRITE}`,
   unknownStep: (text, hint) => `没有“${text}”这一步。${hint === undefined ? '' : `是不是 ${hint}？`}`,
   moreRows: (text) => `行数比声明的节点数多，${text} 行都算数。`,
   neverDecided: (text) => `${text} 一直没有机会做这个决定。决定只对之后的事起作用，请把它写在引出它的那一行前面。`,
