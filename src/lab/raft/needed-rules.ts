@@ -11,7 +11,7 @@ import {
 } from '../../engine/sim';
 import { compareRuns } from '../../engine/trace/compare/compared-runs';
 import { protectsLeader } from '../../engine/trace/compare/contrast';
-import { findDisruption, findHarm, type RaftHarm, type RunHarm } from '../../engine/trace/compare/harm';
+import { findDisruption, findHarm } from '../../engine/trace/compare/find-harm';
 import { aftermathOf, replay } from '../../engine/trace/compare/replay';
 import {
   LEADER_RULES,
@@ -20,6 +20,7 @@ import {
   type SafetyRule,
 } from '../../engine/trace/compare/rule-decisions';
 import { withRuleSwitched } from '../../engine/trace/compare/switch-rule';
+import type { RaftHarm, RunHarm } from '../../engine/trace/harm';
 import { createTrace, extendTrace, forkTrace } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import { violationsOf } from '../../engine/trace/trace-violations';
@@ -109,7 +110,7 @@ export function* findNeededRules({ run, group, seen, rules }: NeededRulesInput):
     yield null;
   }
   needed.sort((a, b) => Number(b.harm.type === 'lostWrite') - Number(a.harm.type === 'lostWrite'));
-  const isLucky = needed.length === 0 && rules === undefined && acted <= until;
-  const nearMiss = isLucky ? yield* findNearMiss(own as RaftTrace, until) : null;
+  const isLucky = needed.length === 0 && rules === undefined && acted <= until && (run.config.groups ?? 1) === 1;
+  const nearMiss = isLucky ? yield* findNearMiss(own as RaftTrace) : null;
   return { needed, nearMiss, broken: null, cutAt: checkedUntil < wanted ? checkedUntil : null };
 }

@@ -4,8 +4,9 @@ import { formatOperation } from '../../sim/operation-text';
 import { createLookaheadTrace } from '../find-transitions';
 import { clusterAt, forkTrace } from '../trace-operations';
 import type { RaftTrace, Trace } from '../trace-types';
-import { type LuckStory, parseLuck, storyOf, unluckyWrite, withBadLuck } from './bad-luck';
+import { unluckyWrite, withBadLuck } from './bad-luck';
 import { type Contrast, contrastOf } from './contrast';
+import { type BadLuck, badLuckNamed, type LuckStory } from './near-miss-kinds';
 import { type OtherRun, withActionsSince } from './shared-actions';
 import { withRuleSwitched } from './switch-rule';
 
@@ -39,12 +40,15 @@ export function compareRuns(
   return { ...built, traces, rule, withRule, contrast: contrastOf(traces, rule, looksFurther) };
 }
 
-/** Adds bad luck to a run, and compares the result with and without a rule. Null if the luck doesn't fit the run. */
+/** The comparison that a link's `luck` stands for, or null if the luck doesn't fit the run. */
 export function compareNearMiss(trace: Trace, rule: string, luck: string): ComparedRuns | null {
-  const mishaps = trace.kit.hasListing ? parseLuck(luck) : null;
+  const found = trace.kit.hasListing ? badLuckNamed(luck, createLookaheadTrace(trace) as RaftTrace) : null;
+  return found && compareWithBadLuck(trace, rule, found);
+}
+
+/** Adds bad luck to a run, and compares the result with and without a rule. */
+export function compareWithBadLuck(trace: Trace, rule: string, { mishaps, story: nearMiss }: BadLuck): ComparedRuns {
   const own = createLookaheadTrace(trace) as RaftTrace;
-  const nearMiss = mishaps && storyOf(own, mishaps);
-  if (!mishaps || !nearMiss) return null;
   const { run } = withBadLuck(own, mishaps);
   const runs = compareRuns(run, 1, forkTrace(trace, run), { rule }, false);
   const added = formatOperation(unluckyWrite(trace.run as Run));
