@@ -57,7 +57,7 @@ test('the first puzzle is won by dragging, replayed with the rule on, and marked
   await expect(sentence(page)).toHaveText(won(1, 1));
   await expect(page).toHaveURL(/#puzzle=two-votes&moves=12$/);
   await drag(page, 3, 2, en.board.talk('stand', 3, 2, 1));
-  await expect(sentence(page)).toHaveText(en.board.harm({ type: 'twoLeaders', servers: [1, 3], term: 1 }));
+  await expect(sentence(page)).toHaveText(en.board.harm({ type: 'twoLeaders', at: 0, servers: [1, 3], term: 1 }));
   await button(page, en.board.byTheRules).click();
   await page.getByRole('button', { name: `2. ${won(3, 1)}` }).click();
   await expect(sentence(page)).toHaveText(alreadyVoted(2));

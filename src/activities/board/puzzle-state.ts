@@ -5,13 +5,13 @@ import {
   byRaftsRules,
   type Game,
   type Harm,
-  harmOf,
   type PlayedOn,
   type Position,
   type Puzzle,
   positionOf,
   type RaftsGame,
   replay,
+  showHarm,
   winOf,
   withMove,
 } from '../../engine/board';
@@ -52,7 +52,7 @@ function stateAfter(puzzle: Puzzle, game: Game, hints: Hints, from: readonly Pos
   const end = positionOf(puzzle, game);
   const violation = winOf(puzzle, game);
   const before = positionOf(puzzle, game.slice(0, -1));
-  const shown = violation && harmOf(violation, before, end, puzzle.spelling);
+  const shown = violation && showHarm(violation, before, end, puzzle.spelling);
   const picture = pictureOfPuzzle(puzzle);
   // A deletion is only visible while it's animated, so a link to this kind of win replays the last move.
   const way = from.length === 0 && shown?.harm.type === 'deleted' ? [before] : from;

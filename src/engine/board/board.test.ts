@@ -17,7 +17,6 @@ import {
   byRaftsRules,
   formatMoves,
   type Game,
-  harmOf,
   MAX_MOVES,
   type PlayedMove,
   type Position,
@@ -25,6 +24,7 @@ import {
   positionAt,
   positionOf,
   replay,
+  showHarm,
   textOfGame,
   winOf,
   withMove,
@@ -33,7 +33,7 @@ import { wordOf } from './move-outcome';
 
 const endOf = (puzzle: Puzzle, game: Game) => {
   const win = winOf(puzzle, game);
-  return win && harmOf(win, positionOf(puzzle, game.slice(0, -1)), positionOf(puzzle, game), puzzle.spelling);
+  return win && showHarm(win, positionOf(puzzle, game.slice(0, -1)), positionOf(puzzle, game), puzzle.spelling);
 };
 const told = (game: Game) => game.map(({ outcome }) => english.outcome(outcome));
 const wordsOf = ({ server: { log } }: ServerHost, upTo = log.index) => entriesBetween(log, 1, upTo).map(wordOf);
@@ -262,7 +262,7 @@ test('random moves can be made, are told truly, can be undone, and never break R
         const win = winOf(puzzle, game);
         if (win === null) continue;
         expect(puzzle.goal).not.toBe('anything');
-        expect(harmOf(win, before, played, puzzle.spelling).harm.type).not.toBe('other');
+        expect(showHarm(win, before, played, puzzle.spelling).harm.type).not.toBe('other');
         expect(byRaftsRules(puzzle, game) === null).toBe(puzzle.start.run.config.options.off.length === 0);
         break;
       }

@@ -9,9 +9,9 @@ import {
   type ServerId,
   type Term,
 } from '../cluster-model';
-import { isSameCommand } from '../invariants/safety-property';
 import { highestValueOnQuorum, isRuleDisabled, type RaftServer, type RuleId } from '../raft';
 import type { ServerHost, Transition } from '../sim';
+import { holdsEntry } from '../trace/harm';
 import { type BoardMove, talkKindOf, termOfTalk } from './board-move';
 
 /** The value that an entry writes or a read returns, or null if there's none. */
@@ -88,11 +88,6 @@ export interface MoveRecord {
 export function wordOf(entry: Entry | null): Word {
   const operation = entry?.command.type === 'client' ? entry.command.operation : null;
   return (operation?.type === 'put' ? operation.value : operation?.type === 'text' && operation.text) || null;
-}
-
-export function holdsEntry(log: Log, { index, term, command }: Entry): boolean {
-  const own = entryAt(log, index);
-  return own?.term === term && isSameCommand(own.command, command);
 }
 
 export function outcomeOf(move: BoardMove, record: MoveRecord): MoveOutcome {

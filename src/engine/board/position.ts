@@ -12,8 +12,9 @@ import {
   simulateRaftRun,
   type Transition,
 } from '../sim';
+import { holdsEntry } from '../trace/harm';
 import { type BoardMove, linesOfMove, type Spelling, serverNameIn } from './board-move';
-import { holdsEntry, type MoveOutcome, outcomeOf } from './move-outcome';
+import { type MoveOutcome, outcomeOf } from './move-outcome';
 
 export interface Position {
   readonly run: Run;

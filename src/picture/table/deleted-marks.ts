@@ -4,6 +4,7 @@ import { greatest, sort } from 'd3';
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
 import type { ServerView } from '../../engine/trace/frame-types';
+import { isAbandoned } from '../../engine/trace/harm';
 import { clamp } from '../../engine/utils';
 import { isBeyondRepair } from '../logs/committed-entries';
 import { entryAtIndex } from '../logs/log-lookup';
@@ -45,8 +46,8 @@ export function deletedMarks(scene: StageScene): Mark[] {
     const { server, at, entries } = deletion;
     // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows. So is an entry
     // that's deleted from a server that a chapter's step is about.
-    const isLost = entries.some((entry) => isHarm(scene, server, entry, at));
-    const isLoss = scene.view.subject !== undefined && isLost;
+    const hasHarm = entries.some((entry) => isHarm(scene, server, entry, at));
+    const isLoss = scene.view.subject !== undefined && hasHarm;
     const isSubject = scene.view.isQuiet && scene.subject.servers?.includes(server.id);
     const place = placeBesideRow(
       scene,
@@ -55,7 +56,7 @@ export function deletedMarks(scene: StageScene): Mark[] {
       logs,
       taken,
       scene.view.isHarm || isLoss || isSubject ? MIN_HEIGHT : 0,
-      isLost,
+      hasHarm,
     );
     if (place.height >= MIN_HEIGHT) taken.push(place.y);
     // If several servers lose the same committed entry at once, one label is enough.
@@ -89,7 +90,8 @@ function marksOf(
   logs: LogsLayout,
 ): readonly Mark[] {
   const { id } = server;
-  const isGone = (entry: Entry) => isBeyondRepair(scene.frame.servers, server, entry);
+  const isGone = (entry: Entry) =>
+    isBeyondRepair(scene.frame.servers, server, entry) && isAbandoned(entry, scene.frame.servers);
   const isFault = (entry: Entry) => isHarm(scene, server, entry, at);
   const pushed = clamp(scene.effect(at) * 1.3);
   const hasRoom = height >= MIN_HEIGHT;
@@ -177,7 +179,7 @@ function placeBesideRow(
   { cellHeight, table }: LogsLayout,
   taken: readonly number[],
   leastHeight: number,
-  isLost: boolean,
+  hasHarm: boolean,
 ) {
   const { layout, viewBox } = scene;
   const { y, free = 1 } = layout.seats[id - 1].log;
@@ -186,7 +188,7 @@ function placeBesideRow(
   const { line } = layout.sizes;
   const sender = senderAt(scene, id, at);
   // Prefer to draw a lost entry below its row. Above, it would seem to have fallen out of the previous row.
-  const away = leastHeight === 0 && !isLost && (layout.seats[(sender ?? 0) - 1]?.log.y ?? 0) > y ? -1 : 1;
+  const away = leastHeight === 0 && !hasHarm && (layout.seats[(sender ?? 0) - 1]?.log.y ?? 0) > y ? -1 : 1;
   const places = [away, -away].map((side) => {
     const edge = y + (side * cellHeight) / 2;
     const isOuter = table.rows.filter((row) => scene.isSeated(row)).at(side < 0 ? 0 : -1) === id;

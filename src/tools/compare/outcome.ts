@@ -4,9 +4,10 @@ import { SECOND } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import { protectsLeader } from '../../engine/trace/compare/contrast';
-import { hasWrite, isByHand, type RunHarm } from '../../engine/trace/compare/harm';
+import { hasWrite, isByHand } from '../../engine/trace/compare/find-harm';
 import type { Frame } from '../../engine/trace/frame-types';
-import { transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RunHarm } from '../../engine/trace/harm';
+import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import { violationsOf } from '../../engine/trace/trace-violations';
 import type { DialogTexts, NoticeTexts } from '../../i18n';
@@ -37,8 +38,7 @@ export function outcomeOf(runs: ComparedRuns, side: number, frame: Frame, texts:
   const [own, avoided] = [harms[side], harms[1 - side]];
   if (own !== null && frame.time >= own.at)
     sentences.push(own.type === 'violation' ? whatBroke(own.violation, texts) : comparison.harm(own));
-  else if (avoided !== null && frame.time >= avoided.at)
-    sentences.push(spared(avoided, runs.traces[side], frame, texts));
+  else if (avoided !== null && frame.time >= avoided.at) sentences.push(spared(avoided, runs, side, frame, texts));
   // Without any harm, the decision is old news once the scene is over.
   else if (scene === null || frame.time > scene.end) return '';
   return comparison.sentences(sentences.filter(Boolean));
@@ -48,7 +48,8 @@ const isPastTerm = (past: Term, { time, servers }: Frame, sceneEnd = 0): boolean
   time > sceneEnd && servers.some(({ term }) => term > past);
 
 /** What happened instead of the other run's harm. It's empty if this run has trouble of its own. */
-function spared(harm: RunHarm, trace: Trace, frame: Frame, texts: OutcomeTexts): string {
+function spared(harm: RunHarm, runs: ComparedRuns, side: number, frame: Frame, texts: OutcomeTexts): string {
+  const trace = runs.traces[side];
   const say = texts.comparison.spared;
   if (violationsOf(trace).some(({ at }) => at <= frame.time)) return '';
   const reigns = trace.spans.flat().filter(({ role, from }) => role === 'leader' && from <= frame.time);
@@ -77,7 +78,10 @@ function spared(harm: RunHarm, trace: Trace, frame: Frame, texts: OutcomeTexts):
     case 'differentLogs':
       return say.sameLogs;
     case 'wrongAnswer': {
-      const { client, serial, text } = harm.request;
+      const { text, at } = harm;
+      const answer = transitionAt(runs.traces[1 - side], at)?.events.find((event) => event.type === 'return');
+      if (answer === undefined) return '';
+      const { client, serial } = answer;
       const { pending, recent } = frame.clients[client - 1];
       const same = [...pending, ...recent].find(
         (one) => one.serial === serial && formatOperation(one.operation) === text,

@@ -1,16 +1,12 @@
 /** Decides how each side of a comparison is drawn, and how its harm is marked. */
-import { entryAt, type LogIndex, type ServerId } from '../../engine/cluster-model';
-import { isSameCommand } from '../../engine/invariants/safety-property';
+import { entryAt } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
 import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import { isInTheLogs } from '../../engine/trace/compare/contrast';
-import type { RunHarm } from '../../engine/trace/compare/harm';
 import type { Frame } from '../../engine/trace/frame-types';
-import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
-import type { Trace } from '../../engine/trace/trace-types';
-import { violationsOf } from '../../engine/trace/trace-violations';
+import { harmOf, placeOf, type RunHarm, serversOf } from '../../engine/trace/harm';
+import { transitionsBetween } from '../../engine/trace/trace-operations';
 import { remember } from '../../picture/stage/scene/remember';
-import { violationToShow } from '../../picture/stage/scene/violation-to-show';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';
 
 /** Whether a client sends a request in either run from this time on, by hand or automatically. */
@@ -34,53 +30,19 @@ function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
   return hasRequestsSince(runs, scene?.start ?? 0);
 }
 
-type HarmMarks = Pick<StageView, 'safe' | 'wrongEntries' | 'wrongServers'>;
-
-/** Where the frame still shows the violation that a harm describes. */
-function shownBy({ at }: RunHarm, trace: Trace, frame: Frame) {
-  const violations = violationsOf(trace).filter((one) => one.at === at);
-  return violationToShow(violations, frame, -1) ?? { servers: [], index: 0 };
-}
-
-const cells = ({ servers, index }: { readonly servers: readonly ServerId[]; readonly index: LogIndex }): HarmMarks => ({
-  wrongEntries: servers.map((server) => ({ server, index })),
-});
-
-const entriesAt = ({ servers }: Frame, ids: readonly ServerId[], index: LogIndex) =>
-  ids.map((id) => entryAt(servers[id - 1].log, index));
-
-type Marker<Harm> = (harm: Harm, trace: Trace, frame: Frame) => HarmMarks;
-
-/** The marks for each kind of harm, for as long as the picture still shows it. */
-const MARKS: { readonly [Type in RunHarm['type']]: Marker<Extract<RunHarm, { type: Type }>> } = {
+/** The marks for a side's harm, for as long as the picture still shows it. */
+function marksOf(harm: RunHarm, frame: Frame, sceneEnd = 0): Pick<StageView, 'safe' | 'wrongEntries' | 'wrongServers'> {
   // The stage draws a deleted entry in red if it was committed, but by now no server may remember that.
-  lostWrite: ({ index, term }) => ({ safe: [{ index, term }] }),
-  leaderLosesEntries: ({ at, leader }, trace, frame) => ({
-    wrongServers: frame.servers[leader - 1].term === transitionAt(trace, at)?.after?.currentTerm ? [leader] : [],
-  }),
-  twoLeaders: (harm, trace, frame) => ({ wrongServers: shownBy(harm, trace, frame).servers }),
-  missingEntry: (harm, trace, frame) => {
-    const shown = shownBy(harm, trace, frame);
-    if (shown.servers.length > 0) return cells(shown);
-    // The leader may step down before the scene ends, with its log still as it was.
-    const { leader, index, at } = harm;
-    const log = transitionAt(trace, at)?.after?.log;
-    const { term, index: last } = frame.servers[leader - 1].log;
-    return log?.term === term && log.index === last ? cells({ servers: [leader], index }) : {};
-  },
-  violation: (harm, trace, frame) => ({ wrongServers: shownBy(harm, trace, frame).servers }),
-  differentCommands: ({ server, other, index }, _, frame) => {
-    if (other === null) return cells({ servers: [server], index });
-    const [one, two] = entriesAt(frame, [server, other], index);
-    const isSame = one && two && one.term === two.term && isSameCommand(one.command, two.command);
-    // A server keeps what it has applied, even if its log is repaired.
-    return one && two && !isSame ? cells({ servers: [server, other], index }) : { wrongServers: [server, other] };
-  },
-  differentLogs: ({ servers, index, term }, _, frame) =>
-    entriesAt(frame, servers, index).every((entry) => entry?.term === term) ? cells({ servers, index }) : {},
-  wrongAnswer: ({ at }, trace) => ({ wrongServers: [transitionAt(trace, at)?.flight?.packet.from ?? []].flat() }),
-  deposed: ({ leader }, _, { servers }) => ({ wrongServers: servers[leader - 1].role === 'leader' ? [] : [leader] }),
-};
+  if (harm.type === 'lostWrite') return { safe: [{ index: harm.index, term: harm.term }] };
+  const place = placeOf(harm.type === 'violation' ? harmOf(harm.violation) : harm, frame);
+  // The damage can be gone by the time the scene stops, for example if a leader has already stepped down.
+  if (place === null || (place.servers.length === 0 && frame.time <= sceneEnd))
+    return { wrongServers: serversOf(harm) };
+  const { servers, index } = place;
+  return index === 0 || harm.type === 'violation'
+    ? { wrongServers: servers }
+    : { wrongEntries: servers.map((server) => ({ server, index })) };
+}
 
 function deletionOf(
   { traces, contrast: { harms, decisions, scene } }: ComparedRuns,
@@ -108,7 +70,7 @@ function deletionOf(
 export function sideView(runs: ComparedRuns, side: number, frame: Frame): StageView {
   const { harms, scene } = runs.contrast;
   const [{ time }, trace, harm] = [frame, runs.traces[side], harms[side]];
-  const marks = harm !== null && harm.at <= time ? (MARKS[harm.type] as Marker<RunHarm>)(harm, trace, frame) : {};
+  const marks = harm !== null && harm.at <= time ? marksOf(harm, frame, scene?.end) : {};
   // A deletion that either caption mentions stays in the picture. Both sides make room for it from the start.
   const deletedAt = remember(runs, `deletion ${side}`, () => deletionOf(runs, side) ?? deletionOf(runs, 1 - side));
   const shared = { ...marks, deletedAt, isNarrated: true, showsPoorLinks: true };

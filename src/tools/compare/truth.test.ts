@@ -199,3 +199,22 @@ test('a follower that both leaders counted is labeled as having voted twice', ()
   const { marks } = stagePicture(moment, null, { size: { width: 620, height: 450 }, texts: en.stage });
   expect(marks.filter((mark) => mark.type === 'text' && mark.text === en.stage.verdicts.votedTwice)).toHaveLength(2);
 });
+
+describe('when two servers have overwritten the entries that they applied', () => {
+  const run = runOf('AdsPPXbQiT7dzgjR3-f4wA29sZJUcl_GAG3MrvCxu_BhUA');
+  const { runs } = sidesOf(run, 'acceptStaleLeader');
+  const { caption, moment } = sidesOf(run, 'acceptStaleLeader', { later: 1_050_000 - runs.contrast.scene!.end })
+    .sides[1];
+
+  test('the servers are marked, because their entries would show the reverse of the caption', () => {
+    expect(caption).toContain('S2 applied x←old at index 2');
+    expect([moment.view.wrongServers, moment.view.wrongEntries]).toEqual([[2, 1], undefined]);
+  });
+
+  test('an entry that other servers still have isn’t called lost', () => {
+    const { marks } = stagePicture(moment, null, { size: { width: 620, height: 500 }, texts: en.stage });
+    const labels = marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []));
+    expect(labels).toContain(en.stage.verdicts.deletedCopy);
+    expect(labels).not.toContain(en.stage.verdicts.lost);
+  });
+});

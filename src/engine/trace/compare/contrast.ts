@@ -3,9 +3,10 @@
 import { isRuleOn } from '../../protocols/rule-state';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type AnyTransition, earliestDivergenceTime, lastActionTime, type Microseconds } from '../../sim';
+import type { RunHarm } from '../harm';
 import { clusterAt, forkTrace, transitionsBetween } from '../trace-operations';
 import type { Trace } from '../trace-types';
-import { findDisruption, findHarm, type RunHarm } from './harm';
+import { findDisruption, findHarm } from './find-harm';
 import { aftermathOf, replay, timeoutAt } from './replay';
 import { findRuleDecisions, LEADER_RULES, type RuleDecision } from './rule-decisions';
 

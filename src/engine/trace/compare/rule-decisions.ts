@@ -3,10 +3,10 @@ import type { ServerId } from '../../cluster-model';
 import { LIVENESS_RULES, RULE_SWITCHES, type RuleId, type RuleSwitch } from '../../raft';
 import { isUpToDate } from '../../raft/log';
 import { type AnyTransition, advanceCluster, type Microseconds, type Transition } from '../../sim';
+import type { RunHarm } from '../harm';
 import { clusterAt, traceObserverAt, transitionAt, transitionsBetween } from '../trace-operations';
 import type { RaftTrace, Trace } from '../trace-types';
 import { violationsOf } from '../trace-violations';
-import type { RunHarm } from './harm';
 
 export type SafetyRule = Exclude<RuleSwitch, (typeof LIVENESS_RULES)[number]>;
 

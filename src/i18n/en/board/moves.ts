@@ -104,15 +104,13 @@ function harm(what: Harm): string {
       return `${servers(what.servers)} have both won term ${what.term}.`;
     case 'lost':
       return `${capital(quoted(what.word))} was committed, but now it’s lost.`;
-    case 'lacks':
-      return `${capital(quoted(what.word))} was committed, but ${server(what.leader)} became the leader without it.`;
+    case 'missingEntry':
+      return `${capital(quoted(what.write))} was committed, but ${server(what.leader)} became the leader without it.`;
     case 'deleted':
       return `${capital(quoted(what.word))} was committed, but ${server(what.server)} has deleted it.`;
-    case 'applied': {
-      const each = what.by.map((one) => `${server(one.server)} has applied ${quoted(one.word)}`);
-      return `At index ${what.index}, ${each.join(', but ')}.`;
-    }
-    case 'staleRead':
+    case 'differentCommands':
+      return `At index ${what.index}, ${server(what.server)} has applied ${quoted(what.write)}, but ${server(what.other ?? what.server)} has applied ${quoted(what.otherWrite, 'a different entry')}.`;
+    case 'wrongAnswer':
       return `The client read ${quoted(what.value, 'nothing')}, even though a newer value was already committed.`;
     case 'other':
       return `That violates ${propertyNames[what.property]}.`;

@@ -1,7 +1,7 @@
 /** Texts for the rules that a run depended on, and for two runs side by side. */
-import type { LuckFacts, LuckStory, TestedRule } from '../../../engine/trace/compare/bad-luck';
-import type { HarmFacts, RaftHarm } from '../../../engine/trace/compare/harm';
+import type { LuckFacts, LuckStory, TestedRule } from '../../../engine/trace/compare/near-miss-kinds';
 import type { DecidingRule, RuleDecision, SafetyRule } from '../../../engine/trace/compare/rule-decisions';
+import type { HarmFacts, RaftHarm } from '../../../engine/trace/harm';
 import { formatDuration, formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
@@ -222,6 +222,7 @@ const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
 export const comparisonTexts = {
   needed: {
     title: 'Rules that this run depended on',
+    others: 'Other rules',
     checking: 'Replaying your run without each rule…',
     failed: (reason: string): string => `Couldn’t replay your run: ${reason}.`,
     consequence: (harm: RaftHarm): string => `Without this, ${clause(harm, false)}.`,

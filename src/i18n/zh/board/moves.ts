@@ -100,13 +100,13 @@ function harm(what: Harm): string {
       return `${servers(what.servers)} 都在任期 ${what.term} 当选了。`;
     case 'lost':
       return `${quoted(what.word)}提交过，却丢了。`;
-    case 'lacks':
-      return `${quoted(what.word)}提交过，领导者 ${server(what.leader)} 却没有它。`;
+    case 'missingEntry':
+      return `${quoted(what.write)}提交过，领导者 ${server(what.leader)} 却没有它。`;
     case 'deleted':
       return `${quoted(what.word)}提交过，${server(what.server)} 却把它删了。`;
-    case 'applied':
-      return `同是条目 ${what.index}，${what.by.map((one) => `${server(one.server)} 应用了${quoted(one.word)}`).join('，')}。`;
-    case 'staleRead':
+    case 'differentCommands':
+      return `同是条目 ${what.index}，${server(what.server)} 应用了${quoted(what.write)}，${server(what.other ?? what.server)} 应用了${quoted(what.otherWrite, '另一个条目')}。`;
+    case 'wrongAnswer':
       return `新词早已提交，客户端却读到了${quoted(what.value, '空值')}。`;
     case 'other':
       return `这破坏了${propertyNames[what.property]}。`;

@@ -1,5 +1,5 @@
-import type { LuckStory } from '../../../engine/trace/compare/bad-luck';
-import type { HarmFacts, RaftHarm } from '../../../engine/trace/compare/harm';
+import type { LuckStory } from '../../../engine/trace/compare/near-miss-kinds';
+import type { HarmFacts, RaftHarm } from '../../../engine/trace/harm';
 import type { DecisionTexts, comparisonTexts as en, LuckTexts } from '../../en/sandbox/comparison';
 import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration, formatInstant } from '../core/format-times';
@@ -172,6 +172,7 @@ const MESSAGE_ACTIONS: Readonly<Record<string, string>> = { drop: '丢弃', dupl
 export const comparisonTexts: typeof en = {
   needed: {
     title: '这次运行靠哪些规则才没出错',
+    others: '其他规则',
     checking: '正在逐条关掉规则，重放你的运行……',
     failed: (reason) => `无法重放你的运行：${reason}。`,
     consequence: (harm) => `关掉它的后果：${clause(harm)}。`,
