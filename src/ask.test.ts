@@ -108,7 +108,7 @@ test.each([
 test('with a rule off, gives the final logs, and lists a response before its server’s crash', () => {
   const story = 'without fsync-before-reply\nservers 3\nelect S1\nwrite k=7\ncrash all\nrestart all\ncut S1\nelect S3';
   const { table, notes, happened = [] } = ask(story);
-  expect(table).toBe('S1: 1:k←7, term 1, voted for S1\nS2: term 2, voted for S3\nS3: leader, term 2, voted for S3');
+  expect(table).toBe('S1: term 1, voted for S1\nS2: term 2, voted for S3\nS3: leader, term 2, voted for S3');
   expect(notes).toEqual([]);
   const rows = happened.map(({ server, what }) => `${server} ${what}`).join(', ');
   expect(rows).toContain('S1 commits, S1 answers, S1 crashes, S2 crashes, S2 losesUnsaved');

@@ -134,7 +134,8 @@ test('a story that survives without fsync says that it was lucky', () => {
   const isLucky = (lines: string) =>
     draw(`without fsync-before-reply\nservers 3\nelect S1\nwrite x=1\n${lines}`, { width: 2000 }).includes('is lucky');
   expect(isLucky('wait 100 ms\ncrash all\nrestart all\nelect S2')).toBe(true);
-  expect(isLucky('crash all\nrestart all\nelect S1')).toBe(true);
+  expect(isLucky('crash S2\nrestart S2')).toBe(true);
+  expect(isLucky('crash all\nrestart all\nelect S1')).toBe(false);
   expect(isLucky('crash all\nrestart all\nelect S2')).toBe(false);
   expect(isLucky('wait 100 ms\ncrash all\n? Is it lost?\n- [ ] Yes\n- [x] No')).toBe(false);
 });

@@ -53,7 +53,7 @@ describe('text without a run is reported by its problem', () => {
     ['#run=<b>', 'notALink'],
     ['{"version":1', 'notJson'],
     ['[1]', 'invalid'],
-    ['{"version":9}', 'newer'],
+    ['{"version":99}', 'newer'],
     ['{"v":"raft-trace/1","kind":"header"}\n{"t":1}', 'trace'],
     [`#run=${'A'.repeat(210_000)}`, 'tooLong'],
     ['A'.repeat(8_000_001), 'tooLong'],
