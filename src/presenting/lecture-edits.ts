@@ -1,7 +1,8 @@
-/** Edits of a saved lecture. */
+/** The edits of a saved lecture, which the editor and the Edit slide dialog share. */
 
 import { isReadyLecture } from '../content/tours/catalog';
 import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../engine/share/lecture-file';
+import type { SlideStep } from './plan/lecture-plan';
 
 export interface LectureStepEdit {
   /** Only for text steps. */
@@ -27,20 +28,42 @@ export function withEditedLectureStep(lecture: Lecture, place: number, words: Le
   return { ...lecture, steps: lecture.steps.with(place, next) };
 }
 
-export const withoutLectureStep = (lecture: Lecture, place: number): Lecture => ({
-  ...lecture,
-  steps: lecture.steps.toSpliced(place, 1),
-});
+/**
+ * Inserts steps at `place`, or just after it if they would come between a question and its answer.
+ *
+ * @param before the slide of the step before `place`
+ */
+export function withInsertedSteps(
+  lecture: Lecture,
+  place: number,
+  added: readonly LectureStep[],
+  before: SlideStep | null | undefined,
+): { lecture: Lecture; at: number } {
+  const next = lecture.steps.at(place);
+  const at = next?.type === 'chapter' && next.cue === before?.answerId ? place + 1 : place;
+  return { lecture: { ...lecture, steps: lecture.steps.toSpliced(at, 0, ...added) }, at };
+}
 
 /**
- * Removes a slide. A section's planned time is stored on its first slide, so the time passes to the next step if that's
- * a chapter step with no time of its own.
+ * A section's planned time is stored on its first slide. When that's removed, the time passes to the section's next
+ * slide that has none of its own. Returns that step's index, or -1.
  */
-export function withoutLectureSlide(lecture: Lecture, place: number): Lecture {
+function heirOf(steps: Lecture['steps'], place: number): number {
+  const removed = steps[place];
+  if (removed.type !== 'chapter' || !removed.minutes) return -1;
+  const isOfSection = (step: LectureStep) =>
+    step.type === 'chapter' && step.chapter === removed.chapter && !step.cue.endsWith('-opening');
+  const heir = steps.findIndex(
+    (step, i) => i > place && step.type === 'chapter' && !(step.minutes && isOfSection(step)),
+  );
+  return heir >= 0 && isOfSection(steps[heir]) ? heir : -1;
+}
+
+export function withoutLectureStep(lecture: Lecture, place: number): Lecture {
+  const heir = heirOf(lecture.steps, place);
   const { minutes } = lecture.steps[place];
-  const rest = withoutLectureStep(lecture, place);
-  const next = rest.steps.at(place);
-  return next?.type === 'chapter' && !next.minutes ? withEditedLectureStep(rest, place, { minutes }) : rest;
+  const { name, steps } = heir < 0 ? lecture : withEditedLectureStep(lecture, heir, { minutes });
+  return { name, steps: steps.toSpliced(place, 1) };
 }
 
 export const isSame = <Value extends Lecture | LectureStep>(one: Value, other: Value): boolean =>
@@ -79,7 +102,8 @@ export function restoreLectureStep(
   const distance = (i: number) => (i < at ? at - 1 - i : i - at);
   const neighbor = [...rest.keys()].sort((a, b) => distance(a) - distance(b)).find((i) => placeOf(i) >= 0);
   const place = neighbor === undefined ? Math.min(at, latest.steps.length) : placeOf(neighbor) + Number(neighbor < at);
-  const heir = step.minutes && at < rest.length && !rest[at].minutes ? placeOf(at) : -1;
+  const formerHeir = heirOf(before.steps, at);
+  const heir = formerHeir < 0 ? -1 : placeOf(formerHeir - 1);
   const hasInherited = heir >= 0 && latest.steps[heir].minutes === step.minutes;
   const { name, steps } = hasInherited ? withEditedLectureStep(latest, heir, { minutes: 0 }) : latest;
   return { lecture: { name, steps: steps.toSpliced(place, 0, step) }, at: place };

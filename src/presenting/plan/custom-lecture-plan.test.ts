@@ -31,7 +31,7 @@ import {
   lectureStepsOfLinkOrText,
 } from './create-lecture-steps';
 import { loadCustomLecturePlan, splitLecturePart } from './custom-lecture-plan';
-import { countLectureSteps, upgradeStepAddress, withoutSolutions } from './lecture-plan';
+import { countLectureSteps, slideNumberOf, upgradeStepAddress, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 import { loadStoryPlan } from './story-plan';
 import { plannedMinutesUntil } from './timing';
@@ -60,7 +60,8 @@ describe('a lecture with a name', () => {
     for (const language of ['en', 'zh-CN'] as const) {
       const { steps } = await planIn(language, { name: 'x', steps: EXAMPLE_LECTURE });
       const challenges = EXAMPLE_LECTURE.filter(({ type }) => type === 'challenge').length;
-      expect(steps.length).toBe(EXAMPLE_LECTURE.length + challenges);
+      // One of the example's questions isn't followed by its own answer, so it gets a slide that states it.
+      expect(steps.length).toBe(EXAMPLE_LECTURE.length + challenges + 1);
       // A challenge has two slides but counts as one step, as it does in the editor.
       expect(countLectureSteps(steps)).toBe(EXAMPLE_LECTURE.length);
       expect(steps.every(({ sentence }) => sentence.text !== '')).toBe(true);
@@ -68,14 +69,18 @@ describe('a lecture with a name', () => {
     }
   });
 
-  test('keeps all its steps without solutions, and no answer on a slide or in a note', async () => {
+  test('without solutions, keeps every question, and no answer on a slide or in a note', async () => {
     const steps = [
       ...EXAMPLE_LECTURE,
       { type: 'challenge', challenge: levelChallengeId(LEVEL_IDS[0]), variant: 1 } as const,
     ];
-    const slides = withoutSolutions((await planIn('en', { name: '', steps })).steps);
-    expect(countLectureSteps(slides)).toBe(steps.length);
-    expect(slides.filter(({ id }) => id.endsWith('-answer'))).toEqual([]);
+    const all = (await planIn('en', { name: '', steps })).steps;
+    const slides = withoutSolutions(all);
+    const answers = all.filter(({ isQuestion }, i) => !isQuestion && all[i - 1]?.isQuestion);
+    expect(answers.some(({ asks, continues }) => asks && !continues)).toBe(true);
+    expect(slides.map(({ id }) => id)).toEqual(all.filter((slide) => !answers.includes(slide)).map(({ id }) => id));
+    // The handout numbers its slides as the projector does.
+    expect(slideNumberOf(slides[slides.length - 1], all)).toBe(steps.length);
     expect(new Set(slides.filter(({ isQuestion }) => isQuestion).map(({ notes }) => notes))).toEqual(new Set(['']));
   });
 

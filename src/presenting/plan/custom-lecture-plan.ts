@@ -30,16 +30,9 @@ import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
 import { presentedLecture } from '../saved-lectures';
 import { loadAutoCaptioner } from './auto-captions';
 import { challengeStepTexts } from './challenge-step-texts';
-import {
-  countLectureSteps,
-  createSlideStep,
-  type LecturePlan,
-  type SlideStep,
-  textSlideOf,
-  withoutLonePrediction,
-} from './lecture-plan';
+import { countLectureSteps, createSlideStep, type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 import { withFrameSlides, withOpeningsAndRules } from './part-slides';
-import { loadStoryPlan, planOfStory } from './story-plan';
+import { loadStoryPlan, planOfStory, withAnsweredQuestions } from './story-plan';
 
 interface PlanContext {
   readonly texts: Texts;
@@ -61,7 +54,7 @@ export async function loadCustomLecturePlan({ name, steps }: Lecture, context: P
   const all = await Promise.all(steps.map(load));
   const groups = all.map((slides, i) => ({ slides, isWhole: ['part', 'scenario'].includes(steps[i].type) }));
   const framed = await withOpeningsAndRules(name, groups, context.texts.language);
-  return { title: name, steps: framed.map(withoutLonePrediction) };
+  return { title: name, steps: await withAnsweredQuestions(framed, context.texts.language) };
 }
 
 export const countSlidesOfLecture = async (lecture: Lecture, context: PlanContext): Promise<number> =>

@@ -49,6 +49,8 @@ export interface SlideStep extends Step {
   readonly poll?: ClassPollQuestion;
   /** Marks a slide that poses a question or an exercise, which the next slide answers. */
   readonly isQuestion?: true;
+  /** On a story's question, the ID of the story's slide that answers it. */
+  readonly answerId?: string;
   /** The index of the wrong option whose outcome this slide shows. */
   readonly played?: number;
   /** Counts as one step with the previous slide, as an answer does with its question. */
@@ -86,25 +88,14 @@ export const countLectureSteps = (steps: readonly SlideStep[]): number =>
   steps.filter(({ continues }) => !continues).length;
 
 export const slideNumberOf = (step: SlideStep, steps: readonly SlideStep[]): number =>
-  countLectureSteps(steps.slice(0, steps.indexOf(step) + 1));
+  countLectureSteps(steps.slice(0, steps.findIndex(({ id }) => id === step.id) + 1));
 
-/**
- * Removes answers, along with the notes that could give them away. The slide after a prediction continues the story, so
- * it stays, without its answer.
- */
+/** Removes the slides that answer a question, along with the notes that could give the answers away. */
 export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideStep[] =>
   steps.flatMap((step, i) => {
     if (step.isQuestion || (opensPart(step) && steps[i + 1]?.isQuestion)) return { ...step, notes: '' };
-    if (!steps[i - 1]?.isQuestion) return step;
-    return step.asks === undefined ? [] : { ...step, asks: undefined, lines: undefined, poll: undefined };
+    return steps[i - 1]?.isQuestion ? [] : step;
   });
-
-/** Turns a built-in prediction or its answer into a plain slide if the instructor included one without the other. */
-export function withoutLonePrediction(step: SlideStep, i: number, steps: readonly SlideStep[]): SlideStep {
-  const { asks, poll, lines: _, isQuestion, question: __, ...plain } = step;
-  const isPaired = steps[isQuestion ? i + 1 : i - 1]?.poll?.question === poll?.question;
-  return asks === undefined || step.origin?.story === null || isPaired ? step : plain;
-}
 
 /** Whether the step is a part's title slide. */
 export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== undefined && part !== undefined;

@@ -262,7 +262,9 @@ test.each([...editionsOf('45-minutes'), 'second-lecture-core', 'second-lecture']
       const { lecture, at } = (await isolateStorySlide(copy, slide.id, 'en'))!;
       expect(await isolateSlide(copy, copied, copied[i].id, 'en')).toEqual({ lecture, at });
       const shorter = await loadCustomLecturePlan({ ...lecture, steps: lecture.steps.toSpliced(at, 1) }, context);
-      expect(captionsOf(shorter.steps), slide.id).toEqual(captionsOf(slides.toSpliced(i, 1)));
+      // A question whose answer was removed gets a slide that only states the answer.
+      const rest = shorter.steps.filter((one) => !/^\d+-answer$/.test(one.id));
+      expect(captionsOf(rest), slide.id).toEqual(captionsOf(slides.toSpliced(i, 1)));
       expect(slide.sentence.text.length, slide.id).toBeLessThanOrEqual(LECTURE_LIMITS.caption);
     }
   },

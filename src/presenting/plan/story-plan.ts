@@ -46,9 +46,7 @@ export async function planOfStory(story: Story, language: Language, word = store
   const answerTo = (step: Step | undefined) => {
     if (step?.question === undefined) return null;
     const poll = pollOf(story.id ?? story.lesson?.text ?? '', step);
-    const right = poll.parts[0].answer.map((i) => poll.parts[0].choices[i]);
-    const told = step.voice?.isForeign ? `✓ ${right.join('; ')}` : words.answerIs(right);
-    return { poll, lines: right.length === 0 ? [] : [told], asks: step.question.sentence };
+    return { poll, lines: answerLinesOf(poll, step, words), asks: step.question.sentence };
   };
   /** Converts the outcomes of a question's options to slides. A follow-up question (`secondCase`) gets its own poll. */
   const turnOf = (asking: Step, { detours, secondCase, goesOn }: StepTurn): StepTurn => {
@@ -72,12 +70,46 @@ export async function planOfStory(story: Story, language: Language, word = store
         ...(step.question?.turn && { question: { ...step.question, turn: turnOf(step, step.question.turn) } }),
       };
       const runDecides = answer.asks !== undefined || (i + 1 < steps.length && steps[i + 1].question === undefined);
-      return runDecides
-        ? [asking]
-        : [asking, { ...slideOf(step), ...answer, id: `${step.id}-answer`, part: undefined, continues: true }];
+      const answerId = runDecides ? steps[i + 1]?.id : `${step.id}-answer`;
+      const answering: SlideStep = { ...slideOf(step), ...answer, id: answerId, part: undefined, continues: true };
+      return [{ ...asking, answerId }, ...(runDecides ? [] : [answering])];
     });
   const plan = { title: story.title, steps: withParts(slidesOf(stepsWithWord(story, word))) };
   return story.deck ? withDeck(plan, story.deck, language) : plan;
+}
+
+function answerLinesOf(
+  { parts: [{ answer, choices }] }: ClassPollQuestion,
+  { voice }: Step,
+  { answerIs }: { answerIs(right: readonly string[]): string },
+): readonly string[] {
+  const right = answer.map((i) => choices[i]);
+  return right.length === 0 ? [] : [voice?.isForeign ? `✓ ${right.join('; ')}` : answerIs(right)];
+}
+
+/**
+ * Keeps the polls of a lecture in which the instructor has separated a built-in question from its answer. The question
+ * gets an answer slide of its own, and the slide that used to answer it just continues the story.
+ */
+export async function withAnsweredQuestions(
+  slides: readonly SlideStep[],
+  language: Language,
+): Promise<readonly SlideStep[]> {
+  const words = await STEP_QUESTION_TEXTS.load(language);
+  const isPair = (asking: SlideStep | undefined, next: SlideStep | undefined) =>
+    asking?.isQuestion && !next?.isQuestion && asking.poll?.question === next?.poll?.question;
+  return slides.flatMap((slide, i) => {
+    const { asks, poll, lines: _, isQuestion, question, ...plain } = slide;
+    if (poll === undefined || !slide.origin?.story) return slide;
+    if (!isQuestion) return asks === undefined || isPair(slides[i - 1], slide) ? slide : plain;
+    if (isPair(slide, slides[i + 1])) return slide;
+    const answer = { asks, poll, lines: answerLinesOf(poll, slide, words), continues: true } as const;
+    return [
+      // The outcomes of the wrong options lead back to the story's own answer, so they can't be played here.
+      { ...slide, question: question && { ...question, turn: undefined } },
+      { ...plain, ...answer, id: `${slide.id}-answer`, part: undefined, minutes: undefined },
+    ];
+  });
 }
 
 /**

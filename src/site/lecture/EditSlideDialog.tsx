@@ -10,7 +10,12 @@ import {
 } from '../../engine/share/lecture-file';
 import { type Language, LECTURE_EDITOR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { latestCopyOf, namedCopyOf } from '../../presenting/lecture-copies';
-import { restoreLectureStep, withEditedLectureStep, withoutLectureSlide } from '../../presenting/lecture-edits';
+import {
+  restoreLectureStep,
+  withEditedLectureStep,
+  withInsertedSteps,
+  withoutLectureStep,
+} from '../../presenting/lecture-edits';
 import { useLectureSession } from '../../presenting/lecture-hooks';
 import type { LectureSession } from '../../presenting/lecture-session';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
@@ -128,15 +133,13 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
     const words = { ...(isReworded && { caption }), ...(isRenoted && { notes }), ...(isRetitled && { title }) };
     const lecture = Object.keys(words).length > 0 ? withEditedLectureStep(before, at, words) : before;
     if (!isAdding) return { lecture, at };
-    // A question has to be followed by its answer.
-    const place = at + (slide.isQuestion && lecture.steps[at].type === 'chapter' ? 2 : 1);
     const text: LectureStep = { type: 'text', title: addedTitle, ...(added !== '' && { caption: added }) };
-    return { lecture: { ...lecture, steps: lecture.steps.toSpliced(place, 0, text) }, at: place };
+    return withInsertedSteps(lecture, at + 1, [text], slide);
   };
   const typed = { apply: withTypedWords, replaces: { caption: isReworded, notes: isRenoted } };
   const save = () => (isChanged ? submit(typed, (saved) => present(session, saved)) : onClose());
   const remove = () =>
-    submit({ apply: ({ lecture, at }) => ({ lecture: withoutLectureSlide(lecture, at), at }) }, (saved) => {
+    submit({ apply: ({ lecture, at }) => ({ lecture: withoutLectureStep(lecture, at), at }) }, (saved) => {
       present(session, saved);
       slideRemoval.setState(
         { link: encodeLecture(saved.lecture), undo: (reopened) => undoRemoval(reopened, saved) },

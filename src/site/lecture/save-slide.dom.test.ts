@@ -4,7 +4,7 @@ import {
   moveLectureStep,
   restoreLectureStep,
   withEditedLectureStep,
-  withoutLectureSlide,
+  withoutLectureStep,
 } from '../../presenting/lecture-edits';
 import { isolateStorySlide } from '../../presenting/plan/slide-edits';
 import { createSavedLectureStore, presentedLecture, rememberPresented } from '../../presenting/saved-lectures';
@@ -42,7 +42,7 @@ function afterOtherTab(original: Lecture, theirs: Lecture, isolated = { lecture:
 
 test.each([
   ['ABC', reword(reword(TEXTS, 0, 'A'), 2, 'C')],
-  ['Bc', withoutLectureSlide(TEXTS, 0)],
+  ['Bc', withoutLectureStep(TEXTS, 0)],
   ['caB', moveLectureStep(TEXTS, 2, 0)],
 ])('an edit applies to what another tab saved: %s', async (expected, theirs) => {
   await afterOtherTab(TEXTS, theirs)();
@@ -68,7 +68,7 @@ test('a slide is found after another tab has split its part', async () => {
 
 test.each([
   [{ type: 'reworded', caption: 'X', notes: '' }, reword(TEXTS, 1, 'X'), ['aBc']],
-  [{ type: 'gone' }, withoutLectureSlide(TEXTS, 1), ['aBc', 'ac']],
+  [{ type: 'gone' }, withoutLectureStep(TEXTS, 1), ['aBc', 'ac']],
 ] as const)('the conflict %j is reported before anything is saved', async (problem, theirs, expected) => {
   const save = afterOtherTab(TEXTS, theirs);
   expect(await save()).toEqual(problem);
@@ -108,7 +108,7 @@ test.each([0, 1, 2])('undoing the removal of slide %i restores its time and keep
   const steps = ['a', 'b', 'c'].map((cue) => ({ type: 'chapter', chapter: 'tour', cue }) as const);
   const before = withEditedLectureStep({ name: 'Mine', steps }, at, { minutes: 5 });
   const edit = (lecture: Lecture) => ({ name: 'Renamed', steps: [...TEXTS.steps, ...lecture.steps] });
-  expect(restoreLectureStep(before, at, edit(withoutLectureSlide(before, at)))).toEqual({
+  expect(restoreLectureStep(before, at, edit(withoutLectureStep(before, at)))).toEqual({
     lecture: edit(before),
     at: at + 3,
   });

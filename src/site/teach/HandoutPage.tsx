@@ -116,9 +116,9 @@ function Handout(props: HandoutProps) {
   }, [isKnown, source]);
   const stills = useMemo(() => steps.map((step) => stillOfSlide(step, steps)), [steps]);
   const voice = steps[0]?.voice;
-  // An exercise's solution starts a new page. The step after a prediction (`asks`) does so only if solutions are off.
+  // An exercise's solution starts a new page. The step after a prediction (`asks`) just continues the story.
   const firsts = steps.flatMap((_, i) =>
-    i === 0 || (steps[i - 1].isQuestion && (solutions ? !steps[i - 1].asks : steps[i - 1].asks)) ? i : [],
+    i === 0 || (solutions && steps[i - 1].isQuestion && !steps[i - 1].asks) ? i : [],
   );
   const page = publicPageUrl();
   const partOf = (first: number, end?: number) =>
@@ -140,7 +140,7 @@ function Handout(props: HandoutProps) {
       />
       <SlideWords
         step={withSpeechInCaption(step)}
-        number={!step.continues && !step.heading && <b>{slideNumberOf(step, all)} </b>}
+        number={!step.continues && !step.heading && <b>{slideNumberOf(step, plan?.steps ?? [])} </b>}
       />
       {step.ruleCode && (
         <div className="handout__code">

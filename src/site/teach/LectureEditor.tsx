@@ -27,6 +27,7 @@ import {
   parseMinutes,
   restoreLectureStep,
   withEditedLectureStep,
+  withInsertedSteps,
   withoutLectureStep,
 } from '../../presenting/lecture-edits';
 import { createLectureStepLoader, splitLecturePart } from '../../presenting/plan/custom-lecture-plan';
@@ -227,7 +228,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
                     </Button>
                   ) : step.type === 'chapter' && isTour(step.chapter) ? (
                     <MakeItYours tour={step.chapter} stepId={step.cue.replace(/-(opening|closing)$/, '')} />
-                  ) : step.type === 'chapter' || step.type === 'run' ? (
+                  ) : (step.type === 'chapter' || step.type === 'run') && !slides?.get(keyOf(step))?.isQuestion ? (
                     <Button onClick={() => changeCluster(i).catch(() => tools.say(app.missing.text))}>
                       {texts.changeCluster}
                     </Button>
@@ -249,18 +250,20 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
         place={place}
         onPlace={setPlace}
         onAdd={(steps) => {
-          change((one) => ({ ...one, steps: one.steps.toSpliced(place ?? one.steps.length, 0, ...steps) }));
-          if (place !== null) setPlace(place + steps.length);
+          const wanted = place ?? lecture.steps.length;
+          const before = wanted === 0 ? null : slides?.get(keyOf(lecture.steps[wanted - 1]));
+          const { at } = withInsertedSteps(lecture, wanted, steps, before);
+          change((one) => withInsertedSteps(one, place ?? one.steps.length, steps, before).lecture);
+          if (place !== null) setPlace(at + steps.length);
           // Open a new text or scenario step right away, since the instructor still has to write it.
           if (steps.length === 1 && ['scenario', 'text'].includes(steps[0].type)) {
-            const at = place ?? lecture.steps.length;
             flushSync(() => setOpen(at));
             // If the button kept the focus, each space that the instructor typed would add another step.
             const row = rows.current?.children[at];
             const heading = row?.querySelector<HTMLInputElement>('.editor__heading input');
             (heading ?? row?.querySelector<HTMLElement>('.editor__what'))?.focus();
             heading?.select();
-          } else if (place !== null && place <= open) setOpen(-1);
+          } else if (at <= open) setOpen(-1);
         }}
       />
     </>
@@ -503,7 +506,7 @@ function StepRow({
         {number}
       </a>
       <button type="button" className="editor__what" aria-expanded={isOpen} onClick={onOpen}>
-        <small>{where}</small>
+        <small>{[where, step.notes && texts.hasNotes].filter(Boolean).join(' · ')}</small>
         <StepThumbnail step={slide} />
         <span>
           {slide === null
@@ -514,7 +517,7 @@ function StepRow({
               step.caption ||
               slide?.name}
         </span>
-        {step.notes ? <em>{step.notes}</em> : null}
+        {slide?.isQuestion && <em>{texts.question(slide.asks?.text)}</em>}
       </button>
       <label className="editor__minutes row quiet">
         <input

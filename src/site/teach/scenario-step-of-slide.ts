@@ -5,6 +5,7 @@ import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import type { LectureScenarioStep, LectureStep } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
+import { editableNotesOf } from '../../presenting/plan/slide-edits';
 import { showsStage } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 
@@ -12,7 +13,8 @@ import { traceOfStep } from '../../steps/step-stage';
  * Converts a slide to a scenario step with an editable table and the same caption. Null if no table can represent its
  * cluster.
  */
-export function scenarioStepOfSlide({ minutes, notes }: LectureStep, step: SlideStep): LectureScenarioStep | null {
+export function scenarioStepOfSlide(saved: LectureStep, step: SlideStep): LectureScenarioStep | null {
+  const [minutes, notes] = [saved.minutes, editableNotesOf(saved, step)];
   const table = showsStage(step) ? tableOfFrame(frameAt(traceOfStep(step), step.time)) : '';
   if (typeof table === 'string') return null;
   const sentence = step.sentence.text === '' ? '' : `\n> ${markdownOf(step.sentence).replaceAll(/\s*\n\s*/g, ' ')}\n`;
