@@ -170,6 +170,7 @@ test('light slides are remembered, reach the other window, and still black out',
 test('F2 edits the note that the presenter sees, and Esc asks before discarding it', async ({ page }) => {
   await openSlide(page, 'tour-term');
   await page.keyboard.press('F2');
+  await click(page, en.lectureEditor.slide.showNotes);
   const notes = page.getByRole('textbox', { name: en.lectureEditor.notes });
   expect(await notes.inputValue()).toContain(script['tour-term']![1]);
   await notes.fill('Compare Lamport clocks.');
@@ -177,7 +178,7 @@ test('F2 edits the note that the presenter sees, and Esc asks before discarding 
   await expect(page.getByRole('button', { name: en.lectureEditor.slide.discard })).toBeInViewport();
   await expect(notes).toHaveValue('Compare Lamport clocks.');
   await click(page, en.lectureEditor.slide.save);
-  await expect(page).toHaveURL(/lecture=named/);
+  await expect(page).toHaveURL(/lecture=saved/);
   await page.goto(`${page.url()}&role=presenter`);
   await expect(page.locator('.presenter__notes p')).toHaveText('Compare Lamport clocks.');
 });

@@ -1,6 +1,7 @@
 import { TEACH_PAGE_TEXTS, useTexts } from '../i18n';
 import { Button, Dialog, Icon, PanelBody } from '../ui';
 import { downloadBlob } from '../ui/download';
+import { PrivateLink } from '../views/PrivateLink';
 import { useLecturerState } from './sync/lecturer-client';
 
 interface ClassDialogProps {
@@ -44,9 +45,9 @@ export function ClassDialog({ title, file, address, onClose }: ClassDialogProps)
             </>
           )}
           <div>
-            <a className={isRunning ? 'button button--primary' : 'button'} href={address}>
+            <PrivateLink className={isRunning ? 'button button--primary' : 'button'} href={address}>
               {present}
-            </a>
+            </PrivateLink>
           </div>
         </div>
       </PanelBody>

@@ -3,6 +3,7 @@
  * - `#lecture=<chapter>&cue=<id>&t=<ms>` for a chapter, a tour, or a ready-made lecture
  * - `#lecture=own&run=<run>&cue=<number>&t=<ms>` for a run's bookmarks
  * - `#lecture=named&steps=<lecture>&cue=<number>&t=<ms>` for a custom lecture
+ * - `#lecture=saved&id=<id>&cue=<number>&t=<ms>` for a lecture that's saved in this browser
  *
  * The optional parameters are:
  * - `now`: the current run, if the presenter has changed it
@@ -24,7 +25,8 @@ export interface LectureAddress {
     /** A run, encoded as in a link, and the scenario that it began as. */
     | { readonly type: 'own'; readonly run: string; readonly of?: string }
     /** A custom lecture, encoded by `encodeLecture`. */
-    | { readonly type: 'named'; readonly steps: string };
+    | { readonly type: 'named'; readonly steps: string }
+    | { readonly type: 'saved'; readonly id: string };
   /**
    * A chapter step's ID, or the 1-based number of a bookmark or step. Null means the step at `time`, or the first step
    * if `time` is null too.
@@ -54,7 +56,7 @@ export function parseLectureAddress(hash: string): LectureAddress | null {
   };
   const stepId = of('cue', STEP_ID);
   const id = storyOf(of('lecture', NAME), stepId, fields.get('optional') === '1');
-  const source = sourceOf(id, of('run', RUN), of('steps', RUN), of('of', SCENARIO));
+  const source = sourceOf(id, of);
   if (source === null) return null;
   return {
     source,
@@ -85,17 +87,18 @@ export function lectureFieldsOfStory(story: string): string {
 
 function sourceOf(
   id: string | null,
-  run: string | null,
-  steps: string | null,
-  of: string | null,
+  of: (name: string, shape: RegExp) => string | null,
 ): LectureAddress['source'] | null {
-  if (id === 'own') return run === null ? null : { type: 'own', run, ...(of !== null && { of }) };
+  const [run, steps, saved, scenario] = [of('run', RUN), of('steps', RUN), of('id', /./), of('of', SCENARIO)];
+  if (id === 'own') return run === null ? null : { type: 'own', run, ...(scenario !== null && { of: scenario }) };
   if (id === 'named') return steps === null ? null : { type: 'named', steps };
+  if (id === 'saved') return saved === null ? null : { type: 'saved', id: saved };
   return id === null ? null : { type: 'chapter', id };
 }
 
 const firstFieldOf = (source: LectureAddress['source']): string => {
   if (source.type === 'own') return `lecture=own&run=${source.run}${source.of === undefined ? '' : `&of=${source.of}`}`;
+  if (source.type === 'saved') return `lecture=saved&id=${encodeURIComponent(source.id)}`;
   return source.type === 'named' ? `lecture=named&steps=${source.steps}` : lectureFieldsOfStory(source.id);
 };
 

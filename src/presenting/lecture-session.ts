@@ -76,6 +76,10 @@ export interface LectureEnvironment {
   readonly onEnd?: (direction: -1 | 1) => void;
   /** Opens another chapter or an edited lecture in this window, passing along the history state. */
   readonly openLecture?: (address: string, state: Record<string, unknown>, replace: boolean) => void;
+  /** Opens the Edit slide dialog in this window. */
+  readonly openEditor?: () => void;
+  /** Moves the keyboard focus to the lecture's other window. */
+  readonly focusOther?: () => void;
   /** Adds a listener for leaving or reloading the page, and returns a function that removes it. */
   readonly onLeave: (listener: () => void) => () => void;
 }
@@ -268,7 +272,8 @@ export class LectureSession {
         ...LECTURE_SYNC_PARSERS,
         chapter: readChapter,
         edited: readEdited,
-        light: readLight,
+        editing: readBoolean,
+        light: readBoolean,
       },
       digest: () => hashStoreState(store),
       now: () => store.now(),
@@ -295,12 +300,16 @@ export class LectureSession {
     if (changed.includes('show') || changed.includes('timer')) this.save();
     if (changed.includes('light')) this.store.setSettings({ lightSlides: sync.value('light') === true });
     if (changed.includes('chapter')) this.turnTo(startOfChapter(String(sync.value('chapter'))));
+    if (changed.includes('editing') && sync.value('editing') && this.address.role === 'presenter') {
+      sync.set({ editing: false });
+      this.edit();
+    }
     if (changed.includes('edited')) this.turnTo(parseLectureAddress(String(sync.value('edited'))));
   }
 
   /** The windows switch to a new sync channel, so that neither one applies a stale position from the other. */
   private turnTo(target: Pick<LectureAddress, 'source' | 'stepId'> | null): void {
-    if (target === null || this.isOver || JSON.stringify(target.source) === JSON.stringify(this.source)) return;
+    if (target === null || this.isOver) return;
     this.isOver = true;
     const [token, count = '0'] = this.channel?.split('-turn') ?? [];
     const channel = token === undefined ? null : `${token}-turn${Number(count) + 1}`;
@@ -308,8 +317,16 @@ export class LectureSession {
     const { show, timer } = this.current;
     const lecture = { show: { ...show, focus: null, qr: false }, timer };
     // An edit replaces the history entry, or Back would take just one window to the outdated lecture.
-    this.environment.openLecture?.(serializeLectureAddress(there), { lecture }, target.source.type === 'named');
+    this.environment.openLecture?.(serializeLectureAddress(there), { lecture }, target.source.type !== 'chapter');
   }
+
+  /** Edits the current slide. The dialog shows its notes, so it opens in the presenter window if there is one. */
+  readonly edit = () => {
+    this.stop();
+    if (!this.current.hasPresenter) return this.environment.openEditor?.();
+    this.sync?.set({ editing: true });
+    this.environment.focusOther?.();
+  };
 
   /** Moves every window to the edited lecture at this URL hash. */
   readonly openEdited = (edited: string) => {
@@ -585,7 +602,7 @@ function startOfChapter(name: string): Pick<LectureAddress, 'source' | 'stepId'>
 
 const readEdited = (value: unknown) => (typeof value === 'string' ? value : undefined);
 
-const readLight = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
+const readBoolean = (value: unknown) => (typeof value === 'boolean' ? value : undefined);
 
 function othersOf(sync: WindowSync, digest: string): LectureState['others'] {
   const peers = [...sync.peers().values()];

@@ -2,7 +2,6 @@
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { isReadyLecture, readyLectureOf } from '../content/tours/catalog';
 import {
-  decodeLecture,
   encodeLecture,
   LECTURE_LIMITS,
   type Lecture,
@@ -14,6 +13,7 @@ import { isRecord } from '../engine/utils';
 import { browserStorage, onStorageChange, type StorageArea, storedJson } from '../store/browser-storage';
 import { reportSave } from '../store/failed-saves';
 import { LECTURES_KEY as KEY } from '../store/stored-keys';
+import { isSame } from './lecture-edits';
 import { randomWindowId } from './sync/window-id';
 
 export interface SavedLecture {
@@ -161,32 +161,9 @@ function guessOrigin({ steps }: Lecture): string | null {
   );
 }
 
-/** Saves the lecture in a link, unless it's already saved, and returns its ID. Null if the link can't be parsed. */
-export function saveLectureFromLink(steps: string, shelf = getSavedLectureStore()): string | null {
-  const same = shelf.refresh().find(({ lecture }) => encodeLecture(lecture) === steps);
-  if (same !== undefined) return same.id;
-  const read = decodeLecture(steps);
-  return read.ok ? shelf.add(read.value) : null;
-}
-
-const presented = storedJson('raftarium.presented', (saved) => (isRecord(saved) ? saved : {}));
-
-/**
- * The latest version of the saved lecture that this tab is presenting. A link stops matching that lecture as soon as
- * another tab edits it, so the tab remembers the match.
- */
-export function presentedLecture(link: string, shelf = getSavedLectureStore()): SavedLecture | undefined {
-  const all = shelf.refresh();
-  const last = presented.load('sessionStorage');
-  const found =
-    all.find(({ id }) => last.link === link && last.id === id) ??
-    all.find(({ lecture }) => encodeLecture(lecture) === link);
-  if (found) rememberPresented(link, found.id);
-  return found;
-}
-
-export const rememberPresented = (link: string, id: string): void =>
-  void presented.update(() => ({ link, id }), 'sessionStorage');
+/** The ID of a saved lecture that's equal to this one. */
+export const savedIdOf = (lecture: Lecture, shelf = getSavedLectureStore()): string | undefined =>
+  shelf.refresh().find((saved) => isSame(saved.lecture, lecture))?.id;
 
 let shared: SavedLectureStore | null = null;
 
@@ -200,6 +177,12 @@ export function getSavedLectureStore(): SavedLectureStore {
   return shared;
 }
 
-/** The URL fragment that presents a lecture, including the `#`. */
-export const lectureAddress = (lecture: Lecture, step = 0): string =>
-  `#lecture=named&steps=${encodeLecture(lecture)}${step === 0 ? '' : `&cue=${step + 1}`}`;
+/** The URL hash that presents a lecture in any browser. */
+export const lectureAddress = (lecture: Lecture): string => `#lecture=named&steps=${encodeLecture(lecture)}`;
+
+/**
+ * The URL hash that presents a saved lecture of any size without revealing its notes. If the browser couldn't save the
+ * lecture, the hash has to hold it, or the presenter window wouldn't find it.
+ */
+export const savedLectureAddress = ({ id, lecture }: Pick<SavedLecture, 'id' | 'lecture'>): string =>
+  getSavedLectureStore().isSaved() ? `#lecture=saved&id=${encodeURIComponent(id)}` : lectureAddress(lecture);

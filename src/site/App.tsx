@@ -12,7 +12,7 @@ import {
 import { StoreProvider } from '../store';
 import { rememberLastRun } from '../store/address/last-viewed-run';
 import { rememberPreviousPage } from '../store/address/previous-page';
-import { currentHash } from '../store/address/url-writer';
+import { currentHash, hideNotes } from '../store/address/url-writer';
 import { failedSaves, needsSaveWarning } from '../store/failed-saves';
 import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';
 import { type LazyComponent, lazyComponent, PageLoadingFallback } from '../store/loading/lazy-component';
@@ -74,7 +74,7 @@ interface AppProps {
 /** Loads what the first render needs: the page that the URL names, and the texts for the chosen language. */
 export async function preloadApp(): Promise<AppProps> {
   // Read the hash now, before the store overwrites it with a link to the current run.
-  const { hash } = window.location;
+  const hash = currentHash();
   let navigation: HashChangeEvent | null = null;
   const onMove = (event: HashChangeEvent) => {
     navigation = event;
@@ -95,7 +95,7 @@ export async function preloadApp(): Promise<AppProps> {
   // The user may have navigated while the page was loading.
   while (navigation !== null) {
     navigation = null;
-    initialRoute = await loadRoute(window.location.hash);
+    initialRoute = await loadRoute(currentHash());
   }
   // React renders in a later task, so keep listening until `useRoute` takes over.
   const takeNavigation = () => {
@@ -127,6 +127,8 @@ export function App(props: AppProps) {
   const store = useMemo(() => stores.enter(route), [stores, route]);
   const [first] = useState(route);
   useEffect(() => stores.settle(route), [stores, route]);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each navigation may bring a link with notes.
+  useEffect(hideNotes, [route]);
   useScrollRestoration(route);
   useEffect(listenToPrinting, []);
   useTourPrefetch(route.page === 'home' || route.page === 'learn');
@@ -168,7 +170,7 @@ function useRoute({ texts: { language }, initialRoute, takeNavigation }: AppProp
       const left = /#.*/.exec(oldURL)?.[0] ?? '';
       rememberLastRun(left);
       rememberPreviousPage(left);
-      const { hash } = window.location;
+      const hash = currentHash();
       const next = parseRoute(hash) ?? NOT_FOUND;
       const isAnchor = next === NOT_FOUND && document.getElementById(hash.slice(1)) !== null;
       if (isAnchor) return;

@@ -1,10 +1,11 @@
 import { setServerNames } from '../i18n/server-display-names';
 import { type AppStore, browserEnvironment, createAppStore, type StoreEnvironment } from '../store';
-import { addHistoryEntry, currentHash, historyState, replaceUrl } from '../store/address/url-writer';
+import { addHistoryEntry, currentHash, hashAfter, historyState, replaceUrl } from '../store/address/url-writer';
 import { browserStorage } from '../store/browser-storage';
 import {
   loadedLinkCodec,
   loadedScenario,
+  loadPageLinks,
   preloadForAddress,
   scenarioOfHistoryEntry,
 } from '../store/loading/preload-for-address';
@@ -44,6 +45,7 @@ export function createPageStores(): PageStores {
       isOnStage: () => visible === id,
       findScenario: loadedScenario,
       links: loadedLinkCodec(),
+      loadLinks: loadPageLinks,
       loadMonitor: (kit) => mounted.then(() => kit.loadMonitor()),
     };
     const loadLinks = () => (NEED_LINKS.includes(id) ? mounted : input).then(environment.loadLinks);
@@ -129,8 +131,8 @@ function sandboxUrl(id: string): Partial<StoreEnvironment> {
       replaceUrl(written, entry);
     },
     onHashChange: (listener) => {
-      const onChange = ({ newURL }: HashChangeEvent) => {
-        const { hash } = new URL(newURL);
+      const onChange = (event: HashChangeEvent) => {
+        const hash = hashAfter(event);
         opening = null;
         if (routeHere(hash) === null) return;
         // If the old run overwrote the URL before this event arrived, restore the new hash.

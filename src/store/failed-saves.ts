@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 
 /** Keys that the site writes on its own, to remember a place or a result. Losing them doesn't cost the reader any work. */
 const BOOKKEEPING =
-  /^raftarium\.(places|sittings|presented|latest-example|reloaded|phone|reading|lab|class|tour-word|missed-turns)$/;
+  /^raftarium\.(places|sittings|latest-example|reloaded|phone|reading|lab|class|tour-word|missed-turns)$/;
 
 interface FailedSaves {
   /** The keys whose latest change wasn't saved. */

@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { shareableUrl } from '../store/address/url-writer';
 import { Button, Icon, type IconName } from '../ui';
 
 interface CopyProps {
@@ -12,7 +13,7 @@ type Source = () => string | Promise<string>;
 
 /** A button that copies a link to this page. `address` returns the link's URL hash. */
 export function CopyLink({ address, ...rest }: CopyProps & { readonly address: Source }) {
-  return <CopyText {...rest} icon="share" content={async () => `${location.href.split('#')[0]}${await address()}`} />;
+  return <CopyText {...rest} icon="share" content={async () => shareableUrl(await address())} />;
 }
 
 export function CopyText({

@@ -1,4 +1,5 @@
 /** Writes a run of a non-Raft protocol as protocol-trace/1, a JSON Lines format modeled on raft-trace/1. */
+import { forAudience } from '../share/for-audience';
 import { RUN_LIMITS } from '../share/run-limits';
 import {
   type AnyProtocolTypes,
@@ -34,7 +35,7 @@ export function createProtocolTraceExporter(
   const states = cluster.hosts.map((host) => textsOf(stateOf(host)));
   const put = (line: JsonFields) => write(JSON.stringify(line));
   const { options } = run.config as NonRaftRunConfig;
-  const link = encodeAnyRun(run);
+  const link = encodeAnyRun(forAudience(run));
   put({
     v: 'protocol-trace/1',
     kind: 'header',

@@ -5,6 +5,7 @@ import { DOWNLOAD_TEXTS, PLAYBACK_TOOL_TEXTS, SEQUENCE_TEXTS, useLocalizedResour
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
 import { Button, Dialog, PanelBody } from '../../ui';
+import { PrivateLink } from '../../views/PrivateLink';
 import { loadDownloadPlans } from './load-download-plans';
 import { PostDownloads } from './PostDownloads';
 import { SlideDownloads } from './SlideDownloads';
@@ -47,16 +48,16 @@ export function DownloadDialog({ address, stepId, hasOurNotes, isForPost, onClos
             <section className="download">
               <h3>{texts.paper}</h3>
               <div className="wrap">
-                <a className="button" href={handoutAddress(address)}>
+                <PrivateLink className="button" href={handoutAddress(address)}>
                   {texts.handout}
-                </a>
-                <a className="button" href={slidesAddress(address)}>
+                </PrivateLink>
+                <PrivateLink className="button" href={slidesAddress(address)}>
                   {texts.pdf}
-                </a>
+                </PrivateLink>
                 {plans.lecture.steps.some(({ teaching }) => teaching?.exercise) && (
-                  <a className="button" href={sheetAddress(address)}>
+                  <PrivateLink className="button" href={sheetAddress(address)}>
                     {texts.sheet}
-                  </a>
+                  </PrivateLink>
                 )}
               </div>
             </section>

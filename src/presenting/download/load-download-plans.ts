@@ -1,7 +1,7 @@
 import { compileLesson, type Lesson } from '../../engine/scenario-text';
 import { stepsOfFigure } from '../../figure/figure-content';
 import { type Language, loadTexts } from '../../i18n';
-import { importLinkCodec } from '../../store';
+import { loadPageLinks } from '../../store/loading/preload-for-address';
 import { parseLectureAddress } from '../lecture-address';
 import type { LecturePlan } from '../plan/lecture-plan';
 import { loadLecturePlan } from '../plan/load-plan';
@@ -19,7 +19,7 @@ export interface DownloadPlans {
 /** Rejects if the lecture does not exist, or cannot be loaded. */
 export async function loadDownloadPlans(language: Language, address: string): Promise<DownloadPlans> {
   const place = parseLectureAddress(address);
-  const [texts, links] = await Promise.all([loadTexts(language), importLinkCodec()]);
+  const [texts, links] = await Promise.all([loadTexts(language), loadPageLinks()]);
   const loaded = place && (await loadLecturePlan(place, texts, links));
   if (place === null || loaded === null) throw new Error('There is no such lecture.');
   const { plan } = loaded;

@@ -93,12 +93,16 @@ export async function lectureStepsOfLinkOrText(text: string): Promise<StepsFound
     const read = decodeLecture(all.get('steps') ?? '');
     return read.ok ? found(read.value.steps, read.value.name) : { ok: false, fault: read.fault };
   }
+  const source = parseLectureAddress(fields)?.source;
+  if (source?.type === 'saved') {
+    const saved = (await import('./custom-lecture-plan')).customLectureOf(source)?.lecture;
+    return saved ? found(saved.steps, saved.name) : fault('unknown');
+  }
   if (all.has('run')) {
     await loadDetectedProtocol(text);
     return stepsOfRunLink(all);
   }
   if (all.has('example')) return (await stepsOfScenarioText(all.get('text') ?? '')) ?? fault('nothing');
-  const source = parseLectureAddress(fields)?.source;
   const chapter = all.get('story') ?? (source?.type === 'chapter' ? source.id : lecture);
   if (chapter !== null) return stepsOfChapterLink(chapter, all.get('cue'));
   const challenge = all.get('challenge');

@@ -27,7 +27,8 @@ import { pictureOfRun } from '../../steps/step-stage';
 import type { LinkCodec } from '../../store';
 import { mentionsInCaption } from '../../store/texts/caption-mentions';
 import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
-import { presentedLecture } from '../saved-lectures';
+import type { LectureAddress } from '../lecture-address';
+import { getSavedLectureStore, savedIdOf } from '../saved-lectures';
 import { loadAutoCaptioner } from './auto-captions';
 import { challengeStepTexts } from './challenge-step-texts';
 import { countLectureSteps, createSlideStep, type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
@@ -39,13 +40,23 @@ interface PlanContext {
   readonly links: Pick<LinkCodec, 'decodeRun'>;
 }
 
-/** Loads the plan for a lecture encoded in a link. Null if it's invalid or empty. Rejects when loading fails. */
-export async function loadLinkedLecturePlan(link: string, context: PlanContext): Promise<LecturePlan | null> {
-  const found = decodeLecture(link);
-  const plan = found.ok ? await loadCustomLecturePlan(found.value, context) : null;
-  if (plan === null || plan.steps.length === 0) return null;
-  const kept = presentedLecture(link);
-  return kept === undefined ? plan : { ...plan, home: `#teach=${kept.id}` };
+type CustomSource = Extract<LectureAddress['source'], { readonly type: 'named' | 'saved' }>;
+
+/** The lecture that a URL holds or refers to. Undefined if the link is damaged or the lecture isn't in this browser. */
+export function customLectureOf(source: CustomSource): LecturePlan['custom'] {
+  if (source.type === 'saved')
+    return getSavedLectureStore()
+      .refresh()
+      .find(({ id }) => id === source.id);
+  const read = decodeLecture(source.steps);
+  return read.ok ? { id: savedIdOf(read.value), lecture: read.value } : undefined;
+}
+
+/** Null if there's no such lecture or it's empty. Rejects when loading fails. */
+export async function loadLinkedLecturePlan(source: CustomSource, context: PlanContext): Promise<LecturePlan | null> {
+  const custom = customLectureOf(source);
+  const plan = custom && (await loadCustomLecturePlan(custom.lecture, context));
+  return plan?.steps.length ? { ...plan, custom, home: custom?.id && `#teach=${custom.id}` } : null;
 }
 
 /** Skips steps that this version doesn't recognize. Rejects when loading fails. */

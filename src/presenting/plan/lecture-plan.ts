@@ -2,6 +2,7 @@
 
 import type { RuleCode } from '../../activities/chapter/rule-code';
 import type { Sentence, SentenceSpan } from '../../engine/scenario-text';
+import type { Lecture } from '../../engine/share/lecture-file';
 import { type AnyRun, createRaftRun, defaultRunConfig, type Microseconds, SECOND } from '../../engine/sim';
 import { formatInstant } from '../../i18n';
 import { plainSentence, type Step, showsStage } from '../../steps/step';
@@ -148,6 +149,8 @@ export interface LecturePlan {
   readonly next?: { readonly id: string; readonly title: string };
   /** The URL hash for the back link, such as that of the lecture's editor. */
   readonly home?: string;
+  /** The custom lecture that this plan was made from, with its ID if it's saved in this browser. */
+  readonly custom?: { readonly id?: string; readonly lecture: Lecture };
 }
 
 export interface NamedInstant {

@@ -52,9 +52,9 @@ async function findPlan(
     return plan === null ? null : framed(plan, texts);
   }
   const words = await LECTURE_TEXTS.load(texts.language);
-  if (source.type === 'named') {
+  if (source.type !== 'own') {
     const { loadLinkedLecturePlan } = await import('./custom-lecture-plan');
-    const plan = await loadLinkedLecturePlan(source.steps, { texts, links });
+    const plan = await loadLinkedLecturePlan(source, { texts, links });
     return plan === null ? null : { plan: { ...plan, title: plan.title || words.own }, until: null };
   }
   const run = links.decodeRun(source.run);

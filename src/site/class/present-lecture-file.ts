@@ -1,6 +1,6 @@
-import { encodeLecture, lectureFromJson } from '../../engine/share/lecture-file';
+import { lectureFromJson } from '../../engine/share/lecture-file';
 import { NO_LECTURE_OVERLAYS } from '../../presenting/overlay-state';
-import { saveLectureFromLink } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, savedIdOf, savedLectureAddress } from '../../presenting/saved-lectures';
 import { loadLectureFile } from '../../presenting/sync/lecturer-client';
 import { navigate, updateHistoryState } from '../../store/address/url-writer';
 
@@ -8,9 +8,8 @@ import { navigate, updateHistoryState } from '../../store/address/url-writer';
 export async function presentLectureFile(key: string): Promise<void> {
   const lecture = lectureFromJson(await loadLectureFile(key));
   if (!lecture.ok) throw new Error(lecture.fault.code);
-  const steps = encodeLecture(lecture.value);
-  saveLectureFromLink(steps);
-  navigate(`#lecture=named&steps=${steps}`, { replace: true });
+  const id = savedIdOf(lecture.value) ?? getSavedLectureStore().add(lecture.value);
+  navigate(savedLectureAddress({ id, lecture: lecture.value }), { replace: true });
   // Start by showing the QR code, so that the class can join.
   updateHistoryState({ lecture: { show: { ...NO_LECTURE_OVERLAYS, qr: true } } });
 }

@@ -2,7 +2,6 @@
 import { useState } from 'react';
 import { addressOfExample, runFieldOf } from '../../activities/example/useExampleText';
 import { hasPuzzle, type Lesson } from '../../engine/scenario-text';
-import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
 import {
   LazyAddScenarioToLecture,
@@ -11,6 +10,7 @@ import {
 } from '../../presenting/lazy-lecture-components';
 import { navigate } from '../../store/address/url-writer';
 import { hasLecture } from '../../store/stored-keys';
+import { useMayLoseWork } from '../../store/useMayLoseWork';
 import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { CopyLink } from '../../views/CopyLink';
@@ -35,7 +35,7 @@ export function ExampleActions({ text, whole, stepId, onText }: ExampleActionsPr
   const [isRefused, setRefused] = useState(false);
   const [isAdding, setAdding] = useState(false);
   const [isInClass, setInClass] = useState(false);
-  const hasNotes = hasSpeakerNotes({ text });
+  const mayLoseWork = useMayLoseWork();
   const isPuzzle = whole !== null && hasPuzzle(whole);
   const go =
     (addressOf: (run: string) => string, isForAudience = false) =>
@@ -102,9 +102,7 @@ export function ExampleActions({ text, whole, stepId, onText }: ExampleActionsPr
           onClose={() => setInClass(false)}
         />
       )}
-      <p className="example__notes quiet">
-        {words.storage} {hasNotes && words.notes}
-      </p>
+      {mayLoseWork && <p className="example__notes quiet">{words.storage}</p>}
       {isAdding ? <LazyAddScenarioToLecture text={text} onClose={() => setAdding(false)} /> : null}
       {isRefused ? <p role="alert">{words.notCopied}</p> : null}
     </div>

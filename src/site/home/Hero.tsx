@@ -9,7 +9,7 @@ import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
 import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
-import { navigate } from '../../store/address/url-writer';
+import { navigate, shareableUrl } from '../../store/address/url-writer';
 import { chapterAddress, FIRST_VOTE, TOUR_ADDRESS } from '../../store/route';
 import { hasProgress, storeWord } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
@@ -269,7 +269,7 @@ function ShareButton() {
   const send = async () => {
     const link = `#home&${(await store.link()).slice(1).replace(/&t=.*/, '')}`;
     try {
-      await navigator.clipboard.writeText(`${location.href.split('#')[0]}${link}`);
+      await navigator.clipboard.writeText(shareableUrl(link));
       setSent(run);
     } catch {
       navigate(link);

@@ -12,6 +12,7 @@ import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { chapterAddress, practiceAddress, SELF_TEST_ADDRESS, stepAddress, summaryAddress } from '../../store/route';
 import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
 import { titleOfPart } from '../../store/texts/part-title';
+import { useMayLoseWork } from '../../store/useMayLoseWork';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ArticleLink } from '../shell/ArticleLink';
 import { PictureCard } from '../shell/contents/PictureCard';
@@ -23,6 +24,7 @@ export function ContentsPage() {
   const words = useTexts(PROGRESS_TEXTS);
   const progress = useProgress();
   const isSaved = useProgressValue(isProgressSaved);
+  const mayLoseWork = useMayLoseWork();
   return (
     <PageShell page="learn" className="contents-page">
       <main className="page-body contents">
@@ -61,7 +63,7 @@ export function ContentsPage() {
         <footer className="stack quiet">
           <BegunChapters progress={progress} />
           <p className="wrap">
-            {isSaved && words.file.about} <ProgressFileButtons />
+            {isSaved && mayLoseWork && words.file.about} <ProgressFileButtons />
           </p>
         </footer>
       </main>

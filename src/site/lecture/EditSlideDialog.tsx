@@ -1,13 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'react';
 import { readyLectureOf } from '../../content/tours/catalog';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
-import {
-  decodeLecture,
-  encodeLecture,
-  LECTURE_LIMITS,
-  type Lecture,
-  type LectureStep,
-} from '../../engine/share/lecture-file';
+import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
 import { type Language, LECTURE_EDITOR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { latestCopyOf, namedCopyOf } from '../../presenting/lecture-copies';
 import {
@@ -27,12 +21,7 @@ import {
   lectureOfStory,
 } from '../../presenting/plan/slide-edits';
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
-import {
-  getSavedLectureStore,
-  lectureAddress,
-  presentedLecture,
-  rememberPresented,
-} from '../../presenting/saved-lectures';
+import { getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
 import { navigate } from '../../store/address/url-writer';
 import { Button, Dialog, onSingleClick, PanelBody, TextField } from '../../ui';
 import { type SavedSlide, type SlideEdit, type SlideProblem, saveSlide } from './save-slide';
@@ -46,22 +35,18 @@ async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep,
     // An instructor who opens a ready-made lecture again keeps editing the same copy, even from another edition.
     const ready = readyLectureOf(source.id);
     const copy = ready && (latestCopyOf(ready, all, source.id === ready) ?? latestCopyOf(ready, all));
-    if (copy) rememberPresented(encodeLecture(original), copy.id);
     return {
+      id: copy?.id,
       original,
       origin: ready ? source.id : null,
       name: (copy?.lecture ?? original).name,
       isolated: await isolateStorySlide(original, id, language),
     };
   }
-  const read = source.type === 'named' ? decodeLecture(source.steps) : null;
-  if (!read?.ok) throw new Error('Only a story or a saved lecture has slides to edit.');
-  return {
-    original: read.value,
-    origin: null,
-    name: read.value.name,
-    isolated: await isolateSlide(read.value, plan.steps, id, language),
-  };
+  if (!plan.custom) throw new Error('Only a story or a custom lecture has slides to edit.');
+  const { lecture } = plan.custom;
+  const isolated = await isolateSlide(lecture, plan.steps, id, language);
+  return { id: plan.custom.id, original: lecture, origin: null, name: lecture.name, isolated };
 }
 
 const scrollIntoView = (button: HTMLElement | null) => button?.scrollIntoView({ block: 'nearest' });
@@ -70,9 +55,8 @@ const openEditor = (id: string) => navigate(`#teach=${id}`);
 
 function present(session: LectureSession, { id, lecture, at }: Pick<SavedSlide, 'id' | 'lecture' | 'at'>): void {
   slideRemoval.setState(null, true);
-  rememberPresented(encodeLecture(lecture), id);
   if (lecture.steps.length === 0) openEditor(id);
-  else session.openEdited(lectureAddress(lecture, Math.min(at, lecture.steps.length - 1)));
+  else session.openEdited(`${savedLectureAddress({ id, lecture })}&cue=${Math.min(at + 1, lecture.steps.length)}`);
 }
 
 function undoRemoval(session: LectureSession, { id, origin, before }: SavedSlide): void {
@@ -84,8 +68,14 @@ function undoRemoval(session: LectureSession, { id, origin, before }: SavedSlide
   present(session, restored ? { ...restored, id } : { ...before, id: shelf.add(before.lecture, origin) });
 }
 
+export interface EditSlideDialogProps {
+  /** Whether the audience may be looking at this window, so that the notes stay hidden until they're asked for. */
+  readonly isProjected: boolean;
+  readonly onClose: () => void;
+}
+
 /** Changes the current slide in the instructor's own copy of the lecture, and then presents that copy. */
-export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
+export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) {
   const session = useLectureSession();
   const editor = useTexts(LECTURE_EDITOR_TEXTS);
   const { app, language } = useTexts();
@@ -96,6 +86,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   const { data, failed } = useLocalizedResource(load);
   const [caption, setCaption] = useState(markdownOf(slide.sentence));
   const [typedNotes, setNotes] = useState<string>();
+  const [hidesNotes, setHidesNotes] = useState(isProjected);
   const [title, setTitle] = useState(slide.heading);
   const [added, setAdded] = useState('');
   const [addedTitle, setAddedTitle] = useState('');
@@ -111,7 +102,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   }, [data]);
   if (data === undefined && !failed) return null;
   const { original, origin, isolated, name = '' } = data ?? {};
-  const link = session.source.type === 'named' ? session.source.steps : undefined;
+  const id = session.plan.custom?.id ?? data?.id;
   const shownNotes = isolated ? editableNotesOf(isolated.lecture.steps[isolated.at], slide) : '';
   const notes = typedNotes ?? shownNotes;
   const isRenoted = notes !== shownNotes;
@@ -123,7 +114,7 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
     if (!original || !isolated || isSaving) return;
     setSaving(true);
     const accepted = problem?.type === 'failed' ? null : problem;
-    const result = await saveSlide({ ...edit, original, link, origin, isolated, language, accepted }).catch(() => null);
+    const result = await saveSlide({ ...edit, id, original, origin, isolated, language, accepted }).catch(() => null);
     setSaving(false);
     if (result?.type !== 'saved') return setProblem(result ?? { type: 'failed' });
     onClose();
@@ -141,15 +132,12 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
   const remove = () =>
     submit({ apply: ({ lecture, at }) => ({ lecture: withoutLectureStep(lecture, at), at }) }, (saved) => {
       present(session, saved);
-      slideRemoval.setState(
-        { link: encodeLecture(saved.lecture), undo: (reopened) => undoRemoval(reopened, saved) },
-        true,
-      );
+      slideRemoval.setState({ lecture: saved.lecture, undo: (reopened) => undoRemoval(reopened, saved) }, true);
     });
   const editWhole = (whole: Lecture) =>
     isChanged
-      ? submit(typed, ({ id }) => openEditor(id))
-      : openEditor(presentedLecture(link ?? encodeLecture(whole))?.id ?? getSavedLectureStore().add(whole, origin));
+      ? submit(typed, (saved) => openEditor(saved.id))
+      : openEditor(id ?? getSavedLectureStore().add(whole, origin));
   const field = { rows: 3, maxLength: LECTURE_LIMITS.caption };
   return (
     <Dialog title={texts.title} closeLabel={app.close} onClose={() => (isChanged ? setLeaving(true) : onClose())}>
@@ -166,14 +154,21 @@ export function EditSlideDialog({ onClose }: { readonly onClose: () => void }) {
                 />
               )}
               <TextField {...field} label={editor.caption} value={caption} onChange={setCaption} />
-              <TextField
-                rows={4}
-                maxLength={LECTURE_LIMITS.notes}
-                label={editor.notes}
-                hint={editor.notesHint}
-                value={notes}
-                onChange={setNotes}
-              />
+              {hidesNotes ? (
+                <div>
+                  <Button onClick={() => setHidesNotes(false)}>{texts.showNotes}</Button>
+                </div>
+              ) : (
+                <TextField
+                  autoFocus={isProjected}
+                  rows={4}
+                  maxLength={LECTURE_LIMITS.notes}
+                  label={editor.notes}
+                  hint={isProjected ? texts.notesOnScreen : editor.notesHint}
+                  value={notes}
+                  onChange={setNotes}
+                />
+              )}
               <TextField {...field} label={texts.addAfter} value={added} onChange={setAdded} />
               {isAdding && (
                 <TextField

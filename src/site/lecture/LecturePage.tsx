@@ -9,6 +9,7 @@ import { usePollRemoteControl } from '../../presenting/class-poll-state';
 import { useIdlePointer, useWakeLock } from '../../presenting/idle-hooks';
 import { LectureSlide, loadSlideTexts } from '../../presenting/LectureSlide';
 import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
+import { isSame } from '../../presenting/lecture-edits';
 import {
   LecturePermissionsProvider,
   LectureSessionProvider,
@@ -34,7 +35,9 @@ import { retryDownload } from '../../store/loading/retry-download';
 import { chapterAddress } from '../../store/route';
 import { Button, useStoreSelector } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
+import { PrivateLink } from '../../views/PrivateLink';
 import { OpenPanel } from '../overlays/OpenPanel';
+import type { EditSlideDialogProps } from './EditSlideDialog';
 import { PresenterView } from './PresenterView';
 import { slideRemoval } from './slide-removal';
 
@@ -47,8 +50,10 @@ if (source?.type === 'chapter')
 
 interface LoadError {
   readonly type: 'fault';
-  readonly fault: 'notFound' | 'damaged' | 'failed';
+  readonly fault: 'notFound' | 'notSaved' | 'damaged' | 'failed';
 }
+
+const FAULTS = { chapter: 'notFound', saved: 'notSaved', named: 'damaged', own: 'damaged' } as const;
 
 type LoadState =
   | { readonly type: 'loading' }
@@ -66,6 +71,7 @@ export function LecturePage({ link }: { readonly link: { readonly address: strin
   const store = useAppStore();
   const [tries, setTries] = useState(0);
   const [found, setFound] = useState<LoadState>({ type: 'loading' });
+  const [isEditing, setEditing] = useState(false);
   // Loads during the first render; an effect would only run after the empty page is painted.
   // biome-ignore lint/correctness/useExhaustiveDependencies: a retry loads again.
   const opening = useMemo(() => open(link.address, store, texts), [link, store, texts, tries]);
@@ -79,7 +85,7 @@ export function LecturePage({ link }: { readonly link: { readonly address: strin
           setFound(opened);
           return;
         }
-        session = opened.start();
+        session = opened.start(() => setEditing(true));
         setFound({ type: 'lecture', session, address: opened.address });
       },
       () => {
@@ -96,7 +102,10 @@ export function LecturePage({ link }: { readonly link: { readonly address: strin
   if (found.type === 'lecture') {
     return (
       <LectureSessionProvider value={found.session}>
-        <Lecture address={found.address} />
+        <Lecture address={found.address} isEditing={isEditing} onOutdated={() => setTries(tries + 1)} />
+        {isEditing && (
+          <EditSlideDialog isProjected={found.address.role === 'audience'} onClose={() => setEditing(false)} />
+        )}
       </LectureSessionProvider>
     );
   }
@@ -130,7 +139,7 @@ function Blank({ children }: { readonly children: ReactNode }) {
 interface LoadedLecture {
   readonly type: 'opened';
   readonly address: LectureAddress;
-  readonly start: () => LectureSession;
+  readonly start: (openEditor: () => void) => LectureSession;
 }
 
 /** Loads the lecture. This runs again when the language changes, so it reads the current position from the URL. */
@@ -139,13 +148,13 @@ async function open(first: string, store: AppStore, texts: Texts): Promise<Loade
   const address = parseLectureAddress(isLecture(currentHash()) ? currentHash() : await named(first));
   if (address === null) return { type: 'fault', fault: 'notFound' };
   const found = await loadLecturePlan(address, texts, links);
-  if (found === null) return { type: 'fault', fault: address.source.type === 'chapter' ? 'notFound' : 'damaged' };
+  if (found === null) return { type: 'fault', fault: FAULTS[address.source.type] };
   const { plan, until } = found;
   const begun = { ...address, until };
   return {
     type: 'opened',
     address: begun,
-    start: () => new LectureSession(store, plan, begun, lectureEnvironment(), links),
+    start: (openEditor) => new LectureSession(store, plan, begun, { ...lectureEnvironment(), openEditor }, links),
   };
 }
 
@@ -154,6 +163,8 @@ const named = async (address: string): Promise<string> =>
   isLecture(address) ? address : (await import('./legacy-address')).upgradeLegacyLectureAddress(address);
 
 const isLecture = (hash: string) => parseLectureAddress(hash) !== null;
+
+let otherWindow: Window | null = window.opener;
 
 function lectureEnvironment(): LectureEnvironment {
   return {
@@ -165,38 +176,42 @@ function lectureEnvironment(): LectureEnvironment {
       updateHistoryState(state);
     },
     openWindow: (address, name) => {
-      window.open(`${window.location.href.split('#')[0]}${address}`, name, 'popup,width=1200,height=760');
+      otherWindow = window.open(`${window.location.href.split('#')[0]}${address}`, name, 'popup,width=1200,height=760');
     },
+    focusOther: () => otherWindow?.focus(),
   };
 }
 
-const EditSlideDialog = lazyComponent<{ readonly onClose: () => void }>(
+const EditSlideDialog = lazyComponent<EditSlideDialogProps>(
   async (language) =>
     (await Promise.all([import('./EditSlideDialog'), LECTURE_EDITOR_TEXTS.load(language)]))[0].EditSlideDialog,
 );
 
 const allowsNothing = () => false;
 
+interface LectureProps {
+  readonly address: LectureAddress;
+  readonly isEditing: boolean;
+  /** Loads the saved lecture again. */
+  readonly onOutdated: () => void;
+}
+
 /** Shows the audience's view or the presenter view. */
-function Lecture({ address }: { readonly address: LectureAddress }) {
+function Lecture({ address, isEditing, onOutdated }: LectureProps) {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS);
   const isIdle = useIdlePointer();
-  const { title } = session.plan;
+  const { title, custom } = session.plan;
   const isPresenter = address.role === 'presenter';
   const isEditable = address.source.type !== 'own';
   const allows = useCallback(
     (id: string) => (id === 'editSlide' ? isEditable : isPossible(id, session)),
     [session, isEditable],
   );
-  const [isEditing, setEditing] = useState(false);
-  const edit = useCallback(() => {
-    session.stop();
-    setEditing(true);
-  }, [session]);
+  const { edit } = session;
   const removal = useStoreSelector(slideRemoval);
-  const undo =
-    address.source.type === 'named' && address.source.steps === removal?.link ? () => removal.undo(session) : undefined;
+  const isUndoable = useMemo(() => removal && custom && isSame(removal.lecture, custom.lecture), [removal, custom]);
+  const undo = isUndoable ? () => removal?.undo(session) : undefined;
   useLectureKeys(session, isEditing ? allowsNothing : allows, edit, undo);
   const phones = usePhoneMirroring(!isPresenter);
   const hasPhones = useLatest(phones.owner === 'here');
@@ -209,6 +224,17 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
     [],
   );
   const isAlone = useSyncExternalStore(session.subscribe, () => session.state().others === 'none');
+  // A window that joins has the latest saved version, and both windows need the same slides.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a joining window is a reason to check.
+  useEffect(() => {
+    if (isAlone || address.source.type !== 'saved') return;
+    void import('../../presenting/saved-lectures').then(({ getSavedLectureStore }) => {
+      const latest = getSavedLectureStore()
+        .refresh()
+        .find(({ id }) => id === custom?.id);
+      if (latest && custom && !isSame(latest.lecture, custom.lecture)) onOutdated();
+    });
+  }, [isAlone, session]);
   // Mount the warning as soon as a class starts, because its texts couldn't be fetched during an outage. The projector
   // shows it only if there's no presenter view to do so.
   const outage =
@@ -235,7 +261,6 @@ function Lecture({ address }: { readonly address: LectureAddress }) {
           <OpenPanel />
         </main>
       )}
-      {isEditing && <EditSlideDialog onClose={() => setEditing(false)} />}
     </LecturePermissionsProvider>
   );
 }
@@ -292,17 +317,17 @@ function LeaveLink({ address, onEdit, onUndo }: LeaveLinkProps) {
           {words.edit}
         </button>
       )}
-      <a href={href} onClick={closePolls} {...leave} />
+      <PrivateLink href={href} onClick={closePolls} {...leave} />
     </div>
   );
 }
 
 function wayBack(source: LectureAddress['source'], { home }: LecturePlan, { id, time }: SlideStep): string {
-  if (source.type === 'named' || home !== undefined) return home ?? '#teach';
+  if (home !== undefined) return home;
   if (source.type === 'own')
     return (
       sandboxBeforeLecture() ??
       `#run=${source.run}&t=${formatLinkTime(time)}${source.of ? `&scenario=${parseScenarioName(source.of).scenario}` : ''}`
     );
-  return chapterAddress({ chapter: source.id, stepId: id });
+  return source.type === 'chapter' ? chapterAddress({ chapter: source.id, stepId: id }) : '#teach';
 }

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest';
-import { encodeLecture, type Lecture } from '../../engine/share/lecture-file';
+import type { Lecture } from '../../engine/share/lecture-file';
 import {
   moveLectureStep,
   restoreLectureStep,
@@ -7,7 +7,7 @@ import {
   withoutLectureStep,
 } from '../../presenting/lecture-edits';
 import { isolateStorySlide } from '../../presenting/plan/slide-edits';
-import { createSavedLectureStore, presentedLecture, rememberPresented } from '../../presenting/saved-lectures';
+import { createSavedLectureStore } from '../../presenting/saved-lectures';
 import { type SlideProblem, saveSlide } from './save-slide';
 
 afterEach(() => {
@@ -30,12 +30,11 @@ const stored = () =>
 function afterOtherTab(original: Lecture, theirs: Lecture, isolated = { lecture: original, at: 1 }) {
   const shelf = createSavedLectureStore(localStorage);
   const id = shelf.add(original);
-  presentedLecture(encodeLecture(original), shelf);
   createSavedLectureStore(localStorage).change(id, () => theirs);
   const apply = ({ lecture, at }: typeof isolated) => ({ lecture: reword(lecture, at, 'B'), at });
   return (accepted?: SlideProblem) =>
     saveSlide(
-      { original, isolated, language: 'en', apply, replaces: { caption: true, notes: false }, accepted },
+      { id, original, isolated, language: 'en', apply, replaces: { caption: true, notes: false }, accepted },
       shelf,
     );
 }
@@ -52,10 +51,10 @@ test.each([
 test('an edit goes into the copy that the other window saved while the dialog was open', async () => {
   const shelf = createSavedLectureStore(localStorage);
   const theirs = reword(TEXTS, 0, 'A');
-  shelf.add(theirs);
+  const id = shelf.add(theirs);
   const isolated = { lecture: TEXTS, at: 1 };
   const apply = ({ lecture, at }: typeof isolated) => ({ lecture: reword(lecture, at, 'B'), at });
-  await saveSlide({ original: TEXTS, link: encodeLecture(theirs), isolated, language: 'en', apply }, shelf);
+  await saveSlide({ original: TEXTS, id, isolated, language: 'en', apply }, shelf);
   expect(stored()).toEqual(['ABc']);
 });
 
@@ -90,8 +89,8 @@ test('an edit of one edition goes into the copy of another, and reports the note
     ({ lecture, at }: typeof old) => ({ lecture: withEditedLectureStep(lecture, at, { notes }), at });
   const shelf = createSavedLectureStore(localStorage);
   const original = copyOf('45-minutes-core');
-  rememberPresented(encodeLecture(original), shelf.add(withNotes('Old')(old).lecture, '45-minutes-short'));
   const edit = {
+    id: shelf.add(withNotes('Old')(old).lecture, '45-minutes-short'),
     original,
     isolated,
     language: 'en',

@@ -1,9 +1,9 @@
 /** Saves an instructor's edit of one slide to the latest saved version, which another tab may have changed. */
-import { encodeLecture, LECTURE_LIMITS, type Lecture } from '../../engine/share/lecture-file';
+import { LECTURE_LIMITS, type Lecture } from '../../engine/share/lecture-file';
 import type { Language } from '../../i18n';
 import { isSame } from '../../presenting/lecture-edits';
 import { type IsolatedSlide, relocateSlide } from '../../presenting/plan/slide-edits';
-import { getSavedLectureStore, presentedLecture } from '../../presenting/saved-lectures';
+import { getSavedLectureStore } from '../../presenting/saved-lectures';
 
 type SlideWords = Readonly<Record<'caption' | 'notes', string>>;
 
@@ -17,8 +17,8 @@ export interface SlideEdit {
   /** The lecture and the slide as this tab shows them. */
   readonly original: Lecture;
   readonly isolated: IsolatedSlide;
-  /** The link that this window presents now. It isn't the original's if the other window has saved an edit since. */
-  readonly link?: string;
+  /** The ID of the saved lecture to change. Without one, the edit starts a new copy. */
+  readonly id?: string;
   readonly language: Language;
   /** Returns the edited lecture and the step to show next. */
   readonly apply: (slide: IsolatedSlide) => IsolatedSlide;
@@ -39,12 +39,13 @@ export interface SavedSlide extends IsolatedSlide {
 const wordsOf = ({ lecture, at }: IsolatedSlide, field: keyof SlideWords) => lecture.steps[at][field] ?? '';
 
 export async function saveSlide(edit: SlideEdit, shelf = getSavedLectureStore()): Promise<SavedSlide | SlideProblem> {
-  const { original, isolated, accepted, link = encodeLecture(original) } = edit;
-  const saved = presentedLecture(link, shelf);
+  const { original, isolated, accepted } = edit;
+  const findSaved = () => shelf.refresh().find(({ id }) => id === edit.id);
+  const saved = findSaved();
   const latest = saved?.lecture ?? original;
   const found = isSame(latest, original) ? isolated : await relocateSlide(isolated, latest, edit.language);
   // Finding the slide can take a download, which gives other tabs time to save again.
-  if (!isSame(latest, presentedLecture(link, shelf)?.lecture ?? original)) return saveSlide(edit, shelf);
+  if (!isSame(latest, findSaved()?.lecture ?? original)) return saveSlide(edit, shelf);
   if (found === null && accepted?.type !== 'gone') return { type: 'gone' };
   const before = found ?? isolated;
   const unseen = (field: keyof SlideWords) => {

@@ -1,9 +1,10 @@
 import { createStore } from 'zustand/vanilla';
+import type { Lecture } from '../../engine/share/lecture-file';
 import type { LectureSession } from '../../presenting/lecture-session';
 
 interface SlideRemoval {
-  /** The link-encoded lecture after the slide was removed. Undo is offered while that version is being presented. */
-  readonly link: string;
+  /** The lecture after the slide was removed. Undo is offered while that version is being presented. */
+  readonly lecture: Lecture;
   readonly undo: (session: LectureSession) => void;
 }
 

@@ -2,9 +2,11 @@ import { useEffect, useState } from 'react';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { DIALOG_TEXTS, languageSuffix, RECORDING_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
+import { shareableUrl } from '../../store/address/url-writer';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Button, Icon } from '../../ui';
+import { PrivateLink } from '../../views/PrivateLink';
 import type { OtherWaysToShareProps } from './OtherWaysToShare';
 
 /** The single-file build has no embed page. */
@@ -28,11 +30,12 @@ export function SharePanel() {
   useEffect(() => {
     store.link().then(setLink, () => undefined);
   }, [store, shared, time]);
-  const address = link === null ? '' : `${location.href.split('#')[0]}${link}`;
+  const address = link === null ? '' : shareableUrl(link);
+  const withNotes = `${address.split('#')[0]}${link}`;
   const copied = copiedText === address;
-  const copy = () => {
-    navigator.clipboard?.writeText(address).then(
-      () => setCopiedText(address),
+  const copy = (text: string) => {
+    navigator.clipboard?.writeText(text).then(
+      () => setCopiedText(text),
       () => setCopiedText(null),
     );
   };
@@ -41,7 +44,6 @@ export function SharePanel() {
   return (
     <div className="panel-stack">
       <p>{texts.share.intro}</p>
-      {hasSpeakerNotes(shared) ? <p>{texts.share.withNotes}</p> : null}
       {oneBranch}
       <textarea
         translate="no"
@@ -57,14 +59,19 @@ export function SharePanel() {
           variant="primary"
           icon={<Icon name={copied ? 'check' : 'share'} />}
           disabled={link === null}
-          onClick={copy}
+          onClick={() => copy(address)}
         >
           {copied ? app.header.copied : app.header.copy}
         </Button>
+        {link !== null && hasSpeakerNotes(shared) && (
+          <Button icon={<Icon name={copiedText === withNotes ? 'check' : 'share'} />} onClick={() => copy(withNotes)}>
+            {copiedText === withNotes ? app.header.copied : texts.share.withNotes}
+          </Button>
+        )}
         {link === null || IS_SINGLE_FILE || shared.config.code !== undefined ? null : (
-          <a className="button button--outline" href={`#embed&${link.slice(1)}`}>
+          <PrivateLink className="button button--outline" href={`#embed&${link.slice(1)}`}>
             {texts.share.embed}
-          </a>
+          </PrivateLink>
         )}
         <span className="unseen" role="status">
           {copied ? app.header.copied : ''}

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
+import { shareableUrl } from '../../store/address/url-writer';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { Button } from '../../ui';
 
@@ -11,7 +12,7 @@ export function CopyLinkButton() {
   const recorded = useIsViewingRecording();
   const [state, setState] = useState<'idle' | 'copied' | 'failed'>('idle');
   const copy = () => {
-    const write = (link: string) => navigator.clipboard.writeText(`${location.href.split('#')[0]}${link}`);
+    const write = (link: string) => navigator.clipboard.writeText(shareableUrl(link));
     store
       .link()
       .then(write)

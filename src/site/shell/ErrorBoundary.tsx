@@ -1,6 +1,7 @@
 import { Component, type ReactNode } from 'react';
 import { useTexts } from '../../i18n';
 import { type AppStore, useAppStore } from '../../store';
+import { shareableUrl } from '../../store/address/url-writer';
 import { watchOwnErrors } from '../../store/loading/own-errors';
 import { parseRoute, type Route } from '../../store/route';
 import { Button } from '../../ui';
@@ -74,7 +75,7 @@ function Failure({ error, onResume }: { readonly error: unknown; readonly onResu
   const texts = useTexts().app.error;
   // A chapter's URL already names its step. On other pages, link to the run, which the reader would otherwise lose.
   const run = attempt(() => (parseRoute(location.hash)?.page === 'story' ? null : store.address()));
-  const address = `${location.href.split('#')[0]}${run ?? location.hash}`;
+  const address = shareableUrl(run ?? location.hash);
   const detail = error instanceof Error ? (error.stack ?? `${error.name}: ${error.message}`) : String(error);
   return (
     <main className="failure" role="alert">

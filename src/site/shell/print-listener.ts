@@ -1,5 +1,5 @@
 import './print-listener.css';
-import { navigate } from '../../store/address/url-writer';
+import { currentHash, navigate } from '../../store/address/url-writer';
 import { printVersionAddress } from '../../store/route';
 
 /** The size that fits within the margins of both A4 and Letter paper, in pixels. */
@@ -9,7 +9,7 @@ const SHORT = 700;
 /** Ctrl+P prints the handout of a chapter or lecture. */
 function onKeyDown(event: KeyboardEvent): void {
   const isPrint = (event.ctrlKey || event.metaKey) && !event.shiftKey && !event.altKey && event.key === 'p';
-  const printed = isPrint ? printVersionAddress(window.location.hash) : null;
+  const printed = isPrint ? printVersionAddress(currentHash()) : null;
   if (printed === null) return;
   event.preventDefault();
   navigate(printed);

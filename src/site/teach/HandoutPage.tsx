@@ -32,13 +32,13 @@ import { endsWithListing, listingSlidesOf } from '../../presenting/slides/listin
 import { SlidePicture } from '../../presenting/slides/SlidePicture';
 import { importLinkCodec } from '../../store';
 import { publicPageUrl } from '../../store/address/public-url';
-import { navigate } from '../../store/address/url-writer';
+import { currentHash, navigate } from '../../store/address/url-writer';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
 import { Listing } from '../../tools/algorithm/Listing';
 import { ListingExcerpt } from '../../tools/algorithm/ListingExcerpt';
 import { Button, Checkbox } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { NotesWarning } from './NotesWarning';
+import { PrivateLink } from '../../views/PrivateLink';
 
 interface HandoutContent {
   readonly texts: TeachPageTexts;
@@ -81,12 +81,11 @@ export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
     solutions: fields.get('solutions') !== '0',
     isSmall: fields.get('small') === '1',
   };
-  if (loaded !== undefined) return <Handout {...loaded} {...options} address={lecture} />;
+  if (loaded !== undefined) return <Handout {...loaded} {...options} />;
   return <PageLoadingFallback failed={failed} retry={retry} />;
 }
 
 interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {
-  readonly address: string;
   readonly solutions: boolean;
   /** Whether to include every step instead of just the key steps. */
   readonly isWhole: boolean;
@@ -95,8 +94,8 @@ interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'>
 }
 
 function Handout(props: HandoutProps) {
-  const { texts, lecture, listing, address, source, plan, notes, slides, solutions, isWhole, isSmall } = props;
-  const title = plan?.title ?? lecture.notFound;
+  const { texts, lecture, listing, source, plan, notes, slides, solutions, isWhole, isSmall } = props;
+  const title = plan?.title ?? (source?.type === 'saved' ? lecture.notSaved : lecture.notFound);
   useEffect(() => {
     document.title = `${title} · Raftarium`;
   }, [title]);
@@ -155,9 +154,9 @@ function Handout(props: HandoutProps) {
   return (
     <main className="handout">
       <div className="handout__tools">
-        <a className="button" href={plan?.home ?? (source?.type === 'own' ? `#run=${source.run}` : '#teach')}>
+        <PrivateLink className="button" href={plan?.home ?? (source?.type === 'own' ? `#run=${source.run}` : '#teach')}>
           {texts.back}
-        </a>
+        </PrivateLink>
         {plan === null ? null : (
           <>
             <Checkbox label={texts.asSlides} checked={slides} onChange={(shown) => setField('slides=1', shown)} />
@@ -186,7 +185,6 @@ function Handout(props: HandoutProps) {
             </Button>
           </>
         )}
-        <NotesWarning lecture={address} />
       </div>
       <PageHeading>{title}</PageHeading>
       {plan === null ? null : (
@@ -235,6 +233,6 @@ function classOf(step: SlideStep, before: SlideStep | undefined, isSmall: boolea
 
 /** Sets an option in the URL without adding a history entry, so that Back still leaves this page. */
 function setField(field: string, isSet: boolean): void {
-  const bare = window.location.hash.replace(`&${field}`, '');
+  const bare = currentHash().replace(`&${field}`, '');
   navigate(isSet ? `${bare}&${field}` : bare, { replace: true });
 }

@@ -32,7 +32,7 @@ import {
 } from '../../presenting/lecture-edits';
 import { createLectureStepLoader, splitLecturePart } from '../../presenting/plan/custom-lecture-plan';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
-import { getSavedLectureStore, lectureAddress } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
@@ -40,7 +40,7 @@ import { Button, Icon, IconButton, onSingleClick, TextField, useStoreSelector } 
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { AddLectureSteps } from './AddLectureSteps';
-import { LectureSize } from './LectureFacts';
+import { LectureSize, StorageWarning } from './LectureFacts';
 import type { ScenarioStepEditorProps } from './ScenarioStepEditor';
 import { StepThumbnail } from './StepThumbnail';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
@@ -89,6 +89,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
       addUndo((latest) => (isSame(latest, after) ? before : undefined));
       return after;
     });
+  const address = savedLectureAddress({ id, lecture });
   const sourceOf = useSources();
   const push = useRef<LectureStepMove>(null);
   const move = (row: number, by: LectureStepMove['by'], isPointed: boolean) => {
@@ -171,7 +172,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   return (
     <>
       <Name lecture={lecture} onChange={(name) => change((one) => ({ ...one, name }))} />
-      {lecture.steps.length === 0 ? null : <ToTakeAway lecture={lecture} tools={tools} />}
+      {lecture.steps.length === 0 ? null : <ToTakeAway lecture={lecture} address={address} tools={tools} />}
       <div className="lectures__said" role="status">
         {tools.statusMessage}
         {undoIndex >= 0 && (
@@ -205,7 +206,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               count={lecture.steps.length}
               where={sourceOf(step)}
               slide={slides?.get(keyOf(step))}
-              address={lectureAddress(lecture, i)}
+              address={`${address}&cue=${i + 1}`}
               isOpen={i === open}
               onOpen={() => show(i)}
               onDrag={(isDragged) => setDragged(isDragged ? { from: i, over: i } : null)}
@@ -313,10 +314,12 @@ function Name({ lecture, onChange }: NameProps) {
 
 interface ToTakeAwayProps {
   readonly lecture: Lecture;
+  /** The URL hash that presents the lecture. */
+  readonly address: string;
   readonly tools: LectureFileActions;
 }
 
-function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
+function ToTakeAway({ lecture, address, tools }: ToTakeAwayProps) {
   const { classroom, download } = useTexts(TEACH_PAGE_TEXTS);
   const [isInClass, setInClass] = useState(false);
   const [isDownloading, setDownloading] = useState(false);
@@ -324,7 +327,7 @@ function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
   return (
     <>
       <div className="wrap">
-        <a className="button button--primary" href={lectureAddress(lecture)}>
+        <a className="button button--primary" href={address}>
           <Icon name="play" />
           {texts.present}
         </a>
@@ -339,14 +342,14 @@ function ToTakeAway({ lecture, tools }: ToTakeAwayProps) {
         </Button>
         <Button onClick={() => setDownloading(true)}>{download}</Button>
         <Button onClick={() => setInClass(true)}>{classroom.title}</Button>
-        <p className="quiet">{getSavedLectureStore().isSaved() ? texts.about : texts.notKept}</p>
+        <StorageWarning hasWork />
       </div>
-      {isDownloading && <LazyDownloadDialog address={lectureAddress(lecture)} onClose={() => setDownloading(false)} />}
+      {isDownloading && <LazyDownloadDialog address={address} onClose={() => setDownloading(false)} />}
       {isInClass && (
         <LazyClassDialog
           title={lecture.name}
           file={{ text: lectureToJson(lecture), ending: 'lecture.json' }}
-          address={lectureAddress(lecture)}
+          address={address}
           onClose={() => setInClass(false)}
         />
       )}

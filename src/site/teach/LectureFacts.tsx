@@ -2,8 +2,9 @@ import { useEffect, useState } from 'react';
 import type { Lecture } from '../../engine/share/lecture-file';
 import { LECTURE_EDITOR_TEXTS, type Texts, useTexts } from '../../i18n';
 import { plannedLectureMinutes } from '../../presenting/lecture-edits';
-import type { SavedLecture } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, type SavedLecture } from '../../presenting/saved-lectures';
 import { importLinkCodec } from '../../store';
+import { useMayLoseWork } from '../../store/useMayLoseWork';
 
 /** Counting compiles the lecture's scenarios, so it waits for a pause in typing. */
 const COUNT_DELAY_MS = 200;
@@ -41,4 +42,11 @@ export function LastChanged({ changed }: Pick<SavedLecture, 'changed'>) {
       {texts.changed(new Date(changed).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' }))}
     </span>
   );
+}
+
+export function StorageWarning({ hasWork }: { readonly hasWork: boolean }) {
+  const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const mayLoseWork = useMayLoseWork();
+  if (!getSavedLectureStore().isSaved()) return <p className="quiet">{texts.notKept}</p>;
+  return hasWork && mayLoseWork ? <p className="quiet">{texts.about}</p> : null;
 }

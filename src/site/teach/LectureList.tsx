@@ -12,11 +12,11 @@ import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTex
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { latestFirst } from '../../presenting/lecture-copies';
 import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
-import { getSavedLectureStore, lectureAddress, type SavedLecture } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '../../presenting/saved-lectures';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, onSingleClick, useStoreSelector } from '../../ui';
-import { LastChanged, LectureSize } from './LectureFacts';
+import { LastChanged, LectureSize, StorageWarning } from './LectureFacts';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 import { navigate } from '../../store/address/url-writer';
@@ -62,7 +62,7 @@ export function LectureList() {
   return (
     <section className="lectures stack">
       <h2>{texts.title}</h2>
-      <p className="quiet">{shelf.isSaved() ? texts.about : texts.notKept}</p>
+      <StorageWarning hasWork={all.length + own.length > 0} />
       {all.length + own.length === 0 ? null : (
         <ul className="lectures__list ruled" aria-label={texts.list}>
           {withTitles(own).map((saved) => (
@@ -185,7 +185,11 @@ function Row({ kept: { id, lecture, changed, origin }, tools, onRemove }: RowPro
         <LastChanged changed={changed} />
       </span>
       {steps.length === 0 ? null : (
-        <a className="button button--outline" href={lectureAddress(lecture)} aria-label={texts.presentOf(name)}>
+        <a
+          className="button button--outline"
+          href={savedLectureAddress({ id, lecture })}
+          aria-label={texts.presentOf(name)}
+        >
           <Icon name="play" />
           {texts.present}
         </a>
@@ -193,7 +197,9 @@ function Row({ kept: { id, lecture, changed, origin }, tools, onRemove }: RowPro
       <MenuButton hideArrow className="button button--plain button--icon" label={texts.more(name)} items={items}>
         <Icon name="more" />
       </MenuButton>
-      {isDownloading && <LazyDownloadDialog address={lectureAddress(lecture)} onClose={() => setDownloading(false)} />}
+      {isDownloading && (
+        <LazyDownloadDialog address={savedLectureAddress({ id, lecture })} onClose={() => setDownloading(false)} />
+      )}
     </div>
   );
 }

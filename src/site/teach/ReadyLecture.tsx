@@ -4,7 +4,7 @@ import { lectureToJson } from '../../engine/share/lecture-file';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { lectureFieldsOfStory } from '../../presenting/lecture-address';
 import { latestCopyOf } from '../../presenting/lecture-copies';
-import { getSavedLectureStore, lectureAddress } from '../../presenting/saved-lectures';
+import { getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
 import { useStoreSelector } from '../../ui';
 import { LastChanged } from './LectureFacts';
 import { LectureOutlets } from './LectureOutlets';
@@ -40,7 +40,7 @@ export function ReadyLecture({ id, hasOptional, isMain }: ReadyLectureProps) {
         isMain={isMain}
         isCopy={copy !== undefined}
         open={() => ({
-          address: copy ? lectureAddress(copy.lecture) : address,
+          address: copy ? savedLectureAddress(copy) : address,
           embedAddress: () => `#embed&story=${id}`,
         })}
         file={{ text: lectureToJson(copy?.lecture ?? original), ending: 'lecture.json' }}

@@ -1,5 +1,4 @@
 import '../../activities/challenge/challenges.css';
-import { NotesWarning } from './NotesWarning';
 import '../../presenting/handout.css';
 import './worksheet.css';
 import { Suspense, useEffect, useMemo, useState } from 'react';
@@ -102,7 +101,6 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
         <Button variant="primary" disabled={!isReady || isEmpty} onClick={() => window.print()}>
           {texts.print}
         </Button>
-        {lecture !== undefined && <NotesWarning lecture={lecture} />}
       </div>
       <div className="sheets__choice">
         <PageHeading>{texts.title}</PageHeading>

@@ -1,4 +1,7 @@
-/** The only code that changes the page's URL or its history state. */
+/**
+ * The only code that changes the page's URL or its history state. The address bar is projected, printed, and copied, so
+ * it never keeps an instructor's notes. The history entry holds the hash that has them, as `withNotes`.
+ */
 import { parseRoute } from '../route';
 
 /**
@@ -21,11 +24,27 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 /** The time at which a whole burst is allowed again. */
 let restedAt = 0;
 
+let stripNotes = (hash: string) => hash;
+
+/** The codecs that find the notes are large, so `loadPageLinks` supplies them before a page can have any notes. */
+export function setNoteFilter(filter: typeof stripNotes): void {
+  stripNotes = filter;
+}
+
+export const withoutNotes = (hash: string): string => stripNotes(hash);
+
+/** The URL of this page with another hash, for sharing. */
+export const shareableUrl = (hash: string): string => `${window.location.href.split('#')[0]}${withoutNotes(hash)}`;
+
 const waitingUpdate = () => (waiting?.replaces === window.location.href ? waiting : null);
 
 /** The page's URL, including an update that hasn't reached the address bar yet. */
 export const currentUrl = (): string => waitingUpdate()?.url ?? window.location.href;
-export const currentHash = (): string => new URL(currentUrl()).hash;
+/** The hash that the page shows, including any notes. */
+export const currentHash = (): string => (historyState().withNotes as string | undefined) ?? new URL(currentUrl()).hash;
+/** The hash that a navigation went to, including any notes. */
+export const hashAfter = ({ newURL }: HashChangeEvent): string =>
+  (newURL === window.location.href && window.history.state?.withNotes) || new URL(newURL).hash;
 export const historyState = (): HistoryState => waitingUpdate()?.state ?? window.history.state ?? {};
 
 /**
@@ -34,8 +53,19 @@ export const historyState = (): HistoryState => waitingUpdate()?.state ?? window
  * @param fields added to the history state, which several features share
  */
 export function replaceUrl(address: string, fields: HistoryState = {}): void {
-  const { href: url, hash } = new URL(address, currentUrl());
+  const { href, hash } = new URL(address, currentUrl());
   if (!['', placeOf(hash)].includes(placeOf(window.location.hash))) return;
+  const bare = withoutNotes(hash);
+  write(href.slice(0, href.length - hash.length) + bare, { ...fields, withNotes: bare === hash ? undefined : hash });
+}
+
+/** Moves the notes of a link that was just opened out of the address bar. */
+export function hideNotes(): void {
+  const hash = currentHash();
+  if (withoutNotes(hash) !== hash) replaceUrl(hash);
+}
+
+function write(url: string, fields: HistoryState): void {
   const before = historyState();
   if (url === currentUrl() && Object.keys(fields).every((name) => fields[name] === before[name])) return;
   waiting = { url, state: { ...before, ...fields }, replaces: window.location.href };
@@ -44,7 +74,7 @@ export function replaceUrl(address: string, fields: HistoryState = {}): void {
   else flush();
 }
 
-export const updateHistoryState = (fields: HistoryState): void => replaceUrl(currentUrl(), fields);
+export const updateHistoryState = (fields: HistoryState): void => write(currentUrl(), fields);
 
 /** Goes to another page. With `replace`, Back skips the current one. */
 export function navigate(address: string, { replace = false } = {}): void {

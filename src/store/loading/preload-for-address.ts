@@ -1,5 +1,6 @@
 /** Loads the scenarios, protocols, and link codec that are needed to open a URL. */
 import { importLinkCodec, type LinkCodec, type ResolvedScenario } from '..';
+import { setNoteFilter } from '../address/url-writer';
 
 let usual: readonly ResolvedScenario[] = [];
 let find = (id: string): ResolvedScenario | null => usual.find((one) => one.id === id) ?? null;
@@ -21,6 +22,13 @@ export function loadedLinkCodec(): LinkCodec | null {
   return links;
 }
 
+/** Loads the link codec, along with the code that keeps notes out of the page's URLs. Rejects if the download fails. */
+export async function loadPageLinks(): Promise<LinkCodec> {
+  const [codec, { hashWithoutNotes }] = await Promise.all([importLinkCodec(), import('../address/hash-without-notes')]);
+  setNoteFilter(hashWithoutNotes);
+  return codec;
+}
+
 /**
  * Loads everything that's needed to open a URL hash. Returns false if that fails, in which case opening it anyway would
  * lose the link.
@@ -29,7 +37,7 @@ export async function preloadForAddress(hash: string): Promise<boolean> {
   try {
     const scenario = /[#&]run=/.test(hash) ? scenarioOfHistoryEntry() : null;
     await Promise.all([loadNamedScenarios(scenario ? `${hash}&scenario=${scenario}` : hash), loadNamedProtocol(hash)]);
-    if (/[#&]run=/.test(hash)) links ??= await importLinkCodec();
+    if (/[#&](run=|steps=|example|lecture=saved)/.test(hash)) links ??= await loadPageLinks();
     return true;
   } catch {
     return false;

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { addressOfExample } from '../../activities/example/useExampleText';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type Lesson } from '../../engine/scenario-text';
-import { withoutSpeakerNotes } from '../../engine/share/lecture-file';
+import { encodeLecture, withoutSpeakerNotes } from '../../engine/share/lecture-file';
 import { assert } from '../../engine/utils';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import markdownItRaftarium from '../../markdown/markdown-it';
@@ -14,9 +14,12 @@ import { parseProjectedRunState, projectionOf, writeLook } from '../../presentin
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { revealDeckHtml, withoutAnyNotes } from '../../presenting/slides/reveal-deck';
 import { FIGURE_CODE_KINDS, figureCode } from '../../site/embed-builder/figure-code';
+import { currentHash, hideNotes, replaceUrl, shareableUrl } from '../../store/address/url-writer';
+import { preloadForAddress } from '../../store/loading/preload-for-address';
+import { exampleAddress } from '../../store/route';
 import { runsOf } from '../seeded-sample';
+import { BOOKMARKED_RUN, NOTED_LECTURE, NOTED_LESSON, withLinksOpened as opened, SECRET } from './marked-notes';
 
-const SECRET = 'xyzzy';
 const texts = loadAllTextsSync('en');
 
 const oneOf = (...choices: string[]) => fc.constantFrom(...choices);
@@ -41,11 +44,6 @@ const lessonText = fc
   )
   .map(([table, step, between, secret, end]) => [table, step, between, secret, '> Two.'].join(end));
 
-/** Decodes the runs in a text's links, so that a secret can't hide in one. */
-const opened = (address: string) =>
-  decodeURIComponent(address) +
-  JSON.stringify([...address.matchAll(/run=([\w.~-]+)/g)].map(([, run]) => decodeAnyRun(run)));
-
 async function outletsOf(lesson: Lesson): Promise<Record<string, unknown>> {
   const { text } = lesson;
   const run = encodeAnyRun(lesson.scenes[0].run);
@@ -66,7 +64,7 @@ async function outletsOf(lesson: Lesson): Promise<Record<string, unknown>> {
     figures: FIGURE_CODE_KINDS.map((kind) =>
       figureCode(kind, { text, base: '', language: 'en', sandbox: true, height: 300 }),
     ),
-    deck: opened(revealDeckHtml(withoutAnyNotes(plan), 'en', true).replaceAll(/%(?![\dA-F]{2})/g, '')),
+    deck: opened(revealDeckHtml(withoutAnyNotes(plan), 'en', true)),
     phones: await Promise.all(
       plan.steps.map(async (step) => parseProjectedRunState(await writeLook(projectionOf(step, plan.steps)))),
     ),
@@ -102,4 +100,29 @@ test.each(['// note', '//备注', '、、 marking:', '  /// - Note'])(
 
 test('the link of a text with an error loses a note above the first step, too', () => {
   expect(opened(addressOfExample(`servers 3\n- note: ${SECRET}\n> One.`, null, true))).not.toContain(SECRET);
+});
+
+const lesson = compileLesson(NOTED_LESSON);
+const [bookmarked, written] = [BOOKMARKED_RUN, lesson.ok ? lesson.value.scenes[0].run : BOOKMARKED_RUN].map(
+  encodeAnyRun,
+);
+
+test.each([
+  ['the sandbox', `#run=${bookmarked}&t=5`],
+  ['the embed builder', `#embed&run=${bookmarked}`],
+  ['a lesson', `#example&run=${written}`],
+  ['a lesson with an error', exampleAddress(`${NOTED_LESSON}oops`)],
+  ['a changed slide', `#lecture=own&run=${written}&cue=1&now=${written}`],
+  ['a handout', `#handout=named&steps=${encodeLecture(NOTED_LECTURE)}`],
+  ['an exercise sheet', `#sheet=none&lecture=own&run=${written}`],
+])('%s keeps its notes, but its address bar and its link don’t show them', async (_, hash) => {
+  expect([lesson.ok, opened(hash)]).toEqual([true, expect.stringContaining(SECRET)]);
+  await preloadForAddress(hash);
+  for (const write of [hideNotes, () => replaceUrl(hash)]) {
+    window.history.replaceState(null, '', hash);
+    write();
+    expect(opened(window.location.href + shareableUrl(hash))).not.toContain(SECRET);
+    expect(currentHash()).toBe(hash);
+  }
+  window.history.replaceState(null, '', '#');
 });

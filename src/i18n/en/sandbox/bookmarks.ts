@@ -13,7 +13,7 @@ export const bookmarkTexts = {
   caption: 'Caption',
   captionHint: 'Shown to everyone',
   notes: 'Your notes',
-  notesHint: 'Hidden from the audience, but included in the link',
+  notesHint: 'Shown only in the presenter window',
   instant: formatInstant,
   go: (name: string, at: number): string => `Go to ${name}, ${formatInstant(at)}`,
   edit: (name: string): string => `Edit ${name}`,

@@ -132,7 +132,7 @@ export const toolPanelTexts = {
     intro: 'Anyone who opens this link will see this run at this moment.',
     oneBranch:
       'Links and files include only the current branch. To keep another branch and its bookmarks, open it and save it separately.',
-    withNotes: 'This link includes your notes. Embeds and the QR code don’t.',
+    withNotes: 'Copy link with notes',
     address: 'URL',
     preview: 'With a preview',
     previewIntro: 'This link shows a preview of the scenario in chats and posts. It opens at the start of the run.',

@@ -33,9 +33,7 @@ export const exampleTexts = {
     embed: 'Embed',
     class: 'Hold a class',
     storage: 'Your work is stored only in this browser, which may delete it. Choose Save to keep it as a file.',
-    notes:
-      'The saved file and the URL in the address bar include your notes. The reading view, copied links, embeds, and QR codes don’t.',
-    notCopied: 'The link couldn’t be copied. You can copy it from the address bar, but that URL includes any notes.',
+    notCopied: 'The link couldn’t be copied. You can copy it from the address bar.',
   },
   table: {
     name: 'Starting logs',

@@ -110,6 +110,8 @@ S1 times out
 
   slide: {
     title: 'Edit slide',
+    showNotes: 'Show notes',
+    notesOnScreen: 'Anyone who can see this window can read them now',
     addAfter: 'Add a text slide after this one',
     addedTitle: 'Title of the new slide',
     about: (name: string) => `Changes are saved to “${name}”, which you’ll find on the Teach page.`,

@@ -49,6 +49,8 @@ export const lectureTexts = {
   rules: 'The rules',
   allSteps: 'Include all steps, not just the key ones',
   notFound: 'That lecture doesn’t exist.',
+  notSaved:
+    'This lecture isn’t saved in this browser. To move it here, copy its link or save it as a file in the browser that has it.',
   damaged: 'This link is damaged, so the lecture can’t be opened.',
   leave: 'Exit',
   edit: 'Edit slide',

@@ -11,7 +11,7 @@ export const bookmarkTexts: typeof en = {
   caption: '说明',
   captionHint: '所有人可见',
   notes: '备注',
-  notesHint: '不向听众显示，但会随链接一起分享',
+  notesHint: '只在讲者窗口里显示',
   instant: formatInstant,
   go: (name, at) => `前往“${name}”，${formatInstant(at)}`,
   edit: (name) => `编辑“${name}”`,

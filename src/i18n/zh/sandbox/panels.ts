@@ -127,7 +127,7 @@ export const toolPanelTexts: typeof en = {
   share: {
     intro: '别人打开这个链接，看到的就是此刻的集群。',
     oneBranch: '链接和文件只含当前分支。想留下别的分支和它的书签，请切换过去再存一份。',
-    withNotes: '链接里也有你的备注；嵌入代码和二维码里没有。',
+    withNotes: '复制链接（含备注）',
     address: '地址',
     preview: '带预览的地址',
     previewIntro: '在聊天和文章里，这个地址会显示场景简介；打开后从头开始。',

@@ -32,7 +32,6 @@ export const exampleTexts: typeof english = {
     embed: '嵌入网页',
     class: '手机互动',
     storage: '内容只保存在当前浏览器中，可能被浏览器清除。要长期保留，请保存为文件。',
-    notes: '文件和地址栏里有你的备注；“阅读”、复制的链接、嵌入代码和二维码里都没有。',
     notCopied: '浏览器不允许复制，请从地址栏复制链接。',
   },
   table: {

@@ -104,6 +104,8 @@ S1 times out
 
   slide: {
     title: '编辑本页',
+    showNotes: '显示备注',
+    notesOnScreen: '现在能看到这个窗口的人都能读到',
     addAfter: '在本页之后加一页文字',
     addedTitle: '新一页的标题',
     about: (name) => `改动会存入《${name}》，可以在教学页面找到。`,

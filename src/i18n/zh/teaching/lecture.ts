@@ -47,6 +47,7 @@ export const lectureTexts: typeof en = {
   rules: '规则一览',
   allSteps: '全部步骤（默认只印关键步骤）',
   notFound: '没有这份讲稿。',
+  notSaved: '当前浏览器中没有这堂课。请在编辑它的浏览器里复制链接，或者存为文件后再打开。',
   damaged: '无法读取这个链接中的集群。',
   leave: '离开',
   edit: '编辑本页',

@@ -1,0 +1,133 @@
+/** An instructor's notes reach the presenter window, and nothing that the audience can see or is sent. */
+import { randomBytes } from 'node:crypto';
+import type { Page } from '@playwright/test';
+import { encodeAnyRun } from '../src/engine/protocols/run-link';
+import { encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
+import { exampleAddress } from '../src/store/route';
+import {
+  BOOKMARKED_RUN,
+  NOTED_LECTURE,
+  NOTED_LESSON,
+  SECRET,
+  withLinksOpened,
+} from '../src/testing/teaching/marked-notes';
+import { en } from '../src/testing/wording';
+import { emulateReducedMotion, expect, runPaletteCommand, test } from './helpers.ts';
+
+test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
+test.beforeEach(({ page }) => emulateReducedMotion(page));
+
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
+const clipboard = async (page: Page) => withLinksOpened(await page.evaluate(() => navigator.clipboard.readText()));
+const notesField = (page: Page) => page.getByRole('textbox', { name: en.lectureEditor.notes });
+const expectCleanUrl = (page: Page) => expect.poll(() => withLinksOpened(page.url())).not.toContain(SECRET);
+
+async function expectNoNotes(page: Page) {
+  await expectCleanUrl(page);
+  expect(withLinksOpened(await page.content())).not.toContain(SECRET);
+}
+
+/** Checks the projector, its QR code, and the handout, before and after a reload. Returns the presenter window. */
+async function expectPrivateLecture(page: Page): Promise<Page> {
+  await page.evaluate(() => localStorage.setItem('raftarium.public-page', 'https://raft.example/'));
+  await expect(page.locator('.slide')).toBeVisible();
+  await page.reload();
+  await expect(page.locator('.slide')).toBeVisible();
+  await page.keyboard.press('q');
+  await expect(page.locator('.qr-letters')).toBeVisible();
+  await expectNoNotes(page);
+  await page.keyboard.press('q');
+  await page.keyboard.press('Control+p');
+  await expect(page.locator('.handout li').first()).toBeVisible();
+  await expectNoNotes(page);
+  await page.getByLabel(en.teach.withNotes).click();
+  await expect(page.locator('.handout')).toContainText(SECRET);
+  await expectCleanUrl(page);
+  await page.goBack();
+  await expect(page.locator('.slide')).toBeVisible();
+  const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await presenter.locator('.presenter__steps').getByRole('button', { name: 'Look.' }).first().click();
+  await expect(presenter.locator('.presenter__notes')).toContainText(SECRET);
+  await expectCleanUrl(presenter);
+  await expectNoNotes(page);
+  return presenter;
+}
+
+async function openLectureFile(page: Page, lecture: Lecture) {
+  await page.goto('./#teach');
+  const file = { name: 'mine.lecture.json', mimeType: 'application/json', buffer: Buffer.from(lectureToJson(lecture)) };
+  await page.locator('.lectures input[type=file]').setInputFiles(file);
+  await page.getByRole('link', { name: en.lectureEditor.present, exact: true }).click();
+}
+
+test('a bookmark’s notes', async ({ page }) => {
+  await page.goto(`./#run=${encodeAnyRun(BOOKMARKED_RUN)}&t=300`);
+  await click(page, en.app.header.copy);
+  expect(await clipboard(page)).toContain('Look.');
+  expect(await clipboard(page)).not.toContain(SECRET);
+  await expectCleanUrl(page);
+  await page.reload();
+  await runPaletteCommand(page, en.commands.share.label);
+  await click(page, en.panels.share.withNotes);
+  expect(await clipboard(page)).toContain(SECRET);
+  await expectNoNotes(page);
+  await page.keyboard.press('Escape');
+  await page.keyboard.press('s');
+  await expectPrivateLecture(page);
+});
+
+test('a lesson’s notes and marking guide', async ({ page }) => {
+  await page.goto(`./${exampleAddress(NOTED_LESSON)}`);
+  await expect(page).toHaveURL(/run=/);
+  await expectCleanUrl(page);
+  await page.reload();
+  await click(page, en.example.actions.present);
+  await expectPrivateLecture(page);
+});
+
+test('the notes in a link to a lecture', async ({ page }) => {
+  await page.goto(`./#lecture=named&steps=${encodeLecture(NOTED_LECTURE)}`);
+  await expectPrivateLecture(page);
+});
+
+test('the notes of a saved lecture that’s too long for a link, and F2 on the projector', async ({ page }) => {
+  const filler = Array.from(
+    { length: 190 },
+    () => ({ type: 'text', title: 'More', notes: randomBytes(1400).toString('base64') }) as const,
+  );
+  const lecture = { ...NOTED_LECTURE, steps: [...NOTED_LECTURE.steps, ...filler] };
+  expect(encodeLecture(lecture).length).toBeGreaterThan(200_000);
+  await openLectureFile(page, lecture);
+  await expect(page.locator('.slide')).toBeVisible();
+  await page.keyboard.press('F2');
+  await expect(page.getByRole('textbox', { name: en.lectureEditor.caption })).toBeFocused();
+  await expectNoNotes(page);
+  await click(page, en.lectureEditor.slide.showNotes);
+  await expect(notesField(page)).toBeFocused();
+  await page.keyboard.press('Escape');
+
+  const presenter = await expectPrivateLecture(page);
+  await page.keyboard.press('F2');
+  await notesField(presenter).fill(`${SECRET} again`);
+  await expect(page.getByRole('dialog')).toHaveCount(0);
+  await presenter.getByRole('textbox', { name: en.lectureEditor.caption }).fill('Reworded.');
+  await click(presenter, en.lectureEditor.slide.save);
+  await expect(presenter.locator('.presenter__notes')).toContainText(`${SECRET} again`);
+  await expect(page.locator('.slide__caption')).toContainText('Reworded.');
+  await page.getByRole('link', { name: en.lecture.leave }).press('Enter');
+  await expect(page.locator('.editor__what').first()).toContainText('Reworded.');
+  await expectNoNotes(page);
+});
+
+test('both windows present the latest version of a lecture that another tab has edited', async ({ page, context }) => {
+  await openLectureFile(page, NOTED_LECTURE);
+  await expect(page.locator('.slide__caption')).toContainText('Look.');
+  const editor = await context.newPage();
+  await editor.goto(page.url().replace(/#lecture=saved&id=([^&]*).*/, '#teach=$1'));
+  await editor.locator('.editor__what').first().click();
+  await editor.getByRole('textbox', { name: en.lectureEditor.caption }).fill('Reworded.');
+  await editor.close();
+  const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await expect(page.locator('.slide__caption')).toContainText('Reworded.');
+  await expect(presenter.getByText(en.lecture.presenter.inStep)).toBeVisible();
+});

@@ -1,0 +1,14 @@
+import type { ComponentProps } from 'react';
+import { navigate, withoutNotes } from '../store/address/url-writer';
+
+/** A link to one of the instructor's own pages. Their notes come along on a click, but not if they copy the link. */
+export function PrivateLink({ href, onClick, ...rest }: ComponentProps<'a'> & { readonly href: string }) {
+  const bare = withoutNotes(href);
+  const follow: typeof onClick = (event) => {
+    onClick?.(event);
+    if (bare === href) return;
+    event.preventDefault();
+    navigate(href);
+  };
+  return <a {...rest} href={bare} onClick={follow} />;
+}
