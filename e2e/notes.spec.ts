@@ -12,13 +12,13 @@ import {
   withLinksOpened,
 } from '../src/testing/teaching/marked-notes';
 import { en } from '../src/testing/wording';
-import { emulateReducedMotion, expect, runPaletteCommand, test } from './helpers.ts';
+import { emulateReducedMotion, expect, readClipboard, runPaletteCommand, test } from './helpers.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 test.beforeEach(({ page }) => emulateReducedMotion(page));
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
-const clipboard = async (page: Page) => withLinksOpened(await page.evaluate(() => navigator.clipboard.readText()));
+const clipboard = async (page: Page) => withLinksOpened(await readClipboard(page));
 const notesField = (page: Page) => page.getByRole('textbox', { name: en.lectureEditor.notes });
 const expectCleanUrl = (page: Page) => expect.poll(() => withLinksOpened(page.url())).not.toContain(SECRET);
 
@@ -67,6 +67,7 @@ test('a bookmark’s notes', async ({ page }) => {
   expect(await clipboard(page)).not.toContain(SECRET);
   await expectCleanUrl(page);
   await page.reload();
+  await expect(page.getByRole('button', { name: en.app.header.copy })).toBeVisible();
   await runPaletteCommand(page, en.commands.share.label);
   await click(page, en.panels.share.withNotes);
   expect(await clipboard(page)).toContain(SECRET);
@@ -93,7 +94,7 @@ test('the notes in a link to a lecture', async ({ page }) => {
 test('the notes of a saved lecture that’s too long for a link, and F2 on the projector', async ({ page }) => {
   const filler = Array.from(
     { length: 190 },
-    () => ({ type: 'text', title: 'More', notes: randomBytes(1400).toString('base64') }) as const,
+    () => ({ type: 'text', title: 'Filler', notes: randomBytes(1400).toString('base64') }) as const,
   );
   const lecture = { ...NOTED_LECTURE, steps: [...NOTED_LECTURE.steps, ...filler] };
   expect(encodeLecture(lecture).length).toBeGreaterThan(200_000);

@@ -486,6 +486,7 @@ function StepRow({
   onRemove,
 }: StepRowProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const { common } = useTexts();
   const number = place + 1;
   const missing = step.type === 'scenario' ? texts.faultyScenario : texts.unknownStep;
   // Keep the raw input until blur, because partial input such as "1." isn't a number yet.
@@ -520,7 +521,7 @@ function StepRow({
               step.caption ||
               slide?.name}
         </span>
-        {slide?.isQuestion && <em>{texts.question(slide.asks?.text)}</em>}
+        {slide?.isQuestion && <em>{slide.asks ? common.labeled(texts.question, slide.asks.text) : texts.question}</em>}
       </button>
       <label className="editor__minutes row quiet">
         <input

@@ -79,8 +79,7 @@ export const lectureEditorTexts = {
   notes: 'Your notes',
   notesHint: 'Shown only in the presenter window',
   hasNotes: 'With your notes',
-  /** @param text the question, unless the slide's caption asks it */
-  question: (text?: string): string => (text ? `Question: ${text}` : 'Question'),
+  question: 'Question',
   challenge: 'Challenge',
   scenario: 'Your own example',
   faultyScenario: 'This scenario has an error, so the lecture skips it.',

@@ -76,7 +76,7 @@ export const lectureEditorTexts: typeof english = {
   notes: '自己的备注',
   notesHint: '只在讲者窗口里显示',
   hasNotes: '有你的备注',
-  question: (text) => (text ? `提问：${text}` : '提问'),
+  question: '提问',
   challenge: '挑战',
   scenario: '你自己的例子',
   faultyScenario: '文本里有错，演示时会跳过这一步。',
