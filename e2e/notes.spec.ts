@@ -12,13 +12,13 @@ import {
   withLinksOpened,
 } from '../src/testing/teaching/marked-notes';
 import { en } from '../src/testing/wording';
-import { emulateReducedMotion, expect, readClipboard, runPaletteCommand, test } from './helpers.ts';
+import { clipboardText, emulateReducedMotion, expect, runPaletteCommand, test } from './helpers.ts';
 
 test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 test.beforeEach(({ page }) => emulateReducedMotion(page));
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
-const clipboard = async (page: Page) => withLinksOpened(await readClipboard(page));
+const clipboard = async (page: Page) => withLinksOpened(await clipboardText(page));
 const notesField = (page: Page) => page.getByRole('textbox', { name: en.lectureEditor.notes });
 const expectCleanUrl = (page: Page) => expect.poll(() => withLinksOpened(page.url())).not.toContain(SECRET);
 

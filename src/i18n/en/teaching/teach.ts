@@ -57,7 +57,7 @@ export const teachPageTexts = {
   ownSteps: [
     'Open the sandbox and pause at a moment that you want to show.',
     'Press M to bookmark it. Add a name, a caption for the audience, and notes for yourself.',
-    'Repeat for each slide, then press S to present. The link contains the whole lecture, including your notes.',
+    'Repeat for each slide, then press S to present. Only you will see your notes.',
   ],
   openPlay: 'Open the sandbox',
   sheets: 'Exercise sheets with pictures',
@@ -83,8 +83,6 @@ export const teachPageTexts = {
   licenseAbout:
     'The text, pictures, and code are under the MIT license. You can copy, change, print, or sell them, as long as you keep the notice “Copyright 2026 The Raftarium authors”.',
   withNotes: 'Include notes',
-  addressHasNotes: 'This page’s URL contains your notes, and your browser may print the URL.',
-  withoutNotes: 'Open a student version without notes',
   withSolutions: 'Include solutions',
   twelveSteps: '12 steps per page instead of 6',
   asSlides: 'One slide per page',

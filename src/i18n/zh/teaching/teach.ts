@@ -58,7 +58,7 @@ export const teachPageTexts: typeof english = {
   ownSteps: [
     '打开沙盒，停在一个值得展示的时刻。',
     '按 M，写下名称、给听众看的说明和给自己看的备注。',
-    '每个要点都这样做一遍，最后按 S。链接里就是整堂课，备注也在内。',
+    '每个要点都这样做一遍，最后按 S。备注只有你自己看得到。',
   ],
   openPlay: '打开沙盒',
   sheets: '看图题练习卷',
@@ -83,8 +83,6 @@ export const teachPageTexts: typeof english = {
   licenseAbout:
     '文字、图片和代码都采用 MIT 许可证：可以复制、修改、打印，也可以用来赚钱，只要保留“Copyright 2026 The Raftarium authors”这行声明。',
   withNotes: '附上备注',
-  addressHasNotes: '本页的网址里有你的备注，浏览器打印时也可能印出网址。',
-  withoutNotes: '打开不含备注的版本，发给学生',
   withSolutions: '附答案',
   twelveSteps: '每页十二步（默认六步）',
   asSlides: '幻灯片，每页一张',
