@@ -25,7 +25,7 @@ export function narrate(
   const inWords = view.without?.includes('keys') === true;
   const usual = () => situationSentence(texts.situations, inWords ? withWord(situation) : situation, true);
   // The tally can show either leader's count, so a sentence about only one write could seem to contradict it.
-  const isOutcome = ['twoLeaders', 'committed', 'stuck'].includes(situation.type);
+  const isOutcome = ['twoLeaders', 'recovered', 'committed', 'stuck'].includes(situation.type);
   const contrast = isOutcome ? contrastOfWrites(frame, texts, inWords) : null;
   return { situation, says: contrast ?? withServerNames(trace.run.config.names, usual) };
 }

@@ -44,6 +44,13 @@ interface SituationFacts {
   /** The candidates are still waiting, although the replies have had time to arrive. */
   awaitingVotes: { readonly candidates: readonly ServerId[]; readonly term: Term };
   elected: { readonly leader: Leader; readonly isAfterTie: boolean };
+  /** An outage of this `length` has just ended. The leader `isNew` if it's in a later term than the one before. */
+  recovered: {
+    readonly leader: ServerId;
+    readonly isNew: boolean;
+    readonly length: Microseconds;
+    readonly isAfterTie: boolean;
+  };
   deposed: { readonly server: ServerId; readonly term: Term };
   heartbeats: { readonly leader: ServerId };
   /** The leader is the only voter. */
@@ -78,8 +85,11 @@ interface SituationFacts {
   sending: OfWrite;
   copying: OfWrite;
   stuck: OfWrite;
-  /** `isByRules` is true if a majority stores the write and Raft's guarantees still hold (see `followsRules`). */
-  committed: OfWrite & { readonly isByRules: boolean };
+  /**
+   * `isByRules` is true if a majority stores the write and Raft's guarantees still hold (see `followsRules`). `took` is
+   * the time since a leader appended it, and `by` is the server whose acknowledgment made the majority.
+   */
+  committed: OfWrite & { readonly isByRules: boolean; readonly took?: Microseconds; readonly by?: ServerId | null };
   /**
    * `write` is null for a read. `remedy` resends the request to the leader, for a client that won't try another server
    * by itself.
@@ -164,6 +174,8 @@ export interface SituationText {
   readonly says: string;
   /** The label of the button that fixes the situation, or of the link that replays the run without it. */
   readonly button?: string;
+  /** The words of the caption that open the other outcomes of an outage. */
+  readonly link?: string;
 }
 
 export interface SituationTexts {
@@ -227,6 +239,7 @@ export const WITHOUT_REASON = [
   'election',
   'staleCandidate',
   'elected',
+  'recovered',
   'deposed',
   'alone',
   'stopped',

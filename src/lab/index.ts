@@ -18,5 +18,6 @@ export { measureRuleCost, type RuleCostComparison } from './raft/measure-rule-co
 export type { NearMiss } from './raft/near-miss';
 export { findNeededRules, type NeededRule, type NeededRules } from './raft/needed-rules';
 export { supportsRandomFuzzing } from './raft/raft-only-searches';
+export { repeatOutage } from './raft/repeat-outage';
 export { runGeneratorToEnd } from './run-generator-task';
 export { shrinkCounterexamples } from './shrink-counterexample';

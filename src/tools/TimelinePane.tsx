@@ -4,13 +4,14 @@ import { SECOND } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { Timeline } from '../picture/timeline/Timeline';
 import { rateForTimeWindowSpan } from '../picture/timeline/timeline-lanes';
-import { useAppState, useAppStore, useViolationToExplain } from '../store';
+import { isComparing, useAppState, useAppStore, useViolationToExplain } from '../store';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
 import { useFrameSource } from '../store/playback/frame-source-hooks';
 import { useSize } from '../ui';
 import { usePageLayout } from '../views/layout/layout-hooks';
 import { MobilePlaybackControls, PlaybackControls } from '../views/PlaybackControls';
 import { ProofMarks } from '../views/safety/ProofMarks';
+import { showOutage } from '../views/show-outage';
 import { BookmarkFlags } from './bookmarks/BookmarkFlags';
 import { BreakpointBar } from './breakpoints/BreakpointBar';
 import { TimelineLoopRange } from './breakpoints/TimelineLoopRange';
@@ -18,12 +19,14 @@ import { TimelineLoopRange } from './breakpoints/TimelineLoopRange';
 interface TimelinePaneProps {
   /** Whether to show only the scrubber, without the timeline. */
   readonly low?: boolean;
+  /** Whether the page has the Timing panel, which selecting an outage opens. */
+  readonly hasTiming?: boolean;
   /** Extra content to show after the playback controls, except in the narrow layout. */
   readonly children?: ReactNode;
 }
 
 /** Playback controls, timeline and scrubber. */
-export function TimelinePane({ low = false, children }: TimelinePaneProps) {
+export function TimelinePane({ low = false, hasTiming, children }: TimelinePaneProps) {
   const texts = useTexts().app;
   const { form } = usePageLayout();
   if (form === 'narrow') {
@@ -31,7 +34,7 @@ export function TimelinePane({ low = false, children }: TimelinePaneProps) {
       <section className="time" aria-label={texts.regions.time}>
         <BreakpointBar />
         <MobilePlaybackControls>
-          <TimelinePicture compact />
+          <TimelinePicture compact hasTiming={hasTiming} />
         </MobilePlaybackControls>
       </section>
     );
@@ -43,7 +46,7 @@ export function TimelinePane({ low = false, children }: TimelinePaneProps) {
         <BreakpointBar />
         {children}
       </div>
-      <TimelinePicture compact={low} />
+      <TimelinePicture compact={low} hasTiming={hasTiming} />
     </section>
   );
 }
@@ -54,7 +57,13 @@ const COMPACT = 64;
 const SCRUBBER_RATE = rateForTimeWindowSpan(10 * SECOND);
 
 /** The timeline and the scrubber, sized to the available height. With `compact`, only the scrubber is shown. */
-export function TimelinePicture({ compact = false }: { readonly compact?: boolean }) {
+export function TimelinePicture({
+  compact = false,
+  hasTiming = false,
+}: {
+  readonly compact?: boolean;
+  readonly hasTiming?: boolean;
+}) {
   const store = useAppStore();
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
@@ -65,6 +74,8 @@ export function TimelinePicture({ compact = false }: { readonly compact?: boolea
   const isLooped = useAppState((state) => state.playback.loop !== null);
   // A near miss doesn't show the reader's run, so that run's leaders would contradict the picture.
   const isNearMiss = useAppState(({ view }) => view.comparison?.luck !== undefined);
+  // In a comparison, each side has a track of its own.
+  const isCompared = useAppState(isComparing);
   const height = compact ? COMPACT : (size?.height ?? 0);
   return (
     <div ref={box} className={compact ? 'time__picture time__picture--compact' : 'time__picture'}>
@@ -77,6 +88,8 @@ export function TimelinePicture({ compact = false }: { readonly compact?: boolea
           height={height}
           compact={compact}
           hasLandmarks={!isNearMiss}
+          isPlain={isCompared}
+          onOutage={hasTiming ? (outage) => showOutage(store, outage) : undefined}
           overlay={(axis, layout) => (
             <>
               <BookmarkFlags axis={axis} layout={layout} />

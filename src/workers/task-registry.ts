@@ -6,6 +6,7 @@ import {
   fuzzUntilViolation,
   guidedViolationSearch,
   measureRuleCost,
+  repeatOutage,
   runTrialBatch,
   shrinkCounterexamples,
 } from '../lab';
@@ -20,6 +21,7 @@ export const WORKER_TASKS = {
   doTrials: runTrialBatch,
   answerLogQuestions,
   findNeededRules,
+  repeatOutage,
 } as const;
 
 /** The tasks that run user code, which have their own workers. */

@@ -1,6 +1,6 @@
 /** The interface that the layers above the engine use to work with any protocol. */
 
-import type { Entry, Role, ServerId } from '../cluster-model';
+import type { Entry, Role, ServerId, Term } from '../cluster-model';
 import type { ClientHistoryChecker } from '../invariants/client-history-checker';
 import type { SafetyCheckCounts, SafetyCheckGaps, Violation } from '../invariants/safety-property';
 import type {
@@ -41,6 +41,8 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   deletedIn?(transition: Transition<P>): readonly Entry[] | undefined;
   /** The indexes that were added to a server's log, for protocols whose transitions carry no `log`. */
   appendedIn?(transition: Transition<P>): { readonly from: number; readonly to: number } | undefined;
+  /** The leader that can commit right now. A protocol without this method has no outages or commit times to show. */
+  availableLeader?(cluster: SimulatedCluster<P>): { readonly server: ServerId; readonly term: Term } | null;
   /** Whether clients write automatically in a new cluster by default. */
   readonly clientsWrite?: boolean;
   /** Whether a new cluster starts in a way that's easy to follow. If absent, it always does. */

@@ -7,6 +7,11 @@ import type { KeyMoment, KeyMomentType, ServerRolePeriod, Trace } from './trace-
 /** Enough for days of stable leadership. With constant elections the oldest key moments and spans are dropped. */
 const MAX_KEY_MOMENTS = 20_000;
 
+/** Adds an item to a record of the past, and drops the older half of a record that has grown too long. */
+export function keepRecent<Item>(record: Item[], item: Item): void {
+  if (record.push(item) > MAX_KEY_MOMENTS) record.splice(0, MAX_KEY_MOMENTS >> 1);
+}
+
 export function initialRolePeriods<P extends ProtocolTypes>(
   kit: ProtocolKit<P>,
   start: SimulatedCluster<P>,
@@ -21,18 +26,19 @@ export function initialRolePeriods<P extends ProtocolTypes>(
 export const rolePeriodAt = (spans: readonly ServerRolePeriod[], time: Microseconds): ServerRolePeriod | undefined =>
   spans.findLast(({ from }) => from <= time);
 
-export function recordRolePeriod(trace: Trace, transition: AnyTransition): void {
+/** Returns whether the transition began a new period. */
+export function recordRolePeriod(trace: Trace, transition: AnyTransition): boolean {
   const { after, at, server, action } = transition;
   if (action?.type === 'addServer' && trace.spans.length < trace.head.hosts.length)
     trace.spans.push([newcomer(trace, at)]);
-  if (after === null || server === null) return;
+  if (after === null || server === null) return false;
   const spans = trace.spans[server - 1];
   const last = spans[spans.length - 1];
-  if (last.status === after.status && last.role === after.role && last.term === after.currentTerm) return;
+  if (last.status === after.status && last.role === after.role && last.term === after.currentTerm) return false;
   last.to = at;
   const { status, role, currentTerm: term } = after;
-  spans.push({ server, status, role, term, from: at, to: Number.POSITIVE_INFINITY });
-  if (spans.length > MAX_KEY_MOMENTS) spans.splice(0, MAX_KEY_MOMENTS >> 1);
+  keepRecent(spans, { server, status, role, term, from: at, to: Number.POSITIVE_INFINITY });
+  return true;
 }
 
 const newcomer = ({ spans }: Trace, at: number): ServerRolePeriod => ({
@@ -49,8 +55,7 @@ export function recordKeyMoments(trace: Trace, transition: AnyTransition): void 
   if (type === null) return;
   const { at, seq, server, after, client } = transition;
   const mark: KeyMoment = { type, at, seq, server: client === null ? server : null, term: after?.currentTerm ?? null };
-  trace.marks.push(mark);
-  if (trace.marks.length > MAX_KEY_MOMENTS) trace.marks.splice(0, MAX_KEY_MOMENTS >> 1);
+  keepRecent(trace.marks, mark);
 }
 
 /** The key moment that a transition represents, or null. */

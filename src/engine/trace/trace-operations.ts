@@ -1,4 +1,5 @@
 /** Extends a trace, and reads its state at any time. */
+
 import { protocolKitOf } from '../protocols/kit-registry';
 import {
   type AnyCluster,
@@ -19,6 +20,7 @@ import {
 } from '../sim';
 import type { ProtocolKit } from './protocol-kit';
 import { initialRolePeriods, recordKeyMoments, recordRolePeriod } from './record-key-moments';
+import { hasAvailability, recordLeadership, recordWrites, writesUntil } from './service-record';
 import type { TraceObserver, TraceObserverFactory } from './trace-observer';
 import type { Trace, TraceCache, TraceObserverState, TraceSource } from './trace-types';
 
@@ -59,7 +61,7 @@ export function createTraceFromSource<P extends ProtocolTypes>(
   // Sets the first timers at time 0, so that the start looks the same before and after more is simulated.
   source.advance(head, 0);
   const companion = createCompanion?.(head) ?? null;
-  return {
+  const trace: Trace<P> = {
     kit,
     run,
     source,
@@ -69,12 +71,16 @@ export function createTraceFromSource<P extends ProtocolTypes>(
     interval: INTERVAL,
     spans: initialRolePeriods(kit, head),
     marks: [],
+    leadership: [],
+    writes: [],
     tail: [],
     createCompanion,
     companion,
     companions: companion === null ? [] : [companion.clone()],
     cache: emptyCache(),
   };
+  recordLeadership(trace as unknown as Trace, head as unknown as AnyCluster);
+  return trace;
 }
 
 function simulationOf<P extends ProtocolTypes>(kit: ProtocolKit<P>, run: P['run']): TraceSource<P> {
@@ -170,10 +176,18 @@ export function extendTrace<P extends ProtocolTypes>(trace: Trace<P>, upTo: Micr
   if (until <= trace.horizon) return;
   // Every kit's server summary has a role and a term, so the cast is safe.
   const known = trace as unknown as Trace;
+  const timesWrites = hasAvailability(known);
   trace.source.advance(trace.head, until, (transition, cluster) => {
     trace.tail.push(transition);
-    recordRolePeriod(known, transition as unknown as AnyTransition);
-    recordKeyMoments(known, transition as unknown as AnyTransition);
+    const step = transition as unknown as AnyTransition;
+    if (
+      recordRolePeriod(known, step) ||
+      step.action !== null ||
+      step.before?.configuration !== step.after?.configuration
+    )
+      recordLeadership(known, cluster as unknown as AnyCluster);
+    recordKeyMoments(known, step);
+    if (timesWrites) recordWrites(known, step as Transition);
     trace.companion?.observe(transition, cluster);
     if (trace.tail.length >= trace.interval) addKeyframe(trace, cluster);
   });
@@ -207,6 +221,8 @@ export function forkTrace<P extends ProtocolTypes>(trace: Trace<P>, run: P['run'
       )
       .filter((spans) => spans.length > 0),
     marks: trace.marks.filter((mark) => mark.at <= end),
+    leadership: trace.leadership.filter(({ from }) => from <= end),
+    writes: writesUntil(trace.writes, end),
     tail: transitions.slice(0, firstAfter(transitions, end)),
     createCompanion: trace.createCompanion,
     companion: traceObserverAt(trace, end)?.clone() ?? null,

@@ -3,7 +3,7 @@
  * intervals, and simulates any other time from the keyframe before it. This keeps the whole history at little cost.
  */
 
-import type { Role, ServerId, Term } from '../cluster-model';
+import type { LogIndex, Role, ServerId, Term } from '../cluster-model';
 import type {
   AnyProtocolTypes,
   HostStatus,
@@ -40,6 +40,10 @@ export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
    * too many.
    */
   marks: KeyMoment[];
+  /** Who could commit when, in order of time. Each period lasts until the next. Very old ones are dropped. */
+  leadership: LeadershipPeriod[];
+  /** The writes that leaders appended, in order of time. Very old ones are dropped. */
+  writes: WriteRecord[];
   /** The transitions since the last keyframe. */
   tail: Transition<P>[];
   /** Creates an observer from the cluster before its first transition. */
@@ -161,6 +165,21 @@ export interface ServerRolePeriod {
   readonly from: Microseconds;
   /** Infinity if the period hasn't ended. */
   to: Microseconds;
+}
+
+export interface LeadershipPeriod {
+  readonly from: Microseconds;
+  /** The available leader, or null if there's none. Without `hasAvailability`, it's the newest running leader. */
+  readonly leader: ServerId | null;
+  readonly term: Term;
+}
+
+export interface WriteRecord {
+  readonly index: LogIndex;
+  readonly term: Term;
+  readonly appendedAt: Microseconds;
+  /** `by` is the server whose acknowledgment made a majority, or null if the write committed in some other way. */
+  readonly commit: { readonly at: Microseconds; readonly by: ServerId | null } | null;
 }
 
 export type KeyMomentType =

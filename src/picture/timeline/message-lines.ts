@@ -174,44 +174,10 @@ function distanceTo({ x1, y1, x2, y2 }: LineSegment, { x, y }: { x: number; y: n
 
 // Data for the overview of the whole run, including its event rate. Times are in microseconds of virtual time.
 
-/**
- * A period with a leader. If there were several, `term` is the highest. Gaps between bands had no leader, or only a
- * paused one.
- */
-interface TermBand extends TimeWindow {
-  readonly term: number;
-}
-
 /** Individual messages aren't drawn in a time window with more transitions than this. */
 export const MAX_MESSAGE_LINES = 8000;
 
 const FAULTS: ReadonlySet<KeyMomentType> = new Set(['crash', 'cut', 'pause', 'message']);
-
-/** The leadership periods up to a given time. Where two leaders overlap, the one with the higher term is used. */
-export function leaderTermBands(trace: Trace, upTo: number): TermBand[] {
-  const led = trace.spans
-    .flatMap((spans) => spans.filter((span) => span.role === 'leader' && span.status === 'up' && span.from < upTo))
-    .sort((a, b) => a.from - b.from || a.term - b.term);
-  const bands: TermBand[] = [];
-  for (const { from, to, term } of led) {
-    const end = Math.min(to, upTo);
-    const last = bands.at(-1);
-    if (last === undefined || last.to <= from || last.term === term) join(bands, from, end, term);
-    else if (term > last.term) {
-      bands[bands.length - 1] = { ...last, to: from };
-      bands.push({ from, to: end, term });
-      if (last.to > end) bands.push({ ...last, from: end });
-    } else if (end > last.to) bands.push({ from: last.to, to: end, term });
-  }
-  return bands.filter((band) => band.to > band.from);
-}
-
-function join(bands: TermBand[], from: number, to: number, term: number): void {
-  const last = bands.at(-1);
-  if (last !== undefined && last.term === term && last.to >= from) {
-    bands[bands.length - 1] = { ...last, to: Math.max(last.to, to) };
-  } else bands.push({ from, to, term });
-}
 
 /** The times of crashes, partitions, and other failures, up to `upTo`. */
 export function faultTimes(trace: Trace, upTo: number): number[] {

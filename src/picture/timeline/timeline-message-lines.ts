@@ -88,6 +88,11 @@ export class TimelineMessageLines {
     return this.dense ? [] : [...this.tracker.flying.values()].filter((line) => this.shows(line));
   }
 
+  /** Every visible message in the window. */
+  all(): MessageLine[] {
+    return this.dense ? [] : [...this.ended.filter((line) => this.shows(line)), ...this.flying()];
+  }
+
   /** The key moments and commits in the window, unsorted. */
   marks(upTo: number): TimelineMarker[] {
     if (this.view === null) return [];
@@ -97,10 +102,7 @@ export class TimelineMessageLines {
 
   /** The message whose line passes near a point, or null. */
   lineAt(point: { x: number; y: number }): MessageLine | null {
-    if (this.view === null || this.view.layout.lanes.length === 0 || this.dense) return null;
-    const { axis, layout } = this.view;
-    const lines = [...this.ended.filter((line) => this.shows(line)), ...this.flying()];
-    return nearestMessageLine(lines, axis, layout.lanes, point);
+    return this.view && nearestMessageLine(this.all(), this.view.axis, this.view.layout.lanes, point);
   }
 
   private shows(line: MessageLine): boolean {

@@ -3,7 +3,7 @@
  * partitions, and other failures.
  */
 
-import { faultTimes, leaderTermBands } from './message-lines';
+import { faultTimes } from './message-lines';
 import { type AnyCanvas, type Context2D, context2dOf, createOffscreenCanvas, resizeCanvas } from './offscreen-canvas';
 import { termColors } from './palette';
 import { type TimeAxis, timeToX, xToTime } from './time-axis';
@@ -95,7 +95,9 @@ function drawOverview(pen: Context2D, { palette, layout, trace }: TimelineView, 
   pen.clearRect(axis.left, 0, timeToX(axis, upTo) - axis.left, height);
   pen.fillStyle = palette.soft;
   pen.fillRect(axis.left, height / 2 - 0.5, timeToX(axis, upTo) - axis.left, 1);
-  for (const { from, to, term } of leaderTermBands(trace, upTo)) {
+  for (const [i, { from, leader, term }] of trace.leadership.entries()) {
+    if (leader === null) continue;
+    const to = trace.leadership[i + 1]?.from ?? upTo;
     const { fill, line } = termColors(palette, term);
     const x = timeToX(axis, from);
     const width = Math.max(1, timeToX(axis, to) - x);

@@ -4,8 +4,7 @@
  * change. Elements on top cover everything after the play head, so playback alone repaints nothing.
  */
 
-import type { ServerRolePeriod } from '../../engine/trace/trace-types';
-import { transitionDensity } from './message-lines';
+import type { MessageLine } from './message-lines';
 import {
   type AnyCanvas,
   type Context2D,
@@ -14,15 +13,8 @@ import {
   type DrawingSurface,
   resizeCanvas,
 } from './offscreen-canvas';
-import { timeToX } from './time-axis';
-import { drawLaneLabel, drawMessageLine, drawPartitionLine, drawTimelineLane } from './timeline-drawing';
-import {
-  knownPartsOf,
-  type LanePartitionLine,
-  laneLabels,
-  lanePartitionLinesOf,
-  rolePeriodsWithin,
-} from './timeline-lanes';
+import { lanePeriodsOf, laneShapes, messageShapes, SHAPE_FONT, type Shape } from './timeline-drawing';
+import { lanePartitionLinesOf } from './timeline-lanes';
 import type { TimelineMessageLines } from './timeline-message-lines';
 import type { TimelineView } from './timeline-view';
 
@@ -49,12 +41,8 @@ export class TimelinePainter {
     if (this.past !== null) resizeCanvas(this.past, view.layout.width, view.layout.height, view.ratio);
   }
 
-  /**
-   * Paints up to the given time in microseconds.
-   *
-   * @param over draws on top, in device pixels
-   */
-  paint(upTo: number, surface: DrawingSurface, over: (pen: Context2D) => void = () => {}): void {
+  /** Paints up to the given time in microseconds. */
+  paint(upTo: number, surface: DrawingSurface): void {
     const { view, past, lanes } = this;
     if (view === null) return;
     this.addMessages(view, upTo);
@@ -64,93 +52,67 @@ export class TimelinePainter {
     if (size.width === 0 || size.height === 0) return;
     surface(size, (pen) => {
       if (past !== null && past.width > 0) pen.drawImage(past, 0, 0);
-      this.paintLive(view, pen);
+      paintMessages(pen, view, this.lines.flying());
       if (lanes !== null && lanes.width > 0) pen.drawImage(lanes, 0, 0);
-      over(pen);
     });
   }
 
   private addMessages(view: TimelineView, upTo: number): void {
-    const pen = this.past === null ? null : context2dOf(this.past);
-    if (pen !== null) clip(pen, view);
-    this.lines.read(upTo, (line) => {
-      if (pen !== null) drawMessageLine(pen, view.palette, view.axis, view.layout, line);
-    });
-    pen?.restore();
-    if (this.lines.dense && !this.dense && this.past !== null) {
-      resizeCanvas(this.past, view.layout.width, view.layout.height, view.ratio);
-    }
+    const ended: MessageLine[] = [];
+    this.lines.read(upTo, (line) => ended.push(line));
+    const wasDense = this.dense;
     this.dense = this.lines.dense;
+    if (this.past === null) return;
+    if (!this.dense) paintMessages(context2dOf(this.past), view, ended);
+    else if (!wasDense) resizeCanvas(this.past, view.layout.width, view.layout.height, view.ratio);
   }
 
-  private paintLive(view: TimelineView, pen: Context2D): void {
-    clip(pen, view);
-    for (const line of this.lines.flying()) drawMessageLine(pen, view.palette, view.axis, view.layout, line);
-    pen.restore();
-  }
-
-  /** Paints the lanes to the end of the window, so that they don't need repainting as the run grows. */
   private paintLanes(view: TimelineView, upTo: number): void {
-    const { axis, layout, trace } = view;
-    const spans = layout.lanes.map((_, i) =>
-      rolePeriodsWithin(trace.spans[i] ?? [], { from: axis.from, to: Math.min(axis.to, upTo + 1) }),
-    );
+    const { layout, trace } = view;
+    const periods = lanePeriodsOf(view, upTo).map((one) => one.length);
     const rails = layout.lanes.length === 0 ? [] : lanePartitionLinesOf(trace.run, upTo);
-    const state = `${spans.map((one) => one.length)} ${rails.length} ${rails.at(-1)?.to} ${this.dense ? trace.keyframes.length : ''}`;
+    const state = `${periods} ${rails.length} ${rails.at(-1)?.to} ${this.dense ? trace.keyframes.length : ''}`;
     if (this.lanes === null || state === this.laneState) return;
     this.laneState = state;
     resizeCanvas(this.lanes, layout.width, layout.height, view.ratio);
-    const pen = context2dOf(this.lanes);
-    if (pen !== null) drawLanes(pen, view, spans, rails, this.dense);
+    paintShapes(context2dOf(this.lanes), view, laneShapes(view, upTo, this.dense));
   }
 }
 
-function drawLanes(
-  pen: Context2D,
-  view: TimelineView,
-  spans: readonly (readonly ServerRolePeriod[])[],
-  rails: readonly LanePartitionLine[],
-  dense: boolean,
-): void {
-  const { palette, axis, layout } = view;
-  const hasTermZero = view.trace.kit.hasRoles;
-  clip(pen, view);
-  if (dense) drawDensity(pen, view);
-  for (const rail of rails) drawPartitionLine(pen, palette, axis, layout, rail);
-  layout.lanes.forEach((y, i) => {
-    for (const span of knownPartsOf(spans[i], view.trace, i + 1)) drawTimelineLane(pen, palette, axis, span, y);
-  });
-  pen.restore();
-  // Labels at the left edge reach beyond the plot.
+/** Messages can begin before the window and end after it, so they're clipped to it. */
+function paintMessages(pen: Context2D | null, view: TimelineView, lines: readonly MessageLine[]): void {
+  if (pen === null || lines.length === 0) return;
+  const { axis, layout, ratio } = view;
   pen.save();
-  pen.scale(view.ratio, view.ratio);
-  // Draw badges last, so that they cover their neighbors' chips when the lanes are close together.
-  const labels = layout.lanes.flatMap((y, i) => laneLabels(spans[i], axis, hasTermZero).map((label) => ({ label, y })));
-  labels.sort((a, b) => Number(a.label.badge !== null) - Number(b.label.badge !== null));
-  for (const { label, y } of labels) drawLaneLabel(pen, palette, layout, label, y);
-  pen.restore();
-}
-
-/** The event rate, as a tint behind the lanes. */
-function drawDensity(pen: Context2D, { trace, axis, layout, palette }: TimelineView): void {
-  const top = layout.lanes[0];
-  const bottom = layout.lanes[layout.lanes.length - 1];
-  pen.fillStyle = palette.soft;
-  for (const { from, to, rate } of transitionDensity(trace, axis)) {
-    const x = Math.max(axis.left, timeToX(axis, from));
-    pen.globalAlpha = Math.min(0.22, 0.05 + rate / 12_000);
-    // Like the lanes, the tint extends to the end of the window, so that it doesn't need repainting as the run grows.
-    const end = to >= trace.head.time ? axis.right : Math.min(axis.right, timeToX(axis, to));
-    pen.fillRect(x, top, end - x, bottom - top);
-  }
-  pen.globalAlpha = 1;
-}
-
-/** Saves the state of the canvas, and clips to the window. */
-function clip(pen: Context2D, { axis, layout, ratio }: TimelineView): void {
-  pen.save();
-  pen.scale(ratio, ratio);
   pen.beginPath();
-  pen.rect(axis.left, 0, axis.right - axis.left, layout.height);
+  pen.rect(axis.left * ratio, 0, (axis.right - axis.left) * ratio, layout.height * ratio);
   pen.clip();
+  paintShapes(
+    pen,
+    view,
+    lines.flatMap((line) => messageShapes(view, line)),
+  );
+  pen.restore();
+}
+
+function paintShapes(pen: Context2D | null, { ratio, palette }: TimelineView, shapes: readonly Shape[]): void {
+  if (pen === null) return;
+  pen.save();
+  Object.assign(pen, { font: `${SHAPE_FONT} ${palette.font}`, textAlign: 'center', textBaseline: 'middle' });
+  for (const { d, text, at, scale = 1, fill, stroke, width = 1, dash = [], opacity = 1 } of shapes) {
+    pen.setTransform(ratio * scale, 0, 0, ratio * scale, ratio * (at?.x ?? 0), ratio * (at?.y ?? 0));
+    pen.globalAlpha = opacity;
+    const path = new Path2D(d);
+    if (fill !== undefined) {
+      pen.fillStyle = fill;
+      if (text === undefined) pen.fill(path);
+      else pen.fillText(text, 0, 0);
+    }
+    if (stroke === undefined) continue;
+    pen.strokeStyle = stroke;
+    pen.lineWidth = width;
+    pen.setLineDash(dash);
+    pen.stroke(path);
+  }
+  pen.restore();
 }

@@ -8,7 +8,6 @@ import {
   createMessageLineTracker,
   estimateTransitionCount,
   faultTimes,
-  leaderTermBands,
   type MessageLine,
   messageLineSegment,
   nearestMessageLine,
@@ -270,15 +269,8 @@ describe('markers', () => {
 });
 
 describe('the overview strip', () => {
-  test('shows each term with its leader, and higher terms above lower ones', () => {
+  test('marks the failures', () => {
     const trace = traceOf(twoLeaders, 1300);
-    const bands = leaderTermBands(trace, ms(1300));
-    bands.forEach((band, i) => {
-      expect(band.to).toBeGreaterThan(band.from);
-      if (i > 0) expect(band.from).toBeGreaterThanOrEqual(bands[i - 1].to);
-      if (i > 0) expect(band.term).toBeGreaterThan(bands[i - 1].term);
-    });
-    expect(bands.length).toBeGreaterThan(1);
     expect(faultTimes(trace, ms(1300))).toEqual([ms(300), ms(800)]);
   });
 
@@ -463,7 +455,7 @@ test('golden: two leaders', () => {
   text.push(
     '',
     'terms',
-    ...leaderTermBands(trace, ms(1300)).map(({ from, to, term }) => `  ${term}: ${at(from)} to ${at(to)}`),
+    ...trace.leadership.map(({ from, leader, term }) => `  from ${at(from)}: ${leader === null ? 'nobody' : term}`),
   );
   text.push('', 'messages but answers to heartbeats');
   for (const line of linesOf(trace, ms(1300)).ended) {

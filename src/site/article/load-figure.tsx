@@ -7,6 +7,7 @@ import { ClusterFigure } from './ClusterFigure';
 import type { FigureImage } from './figure-props';
 import { LogsFigure } from './LogsFigure';
 import { MajorityFigure } from './MajorityFigure';
+import { OutageFigure } from './OutageFigure';
 import { type Scene, StepsFigure } from './StepsFigure';
 import { TimeoutFigure } from './TimeoutFigure';
 
@@ -18,6 +19,7 @@ export async function loadFigure(images: readonly FigureImage[], language: Langu
   const props = { caption, language, words: await ARTICLE_TEXTS.load(language) };
   if (source === 'experiment#majorities') return <MajorityFigure {...props} />;
   if (source === 'experiment#timeouts') return <TimeoutFigure {...props} />;
+  if (source === 'experiment#outage') return <OutageFigure {...props} />;
   if (source === 'experiment#cluster') return <ClusterFigure {...props} />;
   if (source === 'experiment#logs') {
     const [answers, { table }] = await Promise.all([ANSWER_TEXTS.load(language), EXAMPLE_TEXTS.load(language)]);

@@ -8,7 +8,7 @@ import { KeySample, PlotKey, SeriesMark } from './PlotKey';
 import { matchesPaperSetup, paperFiguresForSeries } from './paper-comparison';
 import { finishedTrials } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';
-import { measuredValueText, seriesColor, seriesName, trialPointText } from './plot-labels';
+import { measuredValueText, seriesColor, seriesName, seriesStroke, trialPointText } from './plot-labels';
 import type { PlotProps } from './plot-types';
 
 /** The longest time that the axis can show, in milliseconds. */
@@ -85,7 +85,7 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
           key={id}
           className={lines[i].count < lines[i].result.line.trials ? 'plot__line plot__line--open' : 'plot__line'}
           d={path}
-          style={{ stroke: lines[i].color }}
+          style={seriesStroke(i)}
         />
       ))}
       {/* Series with no finished trials lie on the axis. */}

@@ -2,7 +2,7 @@ import { useMemo } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import type { SeriesResult } from '../../lab';
 import { type DotPlotLayout, dotJitter, dotPlotLayout, sharedValueAxis } from '../../picture/plots/dot-plot';
-import type { PlotBox } from '../../picture/plots/plot-axis';
+import { type PlotBox, tickLabelRows } from '../../picture/plots/plot-axis';
 import { PlotFrame } from './PlotFrame';
 import { finishedTrials } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';
@@ -29,8 +29,9 @@ export function DotPlot(props: PlotProps) {
   const { experiment, results, panel, width, height } = props;
   const texts = useTexts(LAB_TEXTS);
   const variants = variantsInChart(experiment, panel);
+  const measure = experiment.measure === 'lostTerms' ? texts.lostTermsAxis : texts.measures[experiment.measure];
   if (experiment.sweep === null || variants.length === 1) {
-    return <Dots {...props} title={texts.measures[experiment.measure]} axisOf={results} color={null} />;
+    return <Dots {...props} title={measure} axisOf={results} color={null} />;
   }
   const columns = width >= 640 ? 2 : 1;
   const part = Math.floor((width - (columns - 1) * 24) / columns);
@@ -45,7 +46,7 @@ export function DotPlot(props: PlotProps) {
           results={results.filter(({ line }) => line.variant.id === variant.id)}
           width={part}
           height={tall}
-          title={variantName(texts, experiment, variant)}
+          title={texts.lineAt(variantName(texts, experiment, variant), measure)}
           axisOf={results}
           color={i}
         />
@@ -84,6 +85,10 @@ function Dots({ experiment, results, width, height, title, axisOf, color }: Dots
       ? seriesName(texts, experiment, line)
       : parameterValueText(texts, sweep.parameter, line.x),
   );
+  const rows = tickLabelRows(
+    scene.columns.map(({ x }, value) => ({ value, at: x, labeled: true })),
+    (i) => names[i],
+  );
   return (
     <PlotFrame
       experiment={experiment}
@@ -104,9 +109,11 @@ function Dots({ experiment, results, width, height, title, axisOf, color }: Dots
         <g key={id}>
           <path className="plot__dots" d={path} style={{ stroke: seriesColor(color ?? i) }} />
           {median === null ? null : <path className="plot__median" d={`M${x - wide / 2} ${median}h${wide}`} />}
-          <text className="plot__tick" x={x} y={box.bottom + 22} textAnchor="middle">
-            {names[i]}
-          </text>
+          {rows[i] !== null && (
+            <text className="plot__tick" x={x} y={box.bottom + 22 + rows[i] * 15} textAnchor="middle">
+              {names[i]}
+            </text>
+          )}
         </g>
       ))}
     </PlotFrame>

@@ -11,6 +11,7 @@ import {
   parameterValueText,
   seriesColor,
   seriesName,
+  seriesStroke,
   summaryValueText,
   variantName,
   variantsInChart,
@@ -66,7 +67,7 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
     >
       {scene.lines.map(({ id, path, marks }, i) => (
         <g key={id} style={{ stroke: seriesColor(i) }}>
-          <path className="plot__line" d={path} />
+          <path className="plot__line" d={path} style={seriesStroke(i)} />
           {marks.map((mark) => (
             <g key={mark.index}>
               <path className="plot__whisker" d={`M${mark.x} ${mark.low}V${mark.high}`} />

@@ -12,6 +12,10 @@ describe('the address of an experiment', () => {
     }
   });
 
+  it('is the same after a setting is changed back to its default', () => {
+    expect(labAddress({ ...FIGURE_16, settings: { ...FIGURE_16.settings, loss: 0 } })).toBe('#lab=figure-16');
+  });
+
   it('contains all changes and restores them', () => {
     const changed: Experiment[] = [
       { ...FIGURE_16, trials: 30, seed: 9, settings: { ...FIGURE_16.settings, servers: 7, latency: 2.5 } },

@@ -5,9 +5,9 @@ import {
   type Experiment,
   type ExperimentMeasureId,
   type ExperimentParameterId,
+  experimentSettingsWith,
   findExperiment,
   isExperimentParameterId,
-  type PartialExperimentSettings,
   type TrialSetupId,
   timeoutRangeVariant,
   validateExperiment,
@@ -97,10 +97,10 @@ export function labAddress(experiment: Experiment): string {
   if (sweep !== null && !isSame(sweep, preset.sweep)) parts.push(`sweep=${sweep.parameter}:${sweep.values.join(',')}`);
   const added = variants.slice(preset.variants.length).map(({ id }) => id);
   if (added.length > 0) parts.push(`ranges=${added.join(',')}`);
-  for (const [name, value] of Object.entries(settings)) {
-    if (value !== (preset.settings as PartialExperimentSettings)[name as ExperimentParameterId])
-      parts.push(`${name}=${value}`);
-  }
+  // A setting that's changed back to its default must give the same URL, which is what identifies saved results.
+  const usual = experimentSettingsWith(preset.settings);
+  for (const [name, value] of Object.entries(settings))
+    if (value !== usual[name as ExperimentParameterId]) parts.push(`${name}=${value}`);
   if (trials !== preset.trials) parts.push(`trials=${trials}`);
   if (seed !== preset.seed) parts.push(`seed=${seed}`);
   return parts.join('&');

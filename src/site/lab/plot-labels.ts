@@ -80,3 +80,9 @@ export function seriesInChart(experiment: Experiment, panel: number): Experiment
 
 /** The color of a chart's nth line. */
 export const seriesColor = (place: number): string => `var(--series-${(place % 6) + 1})`;
+
+/** The stroke of a chart's nth line. Each time the colors start over, the dashes change. */
+export const seriesStroke = (place: number) => ({
+  stroke: seriesColor(place),
+  strokeDasharray: [undefined, '12 3 2 3', '2 3'][Math.floor(place / 6)],
+});

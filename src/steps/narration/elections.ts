@@ -8,6 +8,7 @@ import { isLinkCut, type Microseconds } from '../../engine/sim';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from '../../engine/trace/reach';
+import { hasAvailability, outageAt } from '../../engine/trace/service-record';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation, SituationOf } from '../../i18n/situation-text-params';
@@ -240,4 +241,16 @@ export function newCrown(trace: Trace, frame: Frame, since: Microseconds): Situa
       latest = { type: 'elected', leader: { id, term }, isAfterTie: followsTie(trace, server), decidedAt };
   }
   return latest;
+}
+
+/** The end of the latest outage, if it ended at or after `since`. */
+export function recovery(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
+  const { from = 0, before, after } = (hasAvailability(trace) && outageAt(trace, frame.time)) || {};
+  if (!before || !after?.leader || after.from < since) return null;
+  const leader = frame.servers[after.leader - 1];
+  if (leader !== ableLeaderOf(frame) || leader.term !== after.term) return null;
+  const isNew = after.term > before.term;
+  const isAfterTie = isNew && followsTie(trace, leader);
+  const decidedAt = isNew ? firstSpan(trace, leader, 'leader')?.from : undefined;
+  return { type: 'recovered', leader: leader.id, isNew, length: after.from - from, isAfterTie, decidedAt };
 }

@@ -43,6 +43,7 @@ const LASTING: readonly Kind[] = [
   'splitVote',
   'staleCandidate',
   'elected',
+  'recovered',
   'deposed',
   'away',
   'twoLeaders',

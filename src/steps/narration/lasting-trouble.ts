@@ -21,6 +21,7 @@ const SYMPTOMS: readonly Usual['type'][] = [
   'splitVote',
   'staleCandidate',
   'elected',
+  'recovered',
   'deposed',
   'twoLeaders',
   'heartbeats',

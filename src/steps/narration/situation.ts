@@ -12,7 +12,7 @@ import { transitionAt, transitionsBetween } from '../../engine/trace/trace-opera
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { situationOfAction } from './actions';
-import { disruption, election, newCrown, troublemaker } from './elections';
+import { disruption, election, newCrown, recovery, troublemaker } from './elections';
 import { changeInProgress, completedChange, newcomer } from './membership';
 import { type ActionKind, type ActionOfRun, followsRules, frameBefore, readersLastAction } from './per-action';
 import { readResult, readUnderWay } from './reads';
@@ -104,7 +104,9 @@ function contextOf<Event extends RecentEvent>(
     beforeReturn: action && RETURNS.includes(action.action.type) ? frameBefore(trace, action) : null,
     violation: followsRules(trace, frame) ? null : violationIn(trace, frame),
     voting: election(trace, frame),
-    leaderChange: standing?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0)),
+    leaderChange:
+      recovery(trace, frame, Math.max(since, action?.at ?? 0)) ??
+      (standing?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0))),
     disruptor: frame.options.off.length === 0 && event === null ? troublemaker(trace, frame) : null,
   };
 }
@@ -147,6 +149,8 @@ const RULES: Readonly<Record<string, Rule>> = {
   withoutOneLeader: ({ standing }) => standing,
   wipedFollower: ({ frame }) => matchTooHigh(frame),
   catchUp: ({ trace, frame, beforeReturn, since }) => beforeReturn && catchUp(trace, frame, beforeReturn, since),
+  earlierRecovery: ({ trace, frame, action }) =>
+    recovery(trace, frame, Math.max(newsSince(trace, frame, AFTERMATH), action?.at ?? 0)),
   // The steady state says more about a server that's stopped or cut off.
   recentAction: ({ ofAction }) => (ofKind(ofAction, 'cutOff', 'stopped') ? null : ofAction),
   waitingClient({ trace, frame, hasJustAsked }) {

@@ -136,6 +136,18 @@ describe('the checks can fail', () => {
     ['deposedByAnother', 310, { type: 'disrupted', server: 5, leader: 1 }, 'its message made the leader step down'],
     ['twoComeBack', 310, { type: 'disrupted', server: 4, leader: 1 }, 'its message made the leader step down'],
     ['acceptedMeanwhile', 590, { type: 'committed', write: 'x←1', server: 1, isByRules: true }, 'a majority stores it'],
+    [
+      'leaderRestarts',
+      800,
+      { type: 'recovered', leader: 1, isNew: true, length: 1, isAfterTie: false },
+      'the gap was this long',
+    ],
+    [
+      'retriedCopy',
+      400,
+      { type: 'committed', write: 'x←2', server: 1, isByRules: true, took: 1, by: 2 },
+      'it took this long, and this acknowledgment decided it',
+    ],
     ['missesTheNext', 280, { type: 'caughtUp', servers: [5], index: 3 }, 'they have the leader’s entry'],
     [
       'waitsForItsTimer',

@@ -62,16 +62,6 @@ export function latestRequest(trace: Trace, { time, clients }: Frame) {
   };
 }
 
-/** When a leader committed the entry at an index, if it did so in this period. */
-const commitOf = (trace: Trace, leader: ServerId, index: number, since: Microseconds, time: Microseconds) =>
-  transitionsBetween(trace, since, time).find(
-    ({ server, before, after }) =>
-      server === leader &&
-      before?.role === 'leader' &&
-      (before.commitIndex ?? 0) < index &&
-      index <= (after?.commitIndex ?? 0),
-  )?.at;
-
 /** The reader's latest write, while it's in progress or has just finished. */
 export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): Situation | null {
   const latest = latestRequest(trace, frame);
@@ -97,8 +87,11 @@ export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): 
   }
   const isByRules = followsRules(trace, frame);
   if (isDone || index <= receiver.commitIndex) {
-    const decidedAt = commitOf(trace, server, index, request.at, frame.time);
-    return { type: 'committed', write, server, isByRules: isByRules && isOnMajority, decidedAt };
+    const { appendedAt = 0, commit } =
+      trace.writes.findLast((one) => one.index === index && one.term === entry?.term) ?? {};
+    const timed = commit &&
+      commit.at <= frame.time && { took: commit.at - appendedAt, by: commit.by, decidedAt: commit.at };
+    return { type: 'committed', write, server, isByRules: isByRules && isOnMajority, ...timed };
   }
   if (receiver === ableLeaderOf(frame)) return { type: 'copying', write, server };
   const isNews = isLastAction && request.at + frame.network.quality.latency.max >= since;

@@ -2,9 +2,11 @@
  * What each of the sandbox's sentences claims, clause by clause. A narrated situation that's missing here is a type
  * error.
  */
+
 import type { Entry } from '../../engine/cluster-model';
 import type { SituationOf as Of, Situation, Trouble } from '../../i18n/situation-text-params';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
+import { availabilityOf, commitsOf } from './availability';
 import { eventClauses } from './event-claims';
 import {
   answers,
@@ -185,6 +187,18 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
     'it is the leader': leads(past, id) && serverOf(past, id).currentTerm === term,
     ...(isAfterTie && splitClauses(past, term - 1)),
   }),
+  recovered: ({ leader, isNew, length, isAfterTie }, past) => {
+    const periods = availabilityOf(past);
+    const gap = periods.findLastIndex((one, i) => one.leader === null && periods[i + 1] !== undefined);
+    const [before, during, after] = [gap - 1, gap, gap + 1].map((i) => periods[i]);
+    return {
+      'it is the leader': leads(past, leader) && after?.leader === leader,
+      'the cluster had been available before': before !== undefined,
+      'the gap was this long': after?.from - during?.from === length,
+      'it is new or not, as stated': isNew === after?.term > before?.term,
+      ...(isAfterTie && splitClauses(past, after.term - 1)),
+    };
+  },
   deposed: ({ server, term }, past) => ({
     'it has stepped down': hasSteppedDown(past, server),
     'for a message from this term': Reflect.get(stepDownOf(past, server)?.flight?.packet ?? {}, 'term') === term,
@@ -338,14 +352,25 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
       'too few servers store it': entry && !isMajority(configuration, (id) => stores(serverOf(past, id), entry)),
     };
   },
-  committed: ({ write, server, isByRules }, past) => {
+  committed: ({ write, server, isByRules, took, by }, past) => {
     const request = requestOf(past, write);
     const isOwn = (step: RunPast['steps'][number]) => step.server === server;
     const entries = committedIn({ ...past, steps: past.steps.filter(isOwn) }).filter((one) => request?.isIn(one));
     const isStored = entries.some((entry) =>
       isMajority(serverOf(past, server).configuration, (id) => stores(serverOf(past, id), entry)),
     );
-    return { 'this server committed it': entries.length > 0, 'a majority stores it': !isByRules || isStored };
+    const isTimed = commitsOf(past).some(
+      ({ appendedAt, commit, ...place }) =>
+        entries.some(({ index, term }) => index === place.index && term === place.term) &&
+        commit !== null &&
+        commit.at - appendedAt === took &&
+        commit.by === by,
+    );
+    return {
+      'this server committed it': entries.length > 0,
+      'a majority stores it': !isByRules || isStored,
+      'it took this long, and this acknowledgment decided it': !isByRules || took === undefined || isTimed,
+    };
   },
   unanswered: ({ write, server, status, isCommitted, remedy }, past) => {
     const request = requestOf(past, write);

@@ -13,6 +13,7 @@ import { QuickActions } from '../../views/QuickActions';
 import { RunStage } from '../../views/RunStage';
 import { useCutGestures } from '../../views/useCutGestures';
 import { useStageMenu } from '../../views/useStageMenu';
+import { SideTrack } from './SideTrack';
 import { sideView } from './side-view';
 import { useComparedRuns, useSideTitles } from './useComparison';
 import { useSideCaption, useSideNote } from './useSideCaption';
@@ -137,6 +138,7 @@ function Side({ runs, side }: SideProps) {
           {...(!runs.nearMiss && !isOwn && { onSelect: select, onMenu: openMenu })}
         />
       </div>
+      <SideTrack trace={trace} time={frame.time} />
       {menu}
       <div
         className={`compare__words${estimateTextWidth(caption + note, 1) > LONG_EMS ? ' is-long' : ''}`}

@@ -6,14 +6,14 @@ import { type AppStore, useAppState, useAppStore } from '../../store';
 import { downloadRunFile } from '../../store/commands/download-run';
 import { Button, Icon } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
-import { fontFacesOfPage } from './page-styles';
+import { interfaceFontFaces } from './page-styles';
 import { sharpPngOf, svgDataUrl } from './svg-file';
 
 export type PageLook = Pick<DrawingOptions, 'theme' | 'hasBackground' | 'fontFaces'>;
 
-/** The page's theme and interface font. If the font can't be loaded, the image uses a system font. */
+/** The page's theme and interface font. */
 export async function lookOfPage(): Promise<PageLook> {
-  const fontFaces = await fontFacesOfPage(/Source Sans 3"|Arrows/).catch(() => undefined);
+  const fontFaces = await interfaceFontFaces();
   return {
     theme: document.documentElement.dataset.theme?.endsWith('light') ? 'light' : 'dark',
     hasBackground: true,

@@ -37,3 +37,6 @@ export async function rulesOfPage(isWanted = (_rule: string) => true): Promise<s
 
 export const fontFacesOfPage = async (families = /./): Promise<string> =>
   (await rulesOfPage((rule) => rule.startsWith('@font-face') && families.test(rule))).join('\n');
+
+/** If the interface's font can't be loaded, an image uses a system font. */
+export const interfaceFontFaces = () => fontFacesOfPage(/Source Sans 3"|Arrows/).catch(() => undefined);

@@ -14,6 +14,8 @@ interface SliderProps {
   readonly format: (values: readonly number[]) => string;
   /** Called once per drag, or once per series of key presses. */
   readonly onCommit: (values: readonly number[]) => void;
+  /** Called with the values under the thumbs while they move, and with null once they're committed. */
+  readonly onDraft?: (values: readonly number[] | null) => void;
 }
 
 /** A key that's pressed within this many real milliseconds continues the same change. */
@@ -24,9 +26,13 @@ const SETTLE_MS = 250;
  */
 const ENDS = ['change', 'pointerup', 'touchend', 'touchcancel'];
 
-export function Slider({ label, stops, values, names = [label], format, onCommit }: SliderProps) {
+export function Slider({ label, stops, values, names = [label], format, onCommit, onDraft }: SliderProps) {
   const box = useRef<HTMLDivElement>(null);
-  const [draft, setDraft] = useState<readonly number[] | null>(null);
+  const [draft, keepDraft] = useState<readonly number[] | null>(null);
+  const setDraft = (next: typeof draft) => {
+    keepDraft(next);
+    onDraft?.(next);
+  };
   const timer = useRef(0);
   const commit = useLatest(() => {
     if (draft !== null) onCommit(draft);

@@ -1,7 +1,9 @@
 import { range } from 'd3';
+import { useCallback, useMemo, useState } from 'react';
 import { type AnyAction, LATENCY_SHAPES, MILLISECOND, SECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf } from '../../engine/trace/reach';
+import { hasAvailability, outageAt } from '../../engine/trace/service-record';
 import { DIALOG_TEXTS, formatDuration, useTexts } from '../../i18n';
 import { formatMillisecondRange, formatPercent } from '../../i18n/format-numbers';
 import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
@@ -11,11 +13,12 @@ import { Fold } from './Fold';
 import { NetworkLinkMatrix } from './NetworkLinkMatrix';
 import { NumberSetting, RangeSetting } from './NumberSetting';
 import { MILLISECONDS_INPUT_RANGE, PERCENT_INPUT_RANGE } from './number-input';
+import { OutageOutcomes } from './OutageOutcomes';
 import { Slider } from './Slider';
 import { useChosenLinks } from './useChosenLinks';
 
 /** The latency, timeout, and heartbeat sliders share one scale, so that any value can be dragged past another. */
-const TIMES = [3, 6, 15, 30, 50, 75, 100, 125, 150, 175, 200, 225, 250, 300, 400, 600, 900, 1500, 3000].map(
+const TIMES = [3, 6, 15, 30, 50, 75, 100, 125, 150, 160, 175, 200, 225, 250, 300, 400, 600, 900, 1500, 3000].map(
   (milliseconds) => milliseconds * MILLISECOND,
 );
 /** The message loss rates, in parts per million. */
@@ -27,7 +30,8 @@ const FLIGHTS_PER_REQUEST = 4;
 
 const settingsOf = (frame: Frame) => ({
   timing: frame.timing,
-  latency: frame.network.quality.latency,
+  usual: frame.network.quality,
+  links: frame.network.links,
   interval: frame.clients[0]?.interval,
   mode: frame.options.mode ?? '',
   leader: ableLeaderOf(frame)?.id,
@@ -44,13 +48,29 @@ const timeoutsOf = ([min, max]: readonly number[]) => ({
   electionMax: max > min ? max : min + MILLISECOND,
 });
 
-/** Sliders for message loss, latency, timeouts, and client load. */
+function useLatestOutage() {
+  const trace = useAppState(({ session }) => session.trace);
+  const select = useCallback(
+    ({ time }: Frame) => (hasAvailability(trace) ? outageAt(trace, time, trace.horizon) : null),
+    [trace],
+  );
+  return useFrameSelector(select, (a, b) => a?.from === b?.from && a?.to === b?.to);
+}
+
+/** Sliders for timeouts, message loss, latency, and client load, below what they would do to the latest outage. */
 export function TimingPanel() {
   const store = useAppStore();
   const texts = useTexts(DIALOG_TEXTS).app;
   const { few } = useTexts().app;
   const words = texts.sliders;
-  const { timing, latency, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
+  const { timing, usual, links, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
+  const { latency } = usual;
+  const outage = useLatestOutage();
+  const [draft, setDraft] = useState<Partial<Frame['timing']> | null>(null);
+  const settings = useMemo(
+    () => ({ timing: { ...timing, ...draft }, quality: usual, links }),
+    [timing, draft, usual, links],
+  );
   const { field, quality, change } = useChosenLinks();
   const { network } = texts;
   const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
@@ -68,6 +88,28 @@ export function TimingPanel() {
   const isNarrow = hasTimers && timing.electionMax - timing.electionMin <= 2 * mean && mean < timing.electionMin / 2;
   return (
     <div className="sliders">
+      {outage?.failure && <OutageOutcomes outage={outage} settings={settings} />}
+      {hasTimers && (
+        <>
+          <Slider
+            label={texts.timing.range}
+            names={[texts.timing.electionMin, texts.timing.electionMax]}
+            stops={TIMES}
+            values={[timing.electionMin, timing.electionMax]}
+            format={(values) => formatMillisecondRange(values[0], timeoutsOf(values).electionMax)}
+            onCommit={([electionMin, electionMax]) => setTiming({ electionMin, electionMax })}
+            onDraft={(values) => setDraft(values && timeoutsOf(values))}
+          />
+          <Slider
+            label={texts.timing.heartbeat}
+            stops={TIMES}
+            values={[timing.heartbeat]}
+            format={([value]) => formatDuration(value)}
+            onCommit={([heartbeat]) => setTiming({ heartbeat })}
+            onDraft={(values) => setDraft(values && { heartbeat: values[0] })}
+          />
+        </>
+      )}
       <SelectField {...field} />
       <Slider
         label={words.loss}
@@ -83,25 +125,6 @@ export function TimingPanel() {
         format={([value]) => formatMillisecondRange(latencyOf(value).min, latencyOf(value).max)}
         onCommit={([value]) => change({ latency: latencyOf(value) })}
       />
-      {hasTimers && (
-        <>
-          <Slider
-            label={texts.timing.range}
-            names={[texts.timing.electionMin, texts.timing.electionMax]}
-            stops={TIMES}
-            values={[timing.electionMin, timing.electionMax]}
-            format={(values) => formatMillisecondRange(values[0], timeoutsOf(values).electionMax)}
-            onCommit={([electionMin, electionMax]) => setTiming({ electionMin, electionMax })}
-          />
-          <Slider
-            label={texts.timing.heartbeat}
-            stops={TIMES}
-            values={[timing.heartbeat]}
-            format={([value]) => formatDuration(value)}
-            onCommit={([heartbeat]) => setTiming({ heartbeat })}
-          />
-        </>
-      )}
       {interval !== undefined && (
         <Slider
           label={words.load}
@@ -162,9 +185,10 @@ export function TimingPanel() {
       <Fold label={network.links}>
         <NetworkLinkMatrix />
       </Fold>
+      <a href="#lab">{words.experiments}</a>
       {/* These hints come and go as the reader types, so they're last, where they can't move a field. */}
       {interval > 0 && interval < FLIGHTS_PER_REQUEST * mean && <p className="quiet">{words.waitsForReplies}</p>}
-      {isNarrow && leader !== undefined && (
+      {isNarrow && !outage?.failure && leader !== undefined && (
         <p className="wrap apart">
           {words.needsElection}{' '}
           <Button onClick={() => act({ type: 'crash', server: leader })}>{few.crash(leader)}</Button>

@@ -6,6 +6,7 @@ import type { NarratedSituation } from '../../steps/narration/narrated-situation
 import { useAppState, useAppStore, useSettledFrame } from '../../store';
 import { Button } from '../../ui';
 import { ComparisonLink } from '../ComparisonLink';
+import { showOutage } from '../show-outage';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageNarration } from './ExplanationPane';
 import { useMarkSentence } from './MarkSentence';
@@ -26,6 +27,7 @@ export interface HeadlineProps {
 export function Headline({ hasButtons = false, inWords = false, pointed = null }: HeadlineProps) {
   const store = useAppStore();
   const { regions } = useTexts().app;
+  const { otherOutcomes } = useTexts().tables.timeline;
   const { pane } = useTexts(EXPLANATION_TEXTS);
   const message = useMessageNarration();
   const isLost = useSelectedMessage()?.lostIn != null;
@@ -35,14 +37,28 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
   if (told === null) return <ExplanationPane brief after={hasButtons && <WhyButton />} />;
   // Without the "Why?" button, the reason for a message is appended to the sentence.
   const ofMessage = message && (isLost ? message.why : pane.before(message.question) + (hasButtons ? '' : message.why));
-  const { says, button, remedy, replayWith }: Omit<NarratedSituation, 'situation'> = ofMessage
+  const { says, button, link, remedy, replayWith }: Omit<NarratedSituation, 'situation'> = ofMessage
     ? { says: ofMessage.trim() }
     : told;
   const isAnswered = ofMessage ? !isLost && message.why !== '' : hasAnswer(told);
+  const [start, end] = link && hasButtons ? says.split(link) : [says];
   return (
     <section className="why why--brief" aria-label={regions.why}>
       <p className="why__sentence">
-        <span key={says}>{says}</span>
+        <span key={says}>
+          {start}
+          {end !== undefined && (
+            <button
+              type="button"
+              className="why__link"
+              title={otherOutcomes}
+              onClick={() => showOutage(store, { to: null })}
+            >
+              {link}
+            </button>
+          )}
+          {end}
+        </span>
         {hasButtons && isAnswered && (
           <span onClickCapture={ofMessage ? undefined : showItsMoment}>
             <WhyButton />

@@ -6,6 +6,7 @@ import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
+import { outageAt } from '../../engine/trace/service-record';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { ExplanationTexts } from '../../i18n';
@@ -50,7 +51,7 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
   const tell = (one: Frame): NarratedSituation => {
     const situation = troubleOrSituationAt(trace, one, jumps);
     if (situation.type === 'event') return ofEvent(situation);
-    const { says, button } =
+    const { says, button, link } =
       situation.type === 'trouble'
         ? troubleText(texts.troubles, situation)
         : situationText(texts.situations, inWords ? withWord(situation) : situation, isOwn);
@@ -61,6 +62,7 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
       hasReason: one.options.off.length === 0 && hasReason(situation),
       decidedAt: 'decidedAt' in situation ? situation.decidedAt : undefined,
       button,
+      link: outageAt(trace, one.time)?.failure ? link : undefined,
       remedy: 'remedy' in situation ? situation.remedy : undefined,
       // The link switches the rule, so it would turn off one that a later action turns on.
       replayWith: rule !== undefined && !isRuleOn(trace.run, rule) ? rule : undefined,

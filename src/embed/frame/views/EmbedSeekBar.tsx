@@ -1,15 +1,17 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import type { KeyMoment, Trace } from '../../../engine/trace/trace-types';
+import { hasAvailability } from '../../../engine/trace/service-record';
+import type { KeyMoment, LeadershipPeriod, Trace } from '../../../engine/trace/trace-types';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { preventTouchScroll } from '../../../picture/gestures/prevent-touch-scroll';
 import { ServerBadge } from '../../../picture/marks/badges';
+import { AvailabilityTrack } from '../../../picture/timeline/AvailabilityTrack';
 import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-axis';
 import type { Step } from '../../../steps/step';
 import { useAppState, useAppStore, useFrameSelector } from '../../../store';
 import { useSize } from '../../../ui';
 import type { EmbedContent } from '../content/embed-content-types';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
-import { findKeyMomentsAhead, nonOverlappingKeyMoments, seekBarEndTime } from './seek-bar-range';
+import { nonOverlappingKeyMoments, seekBarEndTime, simulateAhead } from './seek-bar-range';
 
 const SIDE = 12;
 const MIDDLE = 23;
@@ -21,7 +23,7 @@ export function EmbedSeekBar() {
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   useEffect(() => preventTouchScroll(box.current), []);
-  const { marks, end, axis } = useAxis(width);
+  const { marks, periods, end, axis } = useAxis(width);
   const time = useAppState((state) => state.playback.time);
   // A screen reader speaks every change of a focused slider, so its value holds still during playback.
   const [isFocused, setFocused] = useState(false);
@@ -66,7 +68,7 @@ export function EmbedSeekBar() {
         if (event.currentTarget.hasPointerCapture(event.pointerId)) seek(event);
       }}
     >
-      {width === 0 ? null : <Bar axis={axis} marks={marks} />}
+      {width === 0 ? null : <Bar axis={axis} marks={marks} periods={periods} />}
     </div>
   );
 }
@@ -84,18 +86,17 @@ function useAxis(width: number) {
   const horizon = useFrameSelector(useMemo(() => () => grown(trace.horizon), [trace]));
   const { from } = content;
   const end = seekBarEndTime(run, until, horizon, from);
-  const [ahead, setAhead] = useState<{ readonly trace: Trace; readonly marks: readonly KeyMoment[] } | null>(null);
-  useEffect(() => findKeyMomentsAhead(trace, end, (marks) => setAhead({ trace, marks })), [trace, end]);
+  const [ahead, setAhead] = useState<{ readonly trace: Trace; readonly later: Trace } | null>(null);
+  useEffect(() => simulateAhead(trace, end, (later) => setAhead({ trace, later })), [trace, end]);
+  const known = ahead?.trace === trace && ahead.later.horizon > trace.horizon ? ahead.later : trace;
+  useFrameSelector(useMemo(() => () => trace.leadership.at(-1), [trace]));
   // biome-ignore lint/correctness/useExhaustiveDependencies: the trace grows in place, up to its horizon.
-  const marks = useMemo(
-    () => [...(ahead?.trace === trace && ahead.marks.length > trace.marks.length ? ahead.marks : trace.marks)],
-    [trace, ahead, horizon],
-  );
+  const marks = useMemo(() => [...known.marks], [known, horizon]);
   const axis = useMemo(
     (): TimeAxis => ({ from, to: end, left: SIDE, right: Math.max(SIDE + 1, width - SIDE) }),
     [from, end, width],
   );
-  return { marks, end, axis };
+  return { marks, periods: hasAvailability(trace) ? known.leadership : null, end, axis };
 }
 
 /**
@@ -111,24 +112,38 @@ function grown(horizon: number): number {
   return Math.ceil(horizon / step) * step;
 }
 
-function Bar({ axis, marks }: { readonly axis: TimeAxis; readonly marks: readonly KeyMoment[] }) {
+interface BarProps {
+  readonly axis: TimeAxis;
+  readonly marks: readonly KeyMoment[];
+  /** Null if the track can't show availability. */
+  readonly periods: readonly LeadershipPeriod[] | null;
+}
+
+function Bar({ axis, marks, periods }: BarProps) {
   const store = useAppStore();
-  const seen = useRef<SVGPathElement>(null);
+  const seen = useRef<SVGSVGElement>(null);
   const head = useRef<SVGCircleElement>(null);
   const placed = useMemo(() => nonOverlappingKeyMoments(marks, axis, 19), [marks, axis]);
   useLayoutEffect(() => {
     const place = (time: number) => {
       const x = Math.round(Math.min(axis.right, Math.max(axis.left, timeToX(axis, time))) * 10) / 10;
       head.current?.setAttribute('cx', String(x));
-      seen.current?.setAttribute('d', `M${axis.left} ${MIDDLE}H${x}`);
+      seen.current?.setAttribute('width', String(x));
     };
     place(store.time());
     return store.subscribeTime(place);
   }, [axis, store]);
+  const track = periods ? (
+    <AvailabilityTrack periods={periods} axis={axis} y={MIDDLE} />
+  ) : (
+    <path className="embed__bar" d={`M${axis.left} ${MIDDLE}H${axis.right}`} />
+  );
   return (
     <svg width={axis.right + SIDE} height={2 * MIDDLE} aria-hidden="true">
-      <path className="embed__bar" d={`M${axis.left} ${MIDDLE}H${axis.right}`} />
-      <path ref={seen} className="embed__bar is-seen" d={`M${axis.left} ${MIDDLE}H${axis.left}`} />
+      <g opacity={0.25}>{track}</g>
+      <svg ref={seen} width={0} aria-hidden="true">
+        {track}
+      </svg>
       {placed.map(({ mark, x }) => (
         <MarkGlyph key={`${mark.seq} ${mark.type}`} mark={mark} x={x} />
       ))}

@@ -40,11 +40,7 @@ const STRETCH: Microseconds = 200 * MILLISECOND;
  * Like `keyMomentsUntil`, but simulates ahead in short tasks, and calls `onFound` only if it did. Returns a function
  * that cancels it.
  */
-export function findKeyMomentsAhead(
-  trace: Trace,
-  end: Microseconds,
-  onFound: (marks: readonly KeyMoment[]) => void,
-): () => void {
+export function simulateAhead(trace: Trace, end: Microseconds, onFound: (ahead: Trace) => void): () => void {
   if (!isAhead(trace, end)) return () => undefined;
   const ahead = forkTrace(trace, trace.run);
   let time = trace.horizon;
@@ -52,7 +48,7 @@ export function findKeyMomentsAhead(
     time = Math.min(end, time + STRETCH);
     extendTrace(ahead, time);
     if (time < end) timer = setTimeout(goOn);
-    else onFound(ahead.marks);
+    else onFound(ahead);
   };
   let timer = setTimeout(goOn);
   return () => clearTimeout(timer);

@@ -9,6 +9,7 @@ import {
   responseSuccessOrNull,
 } from '../../raft';
 import {
+  availableLeader,
   cloneKeyValueStore,
   copyCluster,
   createRaftCluster,
@@ -36,6 +37,10 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
   digest: (cluster) => hashCluster(cluster),
   viewOf: raftServerView,
   decisionOf: raftDecisionOf,
+  availableLeader(cluster) {
+    const host = availableLeader(cluster);
+    return host && { server: host.id, term: host.server.currentTerm };
+  },
   clientsWrite: true,
   hasCleanStart: hasCleanFirstElection,
   firstVoters: ({ config }) => initialVoters(config),

@@ -1,4 +1,4 @@
-import { formatInstant, formatNumber } from '../../format-numbers';
+import { formatDuration, formatInstant, formatNumber } from '../../format-numbers';
 import { commonPhrases } from './common-phrases';
 
 export type TimelineMarkerTextParams = {
@@ -96,6 +96,17 @@ export const logAndTimelineTexts = {
     mark: (facts: TimelineMarkerTextParams) =>
       `${formatInstant(facts.at)}: ${moment(facts)}${facts.others > 0 ? ` (and ${facts.others} more)` : ''}`,
     lost: (message: string) => `${message}, lost`,
+    duration: formatDuration,
+    unavailable: (length: number) => `unavailable for ${formatDuration(length)}`,
+    otherOutcomes: 'See what else could have happened',
+    latency: 'Time to commit each write',
+    latencies: (count: number, slowest: number) =>
+      `Writes committed: ${count}. The slowest took ${formatDuration(slowest)}.`,
+    export: {
+      open: 'Export',
+      title: 'Export the timeline',
+      key: 'Each lane is a server, each color is a term, and a thick lane is a leader. Slanted lines are messages. The track at the bottom is solid while the cluster is available and dotted while it isn’t.',
+    },
     legend: {
       election: 'election',
       leader: 'new leader',

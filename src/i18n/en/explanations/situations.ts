@@ -1,5 +1,7 @@
 /** The captions that sum up what's happening on the stage. */
+
 import type { MessageSymbol } from '../../../engine/cluster-model';
+import { formatDuration } from '../../format-numbers';
 import type { SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { startupTexts } from '../core/startup-texts';
@@ -60,6 +62,8 @@ const WAYS_TO_READ = {
 const answer = (key: string, value: string | null): string =>
   value === null ? `that ${key} is empty` : `${key} = ${value}`;
 
+const unavailable = (length: number): string => `unavailable for ${formatDuration(length)}`;
+
 /** The sentences are exported separately, because figures load only these. */
 export const situationSentences: SituationTexts['sentences'] = {
   leaderless: ({ fallen, isPaused, hadLeader }) => {
@@ -79,6 +83,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     isAfterTie
       ? `After the split vote, ${server(id)} wins term ${term} and becomes the leader.`
       : `${server(id)} wins the election and becomes the leader in term ${term}.`,
+  recovered: ({ leader, isNew, isAfterTie, length }) =>
+    `${isAfterTie ? 'After a split vote, ' : ''}${server(leader)} ${isNew ? 'is the new leader' : 'has a majority again'}. The cluster was ${unavailable(length)}.`,
   deposed: ({ server: id, term }) => `${server(id)} learns about term ${term} and steps down.`,
   heartbeats: ({ leader }) => `${server(leader)} is the leader. Its heartbeats (the dots) reset the followers’ timers.`,
   alone: ({ leader }) => `${server(leader)} is the leader and the only voter.`,
@@ -107,8 +113,12 @@ export const situationSentences: SituationTexts['sentences'] = {
   sending: ({ write, server: id }) => `The client sends ${write} to ${server(id)}.`,
   copying: ({ write, server: id }) => `${server(id)} appends ${write} and replicates it to the followers.`,
   stuck: ({ write, server: id }) => `${write} stays uncommitted because ${server(id)} can’t reach a majority.`,
-  committed: ({ write, server: id, isByRules }) =>
-    isByRules ? `A majority stores ${write}, so it’s committed.` : `${server(id)} has committed ${write}.`,
+  committed: ({ write, server: id, isByRules, took, by }) => {
+    if (!isByRules) return `${server(id)} has committed ${write}.`;
+    if (took === undefined) return `A majority stores ${write}, so it’s committed.`;
+    const reason = by ? `, when ${server(by)}’s acknowledgment made a majority` : '';
+    return `${write} committed in ${formatDuration(took)}${reason}.`;
+  },
   unanswered: ({ write, server: id, status, isCommitted }) =>
     isCommitted && write !== null
       ? `${write} is committed, but the client hasn’t gotten a reply, so it’s still waiting.`
@@ -135,8 +145,8 @@ export const situationSentences: SituationTexts['sentences'] = {
   tooFewUp: ({ down, all, isPaused }) => {
     const state = isPaused ? 'down or paused' : 'down';
     if (down === all) return `Every server is ${state}.`;
-    const rest = all - down === 1 ? 'One server isn’t' : 'The rest aren’t';
-    return `${capital(share(down, all))} servers ${down === 1 ? 'is' : 'are'} ${state}. ${rest} a majority.`;
+    const up = all - down;
+    return `${capital(share(up, all))} servers ${up === 1 ? 'is' : 'are'} ${isPaused ? 'running' : 'up'}, and a majority is ${number(Math.floor(all / 2) + 1)}.`;
   },
   noMajority: () => 'No server can reach a majority.',
   removed: ({ server: id, hasEntry, deposed }) =>
@@ -171,6 +181,7 @@ export const situationSentences: SituationTexts['sentences'] = {
 };
 
 const details: SituationTexts['details'] = {
+  recovered: ({ length }) => ({ link: unavailable(length) }),
   unanswered: () => ({ button: 'Send again' }),
   lostWrite: ({ writes }) => ({ button: writes.length === 1 ? 'Send again' : `Send ${writes.at(-1)} again` }),
   removed: () => ({ button: `Replay with ${booleanOptionNames.stickyLeader}` }),

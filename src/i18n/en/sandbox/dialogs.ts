@@ -6,6 +6,7 @@ import { commonPhrases } from '../core/common-phrases';
 import { scenarioDescriptions } from '../core/scenarios';
 import { reasonTexts } from '../explanations/reasons';
 import { comparisonTexts } from './comparison';
+import { outageTexts } from './outages';
 import { toolPanelTexts } from './panels';
 import { ruleSwitchTexts } from './rule-switches';
 
@@ -101,6 +102,7 @@ const MEASURES = {
 export const dialogTexts = {
   app: toolPanelTexts,
   reasons: reasonTexts,
+  outages: outageTexts,
   comparison: comparisonTexts,
   legend: legendTexts,
 

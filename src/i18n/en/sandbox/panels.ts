@@ -84,6 +84,7 @@ export const toolPanelTexts = {
     waitsForReplies: 'The client waits for each reply before it sends again, so latency limits the load.',
     needsElection: 'You’ll see the effect in the next election.',
     more: 'Exact values',
+    experiments: 'Measure other settings in Experiments',
   },
 
   timing: {

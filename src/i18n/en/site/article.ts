@@ -1,3 +1,6 @@
+import { formatDuration } from '../../format-numbers';
+import { outageTexts } from '../sandbox/outages';
+
 /** The labels around the article. Its text is in `src/content/article`. */
 export const articleTexts = {
   pageTitle: 'Raft, explained: an illustrated guide to the Raft consensus algorithm',
@@ -43,6 +46,12 @@ export const articleTexts = {
       empty: '“Yes, my log is empty.”',
     },
     checking: 'Checking which entries are safe…',
+  },
+  outages: outageTexts,
+  outage: {
+    gap: (length: number) => `unavailable for ${formatDuration(length)}`,
+    term: (term: number) => `term ${term}`,
+    above: 'the run above',
   },
   timeouts: {
     axis: 'Milliseconds since the last heartbeat',

@@ -161,6 +161,14 @@ const units = { ms: 'ms', seconds: 's', percent: '%' };
 const inSentence = (text: string): string =>
   /^\w[a-z]*\b/.test(text) ? text.charAt(0).toLowerCase() + text.slice(1) : text;
 
+interface CaptionFacts {
+  readonly title: string;
+  readonly about: string;
+  readonly trials: number;
+  readonly seed: number;
+  readonly settings: readonly string[];
+}
+
 export const labTexts = {
   heading: 'Experiments with real numbers',
   intro:
@@ -213,6 +221,9 @@ export const labTexts = {
   parameterAt: (parameter: string, value: string) => `${parameter} ${value}`,
   /** Labels a line in the chart with its name and the value that varies. */
   lineAt: (name: string, value: string) => `${name}, ${inSentence(value)}`,
+  /** The caption of an exported plot. */
+  caption: ({ title, about, trials, seed, settings }: CaptionFacts) =>
+    `${title} ${about} Each setting got ${formatNumber(trials)} simulated trials, starting with seed ${seed}. The other settings were: ${settings.map(inSentence).join('; ')}.`,
   faults: {
     number: 'Enter a number.',
     whole: 'Enter a whole number.',
@@ -282,7 +293,7 @@ export const labTexts = {
   measures: {
     leaderless: 'time without a leader',
     lostTerms: 'elections with a split vote',
-    available: 'time with a leader that a majority follows',
+    available: 'time with a leader that can commit',
     leaderChanges: 'leader changes per minute',
     elections: 'elections per hour',
     operationRate: 'operations per second',
@@ -294,6 +305,8 @@ export const labTexts = {
     decisionWrites: 'disk writes per decision',
     withoutService: 'time until the next write',
   },
+  /** The summary of this measure is a share of elections, but each trial has a number of terms. */
+  lostTermsAxis: 'terms that ended without a winner',
   shareAxis: 'share of trials with a new leader',
   shareOf: 'share of trials',
   logScale: 'log scale',

@@ -1,7 +1,7 @@
 import type { logAndTimelineTexts as en, TimelineMarkerTextParams } from '../../en/core/log-and-timeline';
-import { formatNumber } from '../../format-numbers';
+import { formatDuration, formatNumber } from '../../format-numbers';
 import { commonPhrases } from './common-phrases';
-import { formatInstant } from './format-times';
+import { formatChineseDuration, formatInstant } from './format-times';
 
 const { server } = commonPhrases;
 
@@ -63,6 +63,16 @@ export const logAndTimelineTexts: typeof en = {
     mark: (facts) =>
       `${formatInstant(facts.at)}：${moment(facts)}${facts.others > 0 ? `（另有 ${facts.others} 项）` : ''}`,
     lost: (message) => `${message}，已丢失`,
+    duration: formatDuration,
+    unavailable: (length) => `不可用 ${formatChineseDuration(length)}`,
+    otherOutcomes: '看看还可能怎样',
+    latency: '每次写入的提交耗时',
+    latencies: (count, slowest) => `提交了 ${count} 次写入，最慢的用了 ${formatChineseDuration(slowest)}。`,
+    export: {
+      open: '导出',
+      title: '导出时间线',
+      key: '每条横线是一个节点，每种颜色是一个任期，粗线表示领导者，斜线是消息。最下方的轨道在集群可用时是实线，不可用时是虚线。',
+    },
     legend: {
       election: '选举',
       leader: '新领导者',

@@ -1,6 +1,7 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
+import { formatChineseDuration } from '../core/format-times';
 import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../sandbox/option-names';
 
@@ -10,6 +11,8 @@ const sizeOf = (members: number): string =>
   members === 1
     ? '只剩一个成员了。'
     : `现在有${number(members)}个成员，多数派要${number(Math.floor(members / 2) + 1)}个。`;
+
+const unavailable = (length: number): string => `有 ${formatChineseDuration(length)}不可用`;
 
 function lostMessage(symbol: MessageSymbol, from: string, to: string): string {
   switch (symbol) {
@@ -75,6 +78,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     isAfterTie
       ? `上一轮选票被瓜分，这一轮 ${server(id)} 当选，成为任期 ${term} 的领导者。`
       : `${server(id)} 赢得选举，成为任期 ${term} 的领导者。`,
+  recovered: ({ leader, isNew, isAfterTie, length }) =>
+    `${isAfterTie ? '选票一度被瓜分，' : ''}${server(leader)} ${isNew ? '成为新的领导者' : '又有了多数派'}。集群${unavailable(length)}。`,
   deposed: ({ server: id, term }) => `${server(id)} 得知已经到了任期 ${term}，于是退位。`,
   heartbeats: ({ leader }) => `${server(leader)} 是领导者。它的心跳（小圆点）会重置跟随者的定时器。`,
   alone: ({ leader }) => `${server(leader)} 是领导者，也是唯一有投票权的节点。`,
@@ -100,8 +105,11 @@ export const situationSentences: SituationTexts['sentences'] = {
   sending: ({ write, server: id }) => `客户端把 ${write} 发给 ${server(id)}。`,
   copying: ({ write, server: id }) => `${server(id)} 把 ${write} 追加到日志，再复制给跟随者。`,
   stuck: ({ write, server: id }) => `${server(id)} 联系不上多数派，所以 ${write} 一直无法提交。`,
-  committed: ({ write, server: id, isByRules }) =>
-    isByRules ? `${write} 已复制到多数派，因此已提交。` : `${server(id)} 提交了 ${write}。`,
+  committed: ({ write, server: id, isByRules, took, by }) => {
+    if (!isByRules) return `${server(id)} 提交了 ${write}。`;
+    if (took === undefined) return `${write} 已复制到多数派，因此已提交。`;
+    return `${by ? `${server(by)} 的确认凑够了多数派，` : ''}${write} 已提交，用时 ${formatChineseDuration(took)}。`;
+  },
   unanswered: ({ write, server: id, status, isCommitted }) =>
     isCommitted && write !== null
       ? `${write} 已经提交，但客户端没有收到回复，还在等待。`
@@ -122,7 +130,9 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${number(leaders.length)}个领导者：${servers(leaders.map(({ id }) => id))}。${able === 'several' ? '' : `${able === null ? '谁都没有' : `只有 ${server(able)} 有`}多数派支持。`}`,
   leaderCutOff: ({ leader }) => `${server(leader)} 联系不上多数派，但还以为自己是领导者。`,
   tooFewUp: ({ down, all }) =>
-    down === all ? '节点全都停了。' : `${number(all)}个节点停了${number(down)}个，剩下的凑不成多数派。`,
+    down === all
+      ? '节点全都停了。'
+      : `${number(all)}个节点只剩${number(all - down)}个在运行，而多数派要${number(Math.floor(all / 2) + 1)}个。`,
   noMajority: () => '谁都联系不上多数派。',
   removed: ({ server: id, hasEntry, deposed }) =>
     `${server(id)} 不知道${hasEntry ? '移除自己的变更已经提交' : '自己已被移除'}，还在发起选举${deposed === undefined ? '' : `，迫使 ${server(deposed)} 退了位`}。`,
@@ -152,6 +162,7 @@ export const situationSentences: SituationTexts['sentences'] = {
 };
 
 const details: SituationTexts['details'] = {
+  recovered: ({ length }) => ({ link: unavailable(length) }),
   unanswered: () => ({ button: '再发一次' }),
   lostWrite: ({ writes }) => ({ button: writes.length === 1 ? '再发一次' : `重发 ${writes.at(-1)}` }),
   removed: () => ({ button: `启用“${booleanOptionNames.stickyLeader}”后重放` }),

@@ -9,6 +9,7 @@ import { formatChineseDuration } from '../core/format-times';
 import { scenarioDescriptions } from '../core/scenarios';
 import { reasonTexts } from '../explanations/reasons';
 import { comparisonTexts } from './comparison';
+import { outageTexts } from './outages';
 import { toolPanelTexts } from './panels';
 import { ruleSwitchTexts } from './rule-switches';
 
@@ -96,6 +97,7 @@ const MEASURES = {
 export const dialogTexts: typeof english = {
   app: toolPanelTexts,
   reasons: reasonTexts,
+  outages: outageTexts,
   comparison: comparisonTexts,
   legend,
 

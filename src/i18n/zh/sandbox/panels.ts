@@ -83,6 +83,7 @@ export const toolPanelTexts: typeof en = {
     waitsForReplies: '客户端收到答复才发下一个请求，所以实际负载受延迟限制。',
     needsElection: '下一次选举时才看得出效果。',
     more: '精确数值',
+    experiments: '到“实验”里测量其他设置',
   },
 
   timing: {

@@ -1,4 +1,6 @@
 import type { articleTexts as en } from '../../en/site/article';
+import { formatChineseDuration } from '../core/format-times';
+import { outageTexts } from '../sandbox/outages';
 
 export const articleTexts: typeof en = {
   pageTitle: '图解 Raft：一文读懂 Raft 共识算法',
@@ -42,6 +44,12 @@ export const articleTexts: typeof en = {
       empty: '“投，我的日志是空的。”',
     },
     checking: '正在检查哪些条目是安全的…',
+  },
+  outages: outageTexts,
+  outage: {
+    gap: (length) => `不可用 ${formatChineseDuration(length)}`,
+    term: (term) => `任期 ${term}`,
+    above: '上图这一次',
   },
   timeouts: {
     axis: '距最后一次心跳的毫秒数',

@@ -172,6 +172,8 @@ export const labTexts: typeof en = {
     unit in units ? `${value}${unit === 'percent' ? '' : SPACE}${units[unit as keyof typeof units]}` : String(value),
   parameterAt: (parameter, value) => `${parameter} ${value}`,
   lineAt: (name, value) => `${name}，${value}`,
+  caption: ({ title, about, trials, seed, settings }) =>
+    `${title} ${about}每组设置模拟 ${formatNumber(trials)} 次，随机种子从 ${seed} 开始。其余设置：${settings.join('；')}。`,
   faults: {
     number: '请输入一个数。',
     whole: '请输入一个整数。',
@@ -241,7 +243,7 @@ export const labTexts: typeof en = {
   measures: {
     leaderless: '没有领导者的时间',
     lostTerms: '选票被瓜分的选举',
-    available: '多数派有领导者可跟随的时间',
+    available: '有领导者能够提交的时间',
     leaderChanges: '每分钟更换领导者的次数',
     elections: '每小时的选举次数',
     operationRate: '每秒完成的操作',
@@ -253,6 +255,7 @@ export const labTexts: typeof en = {
     decisionWrites: '每次决定的写盘次数',
     withoutService: '到下一次写入成功的时间',
   },
+  lostTermsAxis: '没有选出领导者的任期数',
   shareAxis: '重新有领导者的试验所占比例',
   shareOf: '试验所占比例',
   logScale: '对数刻度',

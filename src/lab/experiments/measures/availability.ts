@@ -2,14 +2,14 @@
 import {
   advanceCluster,
   advanceClusterUntil,
-  isLinkCut,
+  availableLeader,
   type Microseconds,
   type SimulatedCluster,
 } from '../../../engine/sim';
 import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
 
 /**
- * The percentage of time in which a majority follows a leader, counting from the first such moment. `at` is the start
+ * The percentage of time in which the cluster is available, counting from the first such moment. `at` is the start
  * of the longest outage.
  */
 export function availabilityPercent({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
@@ -29,7 +29,7 @@ export function availabilityPercent({ cluster, run, limit }: ExperimentTrial): T
     wasUp = isUp;
   };
   advanceClusterUntil(cluster, run, limit, (now) => {
-    account(now.time, canServe(now));
+    account(now.time, availableLeader(now) !== null);
     return false;
   });
   if (since < 0) return { value: 0, at: 0 };
@@ -72,22 +72,6 @@ export function electionsPerHour({ cluster, run, limit }: ExperimentTrial): Tria
   const at = found ? cluster.time : since;
   advanceCluster(cluster, run, limit);
   return { value: ((newestTerm(cluster) - first) * 3_600_000_000) / (limit - since), at };
-}
-
-/** Whether there is a leader that can reach a majority of servers that follow it in its term, including itself. */
-function canServe({ hosts, network }: SimulatedCluster): boolean {
-  const majority = Math.floor(hosts.length / 2) + 1;
-  for (const host of hosts) {
-    const { id, currentTerm, role } = host.server;
-    if (host.status !== 'up' || role !== 'leader') continue;
-    let count = 1;
-    for (const { status, server } of hosts) {
-      if (server.id === id || status !== 'up' || server.currentTerm !== currentTerm || server.leader !== id) continue;
-      if (!isLinkCut(network, id, server.id) && !isLinkCut(network, server.id, id)) count++;
-    }
-    if (count >= majority) return true;
-  }
-  return false;
 }
 
 // How long a restarted server needs to catch up.

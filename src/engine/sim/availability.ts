@@ -1,0 +1,36 @@
+/** The one definition of "available", which the scrubber, the captions, and the experiments share. */
+import { isQuorum, type ServerId } from '../cluster-model';
+import {
+  directedLinkIndex,
+  isLinkCut,
+  type NetworkState,
+  type ServerHost,
+  type SimulatedCluster,
+} from './cluster-state';
+
+/**
+ * The leader that's up and can commit with a majority of its current configuration, or null if there's none. A server
+ * in a later term doesn't count toward that majority, because it would reject the leader's entries.
+ */
+export function availableLeader({ hosts, network }: SimulatedCluster): ServerHost | null {
+  let found: ServerHost | null = null;
+  for (const host of hosts) {
+    const { role, currentTerm, configuration } = host.server;
+    if (host.status !== 'up' || role !== 'leader' || currentTerm < (found?.server.currentTerm ?? 0)) continue;
+    const willing: ServerId[] = [];
+    for (const { id, status, server } of hosts)
+      if (status === 'up' && server.currentTerm <= currentTerm && canExchange(network, host.id, id)) willing.push(id);
+    if (isQuorum(configuration, willing)) found = host;
+  }
+  return found;
+}
+
+/** Whether a request can get from one server to the other, and its response back. */
+export const canExchange = (network: NetworkState, one: ServerId, other: ServerId): boolean =>
+  one === other || (delivers(network, one, other) && delivers(network, other, one));
+
+function delivers(network: NetworkState, from: ServerId, to: ServerId): boolean {
+  const link = directedLinkIndex(from, to);
+  const { loss } = network.links[link] ?? network.quality;
+  return loss < 1_000_000 && !network.holds[link] && !isLinkCut(network, from, to);
+}

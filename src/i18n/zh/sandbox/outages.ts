@@ -1,0 +1,22 @@
+import type { outageTexts as en } from '../../en/sandbox/outages';
+import { formatNumber } from '../../format-numbers';
+import { formatChineseDuration } from '../core/format-times';
+
+const FAILURES = { crash: '宕机', pause: '暂停', cut: '网络故障' };
+
+export const outageTexts: typeof en = {
+  title: (failure, count) => `同一次${FAILURES[failure]}，重演 ${count} 遍`,
+  yours: (length) => `你的：${formatChineseDuration(length)}`,
+  never: '未恢复',
+  tick: (time, last) =>
+    time === 0 ? '0' : last < 2_000_000 ? `${formatNumber(time / 1000)} ms` : `${formatNumber(time / 1_000_000)} s`,
+  summary: ({ median, slowest, never, limit }) => {
+    const half = Number.isFinite(median) ? `一半在 ${formatChineseDuration(median)}内恢复，` : '';
+    return never === 0
+      ? `${half}最慢的一次用了 ${formatChineseDuration(slowest)}。`
+      : `${half}有 ${never} 次过了 ${formatChineseDuration(limit)}仍没有能工作的领导者。`;
+  },
+  splits: (count, all) =>
+    count === 0 ? '没有出现选票被瓜分。' : `${all} 次中有 ${count} 次选票被瓜分，只能重新选举。`,
+  laterActions: '你在不可用期间做的操作也会一并重演。',
+};
