@@ -179,7 +179,7 @@ for (const viewport of [
       const leaders = await Promise.all((await serversInState(page, 'leader').all()).map(serverIdOf));
       await write(old, 'x ← 2');
       await write(leaders.find((id) => id !== old) ?? 0, 'x ← 7');
-      await expect(sentence).toContainText(narration('committed', { write: 'x←7', isByRules: true }));
+      await expect(sentence).toContainText(matching(narration('committed', { write: 'x←7', isByRules: true })));
       // The old leader still has one follower.
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(2);
       await press(en.app.few.heal);
@@ -194,7 +194,7 @@ for (const viewport of [
       await expect(page.locator('[data-cell]', { hasText: 'x←7' })).toHaveCount(5);
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(0);
       await press(en.situation.details.lostWrite!(facts({ writes: ['x←2'], retried: [] })).button!);
-      await expect(sentence).toContainText(narration('committed', { write: 'x←2', isByRules: true }));
+      await expect(sentence).toContainText(matching(narration('committed', { write: 'x←2', isByRules: true })));
 
       await page.keyboard.press('Escape');
       await chooseFromMenu(page, en.app.few.more, en.commands.alignTimers.label);

@@ -5,7 +5,7 @@ import type { AnyCluster, Microseconds, Transition } from '../sim';
 import { isReadOperation } from '../sim/operation-text';
 import { actionsOfType } from './actions-of-type';
 import { keepRecent } from './record-key-moments';
-import type { LeadershipPeriod, Trace, WriteRecord } from './trace-types';
+import type { AvailabilityPeriod, Trace, WriteRecord } from './trace-types';
 
 /** A period without an available leader, after one with a leader. The wait for the first election isn't an outage. */
 export interface Outage {
@@ -14,8 +14,8 @@ export interface Outage {
   readonly to: Microseconds | null;
   /** The action that began it, or null if none did, as when heartbeats were lost. */
   readonly failure: 'crash' | 'pause' | 'cut' | null;
-  readonly before: LeadershipPeriod;
-  readonly after: LeadershipPeriod | null;
+  readonly before: AvailabilityPeriod;
+  readonly after: AvailabilityPeriod | null;
 }
 
 /** A recording doesn't say which links work, and the other protocols have their own rules for committing. */

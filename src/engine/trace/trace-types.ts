@@ -41,7 +41,7 @@ export interface Trace<P extends ProtocolTypes = AnyProtocolTypes> {
    */
   marks: KeyMoment[];
   /** Who could commit when, in order of time. Each period lasts until the next. Very old ones are dropped. */
-  leadership: LeadershipPeriod[];
+  leadership: AvailabilityPeriod[];
   /** The writes that leaders appended, in order of time. Very old ones are dropped. */
   writes: WriteRecord[];
   /** The transitions since the last keyframe. */
@@ -167,7 +167,7 @@ export interface ServerRolePeriod {
   to: Microseconds;
 }
 
-export interface LeadershipPeriod {
+export interface AvailabilityPeriod {
   readonly from: Microseconds;
   /** The available leader, or null if there's none. Without `hasAvailability`, it's the newest running leader. */
   readonly leader: ServerId | null;

@@ -1,10 +1,10 @@
 import './availability.css';
-import type { LeadershipPeriod } from '../../engine/trace/trace-types';
+import type { AvailabilityPeriod } from '../../engine/trace/trace-types';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { type TimeAxis, timeToX } from './time-axis';
 
 interface AvailabilityTrackProps {
-  readonly periods: readonly LeadershipPeriod[];
+  readonly periods: readonly AvailabilityPeriod[];
   readonly axis: TimeAxis;
   readonly y: number;
   /** Where the last period ends, if that's before the end of the axis. */

@@ -83,7 +83,7 @@ test('it stays on the screen until it has been read, although an election begins
     [215, { type: 'restart', server: 1 }],
   );
   const late = [...readAlong(run as Run, 300 * MS)].find(({ time }) => time === 280 * MS);
-  expect([late?.paused.situation.type, late?.playing.situation.type]).toEqual(['elected', 'back']);
+  expect([late?.paused.situation.type, late?.playing.situation.type]).toEqual(['recovered', 'back']);
 });
 
 test('servers that one command restarts share a sentence', () => {

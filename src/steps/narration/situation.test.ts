@@ -55,7 +55,7 @@ const once = (at: number, value: string, to: number): ActionAt => [
 test('an election, a write and a crash are told as they go on', () => {
   const trace = ledTrace(write(300, 1), crash(600, 1), [700, { type: 'expireTimer', server: 2 }]);
   expect(typesOf(trace, 0, 1500).join(' ')).toBe(
-    'leaderless election elected heartbeats sending copying committed heartbeats leaderless election elected away',
+    'leaderless election elected heartbeats sending copying committed heartbeats leaderless election recovered away',
   );
   expect(said(trace, 250)).toMatchInlineSnapshot(
     `"S1 is the leader. Its heartbeats (the dots) reset the followers’ timers."`,
@@ -79,8 +79,9 @@ test('only a server that had crashed is back after a restart', () => {
 test('a leader is cut off, then there are two, for as long as the cut lasts', () => {
   const trace = ledTrace(...CUT, [5000, { type: 'heal' }]);
   expect(said(trace, 210)).toMatchInlineSnapshot(`"S1 can’t reach a majority, but it still thinks it’s the leader."`);
-  expect(said(trace, 4999)).toBe(said(trace, 350));
-  expect(said(trace, 350)).toMatchInlineSnapshot(
+  expect(said(trace, 350)).toBe('S3 is the new leader. The cluster was unavailable for 100\u00a0ms.');
+  expect(said(trace, 4999)).toBe(said(trace, 450));
+  expect(said(trace, 450)).toMatchInlineSnapshot(
     `"There are two leaders, S1 and S3. Only S3 has a majority behind it."`,
   );
   expect(said(trace, 350, zh)).toMatchInlineSnapshot(`"两个领导者：S1 和 S3。只有 S3 有多数派支持。"`);
@@ -131,7 +132,7 @@ test('too few servers are told from too few links', () => {
     `"S1 is down. Without its heartbeats, the followers will time out."`,
   );
   expect(said(ledTrace(crash(200, 1), crash(201, 2), crash(202, 3)), 900)).toMatchInlineSnapshot(
-    `"Three of five servers are down. The rest aren’t a majority."`,
+    `"Two of five servers are up, and a majority is three."`,
   );
   expect(said(ledTrace(crash(200, 3), [201, { type: 'partition', groups: [[1, 2]] }]), 900)).toMatchInlineSnapshot(
     `"No server can reach a majority."`,

@@ -1,5 +1,5 @@
 /** Works out when a cluster was available and how long its writes took, without the trace's own record of them. */
-import type { LeadershipPeriod, WriteRecord } from '../../engine/trace/trace-types';
+import type { AvailabilityPeriod, WriteRecord } from '../../engine/trace/trace-types';
 import { entriesOf, isBlocked, isMajority, type RunPast, type World } from './history';
 
 const passes = (world: World, from: number, to: number) =>
@@ -21,7 +21,7 @@ function leaderOf(world: World) {
 }
 
 /** Looks at the cluster after every transition, whatever the transition was. */
-export const availabilityOf = ({ steps, worlds }: RunPast): LeadershipPeriod[] =>
+export const availabilityOf = ({ steps, worlds }: RunPast): AvailabilityPeriod[] =>
   worlds
     .map(leaderOf)
     .map((one, i) => ({ from: steps[i - 1]?.at ?? 0, leader: one?.id ?? null, term: one?.currentTerm ?? 0 }))

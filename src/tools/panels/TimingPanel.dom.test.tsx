@@ -53,7 +53,7 @@ async function settingsAfterDrag(name: string, ...moves: number[]) {
 test.each([
   [words.sliders.loss, { loss: 50_000 }],
   [words.sliders.latency, { latency: { min: 20 * MS, max: 40 * MS } }],
-  [words.timing.electionMin, { electionMin: 175 * MS }],
+  [words.timing.electionMin, { electionMin: 160 * MS }],
   [words.timing.electionMax, { electionMax: 400 * MS }],
   [words.timing.heartbeat, { heartbeat: 100 * MS }],
   [words.sliders.load, { interval: SECOND }],
@@ -62,5 +62,5 @@ test.each([
 });
 
 test('a thumb that is dragged out and back still applies how far it pushed the other', async () => {
-  expect(await settingsAfterDrag(words.timing.electionMin, 8, -8)).toEqual({ ...USUAL, electionMax: 900 * MS });
+  expect(await settingsAfterDrag(words.timing.electionMin, 9, -9)).toEqual({ ...USUAL, electionMax: 900 * MS });
 });

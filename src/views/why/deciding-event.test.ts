@@ -27,6 +27,7 @@ function isSubject(told: Situation, event: Transition, rule: string): boolean {
     case 'heartbeats':
     case 'stream':
     case 'alone':
+    case 'recovered':
       return isWin(event) && server === told.leader && rule === 'winElection';
     case 'elected':
       return (

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { hasAvailability } from '../../../engine/trace/service-record';
-import type { KeyMoment, LeadershipPeriod, Trace } from '../../../engine/trace/trace-types';
+import type { KeyMoment, AvailabilityPeriod, Trace } from '../../../engine/trace/trace-types';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { preventTouchScroll } from '../../../picture/gestures/prevent-touch-scroll';
 import { ServerBadge } from '../../../picture/marks/badges';
@@ -116,7 +116,7 @@ interface BarProps {
   readonly axis: TimeAxis;
   readonly marks: readonly KeyMoment[];
   /** Null if the track can't show availability. */
-  readonly periods: readonly LeadershipPeriod[] | null;
+  readonly periods: readonly AvailabilityPeriod[] | null;
 }
 
 function Bar({ axis, marks, periods }: BarProps) {

@@ -77,16 +77,16 @@ describe('time without a leader', () => {
 describe('availability', () => {
   const outage = [LED, [1000, crash(1)], [1500, stand(2)]] as const;
 
-  it('requires a majority that follows a leader', () => {
-    // The cluster is available from 31 ms to 1000 ms, and from 1530 ms to 2000 ms.
+  it('requires a leader that can reach a majority', () => {
+    // The cluster is available from 21 ms to 1000 ms, and from 1520 ms to 2000 ms.
     const { value, at } = read('available', trialOf(outage));
-    expect(value).toBeCloseTo((100 * (969 + 470)) / 1969, 1);
+    expect(value).toBeCloseTo((100 * (979 + 480)) / 1979, 1);
     expect(at).toBe(SECOND);
   });
 
   it('is lost behind a partition', () => {
     const cut = [LED, [1031, { type: 'isolate', server: 1 }]] as const;
-    expect(read('available', trialOf(cut)).value).toBeCloseTo((100 * 1000) / 1969, 1);
+    expect(read('available', trialOf(cut)).value).toBeCloseTo((100 * 1010) / 1979, 1);
     expect(read('available', trialOf([])).value).toBe(0);
   });
 
