@@ -202,7 +202,7 @@ for (const viewport of [
         matching(
           narration('splitVote'),
           en.situationSentences.election({ candidates: [ANY], term: ANY, isAfterTie: true }, false),
-          narration('elected', { leader: facts({}), isAfterTie: true }),
+          narration('recovered', { isNew: true, isAfterTie: true }),
         ),
       );
       await page.keyboard.press('a');

@@ -84,7 +84,7 @@ test('a leader is cut off, then there are two, for as long as the cut lasts', ()
   expect(said(trace, 450)).toMatchInlineSnapshot(
     `"There are two leaders, S1 and S3. Only S3 has a majority behind it."`,
   );
-  expect(said(trace, 350, zh)).toMatchInlineSnapshot(`"两个领导者：S1 和 S3。只有 S3 有多数派支持。"`);
+  expect(said(trace, 350, zh)).toMatchInlineSnapshot(`"S3 成为新的领导者。集群有 100 毫秒不可用。"`);
   expect(typesOf(trace, 4990, 5500)).toEqual(expect.arrayContaining(['deposed', 'heartbeats']));
 });
 

@@ -1,6 +1,6 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { hasAvailability } from '../../../engine/trace/service-record';
-import type { KeyMoment, AvailabilityPeriod, Trace } from '../../../engine/trace/trace-types';
+import type { AvailabilityPeriod, KeyMoment, Trace } from '../../../engine/trace/trace-types';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { preventTouchScroll } from '../../../picture/gestures/prevent-touch-scroll';
 import { ServerBadge } from '../../../picture/marks/badges';
