@@ -111,7 +111,7 @@ test('with a rule off, gives the final logs, and lists a response before its ser
   expect(table).toBe('S1: term 1, voted for S1\nS2: term 2, voted for S3\nS3: leader, term 2, voted for S3');
   expect(notes).toEqual([]);
   const rows = happened.map(({ server, what }) => `${server} ${what}`).join(', ');
-  expect(rows).toContain('S1 commits, S1 answers, S1 crashes, S2 crashes, S2 losesUnsaved');
+  expect(rows).toContain('S1 commits, S1 answers, S1 crashes, S1 losesUnsaved, S2 crashes, S2 losesUnsaved');
 });
 
 test.each(['S4: 2, non-voter', 'S4: 2 (nonvoting)', 'S4 (learner): 2', 'S4：2，无投票权'])(
