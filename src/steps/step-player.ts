@@ -1,5 +1,4 @@
 /** Moves through a list of steps, playing forward to the next one and rewinding to the previous one. */
-import { MILLISECOND } from '../engine/sim';
 import { clamp } from '../engine/utils';
 import {
   narratedStepIndex,
@@ -10,7 +9,8 @@ import {
   stepIndexAt,
   type TurnState,
 } from './step';
-import { elapsedAt, planAnimation, planCut, planRewind, type StepAnimation, sampleAnimation } from './step-animation';
+import { planAnimation, planCut, planRewind, type StepAnimation } from './step-animation';
+import { createStepAnimator } from './step-animator';
 import { isSameTurn } from './step-position';
 import { isTurnAt, onlyOptionLeft, sequelOf, stepsInTurn, turnAfterChoice } from './turns';
 
@@ -56,8 +56,8 @@ export interface StepPlayer<S extends Step = Step> {
   mirror(position: StepPosition): void;
   /** Replaces the steps with reworded ones, keeping the position. */
   retell(steps: readonly S[]): void;
-  /** Syncs with the playhead. This also happens automatically whenever the time changes. */
-  look(): void;
+  /** Call this after the run has changed. It happens automatically whenever the time changes. */
+  syncWithPlayhead(): void;
   dispose(): void;
 }
 
@@ -92,257 +92,243 @@ export function pressNext(player: StepPlayer, isEnd = false): boolean {
   return true;
 }
 
+/**
+ * A player is either *resting* at a step or *heading* for one, and `position.goal` says which.
+ *
+ * - Resting → heading: `headFor`, if the run has to play to get there. Otherwise, it rests at that step right away.
+ * - Heading → resting: `restAt`, when the playhead arrives or the reader skips ahead, or `syncWithPlayhead`, when the
+ *   reader changes the run.
+ *
+ * `follow` and `mirror` copy either state from another player.
+ */
+interface PlayerState<S extends Step> {
+  readonly written: readonly S[];
+  /** Always `stepsInTurn(written, position.turn)`. It keeps its identity until one of those two changes. */
+  readonly steps: readonly S[];
+  /**
+   * `index` and `goal` are within `steps`. While heading, `index` is still the step that the player left. The animator
+   * holds a play request only while heading.
+   */
+  readonly position: StepPosition;
+}
+
 export function createStepPlayer<S extends Step>(
   playback: StepPlayback,
-  firstTold: readonly S[],
-  { first = 0, turn: firstTurn, tracksPlayhead = false, drivesPlayback = () => true }: StepPlayerOptions = {},
+  written: readonly S[],
+  { first = 0, turn, tracksPlayhead = false, drivesPlayback = () => true }: StepPlayerOptions = {},
 ): StepPlayer<S> {
-  let written = firstTold;
-  let turn = firstTurn;
-  let steps = stepsInTurn(written, turn);
-  const onPosition = new Set<(isOwn: boolean) => void>();
-  const onProgress = new Set<() => void>();
-  if (first !== null) playback.show(steps[first]);
-  let position: StepPosition = {
-    index: first ?? stepIndexAt(steps, 0, playback.time()),
-    goal: null,
-    ...(turn && { turn }),
+  const firstSteps = stepsInTurn(written, turn);
+  if (first !== null) playback.show(firstSteps[first]);
+  let state: PlayerState<S> = {
+    written,
+    steps: firstSteps,
+    position: positionOf(first ?? stepIndexAt(firstSteps, 0, playback.time()), null, turn),
   };
-  let progress: StepProgress<S> = { time: playback.time(), motion: null };
-  let animation: StepAnimation<S> | null = null;
-  /** Real milliseconds since the animation began. */
-  let elapsed = 0;
-  let stopAnimation = () => {};
-  let withdrawPlayRequest = () => {};
+  const animator = createStepAnimator<S>(playback);
+  const listeners = new Set<(isOwn: boolean) => void>();
+  const currentStep = () => state.steps[state.position.index];
+  const clamped = (index: number) => clamp(index, 0, state.steps.length - 1);
 
-  const setTurn = (next: TurnState | undefined) => {
-    if (!isSameTurn(next, turn)) steps = stepsInTurn(written, next);
-    turn = next;
-  };
-  const set = ({ index, goal }: StepPosition, isOwn = true) => {
-    position = { index, goal, ...(turn && { turn }) };
-    for (const listener of onPosition) listener(isOwn);
-  };
-  const publish = (time = playback.time()) => {
-    const motion = animation === null ? null : sampleAnimation(animation, elapsed).motion;
-    if (motion === null && progress.motion === null && time === progress.time) return;
-    progress = { time, motion };
-    for (const listener of onProgress) listener();
-  };
-  /**
-   * Starts an animation `at` milliseconds in, or ends the current one if `next` is null. Virtual time is frozen during
-   * the lead and the settle, so they need no playback.
-   */
-  const enter = (next: StepAnimation<S> | null, at = 0) => {
-    stopAnimation();
-    withdrawPlayRequest();
-    // With reduced motion, drop any animation that plays the run, and keep those that only fade.
-    animation = playback.isMotionReduced() && next?.segments.length ? null : next;
-    elapsed = at;
-    publish();
-    if (animation === null) return;
-    const end = at < animation.departure && animation.segments.length > 0 ? animation.departure : animation.duration;
-    stopAnimation = playback.animate((passed) => {
-      if (elapsed >= end) return false;
-      elapsed = Math.min(end, elapsed + passed);
-      publish();
-      return elapsed < end;
-    });
-  };
-  const arrive = (index: number, next: StepAnimation<S> | null = null, at = 0) => {
-    withdrawPlayRequest();
-    playback.show(steps[index]);
-    enter(next, at);
-    set({ index, goal: null });
-  };
-  const setPlayRequest = (next: StepAnimation<S>, goal: number, choosesRate: boolean) => {
-    const { start, to, departure, arrival } = next;
-    const backwards = to.time < start;
-    const rate = (to.time - start) / MILLISECOND / (arrival - departure);
-    enter(next);
-    withdrawPlayRequest = playback.playTo({
-      until: to.time,
-      backwards,
-      rate: choosesRate && !backwards ? rate : undefined,
-      passesViolations: true,
-      waits: true,
-      drivesPlayback,
-      onArrive: () => arrive(goal, next, arrival),
-      pace: (passed) => {
-        if (animation === null) return (backwards ? -passed : passed) * MILLISECOND;
-        catchUp(next);
-        if (elapsed < departure || elapsed >= arrival) return 0;
-        elapsed = Math.min(arrival, elapsed + passed);
-        publish(elapsed < arrival ? sampleAnimation(next, elapsed).time : to.time);
-        return progress.time - playback.time();
-      },
-    });
-  };
-  /** Resumes from the playhead's position if something else has moved it. */
-  const catchUp = (current: StepAnimation<S>) => {
-    const time = playback.time();
-    if (time === progress.time) return;
-    if (time !== current.start || elapsed > current.departure) elapsed = elapsedAt(current, time);
-    publish();
-  };
-  const planTo = (goal: number, plan: typeof planAnimation) =>
-    plan(steps[position.index], steps[goal], playback.isOnStage(steps[goal].run) ? playback.time() : null);
-  const go = (goal: number, plan: typeof planAnimation) => {
-    const { run, playsFrom } = steps[goal];
-    if (plan === planAnimation && playsFrom !== undefined && !playback.isOnStage(run))
-      playback.show({ ...steps[goal], time: playsFrom });
-    const next = playback.isMotionReduced() ? planCut(steps[position.index], steps[goal]) : planTo(goal, plan);
-    if (next.segments.length === 0) return arrive(goal, next);
-    playback.turnTo?.(next.to);
-    setPlayRequest(next, goal, true);
-    set({ ...position, goal });
-    playback.play();
-  };
-  /**
-   * Returns -1 if the play head is before the current step, 0 if it's at it, and 1 if it's after it or in another run.
-   * Without `tracksPlayhead`, it's always 0.
-   */
-  const side = () => {
-    if (!tracksPlayhead) return 0;
-    const { run, time } = steps[position.index];
-    return playback.isOnStage(run) ? Math.sign(playback.time() - time) : 1;
-  };
-  const look = () => {
-    const { index, goal } = position;
-    const time = playback.time();
-    const isOnStage = playback.isOnStage(steps[goal ?? index].run);
-    if (goal !== null && animation !== null) catchUp(animation);
-    if (time !== progress.time) publish();
-    if (!drivesPlayback()) return;
-    if (goal !== null && !isOnStage) {
-      // The reader has changed the run, so the player stops driving it.
-      enter(null);
-      set({ index, goal: null });
-    } else if (goal === null && isOnStage && tracksPlayhead) {
-      const current = stepIndexAt(steps, index, time);
-      if (current !== index) set({ index: current, goal: null });
+  function setPosition(index: number, goal: number | null, isOwn = true): void {
+    state = { ...state, position: positionOf(index, goal, state.position.turn) };
+    for (const listener of listeners) listener(isOwn);
+  }
+
+  const adoptPosition = ({ index, goal }: StepPosition) =>
+    setPosition(clamped(index), goal === null ? null : clamped(goal), false);
+
+  /** Listeners learn of the new turn from the `setPosition` that must follow. */
+  function setTurn(next: TurnState | undefined): void {
+    const { written, steps, position } = state;
+    state = {
+      written,
+      steps: isSameTurn(next, position.turn) ? steps : stepsInTurn(written, next),
+      position: positionOf(position.index, position.goal, next),
+    };
+  }
+
+  /** @param animation the animation that leads here, of which only the part after `elapsed` is left to play */
+  function restAt(index: number, animation?: StepAnimation<S>, elapsed = 0): void {
+    animator.releasePlayhead();
+    playback.show(state.steps[index]);
+    if (animation === undefined) animator.stop();
+    else animator.fade(animation, elapsed);
+    setPosition(index, null);
+  }
+
+  const planFrom = (from: S, to: S, plan: typeof planAnimation) =>
+    plan(from, to, playback.isOnStage(to.run) ? playback.time() : null);
+
+  function playRunTo(goal: number, animation: StepAnimation<S>, choosesRate: boolean): void {
+    const onArrive = () => restAt(goal, animation, animation.arrival);
+    animator.playRun(animation, { choosesRate, drivesPlayback, onArrive });
+  }
+
+  function headFor(goal: number, plan: typeof planAnimation): void {
+    const to = state.steps[goal];
+    if (plan === planAnimation && to.playsFrom !== undefined && !playback.isOnStage(to.run))
+      playback.show({ ...to, time: to.playsFrom });
+    const animation = playback.isMotionReduced() ? planCut(currentStep(), to) : planFrom(currentStep(), to, plan);
+    if (animation.segments.length === 0) {
+      restAt(goal, animation);
+      return;
     }
-  };
-  const finish = () => {
-    if (position.goal !== null) arrive(Math.max(position.index, position.goal));
-  };
-  const cutTo = (index: number, next?: TurnState) => {
-    const from = steps[position.index];
-    setTurn(next);
-    arrive(index, from === steps[index] ? null : planCut(from, steps[index]));
-  };
-  /**
-   * Switches to another option's run immediately. The reader can't tell, because the runs are identical up to the
-   * question.
-   */
-  const switchRun = (next: TurnState) => {
-    setTurn(next);
-    arrive(position.index);
-  };
-  const leaveDetour = () => {
-    if (turn?.index === position.index && turn.detour !== null) switchRun({ ...turn, detour: null });
-  };
+    playback.turnTo?.(animation.to);
+    playRunTo(goal, animation, true);
+    setPosition(state.position.index, goal);
+    playback.play();
+  }
+
+  function cutTo(index: number, nextTurn?: TurnState): void {
+    const from = currentStep();
+    setTurn(nextTurn);
+    const to = state.steps[index];
+    restAt(index, from === to ? undefined : planCut(from, to));
+  }
+
+  function finish(): void {
+    const { index, goal } = state.position;
+    if (goal !== null) restAt(Math.max(index, goal));
+  }
+
+  function syncWithPlayhead(): void {
+    const { steps, position } = state;
+    const time = playback.time();
+    const isOnStage = playback.isOnStage(steps[narratedStepIndex(position)].run);
+    animator.syncWithPlayhead();
+    if (!drivesPlayback()) return;
+    if (position.goal !== null && !isOnStage) {
+      // The reader has changed the run, so the player stops driving it.
+      animator.stop();
+      setPosition(position.index, null);
+    } else if (position.goal === null && isOnStage && tracksPlayhead) {
+      const reached = stepIndexAt(steps, position.index, time);
+      if (reached !== position.index) setPosition(reached, null);
+    }
+  }
+
+  /** Where the playhead is, relative to the current step. Another run counts as after it. */
+  function playheadSide(): 'before' | 'at' | 'after' {
+    const { run, time } = currentStep();
+    if (!tracksPlayhead) return 'at';
+    if (!playback.isOnStage(run) || playback.time() > time) return 'after';
+    return playback.time() < time ? 'before' : 'at';
+  }
+
+  /** Switches to another option's run. The reader can't tell, because the runs are identical up to the question. */
+  function switchRun(nextTurn: TurnState): void {
+    setTurn(nextTurn);
+    restAt(state.position.index);
+  }
+
+  function leaveDetour(): void {
+    const { index, turn } = state.position;
+    if (turn?.index === index && turn.detour !== null) switchRun({ ...turn, detour: null });
+  }
+
   /** Continues the interactive question, and returns whether it had more to show. */
-  const goOnInTurn = () => {
-    const sequel = sequelOf(steps, position);
+  function continueTurn(): boolean {
+    const { turn } = state.position;
+    const sequel = sequelOf(state.steps, state.position);
     if (turn === undefined || sequel === null) return false;
-    if (sequel === 'takeBack') go(turn.index, planRewind);
+    if (sequel === 'takeBack') headFor(turn.index, planRewind);
     else cutTo(turn.index + (sequel === 'recap' ? 1 : 0), { ...turn, phase: sequel, tried: [], isMissed: false });
     return true;
-  };
-  const stopListening = playback.subscribeTime(look);
-  const within = (index: number) => clamp(index, 0, steps.length - 1);
-  const limited = ({ index, goal }: StepPosition) => ({
-    index: within(index),
-    goal: goal === null ? null : within(goal),
-  });
+  }
+
+  const stopListening = playback.subscribeTime(syncWithPlayhead);
 
   return {
     get steps() {
-      return steps;
+      return state.steps;
     },
     get written() {
-      return written;
+      return state.written;
     },
-    retell: (next) => {
-      if (next === written) return;
-      const before = steps;
-      written = next;
-      steps = stepsInTurn(written, turn);
-      const narratedIndex = narratedStepIndex(position);
-      // A lesson in another language stores other words, so its run differs.
-      const changesRun =
-        playback.isOnStage(before[narratedIndex].run) && steps[narratedIndex]?.run !== before[narratedIndex].run;
-      if (changesRun || animation !== null) arrive(within(narratedIndex));
-      else set(limited(position), false);
+    position: () => state.position,
+    subscribe: (listener) => {
+      listeners.add(listener);
+      return () => listeners.delete(listener);
     },
-    position: () => position,
-    subscribe: (listener) => add(onPosition, listener),
-    progress: { getSnapshot: () => progress, subscribe: (listener) => add(onProgress, listener) },
+    progress: animator.progress,
     finish,
+    goTo: cutTo,
+    syncWithPlayhead,
     next: () => {
-      const { index, goal } = position;
+      const { index, goal } = state.position;
       finish();
-      if ((goal !== null && goal < index) || goOnInTurn()) return true;
-      if (turn !== undefined && position.index < turn.index) setTurn(undefined);
+      if ((goal !== null && goal < index) || continueTurn()) return true;
+      if (state.position.index < (state.position.turn?.index ?? 0)) setTurn(undefined);
       leaveDetour();
-      const to = position.index + (side() < 0 ? 0 : 1);
-      if (to < steps.length) go(to, planAnimation);
-      return to < steps.length || goal !== null;
+      const to = state.position.index + (playheadSide() === 'before' ? 0 : 1);
+      if (to < state.steps.length) headFor(to, planAnimation);
+      return to < state.steps.length || goal !== null;
     },
     choose: (option) => {
+      const { steps, position } = state;
       if (position.goal !== null || !isTurnAt(steps, position.index)) return;
       switchRun(turnAfterChoice(steps, position, option));
-      go(position.index + 1, planAnimation);
+      headFor(state.position.index + 1, planAnimation);
     },
     back: () => {
-      const { index, goal } = position;
-      if (goal !== null) arrive(Math.min(index, goal));
+      const { index, goal } = state.position;
+      if (goal !== null) restAt(Math.min(index, goal));
       if (goal !== null && goal > index) return true;
       leaveDetour();
-      const to = position.index - (side() > 0 ? 0 : 1);
-      if (to >= 0) go(to, planRewind);
+      const to = state.position.index - (playheadSide() === 'after' ? 0 : 1);
+      if (to >= 0) headFor(to, planRewind);
       return to >= 0 || goal !== null;
     },
     again: () => {
       leaveDetour();
-      const index = narratedStepIndex(position);
-      arrive(Math.max(0, index - 1));
-      if (index > 0) go(index, planAnimation);
+      const index = narratedStepIndex(state.position);
+      restAt(Math.max(0, index - 1));
+      if (index > 0) headFor(index, planAnimation);
     },
-    goTo: cutTo,
+    retell: (reworded) => {
+      if (reworded === state.written) return;
+      const { position } = state;
+      const index = narratedStepIndex(position);
+      const { run } = state.steps[index];
+      state = { written: reworded, steps: stepsInTurn(reworded, position.turn), position };
+      // A lesson in another language stores other words, so its run differs.
+      const changesRun = playback.isOnStage(run) && state.steps[index]?.run !== run;
+      if (changesRun || animator.animation() !== null) restAt(clamped(index));
+      else adoptPosition(position);
+    },
     follow: (sent) => {
-      const next = limited(sent);
-      const { index, goal } = position;
-      const from = steps[index];
+      const [before, left] = [state.position, currentStep()];
+      const [index, goal] = [clamped(sent.index), sent.goal === null ? null : clamped(sent.goal)];
       setTurn(sent.turn);
-      if (next.goal === null) {
-        if (next.index === goal) enter(animation, animation?.arrival);
-        else if (next.index !== index) enter(planCut(from, steps[next.index]));
-        else if (goal !== null) enter(null);
-      } else if (next.goal !== goal) {
-        position = next;
-        const planned = planTo(next.goal, steps[next.goal].time < playback.time() ? planRewind : planAnimation);
-        if (planned.segments.length > 0) setPlayRequest(planned, next.goal, false);
-        else enter(null);
+      const [from, to] = [state.steps[index], state.steps[goal ?? index]];
+      const running = animator.animation();
+      if (goal === null) {
+        if (index === before.goal && running !== null) animator.fade(running, running.arrival);
+        else if (index !== before.goal && index !== before.index) animator.fade(planCut(left, to));
+        else if (before.goal !== null) animator.stop();
+      } else if (goal !== before.goal) {
+        state = { ...state, position: positionOf(index, goal, sent.turn) };
+        const animation = planFrom(from, to, to.time < playback.time() ? planRewind : planAnimation);
+        if (animation.segments.length > 0) playRunTo(goal, animation, false);
+        else animator.stop();
       }
-      set(next, false);
+      adoptPosition(sent);
     },
     mirror: (sent) => {
-      enter(null);
+      animator.stop();
       setTurn(sent.turn);
-      set(limited(sent), false);
+      adoptPosition(sent);
     },
-    look,
     dispose: () => {
       stopListening();
-      enter(null);
+      animator.stop();
       playback.pause();
     },
   };
 }
 
-function add<Listener>(listeners: Set<Listener>, listener: Listener): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
-}
+const positionOf = (index: number, goal: number | null, turn: TurnState | undefined): StepPosition => ({
+  index,
+  goal,
+  ...(turn && { turn }),
+});
