@@ -82,8 +82,6 @@ export interface BranchName {
   readonly name: string;
   /** A title to show instead of the name, such as one that the user typed, or null. */
   readonly title: string | null;
-  /** Whether an earlier version stored the temporary branch as the reader's own, in which case only they can delete it. */
-  readonly isKept?: boolean;
 }
 
 /** The longest title of a branch, in characters. */

@@ -28,16 +28,16 @@ function letters(n: number): string {
 }
 
 /** The position of a temporary branch's letters in their sequence. */
-export const branchNumber = ({ name }: BranchName): number =>
+const branchNumber = ({ name }: BranchName): number =>
   [...name].reduce((n, letter) => 26 * n + letter.charCodeAt(0) - 64, 0);
 
 export function nextBranchName(core: StoreInternals): BranchName {
   const { branches, current } = core.state.getState().session;
   core.branches = 1 + Math.max(core.branches, ...[current ?? [], branches].flat().map(branchNumber));
-  return { id: newBranchId(), name: letters(core.branches), title: null, isKept: false };
+  return { id: newBranchId(), name: letters(core.branches), title: null };
 }
 
-export const nameOf = ({ id, name, title, isKept }: BranchName): BranchName => ({ id, name, title, isKept });
+export const nameOf = ({ id, name, title }: BranchName): BranchName => ({ id, name, title });
 
 export const openRunOf = ({ run, scenario, group, client, waiting }: OpenRun): OpenRun => ({
   run,
@@ -52,7 +52,7 @@ function withOpenRun(core: StoreInternals, branches: readonly RunBranch[], name:
   const { time, trace } = core.playhead;
   const left = { ...(name ?? nextBranchName(core)), ...openRunOf(core.state.getState().session) };
   const all = [...branches, { ...left, leftAt: returnTime(core) ?? time, seen: trace.horizon }];
-  const dropped = all.filter(({ isKept, run }) => !isKept && !run.bookmarks).slice(0, -AUTOMATIC_BRANCHES_MAX);
+  const dropped = all.filter(({ run }) => !run.bookmarks).slice(0, -AUTOMATIC_BRANCHES_MAX);
   return all.filter((branch) => !dropped.includes(branch));
 }
 

@@ -26,7 +26,6 @@ const isPlaythroughRecord = (value: unknown): value is PlaythroughRecord =>
   typeof value.changedAt === 'number' &&
   isRecord(value.values);
 
-// The key is older than the name, and what's stored under it still has to open.
 const stored = storedJson('raftarium.sittings', (saved) =>
   Array.isArray(saved) ? saved.filter(isPlaythroughRecord) : [],
 );

@@ -64,7 +64,7 @@ test('a branch beside the run is told as far as the run', async () => {
   store.openRun(createUserProtocolRun({ source, code: compressUserCode(source) }, 1, 5), 0);
   const stop = runUserProtocolInStore(store, thread, (fault) => expect(fault).toBeNull());
   const { run } = store.getState().session;
-  const branch = { ...newlyOpened(run), id: 1, name: '1', title: null, isKept: true, leftAt: 0, seen: 0 };
+  const branch = { ...newlyOpened(run), id: 1, name: '1', title: null, leftAt: 0, seen: 0 };
   store.act({ type: 'crash', server: 3 });
   store.restoreBranches({ branches: [branch], current: null, savedAs: null });
   store.compareWith({ branch: branch.id });

@@ -21,8 +21,6 @@ export interface BeAServerLevel {
   readonly until: Microseconds;
   /** What the reader decides. Raft decides everything else. */
   readonly decides: readonly LevelDecisionKind[];
-  /** The time of a removed question that released links still name. They now lead to the level's only question. */
-  readonly formerQuestionAt?: Microseconds;
 }
 
 /** The reader is this server in every level. */

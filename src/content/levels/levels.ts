@@ -183,7 +183,6 @@ export const LEVELS: readonly BeAServerLevel[] = [
     // From here on, a majority has entry 2, so only its old term keeps it from being committed.
     from: FIGURE_8_TIMES.c - ms(65),
     until: figure8Scenario.until,
-    formerQuestionAt: 372_003,
     decides: ['commitEntries'],
   },
   {

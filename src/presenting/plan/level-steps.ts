@@ -48,29 +48,5 @@ export async function slideStepsOfLevel(
       },
     ];
   });
-  const told = [...steps.slice(0, -1), { ...steps[steps.length - 1], sentence: plainSentence(words.learnt[level.id]) }];
-  return level.formerQuestionAt === undefined ? told : replacingTwoQuestions(told, level.formerQuestionAt);
-}
-
-/**
- * The slides for a level that used to have two questions and now has one. Links to either old question redirect here.
- */
-function replacingTwoQuestions([question, answer]: readonly SlideStep[], firstAt: number): readonly SlideStep[] {
-  const { id, time } = question;
-  return [
-    {
-      ...question,
-      replaces: [
-        { stepId: id, time: firstAt - 1 },
-        { stepId: `${id}-2`, time },
-      ],
-    },
-    {
-      ...answer,
-      replaces: [
-        { stepId: answer.id, time },
-        { stepId: `${id}-2-answer`, time: answer.time },
-      ],
-    },
-  ];
+  return [...steps.slice(0, -1), { ...steps[steps.length - 1], sentence: plainSentence(words.learnt[level.id]) }];
 }

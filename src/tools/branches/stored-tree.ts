@@ -14,7 +14,6 @@ import {
   type RunBranch,
   type SessionBranches,
 } from '../../store';
-import { branchNumber, nameOf, newBranchId } from '../../store/branch-list';
 import { restoreQueue } from './restore-queue';
 
 /** The open run's fields are at the top level, and every `run` is encoded as in a link. */
@@ -29,15 +28,9 @@ export interface Tree extends SessionBranches {
 }
 
 const NAME = /^[A-Z\d]{1,6}$/;
-/** IDs below this were stored without `createdAt`, so they're only unique within their tree. */
-const OLD_ID_MAX = 1e9;
 
-/** In this format, `id` numbers a tree's branches from 1, and `createdAt` is the ID that a branch has for life. */
-const serializeName = (branch: BranchName) => ({
-  ...nameOf(branch),
-  id: Math.max(0, branchNumber(branch)),
-  createdAt: branch.id,
-});
+/** A branch's ID is the time when it was created. */
+const serializeName = ({ id, name, title }: BranchName) => ({ createdAt: id, name, title });
 
 const serializeRun = ({ run, scenario, group, waiting, leftAt, seen }: StoredRun) => ({
   run: encodeAnyRun(run),
@@ -57,8 +50,8 @@ export function serializeTree({ session, view: { comparison }, playback }: AppSt
     branches: branches.map((branch) => ({
       ...serializeName(branch),
       ...serializeRun(branch),
-      // Bookmarks are somebody's work too.
-      isKept: branch.isKept || branch.run.bookmarks !== undefined,
+      // Bookmarks are somebody's work, so this tree must outlast the others.
+      isKept: branch.run.bookmarks !== undefined,
     })),
     compared: comparison?.branch && {
       branch: { id: comparison.branch },
@@ -72,27 +65,21 @@ export function serializeTree({ session, view: { comparison }, playback }: AppSt
 export function parseTree(store: AppStore, tree: StoredTree): Tree | null {
   const open = readRun(store, tree);
   if (open === null || !Array.isArray(tree.branches)) return null;
-  const newIds = new Map<number, number>();
-  const unique = (id: number) => {
-    if (id < OLD_ID_MAX && !newIds.has(id)) newIds.set(id, newBranchId());
-    return newIds.get(id) ?? id;
-  };
   const branches = tree.branches.flatMap((value) => {
     const name = readName(value);
     const branch = name && readRun(store, value);
-    return branch ? { ...branch, ...name, id: unique(name.id) } : [];
+    return branch ? { ...branch, ...name } : [];
   });
-  const current = readName(tree.current);
   const { branch, run, leftAt } = isRecord(tree.compared) ? tree.compared : ({} as StoredTree);
   const before = readRun(store, { run, leftAt });
   return {
     open,
     branches,
-    current: current && { ...current, id: unique(current.id) },
+    current: readName(tree.current),
     savedAs: typeof tree.savedAs === 'number' ? tree.savedAs : null,
     comparison:
       before && isRecord(branch)
-        ? { branch: unique(Number(branch.id)), run: before.run, leftAt: before.leftAt, isNew: false }
+        ? { branch: Number(branch.id), run: before.run, leftAt: before.leftAt, isNew: false }
         : null,
   };
 }
@@ -113,17 +100,11 @@ export function readRun(store: AppStore, value: StoredTree): StoredRun | null {
 const readQueue = (value: unknown): readonly QueuedAction[] =>
   Array.isArray(value) && value.every((one) => isCount(one?.group, RUN_LIMITS.groups)) ? value : [];
 
-export function readName(value: unknown): BranchName | null {
+function readName(value: unknown): BranchName | null {
   if (!isRecord(value)) return null;
-  const { createdAt: id = value.id, name, title } = value;
+  const { createdAt: id, name, title } = value;
   if (!isCount(id, Number.MAX_SAFE_INTEGER) || typeof name !== 'string' || !NAME.test(name)) return null;
-  const isNamed = typeof title === 'string';
-  return {
-    id,
-    name,
-    title: isNamed ? title.slice(0, BRANCH_TITLE_MAX) : null,
-    isKept: isNamed || value.isKept === true,
-  };
+  return { id, name, title: typeof title === 'string' ? title.slice(0, BRANCH_TITLE_MAX) : null };
 }
 
 /** Playback can stop between two microseconds. A bad time only affects where a branch opens, so it's no reason to drop one. */

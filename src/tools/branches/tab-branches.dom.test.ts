@@ -15,11 +15,11 @@ const open = (hash: string): AppStore => createAppStore(createFakeEnvironment({ 
 
 const keptOf = ({ branches, current }: SessionBranches) => ({ branches, current });
 
-/** Gives the newest branch a title, as released versions did before named branches moved to localStorage. */
+/** Gives the newest branch a title, to recognize it by. */
 function nameNewest(store: AppStore, title: string): void {
   const newest = store.getState().session.branches.at(-1)!;
   store.deleteBranch(newest);
-  store.restoreBranches({ branches: [{ ...newest, title, isKept: true }], current: null, savedAs: null });
+  store.restoreBranches({ branches: [{ ...newest, title }], current: null, savedAs: null });
 }
 
 /** A store in which the user has acted at an earlier time, and has named the branch that keeps the previous run. */
@@ -297,32 +297,4 @@ test.each([
   const tree = serializeTree(store.getState());
   const branches = (tree.branches as object[]).map((branch) => ({ ...branch, seen }));
   expect(parseTree(store, { ...tree, branches })?.branches).toMatchObject([{ name: 'A', seen: read }]);
-});
-
-test('branches that were numbered from 1 in each run open with their comparison, and get IDs of their own', () => {
-  const [lagging, crashed] = ['AQBQaG3Bq4wAACAhvkT4GMAe', 'AQBQaG3Bq4wAACAhvJ76Bhq-'];
-  const branch = {
-    id: 1,
-    name: 'A',
-    title: null,
-    isKept: false,
-    run: lagging,
-    scenario: null,
-    leftAt: 700_000,
-    queue: [],
-  };
-  const current = { id: 2, name: 'B', title: null, isKept: false };
-  const compared = { branch, run: crashed, leftAt: 700_000 };
-  const earlier = [
-    { run: lagging, current, branches: [{ ...branch, run: 'AQBQiUnBq4wAAAgIbqT4GxoSGACLiw' }], queue: [] },
-  ];
-  const stored = { version: 1, run: crashed, current, branches: [branch], queue: [], compared, seen: 0, earlier };
-  sessionStorage.setItem('raftarium.branches', JSON.stringify(stored));
-  const state = reopened(`#run=${crashed}&t=900`).getState();
-  expect(state.session.branches.map(({ run }) => run.actions.length)).toEqual([3, 4]);
-  expect(comparedBranch(state)).toMatchObject({ name: 'A', id: state.session.branches[0].id });
-  const { id } = state.session.branches[0];
-  expect(id).toBeGreaterThan(2);
-  expect(JSON.parse(sessionStorage['raftarium.branches']).branches[0]).toMatchObject({ id: 1, createdAt: id });
-  expect(keptOf(reopened(`#run=${crashed}&t=900`).getState().session)).toEqual(keptOf(state.session));
 });

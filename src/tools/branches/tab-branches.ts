@@ -9,7 +9,7 @@ import { nameOf, newBranchId, temporaryBranchWith } from '../../store/branch-lis
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { areRelated, isSameRun, isStartOf } from '../../store/run-relations';
 import { followSavedBranches } from './follow-saved-branches';
-import { parseTree, readName, readRun, type StoredTree, serializeTree, type Tree } from './stored-tree';
+import { parseTree, readRun, type StoredTree, serializeTree, type Tree } from './stored-tree';
 
 /** The latest tree's fields are at the top level, and the other trees are in `earlier`, newest first. */
 const stored = storedJson(
@@ -21,15 +21,14 @@ const stored = storedJson(
   },
   1,
 );
-/** How many runs keep their branches if none of them has bookmarks or a title. */
+/** How many runs keep their branches if none of them has bookmarks. */
 const AUTOMATIC_TREES_MAX = 20;
 /** Encoding the branches is slow, so the browser gets to paint the action first. */
 const SAVE_DELAY_MS = 100;
 /** How far ahead a restored run is simulated, which blocks the page. */
 const RESTORED_FUTURE_MAX = 60 * SECOND;
 
-const hasKept = ({ current, branches }: StoredTree): boolean =>
-  [current, branches].flat().some((name) => readName(name)?.isKept);
+const hasKept = ({ branches }: StoredTree): boolean => [branches].flat().some((one) => isRecord(one) && one.isKept);
 
 /** Returns a test for whether a stored tree belongs with a session. */
 function belongsWith(store: AppStore, session: RunSession): (tree: StoredTree) => boolean {
@@ -89,12 +88,12 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
   };
   const saveState = (state: AppState) => {
     const { session, view, playback } = state;
-    const { branches, current, savedAs, waiting } = session;
+    const { branches, savedAs, waiting } = session;
     // No URL leads back to a recording, so its branches couldn't be restored.
     if (isImportedRecording(session.trace)) return;
     const isRewound = session.undoable && session.run.actions.some(({ at }) => at > playback.time);
     const own =
-      isRewound || branches.length + waiting.length > 0 || current?.isKept || savedAs || view.comparison?.branch;
+      isRewound || branches.length + waiting.length > 0 || savedAs || view.comparison?.branch;
     const isReplaced = belongsWith(store, session);
     stored.update((trees) => {
       const others = trees.filter((one) => !isReplaced(one));
