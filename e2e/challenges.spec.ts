@@ -1,19 +1,10 @@
-/** Tests challenges from a user's point of view: by keyboard, as a task, and on a phone in Chinese. */
+/** Tests challenges from a user's point of view: by keyboard, and on a phone in Chinese. */
 import type { Locator, Page } from '@playwright/test';
 import { CHALLENGES } from '../src/content/challenges';
 import { ANY, ANY_TEXT, en, facts, inOrder, matching, startingWith, zh } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import { answersIn, guess, posed } from './exercises.ts';
-import {
-  chooseFromMenu,
-  expect,
-  goTo,
-  playAtRealSpeed,
-  presetSettings,
-  serversInState,
-  test,
-  waitForPaint,
-} from './helpers.ts';
+import { chooseFromMenu, expect, goTo, presetSettings, serversInState, test, waitForPaint } from './helpers.ts';
 
 /** Presses Tab until the element has the focus. */
 async function tabTo(page: Page, wanted: Locator): Promise<void> {
@@ -101,30 +92,13 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   ).toBeVisible();
 });
 
-test('a task is completed in the sandbox, and the user’s run is saved', async ({ page }) => {
-  await presetSettings(page, { theme: 'projector' });
-  await page.goto('./#course=weeks');
-  await page.locator('.teach__fold > summary').click();
-  await page.getByRole('link', { name: startingWith(en.challenges.tasks['two-leaders'].title) }).click();
-  const task = page.getByRole('region', { name: en.challenges.task.label });
-  await expect(
-    task.getByText(en.challenges.task.step(en.challenges.tasks['two-leaders'].steps[1], false)),
-  ).toBeAttached();
-  await page.getByRole('button', { name: en.app.transport.play, exact: true }).click();
-  await expect(serversInState(page, 'leader')).toHaveCount(1);
-  await serversInState(page, 'leader').click();
-  await page.keyboard.press('i');
-  await expect(
-    task.getByText(en.challenges.task.step(en.challenges.tasks['two-leaders'].steps[0], true)),
-  ).toBeAttached();
-  await chooseFromMenu(page, en.app.tools.label, en.app.tools.names.timeline);
-  await playAtRealSpeed(page);
-  await expect(task.getByText(startingWith(en.challenges.task.reached(ANY_TEXT)))).toBeVisible({ timeout: 60_000 });
-  await expect(serversInState(page, 'leader')).toHaveCount(2);
-  expect(await accessibilityViolations(page, { within: '.task-bar' })).toEqual([]);
-  await page.getByRole('link', { name: en.pages.backToChallenges }).click();
+test('a sandbox task that was completed in an earlier release is still listed with its run', async ({ page }) => {
+  const progress = { version: 1, answers: {}, tasks: { 'two-leaders': '#run=AQBAAP-4&t=600' } };
+  await page.addInitScript((saved) => localStorage.setItem('raftarium.challenges', saved), JSON.stringify(progress));
+  await page.goto('./#challenges');
+  await expect(page.getByText(en.challenges.tasks['two-leaders'].title)).toBeVisible();
   await page.getByRole('link', { name: `${en.challenges.task.done} ${en.challenges.task.yourRun}` }).click();
-  await expect(serversInState(page, 'leader')).toHaveCount(2);
+  await expect(serversInState(page, 'leader')).toHaveCount(1);
 });
 
 /** Runs in the page. Returns the server labels and answer choices that are cut off. */

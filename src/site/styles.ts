@@ -21,7 +21,6 @@ import '../picture/timeline/Timeline.css';
 import '../views/layout/panes.css';
 import '../views/quick-actions.css';
 import './sandbox/narrow.css';
-import './sandbox/task-bar.css';
 import './sandbox/sandbox.css';
 import '../steps/step-question.css';
 import './shell/glossary/terms.css';

@@ -102,14 +102,13 @@ describe('an address', () => {
     }
   });
 
-  it('of a run opened from a challenge or for a task has a way back', () => {
-    for (const back of [{ challenge: 'near-tie', variant: 3 }, { task: 'two-leaders' }, { room: 'kdpwmr' }]) {
+  it('of a run opened from a challenge or a class has a way back', () => {
+    for (const back of [{ challenge: 'near-tie', variant: 3 }, { room: 'kdpwmr' }]) {
       const address = withSandboxOrigin('#run=AUQ&t=4', back);
       expect(parseRoute(address)).toEqual({ page: 'play', back });
       expect(withoutSandboxOrigin(address)).toBe('#run=AUQ&t=4');
     }
     expect(sandboxOriginAddress({ challenge: 'near-tie', variant: 3 })).toBe('#challenge=near-tie&v=3');
-    expect(sandboxOriginAddress({ task: 'two-leaders' })).toBe('#challenges');
     expect(sandboxOriginAddress({ chapter: 'split-votes', stepId: 'tie' })).toBe('#story=split-votes&cue=tie');
   });
 

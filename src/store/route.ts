@@ -49,7 +49,6 @@ export type SandboxOrigin =
   | ChapterLink
   | ChallengeLink
   | { readonly home: true }
-  | { readonly task: string }
   | { readonly level: string }
   | { readonly question: string }
   | { readonly room: string };
@@ -288,7 +287,7 @@ export function sandboxOriginAddress(back: SandboxOrigin): string {
   if ('question' in back) return `#question=${back.question}`;
   if ('level' in back) return levelAddress(back.level);
   if ('room' in back) return `#class=${back.room}`;
-  return 'challenge' in back ? challengeAddress(back) : '#challenges';
+  return challengeAddress(back);
 }
 
 /** Adds the `back` parameter, which says where the sandbox was opened from. */
@@ -298,7 +297,6 @@ export function withSandboxOrigin(address: string, back: SandboxOrigin | null): 
 
 function nameOf(back: SandboxOrigin): string {
   if ('home' in back) return 'home';
-  if ('task' in back) return `task:${back.task}`;
   if ('level' in back) return `server:${back.level}`;
   if ('question' in back) return `question:${back.question}`;
   if ('room' in back) return `class:${back.room}`;
@@ -315,14 +313,13 @@ export function withoutSandboxOrigin(hash: string): string {
   });
 }
 
-const PLACE = /^(task:|server:|challenge:|question:|class:)?([a-z0-9-]+)(?:\.([a-z0-9-]+))?(?:~([2-9]))?$/;
+const PLACE = /^(server:|challenge:|question:|class:)?([a-z0-9-]+)(?:\.([a-z0-9-]+))?(?:~([2-9]))?$/;
 
 function backOf(text: string | null): SandboxOrigin | null {
   if (text === 'home') return { home: true };
   const match = PLACE.exec(text ?? '');
   if (match === null) return null;
   const [, kind, id, rest, group] = match;
-  if (kind === 'task:') return { task: id };
   if (kind === 'server:') return { level: id };
   if (kind === 'question:') return { question: id };
   if (kind === 'class:') return { room: id };

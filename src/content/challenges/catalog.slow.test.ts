@@ -13,11 +13,9 @@ import {
   type ChallengeInstance,
   challengeInstanceOf,
   findChallenge,
-  loadSandboxTasks,
 } from '.';
 
 const VARIANTS = [1, 2, 3, 4, 5, 6];
-const { SANDBOX_GOAL_TASKS: TASKS } = await loadSandboxTasks();
 const challenges = await Promise.all(CHALLENGES.map((entry) => entry.load()));
 const words = new Map<Language, Readonly<Record<string, ChallengeTexts>>>();
 for (const language of LANGUAGES) {
@@ -111,24 +109,19 @@ test('every kind of question occurs, including all of the user study', () => {
   ]);
 });
 
-test('challenges and tasks have titles in all languages, and every text belongs to a challenge', () => {
+test('challenges have titles in all languages, and every text belongs to a challenge', () => {
   for (const language of LANGUAGES) {
     const text = challengeListTextsByLanguage.get(language);
     expect(Object.keys(text?.titles ?? {}), 'titles in contents.ts, in the order of the catalogs').toEqual(
       CHALLENGES.map(({ id }) => id),
     );
     expect(Object.keys(words.get(language) ?? {}).sort()).toEqual(CHALLENGES.map(({ id }) => id).sort());
-    expect(Object.keys(text?.tasks ?? {}).sort()).toEqual(TASKS.map(({ id }) => id).sort());
-    for (const { id, steps } of TASKS) {
-      expect(text?.tasks[id as keyof typeof text.tasks].steps, id).toHaveLength(steps);
-    }
   }
 });
 
-test('every chapter but the first ends with challenges that exist', () => {
-  const [first, ...named] = CHAPTERS.map(({ challenges }) => challenges);
-  expect(first).toBeUndefined();
-  expect(named.flat().filter((id) => findChallenge(id ?? '') === null)).toEqual([]);
+test('every chapter ends with challenges that exist', () => {
+  const named = CHAPTERS.flatMap(({ challenges }) => challenges);
+  expect(named.filter((id) => findChallenge(id ?? '') === null)).toEqual([]);
 });
 
 test('the loop notices a text that is missing, and a placeholder without a fact', () => {

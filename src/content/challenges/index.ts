@@ -27,7 +27,3 @@ export {
   progressWithAnswer,
   progressWithCompletedTask,
 } from './challenge-progress';
-
-/** Loads the tasks and the code that checks them. Rejects if that fails. */
-export const loadSandboxTasks = () => import('./sandbox-tasks');
-export type { SandboxGoalProgress, SandboxGoalTask, SandboxGoalTracker } from './sandbox-tasks';

@@ -183,66 +183,16 @@ export const challengeListTexts = {
     sheet: 'Print a worksheet',
   },
 
+  /** The sandbox no longer offers these tasks, but readers who completed one still see it, with a link to their run. */
   tasks: {
-    'two-leaders': {
-      title: 'Two leaders at once',
-      goal: 'Get two servers to act as the leader at the same time.',
-      steps: ['the leader is cut off from other servers', 'two servers think they’re the leader'],
-    },
-    'split-vote': {
-      title: 'A split vote',
-      goal: 'Get two candidates to run in the same term without either one winning.',
-      steps: ['one term has two candidates', 'the term ends without a leader'],
-    },
-    deposed: {
-      title: 'Deposed without a crash',
-      goal: 'Make a leader step down because of a higher term, without crashing any server.',
-      steps: ['a server starts an election against the leader', 'the leader steps down'],
-    },
-    unavailable: {
-      title: 'Up but unavailable',
-      goal: 'Keep a client waiting for a full second while a majority of the servers are up.',
-      steps: ['a client waits for a third of a second', 'a client has waited for a second'],
-    },
-    snapshot: {
-      title: 'Too far behind',
-      goal: 'Make a follower fall so far behind that it needs a snapshot to catch up.',
-      steps: [
-        'the leader has taken a snapshot',
-        'a follower is missing entries that the snapshot replaced',
-        'the leader sends it the snapshot',
-      ],
-    },
-    'three-terms': {
-      title: 'Three terms without a leader',
-      goal: 'Make three terms in a row go by without a leader.',
-      steps: ['one term without a leader', 'two in a row', 'three in a row'],
-    },
-    'stale-read': {
-      title: 'A stale read',
-      goal: 'Have a client read a value that was already out of date when it asked.',
-      steps: ['a write succeeds', 'another write to the same key succeeds', 'a read returns the old value'],
-    },
-    overwritten: {
-      title: 'On a majority, then overwritten',
-      goal: 'Get an entry onto a majority of the servers, then get it overwritten anyway.',
-      steps: ['an entry is on a majority', 'one of those servers overwrites it'],
-    },
+    'two-leaders': { title: 'Two leaders at once' },
+    'split-vote': { title: 'A split vote' },
+    deposed: { title: 'Deposed without a crash' },
+    unavailable: { title: 'Up but unavailable' },
+    snapshot: { title: 'Too far behind' },
+    'three-terms': { title: 'Three terms without a leader' },
+    'stale-read': { title: 'A stale read' },
+    overwritten: { title: 'On a majority, then overwritten' },
   },
-  task: {
-    label: 'Task',
-    begin: 'Start',
-    done: 'Done.',
-    yourRun: 'Your run',
-    again: 'Try again',
-    spoilt: {
-      crash: 'A server crashed, so this run doesn’t count. Use Undo to go back.',
-      rules: 'This task requires all of Raft’s rules, but one is off. Use Undo to turn it back on.',
-    },
-    copy: 'Copy a link to your run',
-    copied: 'Copied',
-    back: 'All challenges',
-    reached: (time: string) => `Completed at ${time}.`,
-    step: (text: string, reached: boolean) => `${text}: ${reached ? 'reached' : 'not yet'}`,
-  },
+  task: { done: 'Done.', yourRun: 'Your run' },
 };

@@ -180,61 +180,14 @@ export const challengeListTexts: typeof en = {
   },
 
   tasks: {
-    'two-leaders': {
-      title: '同时有两个领导者',
-      goal: '让两个节点同时当领导者。',
-      steps: ['领导者与一部分节点断开', '两个节点都是领导者'],
-    },
-    'split-vote': {
-      title: '选票瓜分',
-      goal: '让两个节点在同一任期参选，而谁也没有当选。',
-      steps: ['两个节点在同一任期参选', '这个任期没有选出领导者'],
-    },
-    deposed: {
-      title: '没有宕机也会退位',
-      goal: '不让任何节点宕机，而让领导者因为更高的任期退位。',
-      steps: ['领导者在任时有节点参选', '领导者退位'],
-    },
-    unavailable: {
-      title: '都在运行，却不可用',
-      goal: '多数派都在运行，却让客户端等满一秒。',
-      steps: ['客户端等了三分之一秒', '客户端等了一秒'],
-    },
-    snapshot: {
-      title: '只能靠快照',
-      goal: '让一个跟随者落后到领导者只能发送快照。',
-      steps: ['领导者生成了快照', '有节点缺少快照中的条目', '快照发给了它'],
-    },
-    'three-terms': {
-      title: '连续三个任期没有领导者',
-      goal: '让连续三个任期都没有选出领导者。',
-      steps: ['一个任期没有领导者', '连续两个', '连续三个'],
-    },
-    'stale-read': {
-      title: '读到过期的值',
-      goal: '让客户端读到旧值：它发出请求之前，新值就已写入。',
-      steps: ['一次写入成功', '对同一个键的另一次写入成功', '一次读返回了旧值'],
-    },
-    overwritten: {
-      title: '到了多数派，仍被覆盖',
-      goal: '让一个条目到达多数派，却仍然被覆盖。',
-      steps: ['一个条目到了多数派', '它在其中一个节点上被覆盖'],
-    },
+    'two-leaders': { title: '同时有两个领导者' },
+    'split-vote': { title: '选票瓜分' },
+    deposed: { title: '没有宕机也会退位' },
+    unavailable: { title: '都在运行，却不可用' },
+    snapshot: { title: '只能靠快照' },
+    'three-terms': { title: '连续三个任期没有领导者' },
+    'stale-read': { title: '读到过期的值' },
+    overwritten: { title: '到了多数派，仍被覆盖' },
   },
-  task: {
-    label: '任务',
-    begin: '开始',
-    done: '完成。',
-    yourRun: '你的集群',
-    again: '再来一次',
-    spoilt: {
-      crash: '已有节点宕机，这次不算数。请用“撤销”退回。',
-      rules: '有规则被关闭，而这个任务要用原本的 Raft。请用“撤销”退回。',
-    },
-    copy: '复制链接，分享你的做法',
-    copied: '已复制',
-    back: '全部挑战',
-    reached: (time) => `在 ${time} 完成。`,
-    step: (text, reached) => `${text}：${reached ? '已完成' : '未完成'}`,
-  },
+  task: { done: '完成。', yourRun: '你的集群' },
 };
