@@ -177,7 +177,7 @@ const BROKEN: readonly (readonly [name: string, text: string | number, sentence:
     good.replace('"seed":3', '"seed":-3'),
     notOpened('far.json', 'invalid', 'seed must be between 0 and 4294967295'),
   ],
-  ['next.json', good.replace('"version":1', '"version":99'), notOpened('next.json', 'newer')],
+  ['next.json', good.replace(/"version":\d+/, '"version":99'), notOpened('next.json', 'newer')],
   [
     'a.trace.jsonl',
     '{"v":"raft-trace/1","kind":"header","nodes":["a","b"]}\n{"t":1,"kind":"recv","node":"c"}',

@@ -38,7 +38,7 @@ test('ask answers in words, in both languages, and in JSON', async () => {
 
 test('the commands that take a run take a scenario', async () => {
   const text = `${TABLE}elect S3`;
-  expect(JSON.parse((await runOn(text, 'show'))[1])).toMatchObject({ version: 4, text });
+  expect(JSON.parse((await runOn(text, 'show'))[1])).toMatchObject({ text });
   expect(await runOn(text, 'trace', '--run')).toEqual([0, expect.stringContaining('"role":"leader"')]);
 });
 

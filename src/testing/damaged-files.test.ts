@@ -18,7 +18,11 @@ const DAMAGE: readonly (readonly [string, RegExp, (json: string) => string])[] =
   ['a comment inside', /comment/, (json) => json.replace(',\n', ', // From class\n')],
   ['a comment below', /comment/, (json) => `${json}\n// From class`],
   ['color codes', /color ?codes/i, colored],
-  ['a quoted version', /remove the quotes around \\?"1/, (json) => json.replace('"version": 1', '"version": "1"')],
+  [
+    'a quoted version',
+    /remove the quotes around \\?"\d/,
+    (json) => json.replace(/"version": (\d+)/, '"version": "$1"'),
+  ],
 ];
 
 test.each(DAMAGE)('the error for a file with %s names the cause', (_, cause, damage) => {

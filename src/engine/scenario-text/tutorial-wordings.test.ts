@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { withoutNoteLines } from '../share/note-lines';
-import { runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';
 import { simulateRaftRun } from '../sim';
 import { compileLesson, lessonOfRun, printTable } from '.';
@@ -130,7 +129,6 @@ test('a released link keeps the table’s term on disk, and a new link to the sa
     'BgBFK88sycgvLVEoSC0qziwuSc0r0S1JLcrlCja0UshJTUxJLeIKNrLiCja24rJTcEpMzuZKLkoszlAINuIqSi0uSSwqATIBAQBH_gu8R4yMhoCAn8wYB6DAOgwBgGOgxGvoIL6ASDbG';
   const { run } = sceneOf('without persistent-term\nS1: leader\nS2:\nS3:\n> Back\ncrash S2\nrestart S2');
   expect([released, encodeRun(run)].map(termAfterRestart)).toEqual([1, 0]);
-  expect(JSON.parse(runToJson(run)).version).toBe(7);
   const puzzleFromCompiler4 =
     'BgBPDcYxDoAgDAXQvafoBRzEjcHVA3CCRhsgQTDtN8bb6_aeijJu8KXm1aEdE9ROSnPkpnKoUQqR0hJp5W1QHtJY-otSe6bdxAunQKYOMfz8AAEAR_4LvEeMjIaAgJ_ywYB_wwYB_hgwCwDHQYjX0EF9AJCzfg';
   expect(termAfterRestart(puzzleFromCompiler4)).toBe(0);

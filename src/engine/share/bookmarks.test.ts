@@ -57,8 +57,6 @@ describe('a run with bookmarks', () => {
   test('has a newer version, so that readers without bookmarks reject it clearly', () => {
     expect(fromBase64Url(encodeRun(lecture))?.[0]).toBeGreaterThan(1);
     expect(fromBase64Url(encodeRun(createRaftRun(7)))?.[0]).toBe(1);
-    expect(JSON.parse(runToJson(lecture)).version).toBe(2);
-    expect(JSON.parse(runToJson(createRaftRun(7))).version).toBe(1);
   });
 
   test('opens from published links', () => {

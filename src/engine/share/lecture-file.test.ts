@@ -131,7 +131,7 @@ describe('a bad file', () => {
   });
 });
 
-test('only a lecture with parts is of version 4', () => {
+test('a lecture with parts survives in a link', () => {
   const lecture: Lecture = { name: 'x', steps: [{ type: 'part', chapter: 'tour', cue: 'raft', minutes: 6 }] };
   expect(JSON.parse(lectureToJson(lecture)).version).toBe(4);
   expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });

@@ -122,15 +122,8 @@ type LectureReading =
 
 const fault = (code: LectureFileError['code'], detail = ''): LectureReading => ({ ok: false, fault: { code, detail } });
 
-/** The lowest version that can hold these steps, so that older pages can still open the file. */
-function versionFor(steps: readonly LectureStep[]): number {
-  if (steps.some(({ type }) => type === 'part')) return 4;
-  if (steps.some(({ type }) => type === 'scenario' || type === 'text')) return 3;
-  return steps.some((step) => 'name' in step) ? 2 : 1;
-}
-
 export function lectureToJson({ name, steps }: Lecture): string {
-  return `${JSON.stringify({ format: LECTURE_FORMAT, version: versionFor(steps), name, steps }, null, 2)}\n`;
+  return `${JSON.stringify({ format: LECTURE_FORMAT, version: VERSION, name, steps }, null, 2)}\n`;
 }
 
 /** Reads a file. Never throws. */
@@ -152,7 +145,7 @@ export function lectureFromJson(json: string): LectureReading {
 
 /** Encodes a lecture for a link, as the version, the compressed JSON, and a checksum. */
 export function encodeLecture({ name, steps }: Lecture): string {
-  const bytes = [versionFor(steps), ...compressText(JSON.stringify([name, steps]))];
+  const bytes = [VERSION, ...compressText(JSON.stringify([name, steps]))];
   const sum = crc16(bytes);
   return toBase64Url([...bytes, sum >> 8, sum & 0xff]);
 }

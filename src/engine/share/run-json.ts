@@ -10,40 +10,13 @@ import { jsonErrorOf } from './text-damage';
 import { validateRunWithBookmarks } from './validate-bookmarks';
 import { isObject, oneOfValidator } from './validator-combinators';
 
-/** The versions of the file format for Raft runs. Version 3 is used by the other protocols. */
-const VERSIONS = {
-  plain: 1,
-  bookmarks: 2,
-  scenario: 4,
-  sentOnce: 5,
-  wipeOrAskVote: 6,
-  inMemory: 7,
-  steadyLoad: 8,
-  backgroundWrites: 9,
-};
-
 /**
- * Writes the oldest version that can hold the run, so that older releases either read all of it or report that it's too
- * new.
+ * The versions of the file format for Raft runs, each of which only adds to the one before. Version 3 is used by the
+ * other protocols.
  */
-export const runToJson = (run: Run): string => JSON.stringify({ ...run, version: versionOf(run) });
+const VERSIONS = [1, 2, 4, 5, 6, 7, 8, 9];
 
-function versionOf({ text, bookmarks, config, actions }: Run): number {
-  const ungrouped = actions.map(({ action }) => (action.type === 'inGroup' ? action.action : action));
-  if ([config, ...ungrouped].some((one) => 'options' in one && 'backgroundWrites' in one.options))
-    return VERSIONS.backgroundWrites;
-  if (ungrouped.some((action) => 'steady' in action)) return VERSIONS.steadyLoad;
-  if (config.initial?.some(({ inMemory }) => inMemory !== undefined)) return VERSIONS.inMemory;
-  if (config.servers === 2) return VERSIONS.wipeOrAskVote;
-  if (ungrouped.some(({ type }) => type === 'wipe' || type === 'askVote')) return VERSIONS.wipeOrAskVote;
-  if (ungrouped.some((action) => 'once' in action)) return VERSIONS.sentOnce;
-  const starts = (config.initial ?? []).flatMap((one) => [one.commands, one.committed, one.leader, one.crashed]);
-  const isScenario =
-    [text, config.names, config.firstIndex, config.timerStops, ...starts].some((part) => part !== undefined) ||
-    actions.some(({ action }) => action.type === 'clientRequest' && action.operation.type === 'text');
-  if (isScenario) return VERSIONS.scenario;
-  return bookmarks === undefined ? VERSIONS.plain : VERSIONS.bookmarks;
-}
+export const runToJson = (run: Run): string => JSON.stringify({ ...run, version: VERSIONS.at(-1) });
 
 /**
  * Parses a run, or says what is wrong. Never throws. Missing parts of `config` come from `LINK_V1_BASE_CONFIG`, with
@@ -58,9 +31,9 @@ export function runFromJson(text: string): Result<Run> {
     return errorResult(runLinkErrorMessage(code, code === 'notJson' ? jsonErrorPosition(text) : undefined));
   }
   if (!isObject(value) || value.version === undefined) return validateRunWithBookmarks(complete(value));
-  const problem = oneOfValidator(Object.values(VERSIONS))(value.version, 'version');
+  const problem = oneOfValidator(VERSIONS)(value.version, 'version');
   if (problem === null) return validateRunWithBookmarks(complete({ ...value, version: 1 }));
-  const isNewer = typeof value.version === 'number' && value.version > VERSIONS.bookmarks;
+  const isNewer = typeof value.version === 'number' && value.version > 2;
   return errorResult(isNewer ? runLinkErrorMessage('newer') : problem);
 }
 
