@@ -21,7 +21,7 @@ import {
   parseLectureOverlays,
   type SlidePoint,
 } from './overlay-state';
-import { type LecturePlan, type SlideStep, slideIndexAt, upgradeStepAddress } from './plan/lecture-plan';
+import { type LecturePlan, type SlideStep, slideIndexAt } from './plan/lecture-plan';
 import type { PollPhase } from './poll';
 import type { StoreSync, WindowSync } from './sync';
 import type { PollTally } from './sync/class-messages';
@@ -500,7 +500,7 @@ export class LectureSession {
   /** Updates the current step when animation frames aren't firing, such as in a hidden window. */
   readonly look = () => {
     this.store.stopIfArrived();
-    this.player.look();
+    this.player.syncWithPlayhead();
   };
 
   /** Moves the laser pointer, or hides it if `laser` is null. */
@@ -577,8 +577,11 @@ interface FirstPlace {
 }
 
 /** Where the lecture starts: at the URL's step, at the URL's time if it has no step, or else at the first step. */
-function firstPlace({ steps }: LecturePlan, { now, ...address }: LectureAddress, { decodeRun }: LinkCodec): FirstPlace {
-  const { stepId, time } = upgradeStepAddress(steps, address);
+function firstPlace(
+  { steps }: LecturePlan,
+  { now, stepId, time }: LectureAddress,
+  { decodeRun }: LinkCodec,
+): FirstPlace {
   const named = steps.findIndex(({ id }) => id === stepId);
   const found = named < 0 && stepId === END ? steps.length - 1 : named;
   const isFromRun = stepId === null && time !== null;

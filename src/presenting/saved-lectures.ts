@@ -1,6 +1,5 @@
 /** The lectures saved on this device, in localStorage if available. Never throws. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { isReadyLecture, readyLectureOf } from '../content/tours/catalog';
 import {
   encodeLecture,
   LECTURE_LIMITS,
@@ -13,6 +12,7 @@ import { isRecord } from '../engine/utils';
 import { browserStorage, onStorageChange, type StorageArea, storedJson } from '../store/browser-storage';
 import { reportSave } from '../store/failed-saves';
 import { LECTURES_KEY as KEY } from '../store/stored-keys';
+import { guessOrigin } from '../upgrade/lectures';
 import { isSame } from './lecture-edits';
 import { randomWindowId } from './sync/window-id';
 
@@ -148,17 +148,6 @@ function readKept(item: unknown): SavedLecture | null {
   const changed = typeof item.changed === 'number' ? item.changed : undefined;
   const origin = typeof item.origin === 'string' || item.origin === null ? item.origin : guessOrigin(found.value);
   return { id: item.id, lecture: found.value, changed, origin };
-}
-
-/** Older records have no origin. One counts as a copy if most of its steps come from the same ready-made lecture. */
-function guessOrigin({ steps }: Lecture): string | null {
-  const stories = steps.flatMap((step) => ('chapter' in step && isReadyLecture(step.chapter) ? step.chapter : []));
-  const isMost = (matches: (story: string) => boolean) => 2 * stories.filter(matches).length > steps.length;
-  return (
-    stories.find((story) => isMost((other) => other === story)) ??
-    stories.find((story) => isMost((other) => readyLectureOf(other) === readyLectureOf(story))) ??
-    null
-  );
 }
 
 /** The ID of a saved lecture that's equal to this one. */

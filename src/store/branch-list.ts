@@ -28,7 +28,7 @@ function letters(n: number): string {
 }
 
 /** The position of a temporary branch's letters in their sequence. */
-const branchNumber = ({ name }: BranchName): number =>
+export const branchNumber = ({ name }: BranchName): number =>
   [...name].reduce((n, letter) => 26 * n + letter.charCodeAt(0) - 64, 0);
 
 export function nextBranchName(core: StoreInternals): BranchName {

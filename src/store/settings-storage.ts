@@ -1,6 +1,7 @@
 /** Loads and saves the settings in localStorage. Never throws. */
 import { isRecord } from '../engine/utils';
 import { LANGUAGES } from '../i18n';
+import { upgradeSettings } from '../upgrade/storage';
 import { DEFAULT_SETTINGS, DRAWERS, UI_SCALES, type UserSettings } from './app-state';
 import { type StorageArea, storedJson } from './browser-storage';
 
@@ -25,12 +26,11 @@ export const loadSettings = stored.load;
 export const saveSettings = (changed: Partial<UserSettings>, storage: StorageArea): boolean =>
   stored.update((settings) => ({ ...settings, ...changed }), storage);
 
-function readSettings(fields: unknown): UserSettings {
-  if (!isRecord(fields)) return DEFAULT_SETTINGS;
+function readSettings(saved: unknown): UserSettings {
+  if (!isRecord(saved)) return DEFAULT_SETTINGS;
+  const fields = upgradeSettings(saved, DRAWERS);
   const choose = <Name extends Choice>(name: Name): UserSettings[Name] =>
     CHOICES[name].find((choice) => choice === fields[name]) ?? DEFAULT_SETTINGS[name];
-  // Saved settings may have a single `allTools` flag instead of `drawers`.
-  const { drawers, allTools } = fields;
   return {
     theme: choose('theme'),
     lightSlides: choose('lightSlides'),
@@ -39,6 +39,6 @@ function readSettings(fields: unknown): UserSettings {
     shortcuts: choose('shortcuts'),
     sound: choose('sound'),
     scale: choose('scale'),
-    drawers: DRAWERS.filter((drawer) => (Array.isArray(drawers) ? drawers.includes(drawer) : allTools === true)),
+    drawers: DRAWERS.filter((drawer) => Array.isArray(fields.drawers) && fields.drawers.includes(drawer)),
   };
 }

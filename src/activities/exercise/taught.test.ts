@@ -2,7 +2,6 @@
 import { describe, expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { variantToPractice } from '../../content/challenges/self-test';
 import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { allLevelDecisions } from '../../content/levels/judge-decisions';
 import type { LevelId } from '../../content/levels/level-ids';
@@ -18,6 +17,7 @@ import { createChallengeTextFormatter } from '../challenge/challenge-text-format
 import { loadChallenge } from '../challenge/load-challenge';
 import { decisionAnswerText, decisionPromptContent, undrawnFactsOf } from '../level/decision-texts';
 import { clusterStep, decisionStep } from '../level/level-steps';
+import { variantToPractice } from '../progress/self-test';
 
 const texts = loadAllTextsSync('en');
 

@@ -7,13 +7,13 @@ import {
   progressWithAnswer,
 } from '../../content/challenges';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { currentSelfTest, finishedSelfTests, selfTest } from '../../content/challenges/self-test';
 import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { parseWorksheet, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { CORE_CHALLENGE_IDS, CORE_TOPICS, coreTopicOf } from '../../content/core-topics';
 import { COURSE } from '../../content/course';
 import { loadStory } from '../chapter/load-story';
 import { nextStepOf } from './next-step';
+import { currentSelfTest, finishedSelfTests, selfTest } from './self-test';
 
 const answer = (answers: SavedAnswers, items: readonly WorksheetItem[], wrong: readonly string[] = []) =>
   items.reduce(

@@ -1,18 +1,12 @@
 /** The reader's path: the parts of the course, the test, and a review of the missed questions. */
 
-import {
-  answerTo,
-  currentSelfTest,
-  finishedSelfTests,
-  nextToReview,
-  selfTest,
-} from '../../content/challenges/self-test';
 import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { quizReviewAddress } from '../../content/challenges/worksheet-items';
 import { COURSE, type CoursePart, partWithStep } from '../../content/course';
 import { isTour, TOURS } from '../../content/tours/catalog';
 import { chapterAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import type { Progress } from './progress';
+import { answerTo, currentSelfTest, finishedSelfTests, nextToReview, selfTest } from './self-test';
 
 export type NextStep = { readonly address: string } & (
   | { readonly type: 'begin' | 'firstTest' | 'review' | 'finished' }

@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest';
 import { progressWithQuizResult, type SavedAnswers } from '../../content/challenges/challenge-progress';
-import { nextToReview, retryOf, selfTest } from '../../content/challenges/self-test';
 import { parseWorksheet, serializeWorksheet } from '../../content/challenges/worksheet-items';
 import { puzzleTexts as en } from '../../i18n/en/board/puzzles';
 import { puzzleTexts as zh } from '../../i18n/zh/board/puzzles';
@@ -12,6 +11,7 @@ import { gradePuzzle } from './grade-puzzle';
 import { getProgress } from './progress';
 import { answersInQuiz, quizInProgress, startScore } from './quiz-score';
 import { finishPlaythrough, openPlaythrough } from './saved-playthroughs';
+import { nextToReview, retryOf, selfTest } from './self-test';
 
 giveEachTestADevice();
 

@@ -1,23 +1,15 @@
 /** What the reader has read, tried and explained, with the dates. */
 import { partWithStep } from '../../content/course';
 import { exerciseKeysOf, type PracticeRule, ruleOfExercise } from '../../content/practice-rules';
-import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { isRecord, validEntries } from '../../engine/utils';
 import { isCount, isIndexList } from '../../steps/playthrough';
 import { storedJson } from '../../store/browser-storage';
 import { PRACTICE_KEY } from '../../store/stored-keys';
+import { practiceFromEarlierKeys } from '../../upgrade/storage';
 import { progressRecord } from './progress-store';
-import {
-  getSavedReadingProgress,
-  isLastChapterStep,
-  moveReadingPlace,
-  type ReadingPosition,
-  type ReadingProgress,
-} from './reading-progress';
+import { getSavedReadingProgress, moveReadingPlace, type ReadingPosition } from './reading-progress';
 import { type AttemptResult, type Attempts, RESULTS, withAttempt } from './schedule';
 
-/** A legacy key that holds a list of `TOUR/STEP`. It's read for the migration and never written. */
-const missedTurns = storedJson('raftarium.missed-turns', (saved) => (Array.isArray(saved) ? saved : []));
 export const PRACTICE_VERSION = 1;
 
 /** The reader's answer to a part's written question. */
@@ -39,9 +31,11 @@ export interface PracticeRecord {
   readonly practisedAt?: number;
 }
 
+const loadJson = (key: string) => storedJson(key, (saved) => saved).load();
+
 export const { get: getPractice, change: changePractice } = progressRecord(
   PRACTICE_KEY,
-  (saved) => (isRecord(saved) ? practiceOf(saved) : migrated(getSavedReadingProgress())),
+  (saved) => practiceOf(isRecord(saved) ? saved : practiceFromEarlierKeys(getSavedReadingProgress().places, loadJson)),
   PRACTICE_VERSION,
 );
 
@@ -91,7 +85,7 @@ export function saveTourStep(tour: string, place: ReadingPosition, isLookup = fa
   const [part, now] = [partWithStep(tour, place.cue), Date.now()];
   if (part === undefined || part.key in getPractice().read) return;
   const isRead = part.steps.findLast((id) => !part.asides.includes(id)) === place.cue;
-  // Save this record first, even if it's unchanged, or `migrated` would count every part before the place as read.
+  // Save this record first, even if it's unchanged, or the upgrade would count every part before the place as read.
   changePractice((record) => (isRead ? { ...record, read: { [part.key]: now, ...record.read } } : record));
   if (!isLookup) moveReadingPlace(tour, place);
 }
@@ -99,20 +93,6 @@ export function saveTourStep(tour: string, place: ReadingPosition, isLookup = fa
 export function saveExplanation(part: string, explanation: Omit<Explanation, 'at'>): boolean {
   const dated = { ...explanation, at: Date.now() };
   return changePractice((record) => ({ ...record, explanations: { ...record.explanations, [part]: dated } }));
-}
-
-/** Builds a record from progress saved before practice existed. That progress has no dates, so all of it is due. */
-function migrated({ places }: ReadingProgress): PracticeRecord {
-  const read = TOUR_OUTLINE.filter(({ tour, steps }) => {
-    const all = TOUR_OUTLINE.flatMap((part) => (part.tour === tour ? part.steps : []));
-    return isLastChapterStep(tour, places[tour]) || all.indexOf(places[tour]?.cue) >= all.indexOf(steps.at(-1) ?? '');
-  });
-  const missed = missedTurns.load().filter((turn) => typeof turn === 'string');
-  return {
-    read: Object.fromEntries(read.map(({ key }) => [key, 0])),
-    attempts: Object.fromEntries(missed.map((turn) => [`turn/${turn}`, withAttempt(undefined, 'wrong', 0)])),
-    explanations: {},
-  };
 }
 
 const isAttempts = (value: unknown): value is Attempts =>

@@ -1,10 +1,10 @@
 /** Scores a quiz from its playthrough. Saved answers fill in for questions answered earlier or in another tab. */
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { answerTo } from '../../content/challenges/self-test';
 import { parseWorksheet, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { isRecord } from '../../engine/utils';
 import { isCount } from '../../steps/playthrough';
 import { playthroughsInProgress } from './saved-playthroughs';
+import { answerTo } from './self-test';
 
 /** A quiz's playthrough is named after its URL hash. */
 export const QUIZ_PREFIX = '#quiz=';

@@ -43,8 +43,9 @@ test('a chapter that was read stays read, whichever version of it that was', () 
   openWith(JSON.stringify({ last: 'paxos', places: ends }));
   saveReadingStep('replicated-state', { cue: 'dead', step: 3 });
   saveReadingStep('paxos', { cue: 'ask', step: 2 });
-  expect(getReadingProgress()).toEqual({ last: 'paxos', places: ends });
-  for (const [id, place] of Object.entries(ends)) expect(isLastChapterStep(id, place)).toBe(true);
+  const { places } = getReadingProgress();
+  for (const [id, { cue }] of Object.entries(ends))
+    expect([places[id].cue, isLastChapterStep(id, places[id])], id).toEqual([cue, true]);
   expect(isLastChapterStep('paxos', { cue: 'ask', step: 13 })).toBe(false);
 });
 

@@ -2,6 +2,7 @@
 import { STEP_COUNTS } from '../../content/step-counts';
 import { isRecord, validEntries } from '../../engine/utils';
 import { READING_KEY } from '../../store/stored-keys';
+import { upgradeReadingPlaces } from '../../upgrade/storage';
 import { progressRecord } from './progress-store';
 
 export interface ReadingPosition {
@@ -26,37 +27,15 @@ export const { get: getReadingProgress, getSaved: getSavedReadingProgress } = re
 /** Builds the reading progress from saved data, dropping anything invalid. */
 export function readingProgressOf(saved: unknown): ReadingProgress {
   if (!isRecord(saved) || typeof saved.last !== 'string' || !isRecord(saved.places)) return NOTHING;
-  return { last: saved.last, places: validEntries(saved.places, isPosition) };
+  return { last: saved.last, places: upgradeReadingPlaces(validEntries(saved.places, isPosition)) };
 }
 
 const isPosition = (value: unknown): value is ReadingPosition =>
   isRecord(value) && typeof value.cue === 'string' && typeof value.step === 'number';
 
-/** The former last steps of chapters that have grown since, so that they still count as read. */
-const EARLIER_ENDS: Readonly<Record<string, string>> = {
-  tour: 'end',
-  'tour-2': 'end',
-  'tour-3': 'end',
-  'replicated-state': 'answer',
-  majorities: 'odd',
-  'log-replication': 'round',
-  partition: 'end',
-  reads: 'off-consul',
-  snapshots: 'late',
-  'lost-quorum': 'never',
-  'staying-calm': 'never',
-  'two-phase-commit': 'torn',
-  paxos: 'slots',
-  zab: 'like-raft',
-  'viewstamped-replication': 'like-raft',
-};
-
 /** Whether this place is the end of its chapter. */
-export function isLastChapterStep(chapter: string, place: ReadingPosition | undefined): boolean {
-  if (place === undefined) return false;
-  const steps = STEP_COUNTS[chapter]?.steps ?? Number.POSITIVE_INFINITY;
-  return place.step >= steps || place.cue === EARLIER_ENDS[chapter];
-}
+export const isLastChapterStep = (chapter: string, place: ReadingPosition | undefined): boolean =>
+  place !== undefined && place.step >= (STEP_COUNTS[chapter]?.steps ?? Number.POSITIVE_INFINITY);
 
 /** Saves the current step. The first step is not worth resuming from, and a finished chapter stays finished. */
 export function saveReadingStep(chapter: string, place: ReadingPosition): void {

@@ -1,8 +1,8 @@
 /** Navigation from the end of a part to its exercises. */
 
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { variantToPractice } from '../../content/challenges/self-test';
 import { challengeAddress, explainAddress, puzzleAddress } from '../../store/route';
+import { variantToPractice } from './self-test';
 
 /** @param from where the reader continues after the exercise: `STORY/STEP` or `summary` */
 export function exerciseAddress(key: string, from: string, answers: SavedAnswers = {}): string {

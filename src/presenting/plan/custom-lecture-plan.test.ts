@@ -31,7 +31,7 @@ import {
   lectureStepsOfLinkOrText,
 } from './create-lecture-steps';
 import { loadCustomLecturePlan, splitLecturePart } from './custom-lecture-plan';
-import { countLectureSteps, slideNumberOf, upgradeStepAddress, withoutSolutions } from './lecture-plan';
+import { countLectureSteps, slideNumberOf, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 import { loadStoryPlan } from './story-plan';
 import { plannedMinutesUntil } from './timing';
@@ -215,7 +215,7 @@ const RELEASED_QUESTIONS = {
   'conflicting-entries': [240_002, 242_002],
   'own-election': [130_001, 152_001, 290_001, 312_002, 312_003],
   commit: [92_002, 97_000, 144_000],
-  'figure-8': [372_003, 393_002],
+  'figure-8': [393_002],
   restart: [151_003],
   members: [103_001, 103_003],
 };
@@ -224,12 +224,8 @@ test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions o
   const step = { type: 'challenge', challenge: `server-${id}`, variant: 1 } as const;
   const { steps } = await planIn('en', { name: '', steps: [step, step] });
   const opened = (stepId: string, at: number) => {
-    const now = upgradeStepAddress(steps, { stepId, time: at - 1 });
-    const found = steps.find((one) => one.id === now.stepId);
-    return {
-      asks: found?.isQuestion === true,
-      isOnStep: found !== undefined && (now.time ?? found.time) === found.time,
-    };
+    const found = steps.find(({ id }) => id === stepId);
+    return { asks: found?.isQuestion === true, isOnStep: found?.time === at - 1 };
   };
   for (const [i, at] of times.entries()) {
     const name = i === 0 ? '2' : `2-${i + 1}`;
@@ -338,7 +334,10 @@ describe('the lectures of this device', () => {
 
   test('leave what a newer version has saved as it is', () => {
     const storage = memory();
-    const newer = [{ id: 'a', file: lectureToJson(empty).replace('"version": 1', '"version": 9') }, { kind: 'folder' }];
+    const newer = [
+      { id: 'a', file: lectureToJson(empty).replace(/"version": \d+/, '"version": 99') },
+      { kind: 'folder' },
+    ];
     storage.setItem('raftarium.lectures', JSON.stringify(newer));
     const shelf = createSavedLectureStore(storage);
     shelf.remove(shelf.add(empty));

@@ -26,6 +26,7 @@ import type { StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 import type { LinkCodec } from '../../store';
 import { mentionsInCaption } from '../../store/texts/caption-mentions';
+import { upgradeLectureStep } from '../../upgrade/lectures';
 import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
 import type { LectureAddress } from '../lecture-address';
 import { getSavedLectureStore, savedIdOf } from '../saved-lectures';
@@ -59,7 +60,7 @@ export async function loadLinkedLecturePlan(source: CustomSource, context: PlanC
   return plan?.steps.length ? { ...plan, custom, home: custom?.id && `#teach=${custom.id}` } : null;
 }
 
-/** Skips steps that this version doesn't recognize. Rejects when loading fails. */
+/** Rejects when loading fails. */
 export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
   const load = createLectureStepLoader(context);
   const all = await Promise.all(steps.map(load));
@@ -71,7 +72,7 @@ export async function loadCustomLecturePlan({ name, steps }: Lecture, context: P
 export const countSlidesOfLecture = async (lecture: Lecture, context: PlanContext): Promise<number> =>
   countLectureSteps((await loadCustomLecturePlan(lecture, context)).steps);
 
-/** Loads the slides for one step of a saved lecture. A step can have several, and an unrecognized step has none. */
+/** Loads the slides for one step of a saved lecture. Every step has at least one, even if it can't be found. */
 type StepLoader = (step: LectureStep, index: number) => Promise<readonly SlideStep[]>;
 
 export function createLectureStepLoader(context: PlanContext): StepLoader {
@@ -80,7 +81,8 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   const scenarios = new Map<string, ReturnType<typeof loadScenario>>();
   return async (step, index) => {
     const id = String(index + 1);
-    const steps = await slidesOf(step, id);
+    const found = await slidesOf(upgradeLectureStep(step), id);
+    const steps = found.length > 0 ? found : [await missingSlideOf(step, id, context.texts.language)];
     const sentence = (await import('../../engine/scenario-text/syntax/sentences')).parseSentence(step.caption ?? '');
     // Each slide of a scenario or a part counts as its own step. For other types, all the slides count as one step.
     const further = step.type === 'scenario' || step.type === 'part' ? {} : ({ continues: true } as const);
@@ -156,13 +158,27 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
   }
 }
 
+/** Keeps the place of a step that can't be shown, so that the instructor's caption and notes aren't lost with it. */
+async function missingSlideOf(step: LectureStep, id: string, language: Language): Promise<SlideStep> {
+  const { missing } = await LECTURE_TEXTS.load(language);
+  const heading =
+    'chapter' in step
+      ? missing.step(step.chapter, step.cue)
+      : step.type === 'challenge'
+        ? missing.challenge(step.challenge)
+        : step.type === 'scenario'
+          ? missing.scenario
+          : missing.run;
+  return { ...textSlideOf(id, heading), isMissing: true };
+}
+
 /** Any of a part's steps identifies it, because a later version may start the part with a different step. */
 const partAround = (slides: readonly SlideStep[], cue: string): readonly SlideStep[] =>
   partsOf(slides).find(({ steps }) => steps.some(({ id }) => id === cue))?.steps ?? [];
 
 /** One step for each slide of a part, or none if the part is unknown. Rejects when loading fails. */
 export async function splitLecturePart(part: LecturePartStep, language: Language): Promise<LectureChapterStep[]> {
-  const { chapter, cue } = part;
+  const { chapter, cue } = upgradeLectureStep(part);
   const slides = partAround((await loadStoryPlan(chapter, language, cue))?.steps ?? [], cue);
   return withFrameSlides(slides, null).map(({ id }) => ({
     ...(id === slides[0].id && part),

@@ -7,7 +7,6 @@ import { type AnyRun, createRaftRun, defaultRunConfig, type Microseconds, SECOND
 import { formatInstant } from '../../i18n';
 import { plainSentence, type Step, showsStage } from '../../steps/step';
 import { mentionsInCaption } from '../../store/texts/caption-mentions';
-import type { LectureAddress } from '../lecture-address';
 import type { ClassPollQuestion } from '../poll';
 
 export interface SlideStep extends Step {
@@ -56,8 +55,8 @@ export interface SlideStep extends Step {
   readonly played?: number;
   /** Counts as one step with the previous slide, as an answer does with its question. */
   readonly continues?: true;
-  /** Steps that older links may name, which redirect to this one. */
-  readonly replaces?: readonly StepAddress[];
+  /** Marks the text slide that stands in for a saved step that can't be shown. */
+  readonly isMissing?: true;
   /**
    * How long the instructor plans to spend on this slide. On a section's first slide, it also covers the section's
    * slides that have no time of their own.
@@ -68,8 +67,6 @@ export interface SlideStep extends Step {
    */
   readonly origin?: { readonly story: string | null; readonly stepId: string; readonly word: string };
 }
-
-type StepAddress = Pick<LectureAddress, 'stepId' | 'time'>;
 
 /** The step's caption, or its name if it has no caption. */
 export const printedSentenceOf = ({ sentence, name }: SlideStep): Sentence =>
@@ -223,16 +220,6 @@ const AFTER: Microseconds = SECOND;
 /** When the generated steps end, for a run without bookmarks. */
 export function automaticStepsEndTime(run: AnyRun, begun: Microseconds | null): Microseconds {
   return Math.max(run.actions.at(-1)?.at ?? 0, begun ?? 0) + AFTER;
-}
-
-/** Redirects a link to a retired step to the step that replaced it. A null `time` means the step's own time. */
-export function upgradeStepAddress(steps: readonly SlideStep[], address: StepAddress): StepAddress {
-  const { stepId, time } = address;
-  for (const { id, replaces = [] } of steps) {
-    const former = replaces.find((one) => one.stepId === stepId);
-    if (former !== undefined) return { stepId: id, time: time === former.time ? null : time };
-  }
-  return address;
 }
 
 /**

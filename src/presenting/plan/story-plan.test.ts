@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
-import { decodeLecture, encodeLecture, type Lecture, lectureToJson } from '../../engine/share/lecture-file';
+import { decodeLecture, encodeLecture, type Lecture } from '../../engine/share/lecture-file';
 import { type Run, withRecordedAction } from '../../engine/sim';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { storyOfLesson } from '../../steps/lesson-story';
@@ -63,7 +63,7 @@ test('a file, a text and both links of a scenario are one step', async () => {
     expect(await lectureStepsOfLinkOrText(given)).toMatchObject(step);
 });
 
-test('texts and scenarios make a lecture of version 3, which skips a faulty scenario', async () => {
+test('texts and scenarios make a lecture, in which a faulty scenario keeps its place', async () => {
   const lecture: Lecture = {
     name: 'Week 5',
     steps: [
@@ -72,11 +72,10 @@ test('texts and scenarios make a lecture of version 3, which skips a faulty scen
       { type: 'scenario', text: TEXT, minutes: 3 },
     ],
   };
-  expect(JSON.parse(lectureToJson(lecture)).version).toBe(3);
   expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });
   const { steps } = await loadCustomLecturePlan(lecture, { texts, links });
-  expect(steps.map(({ id }) => id)).toEqual(['1', '3', '3-2', '3-3', '3-3-answer']);
-  expect(countLectureSteps(steps)).toBe(4);
+  expect(steps.map(({ id }) => id)).toEqual(['1', '2', '3', '3-2', '3-3', '3-3-answer']);
+  expect(countLectureSteps(steps)).toBe(5);
   expect(steps[0]).toMatchObject({ heading: 'Elections', name: 'Elections', sentence: { text: 'Who may lead?' } });
 });
 

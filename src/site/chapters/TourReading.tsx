@@ -18,7 +18,12 @@ export function TourReading(props: ReadingProps) {
   const partEndedBy = ({ id }: Step) => partEndingAt(`${story.id}/${id}`);
   const part = partEndedBy(step);
   const { end, skip } = part ? waysAfterPart(part, words) : { end: reader.wayBack };
-  usePreloadedEnding(player.steps.slice(index, index + 4).map(partEndedBy).find(Boolean));
+  usePreloadedEnding(
+    player.steps
+      .slice(index, index + 4)
+      .map(partEndedBy)
+      .find(Boolean),
+  );
   // A newcomer who arrives at the first vote is offered the whole tour once it's cast.
   const [isNewcomer] = useState(
     () => link.chapter === FIRST_VOTE.chapter && link.stepId === FIRST_VOTE.stepId && !hasProgress(),

@@ -35,6 +35,7 @@ import { retryDownload } from '../../store/loading/retry-download';
 import { chapterAddress } from '../../store/route';
 import { Button, useStoreSelector } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
+import { upgradeLectureUrl } from '../../upgrade/lectures';
 import { PrivateLink } from '../../views/PrivateLink';
 import { OpenPanel } from '../overlays/OpenPanel';
 import type { EditSlideDialogProps } from './EditSlideDialog';
@@ -158,9 +159,7 @@ async function open(first: string, store: AppStore, texts: Texts): Promise<Loade
   };
 }
 
-/** Upgrades a legacy lecture URL. */
-const named = async (address: string): Promise<string> =>
-  isLecture(address) ? address : (await import('./legacy-address')).upgradeLegacyLectureAddress(address);
+const named = async (address: string): Promise<string> => (isLecture(address) ? address : upgradeLectureUrl(address));
 
 const isLecture = (hash: string) => parseLectureAddress(hash) !== null;
 

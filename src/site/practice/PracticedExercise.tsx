@@ -9,11 +9,11 @@ import { gradePuzzle } from '../../activities/progress/grade-puzzle';
 import { saveAttempt } from '../../activities/progress/practice-record';
 import { useProgress } from '../../activities/progress/progress';
 import type { AttemptResult } from '../../activities/progress/schedule';
+import { variantToPractice } from '../../activities/progress/self-test';
 import { LessonScene } from '../../activities/reader/LessonScene';
 import { ReaderControls, useAutoplay } from '../../activities/reader/ReaderControls';
 import { resumedTurn, useSavedTurn } from '../../activities/reader/saved-turn';
 import { findChallenge } from '../../content/challenges';
-import { variantToPractice } from '../../content/challenges/self-test';
 import type { Puzzle } from '../../engine/board';
 import {
   BOARD_TEXTS,

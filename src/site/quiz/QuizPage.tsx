@@ -7,9 +7,9 @@ import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { ExerciseControls, ExerciseScene, linkTo } from '../../activities/exercise/ExerciseFrame';
 import { changeChallengeProgress, useChallengeProgress } from '../../activities/progress/challenge-record';
 import { answersInQuiz, firstUnanswered, isQuizScore, startScore } from '../../activities/progress/quiz-score';
+import { currentSelfTest, variantToPractice } from '../../activities/progress/self-test';
 import { findChallenge } from '../../content/challenges';
 import { progressWithQuizResult, type SavedAnswers } from '../../content/challenges/challenge-progress';
-import { currentSelfTest, variantToPractice } from '../../content/challenges/self-test';
 import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
 import {
   CHALLENGE_LIST_TEXTS,

@@ -1,8 +1,8 @@
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { NextStepLink } from '../../activities/progress/NextStepLink';
+import { answerTo, retryOf } from '../../activities/progress/self-test';
 import { findChallenge } from '../../content/challenges';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { answerTo, retryOf } from '../../content/challenges/self-test';
 import { type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
 import { coreTopicOf } from '../../content/core-topics';
 import { CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS, useTexts, WORKSHEET_TEXTS } from '../../i18n';

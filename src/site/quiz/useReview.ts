@@ -1,7 +1,7 @@
 import { nextStepOf } from '../../activities/progress/next-step';
 import { useProgress } from '../../activities/progress/progress';
+import { answerTo, nextToReview } from '../../activities/progress/self-test';
 import type { SavedAnswers } from '../../content/challenges/challenge-progress';
-import { answerTo, nextToReview } from '../../content/challenges/self-test';
 import { quizReviewAddress, type WorksheetItem } from '../../content/challenges/worksheet-items';
 
 export const REVIEW_DONE = 'done';

@@ -425,7 +425,7 @@ const keyOf = ({ minutes: _, notes: __, ...shown }: LectureStep) => JSON.stringi
 
 type Slides = ReadonlyMap<string, SlideStep | null>;
 
-/** Each step's first slide, or null if it has none. Returns undefined until the first load finishes. */
+/** Each step's first slide, or null if it's missing. Returns undefined until the first load finishes. */
 function useSteps(steps: readonly LectureStep[]): Slides | undefined {
   const texts = useTexts();
   const [slides, setSteps] = useState<Slides>();
@@ -437,7 +437,8 @@ function useSteps(steps: readonly LectureStep[]): Slides | undefined {
   const load = useCallback(async () => {
     loader.current ??= createLectureStepLoader({ texts, links: await importLinkCodec() });
     const read = loader.current;
-    const slideOf = async (step: LectureStep, i: number) => [keyOf(step), (await read(step, i))[0] ?? null] as const;
+    const slideOf = async (step: LectureStep, i: number) =>
+      [keyOf(step), (await read(step, i)).find(({ isMissing }) => !isMissing) ?? null] as const;
     return new Map(await Promise.all(steps.map(slideOf)));
   }, [steps, texts]);
   useEffect(() => {

@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { isRecord, parseJson } from '../../engine/utils';
-import { type AppStore, comparedBranch, createAppStore, type SessionBranches } from '../../store';
+import { type AppStore, createAppStore, type SessionBranches } from '../../store';
 import { sendByHand } from '../../store/commands/send-by-hand';
 import { failedSaves } from '../../store/failed-saves';
 import { createFakeEnvironment } from '../../store/fake-environment';

@@ -92,8 +92,7 @@ export function persistBranches(store: AppStore, storage: StorageArea = 'session
     // No URL leads back to a recording, so its branches couldn't be restored.
     if (isImportedRecording(session.trace)) return;
     const isRewound = session.undoable && session.run.actions.some(({ at }) => at > playback.time);
-    const own =
-      isRewound || branches.length + waiting.length > 0 || savedAs || view.comparison?.branch;
+    const own = isRewound || branches.length + waiting.length > 0 || savedAs || view.comparison?.branch;
     const isReplaced = belongsWith(store, session);
     stored.update((trees) => {
       const others = trees.filter((one) => !isReplaced(one));

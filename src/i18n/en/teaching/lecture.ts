@@ -5,6 +5,13 @@ export const lectureTexts = {
   title: (name: string): string => `${name} · Lecture · Raftarium`,
   presenterTitle: (name: string): string => `${name} · Presenter · Raftarium`,
   own: 'Your lecture',
+  /** The title of a slide that can't be shown. */
+  missing: {
+    step: (story: string, step: string) => `This version of Raftarium has no step “${step}” in “${story}”`,
+    challenge: (id: string) => `This version of Raftarium has no exercise “${id}”`,
+    scenario: 'This slide’s scenario has an error',
+    run: 'This slide’s run can’t be read',
+  },
   step: (n: number, count: number): string => `${n} of ${count}`,
   /** What each keyboard shortcut does, shown below the picture. */
   keys: {

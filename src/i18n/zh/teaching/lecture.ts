@@ -5,6 +5,12 @@ export const lectureTexts: typeof en = {
   title: (name) => `${name} · 讲课 · Raftarium`,
   presenterTitle: (name) => `${name} · 讲者 · Raftarium`,
   own: '你的讲稿',
+  missing: {
+    step: (story, step) => `这个版本的 Raftarium 在“${story}”中找不到“${step}”这一步`,
+    challenge: (id) => `这个版本的 Raftarium 没有练习“${id}”`,
+    scenario: '这一页的场景有错误',
+    run: '无法读取这一页的运行记录',
+  },
   step: (n, count) => `${n} / ${count}`,
   keys: {
     next: '下一步',

@@ -1,14 +1,14 @@
 /** Supports released links that present another protocol's run as `#protocol=paxos&scenario=duel&lecture`. */
 
-import { resolveScenarioByName } from '../../content/scenario-registry';
-import { loadDetectedProtocol } from '../../engine/protocols/load-detected-protocol';
-import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time-format';
+import { resolveScenarioByName } from '../content/scenario-registry';
+import { loadDetectedProtocol } from '../engine/protocols/load-detected-protocol';
+import { encodeAnyRun } from '../engine/protocols/run-link';
+import { formatLinkTime, parseLinkTime } from '../engine/share/link-time-format';
 
 /**
  * Converts a legacy link to the current format. Returns it unchanged if it has no protocol or its scenario is unknown.
  */
-export async function upgradeLegacyLectureAddress(address: string): Promise<string> {
+export async function upgradeProtocolLectureUrl(address: string): Promise<string> {
   const fields = new URLSearchParams(address.replace(/^#/, ''));
   const protocol = fields.get('protocol');
   if (protocol === null) return address;

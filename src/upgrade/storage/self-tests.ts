@@ -1,10 +1,10 @@
 /** Earlier versions of the self-test. A reader who has started or finished one keeps that version. */
-import type { SavedAnswers } from './challenge-progress';
-import { MAX_CHALLENGE_VARIANTS } from './variant-numbers';
-import type { WorksheetItem } from './worksheet-items';
+import type { SavedAnswers } from '../../content/challenges/challenge-progress';
+import { MAX_CHALLENGE_VARIANTS } from '../../content/challenges/variant-numbers';
+import type { WorksheetItem } from '../../content/challenges/worksheet-items';
 
 /** The test's rows before it had questions about the third tour's remedies. */
-export const QUESTIONS_WITHOUT_REMEDIES: readonly (readonly string[])[] = [
+const QUESTIONS_WITHOUT_REMEDIES: readonly (readonly string[])[] = [
   ['four-or-five', 'first-candidate', 'short-log'],
   ['long-log'],
   ['healing', 'whose-answer', 'legal-logs'],
@@ -29,7 +29,26 @@ const TOPICS: readonly (readonly [number, readonly string[]])[] = [
   [1, ['healing', 'deposed-leader']],
 ];
 
-export function formerSelfTest(number: number, answers: SavedAnswers): readonly WorksheetItem[] {
+interface SelfTestContext {
+  readonly number: number;
+  readonly answers: SavedAnswers;
+  /** Picks this test's question from each row. */
+  itemsOf(rows: readonly (readonly string[])[]): readonly WorksheetItem[];
+}
+
+/** Today's test, unless the saved answers show that the reader has started an earlier version of it. */
+export function upgradeSelfTest(
+  current: readonly WorksheetItem[],
+  { number, answers, itemsOf }: SelfTestContext,
+): readonly WorksheetItem[] {
+  const ownAnswers = (one: readonly WorksheetItem[], other: readonly WorksheetItem[]) =>
+    one.filter(({ id, variant }) => answers[`${id}.${variant}`] && !other.some((item) => item.id === id)).length;
+  return [current, itemsOf(QUESTIONS_WITHOUT_REMEDIES), testByTopics(number, answers)].reduce((newer, older) =>
+    ownAnswers(older, newer) > ownAnswers(newer, older) ? older : newer,
+  );
+}
+
+function testByTopics(number: number, answers: SavedAnswers): readonly WorksheetItem[] {
   const variant = MAX_CHALLENGE_VARIANTS - number;
   const ids = [0, 1, 2].flatMap((round) =>
     TOPICS.flatMap(([count, all]) => (round < count ? all[(number * count + round) % all.length] : [])),

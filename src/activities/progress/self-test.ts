@@ -1,8 +1,8 @@
 /** The "Test yourself" quiz. It's derived from the saved answers, so it stores nothing itself. */
-import { nextUnansweredVariant, type SavedAnswers } from './challenge-progress';
-import { formerSelfTest, QUESTIONS_WITHOUT_REMEDIES } from './former-self-test';
-import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
-import type { WorksheetItem } from './worksheet-items';
+import { nextUnansweredVariant, type SavedAnswers } from '../../content/challenges/challenge-progress';
+import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from '../../content/challenges/variant-numbers';
+import type { WorksheetItem } from '../../content/challenges/worksheet-items';
+import { upgradeSelfTest } from '../../upgrade/storage';
 
 /**
  * A test has one question from each row, and successive tests rotate through the row. The first four rows with a single
@@ -54,15 +54,9 @@ export const variantToPractice = (id: string, answers: SavedAnswers): number =>
 
 /** The questions in one of a reader's tests, which are numbered from 0. */
 export function selfTest(number: number, answers: SavedAnswers): readonly WorksheetItem[] {
-  const [items, withoutRemedies] = [QUESTIONS, QUESTIONS_WITHOUT_REMEDIES].map((rows) =>
-    rows.map((row) => row[number % row.length]).map((id) => ({ id, variant: tellingFirst(id, DESCENDING)[number] })),
-  );
-  const ownAnswers = (one: readonly WorksheetItem[], other: readonly WorksheetItem[]) =>
-    one.filter((item) => answerTo(item, answers) && !other.some(({ id }) => id === item.id)).length;
-  // The saved answers show which version of the test the reader has started.
-  return [items, withoutRemedies, formerSelfTest(number, answers)].reduce((newer, older) =>
-    ownAnswers(older, newer) > ownAnswers(newer, older) ? older : newer,
-  );
+  const itemsOf = (rows: typeof QUESTIONS) =>
+    rows.map((row) => row[number % row.length]).map((id) => ({ id, variant: tellingFirst(id, DESCENDING)[number] }));
+  return upgradeSelfTest(itemsOf(QUESTIONS), { number, answers, itemsOf });
 }
 
 const isFinished = (number: number, answers: SavedAnswers): boolean =>

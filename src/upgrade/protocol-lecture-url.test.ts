@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
-import { nonRaftScenarioById } from '../../content/protocols';
-import { decodeAnyRun } from '../../engine/protocols/run-link';
-import { parseLectureAddress } from '../../presenting/lecture-address';
-import { upgradeLegacyLectureAddress } from './legacy-address';
+import { nonRaftScenarioById } from '../content/protocols';
+import { decodeAnyRun } from '../engine/protocols/run-link';
+import { parseLectureAddress } from '../presenting/lecture-address';
+import { upgradeProtocolLectureUrl } from './protocol-lecture-url';
 
 test('a released address presents the scenario or run that it names', async () => {
   const { run, start } = nonRaftScenarioById('paxos', 'duel');
-  const read = async (address: string) => parseLectureAddress(await upgradeLegacyLectureAddress(address));
+  const read = async (address: string) => parseLectureAddress(await upgradeProtocolLectureUrl(address));
   const scenario = await read('#protocol=paxos&scenario=duel&lecture');
   const { source } = scenario ?? {};
   if (source?.type !== 'own') throw new Error('it has no run');

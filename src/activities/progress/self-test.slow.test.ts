@@ -3,12 +3,17 @@
  * picture and the question.
  */
 import { expect, test } from 'vitest';
+import {
+  type AnswerChoice,
+  challengeInstanceOf,
+  findChallenge,
+  MAX_CHALLENGE_VARIANTS,
+} from '../../content/challenges';
+import { runningElectionTimers, runStateAt } from '../../content/challenges/run-queries';
+import { SELF_TESTS } from '../../content/challenges/variant-numbers';
+import type { ClusterAtStep } from '../../content/chapters';
 import type { Run } from '../../engine/sim';
-import type { ClusterAtStep } from '../chapters';
-import { type AnswerChoice, challengeInstanceOf, findChallenge, MAX_CHALLENGE_VARIANTS } from '.';
-import { runningElectionTimers, runStateAt } from './run-queries';
 import { selfTest } from './self-test';
-import { SELF_TESTS } from './variant-numbers';
 
 type Answers = Readonly<Record<string, number | string>>;
 /** @param told returns a number or a server that the question mentions */
