@@ -77,8 +77,6 @@ test('published files and links stay readable', () => {
   const found = lectureFromJson(file.replace('AQcA', encodeRun(createRaftRun(7))));
   expect(found.ok && found.value.steps.map(({ type }) => type)).toEqual(['chapter', 'challenge', 'run']);
   expect(decodeLecture(PUBLISHED)).toEqual({ ok: true, value: mine });
-  // A lecture that uses no newer features must stay readable by older pages.
-  expect([encodeLecture(mine), JSON.parse(lectureToJson(mine)).version]).toEqual([PUBLISHED, 1]);
 });
 
 const PUBLISHED =

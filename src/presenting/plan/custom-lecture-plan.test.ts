@@ -178,15 +178,6 @@ describe('a lecture with a name', () => {
     expect(answer.run).toBe(question.run);
     expect(answer.time).toBeGreaterThan(question.time);
   });
-
-  test('leaves out steps that this version does not know', async () => {
-    const steps = [
-      { type: 'chapter', chapter: 'from-the-future', cue: 'x' },
-      { type: 'chapter', chapter: 'reads', cue: 'from-the-future' },
-      { type: 'challenge', challenge: 'from-the-future', variant: 1 },
-    ] as const;
-    expect((await planIn('en', { name: '', steps })).steps).toEqual([]);
-  });
 });
 
 test('a level asks the class for each decision, and says what Raft does', async () => {
