@@ -90,6 +90,7 @@ test.each([
   ['zab', 'meanwhile'],
   ['viewstamped-replication', 'told'],
   ['members', 'jump-entry'],
+  ['tour', 'asks'],
 ])('on a phone, %s/%s hides no word', async (chapter, stepId) => {
   const { marks } = await stillOfChapter(chapter, stepId, {}, PHONE_STAGE);
   expect(findHiddenLabels(marks)).toEqual([]);

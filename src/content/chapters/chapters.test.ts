@@ -109,6 +109,15 @@ for (const chapter of chapters) {
       }
     });
 
+    test('a candidate beside a leader is something that the step is about', () => {
+      const strays = steps.flatMap(({ position: { step, act }, at }) => {
+        if (at.leaders.length === 0 || chapter.acts[act].scenario.run.protocol || chapter.acts[act].sideBySide)
+          return [];
+        return at.candidates.filter((id) => !step.about?.servers?.includes(id)).map((id) => `${step.id}: S${id}`);
+      });
+      expect(strays).toEqual([]);
+    });
+
     for (const language of LANGUAGES) {
       const words = await loadChapterCaptions(language, chapter.id);
       const { common, citation } = loadAllTextsSync(language);

@@ -102,13 +102,15 @@ export function findStruckCaptions(marks: readonly Mark[]): string[] {
     .flatMap((shape) => (bars.some((bar) => touches(shape, bar)) ? `a commit bar crosses ${shape.key}` : []));
 }
 
-/** Checks that when a step is at rest, no message hides a server's label and no caption is truncated. */
+/** Checks that when a step is at rest, no message hides a server's label or a tally, and no caption is truncated. */
 export function findHiddenLabels(marks: readonly Mark[]): string[] {
   const messages = marks.filter(({ layer, opacity }) => layer === LAYER.messages && opacity > 0.8);
   const boxes = messages.flatMap((message) => boxOfMark(message) ?? []);
   return marks.flatMap((mark) => {
     if (mark.type === 'text') return /[^/]…$/.test(mark.text) ? `"${mark.text}" is cut short` : [];
-    const isHidden = mark.type === 'server' && boxes.some((box) => boxesOverlap(box, boxAround(mark, mark.r * 0.6)));
+    const [tally] = mark.type === 'strip' && mark.key.includes('@hub') ? shapesOf(mark) : [];
+    const core = mark.type === 'server' ? boxAround(mark, mark.r * 0.6) : tally;
+    const isHidden = core !== undefined && boxes.some((box) => boxesOverlap(box, core));
     return isHidden ? `a message hides ${mark.key}` : [];
   });
 }

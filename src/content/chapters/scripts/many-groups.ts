@@ -77,13 +77,13 @@ export const chapter: Chapter = {
             leads(at, GAMMA) === '4' &&
             leads(at, ALPHA) === '1',
         }),
-        defineStep('won', on.elected(3), '§5.2', {
+        defineStep('won', on.rule('yieldToLeader', 5), '§5.2', {
           group: BETA,
           about: { servers: [3] },
           holds: (at) =>
             at.leaders.join() === '3' &&
             at.group(ALPHA).term === 1 &&
-            [ALPHA, GAMMA].every((g) => at.group(g).candidates.length === 0),
+            [ALPHA, BETA, GAMMA].every((g) => at.group(g).candidates.length === 0),
         }),
         defineStep('back', on.action('restart', 2), '§5.3', {
           part: 'back',

@@ -51,8 +51,12 @@ export const chapter: Chapter = {
         }),
         defineStep('jump-old', on.elected(1), '§6, Figure 10', {
           aside: true,
-          facts: (at) => ({ count: fact.count(votes(at, 1).length), of: fact.count(voters(at, 1).length) }),
-          about: { servers: [1], claim: { type: 'members', of: [1], count: 'votes' } },
+          facts: (at) => ({
+            count: fact.count(votes(at, 1).length),
+            of: fact.count(voters(at, 1).length),
+            rival: fact.servers(4),
+          }),
+          about: { servers: [1, 4], claim: { type: 'members', of: [1], count: 'votes' } },
           shows: ['terms'],
           holds: (at) => voters(at, 1).join() === '1,2,3' && votes(at, 1).join() === '1,2',
         }),
@@ -124,8 +128,9 @@ export const chapter: Chapter = {
         }),
         defineStep('joint-lead', on.elected(3), '§6', {
           aside: true,
-          about: { servers: [3], claim: { type: 'members', of: [3], count: 'votes' } },
-          holds: (at) => at.leaders.join() === '3' && voters(at, 3).join() === '3,4,5',
+          facts: () => ({ removed: fact.servers(2) }),
+          about: { servers: [3, 2], claim: { type: 'members', of: [3], count: 'votes' } },
+          holds: (at) => at.leaders.join() === '3' && at.candidates.join() === '2' && voters(at, 3).join() === '3,4,5',
         }),
       ],
     },

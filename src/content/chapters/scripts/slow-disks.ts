@@ -47,11 +47,11 @@ export const chapter: Chapter = {
           about: { servers: [4, 1], timers: true },
           holds: (at) => at.leaders.join() === '1' && at.candidates.join() === '4' && at.host(1).writeDoneAt > at.time,
         }),
-        defineStep('replaced', on.elected(4), '§5.2', {
+        defineStep('replaced', on.rule('yieldToLeader', 2), '§5.2', {
           question: 'etcd-slow-disk',
           facts: () => ({ old: fact.servers(1) }),
           about: { servers: [4, 1], disk: true },
-          holds: (at) => at.leaders.join() === '4,1' && at.crashed.length === 0,
+          holds: (at) => at.leaders.join() === '4,1' && at.candidates.length === 0 && at.crashed.length === 0,
         }),
         defineStep('late', on.rule('refuseOlderTerm', 4), '§5.1', {
           question: 'late-heartbeat',

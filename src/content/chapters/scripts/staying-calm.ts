@@ -57,7 +57,7 @@ export const chapter: Chapter = {
           about: { servers: [1] },
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 6 && at.server(1).role === 'follower',
         }),
-        defineStep('again', on.elected(3), '§5.2; D§9.6', {
+        defineStep('again', on.rule('yieldToLeader', 4), '§5.2; D§9.6', {
           aside: true,
           tryAt: 'cut',
           about: { servers: [3] },

@@ -18,7 +18,7 @@ export const chapterCaptions = {
       ask: 'Before the leaders appear, have the class find two majorities that don’t overlap.',
     },
     'jump-old': {
-      say: '{leader} is still using the old configuration, where {count} of {of} is a majority, so it wins term {leaderTerm}.',
+      say: '{leader} and {rival} both run. {leader} is still using the old configuration, where {count} of {of} is a majority, so it wins term {leaderTerm}.',
     },
     'jump-both': {
       say: '{actor} wins the same term under the new configuration. The old and new majorities have no server in common, so there are two leaders.',
@@ -43,7 +43,7 @@ export const chapterCaptions = {
       say: 'That entry commits too. {actor} isn’t in the new configuration, so it saw the change through without counting itself, and now it steps down.',
     },
     'joint-lead': {
-      say: 'The new configuration elects {leader}. At no point could the old and new configurations both make decisions on their own.',
+      say: 'The new configuration elects {leader}, though the removed {removed} runs too. At no point could the old and new ones both decide on their own.',
     },
     'one-learn': {
       say: 'Many systems change just one server at a time. {fresh} starts with an empty log, so it first catches up as a **learner**, which has no vote.',

@@ -17,7 +17,9 @@ export const chapterCaptions: typeof en = {
       say: '{leader} 追加了新**配置**，并立即开始使用它。但网络分区，{rest} 收不到这个条目。',
       ask: '先请听众找出两个没有交集的多数派，再看领导者出现。',
     },
-    'jump-old': { say: '{leader} 仍按旧配置计票，{of}票中的{count}票就是多数派，于是它在任期 {leaderTerm} 当选。' },
+    'jump-old': {
+      say: '{leader} 和 {rival} 同时参选。{leader} 仍按旧配置计票，{of}票中的{count}票就是多数派，于是它在任期 {leaderTerm} 当选。',
+    },
     'jump-both': { say: '{actor} 按新配置计票，在同一个任期当选。新旧多数派没有共同的节点，于是出现了两个领导者。' },
     'jump-told': {
       say: '两个领导者都能提交，于是一个客户端得知 x 是 {one}，另一个得知 x 是 {other}。这就是**脑裂**。',
@@ -32,7 +34,9 @@ export const chapterCaptions: typeof en = {
     'joint-half': { say: '新配置的多数派已经确认了联合条目，旧配置的多数派还没有，所以它还不能提交。' },
     'joint-commit': { say: '现在两个多数派都有了，联合条目提交。直到这时，{leader} 才追加只含新配置的条目。' },
     'joint-leave': { say: '这个条目也提交了。{actor} 不在新配置里，它完成变更时不计入自己，现在退位。' },
-    'joint-lead': { say: '新配置选出了 {leader}。整个过程中，新旧两个配置从来不能同时各自作决定。' },
+    'joint-lead': {
+      say: '已被移除的 {removed} 也在参选，但新配置选出了 {leader}。整个过程中，新旧两个配置从来不能同时各自作决定。',
+    },
     'one-learn': {
       say: '许多系统一次只变更一个节点。{fresh} 的日志还是空的，所以它先作为**学习者**（learner）追赶日志，没有投票权。',
     },

@@ -5,8 +5,11 @@ import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
 import { faded } from '../../marks/blend-marks';
 import { textMark } from '../../marks/label';
+import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
+import { boxAround, boxesOverlap } from '../../primitives/geometry';
 import { MAX_SERVERS_AROUND_COUNT } from '../layout/layout-needs';
+import { messageMarks } from '../network/message-marks';
 import { isRoutine } from '../scene/emphasis';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
@@ -59,15 +62,29 @@ function isHubFree(scene: StageScene): boolean {
   return cuts.length === 0 && !isCrossed;
 }
 
+/** Whether a message would rest on a tally in the hub or on its title, as a labeled one can between three servers on a phone. */
+function isUnderMessage(scene: StageScene, seatR: number, seats: number): boolean {
+  const end = scene.atEnd();
+  const { hub, sizes } = end.layout;
+  if (hub === null) return false;
+  const seatsBox = boxAround(hub, seatR * lengthOfStrip(seats), seatR);
+  const titleBox = boxAround({ x: hub.x, y: hub.y - seatR - sizes.line * 0.8 }, 4 * sizes.note, sizes.note);
+  const boxes = remember(end, 'message boxes', () =>
+    messageMarks(end).flatMap((mark) => (mark.type === 'pill' && mark.opacity > 0.8 && boxOfMark(mark)) || []),
+  );
+  return boxes.some((box) => boxesOverlap(box, seatsBox) || boxesOverlap(box, titleBox));
+}
+
 /** Where to draw a large tally. Null unless a step shows either a single tally or those of two rival candidates. */
 export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNoteTaken: boolean): CountPlace | null {
   const { layout, note } = scene;
   const areRivals = counts.length === 2 && counts.every(({ isElection, owner }) => isElection && owner !== undefined);
   if (!isDrawnAsStep(scene.view) || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
   if (counts.some(({ rows }) => rows.length > 1)) return null;
-  const isLarge = (r: number) => r > layout.sizes.seat * LEAST_GAIN;
+  const isLarge = (radius: number) => radius > layout.sizes.seat * LEAST_GAIN;
   const seats = counts[0].rows[0].voters.length;
-  const inHub = isHubFree(scene) ? seatRadius(scene, seats) * (areRivals ? SHARE.rival : 1) : 0;
+  const r = seatRadius(scene, seats) * (areRivals ? SHARE.rival : 1);
+  const inHub = isHubFree(scene) && (areRivals || !isUnderMessage(scene, r, seats)) ? r : 0;
   const below = areRivals || note === null || isNoteTaken ? 0 : seatRadiusBelow(scene, seats);
   if (isLarge(inHub) && inHub * LEAST_GAIN >= below) return 'hub';
   return isLarge(below) ? 'below' : null;
