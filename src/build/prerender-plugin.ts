@@ -10,7 +10,7 @@ import { EMBED_BOOTSTRAP_FILE, inlinePrerenderedEmbeds } from './embed-plugin.ts
 import type { PrerenderedPages } from './prerender-child-process.ts';
 import { runRenderer } from './run-renderer.ts';
 
-/** @param deepLinks whether to also prerender every listed chapter, question, and scenario, which takes minutes */
+/** @param deepLinks whether to also prerender every chapter, question, and scenario, which takes minutes */
 export const prerenderPlugin = ({ deepLinks }: { readonly deepLinks: boolean }): Plugin => ({
   name: 'raftarium:prerender',
   apply: 'build',
