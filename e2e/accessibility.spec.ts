@@ -30,7 +30,8 @@ async function check(page: Page, what: string, scope?: AxeScope): Promise<void> 
 const PAGES = [
   '#home',
   '#learn',
-  '#games',
+  '#practice',
+  '#practice&rule=own-term',
   '#reference',
   '#story=leader-election&cue=vote',
   '#challenges',

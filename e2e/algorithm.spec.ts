@@ -57,16 +57,16 @@ test('a line has a switch and a story, which leads back to the same step', async
   await expect(litLine(page).getByRole('switch')).not.toBeChecked();
 });
 
-test('a story that was opened from Play leads back to the list, even after a reload', async ({ page }) => {
+test('a story that was opened from Practice leads back to its rule, even after a reload', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.goto('./#games');
-  await page.getByRole('link', { name: en.pages.failures }).click();
+  await page.goto('./#practice');
+  await page.getByRole('link', { name: en.practice.groups['one-vote']?.[0] }).click();
   await page.getByRole('link', { name: en.failures.stories.voteTwice.title }).click();
   await page.getByRole('slider').press('End');
   await expect(page).toHaveURL(/cue=vote-once-safe/);
   await page.reload();
-  await page.getByText(en.tour.backTo(en.pages.failures)).last().click();
-  await expect(page).toHaveURL(/#failures$/);
+  await page.getByText(en.tour.backTo(en.pages.practice)).last().click();
+  await expect(page).toHaveURL(/#practice&rule=one-vote$/);
 });
 
 for (const [width, height] of [

@@ -143,17 +143,11 @@ test.describe('with reduced motion', () => {
     await expect(page).toHaveURL(/#story=two-phase-commit&cue=/);
   });
 
-  test('a level and the challenge above the list keep their answers', async ({ page }) => {
+  test('a level keeps its answers', async ({ page }) => {
     await page.goto('./#server=second-candidate');
     await answersIn(page).first().dblclick();
     await page.reload();
     await expect(page.locator('.exercise-mark:not(.is-wrong)')).toBeVisible();
-    await page.goto('./#challenges');
-    await expect(heading(page)).toHaveText(en.challenges.title);
-    await guess(page);
-    await toChinese(page);
-    await page.reload();
-    await expect(button(page, zh.challenges.more)).toBeVisible();
   });
 });
 

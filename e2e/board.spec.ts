@@ -69,7 +69,7 @@ test('the first puzzle is won by dragging, replayed with the rule on, and marked
   await expect(sentence(page)).toContainText(puzzleGoalOf('anybody-leads'));
   await page.getByRole('button', { name: startingWith(en.board.title) }).click();
   await expect(
-    page.getByText(en.board.listed(1, puzzleTitleOf('two-votes'), en.progress.games.statuses.solved)),
+    page.getByText(en.board.listed(1, puzzleTitleOf('two-votes'), en.progress.puzzleStatuses.solved)),
   ).toBeVisible();
 });
 

@@ -71,7 +71,7 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
 test('a level of “Be a server” by keyboard: two votes break the term, taken back, and passed', async ({ page }) => {
   await presetSettings(page, { motion: 'reduce' });
   await page.goto('./#levels');
-  await page.getByRole('link', { name: en.levels.titles['second-candidate'], exact: true }).press('Enter');
+  await page.getByRole('link', { name: en.levels.titles['second-candidate'] }).press('Enter');
   await page.getByRole('button', { name: en.levels.answers.grantVote[0] }).press('Enter');
   await expect(page.locator('#narration')).toContainText(en.levels.ask.grantVote(4, 1));
   await expect(page.getByRole('group', { name: en.levels.question, exact: true })).toBeFocused();
@@ -88,7 +88,7 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   await page.getByRole('button', { name: en.levels.next }).press('Enter');
   await page.getByRole('link', { name: startingWith(en.levels.place(3, 10)) }).press('Enter');
   await expect(
-    page.getByRole('link', { name: inOrder(en.levels.titles['second-candidate'], en.levels.done) }),
+    page.getByRole('link', { name: inOrder(en.levels.titles['second-candidate'], en.progress.done) }),
   ).toBeVisible();
 });
 
@@ -181,9 +181,7 @@ test('logs are judged in place of the cluster, and a possible one is watched', a
   await page.getByRole('button', { name: en.challenges.backToLogs }).click();
   await expect(page.locator('.judged')).toBeVisible();
   await page.goto('./#challenges');
-  const score = page
-    .getByRole('link', { name: startingWith(en.challenges.titles['legal-logs']) })
-    .locator('.challenges__score');
+  const score = page.getByRole('link', { name: en.challenges.titles['legal-logs'] }).locator('.contents__mark');
   await expect(score).toHaveText(en.challenges.score(0, 1));
   await expect(score.locator('svg')).toHaveCount(0);
 });

@@ -65,7 +65,7 @@ test('the main button leads through the test and its mistakes to the end, and la
   }
   await expect(heading).toHaveText(texts.ending.title);
   await follow(texts.next.puzzles);
-  await expect(page).toHaveURL(/#games$/);
+  await expect(page).toHaveURL(/#practice&kind=puzzle$/);
 
   await page.clock.setFixedTime(new Date(2027, 0, 13, 19));
   await page.goto('./#home');

@@ -141,7 +141,7 @@ test('a link that is not prerendered shows the page’s frame until the page is 
 
 test('on a phone, the main pages show their text before any script arrives', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
-  for (const address of ['#learn', '#games', '#teach', '#summary']) {
+  for (const address of ['#learn', '#practice', '#teach', '#summary']) {
     const release = await holdScripts(page);
     await page.goto(`./${address}`, { waitUntil: 'commit' });
     const text = page.locator('main p').first();
@@ -430,15 +430,13 @@ test('from page to page nothing is lost', async ({ page }) => {
   await page.getByRole('button', { name: en.faq.takeOver }).click();
   await page.getByRole('link', { name: en.pages.backToQuestion }).click();
   await expect(question).toBeVisible();
-  await page.getByRole('link', { name: en.pages.games, exact: true }).click();
-  await page.getByRole('link', { name: startingWith(en.pages.play) }).click();
+  await page.getByRole('link', { name: en.pages.play, exact: true }).click();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(inState('crashed'));
   await expect.poll(() => page.url()).toBe(address);
   await page.keyboard.press('Control+z');
   await expect(serverLocator(page, 2)).not.toHaveAccessibleName(inState('crashed'));
 
   await page.getByRole('link', { name: en.app.name }).click();
-  await page.getByRole('link', { name: startingWith(`${en.pages.games} ${en.pages.cards.games}`) }).click();
   await page.getByRole('link', { name: startingWith(en.pages.play) }).click();
   await expect(page.getByRole('group', { name: en.app.transport.label })).toBeVisible();
 });

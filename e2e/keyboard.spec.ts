@@ -306,7 +306,7 @@ test('a key pressed while a chapter gives way to its lecture is for the lecture'
 });
 
 test('a search that begins while the sandbox loads gets its words, and the cluster none', async ({ page }) => {
-  await page.goto('./#games');
+  await page.goto('./#practice');
   const bring = await delayRequests(page, chunkNamed('SandboxPage'));
   await page.getByRole('link', { name: startingWith(en.pages.play) }).press('Enter');
   await expect(page.getByText(en.app.missing.loading)).toBeVisible();

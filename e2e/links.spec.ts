@@ -135,7 +135,6 @@ for (const from of ['#learn', linkTo(quietRun(), 400)]) {
     for (let i = 0; i < 10; i++) await waitForPaint(page);
     await expect(title).toHaveText(en.lab.heading);
     expect(page.url()).toContain('#lab');
-    await page.getByRole('link', { name: en.pages.games }).click();
     await page.getByRole('link', { name: startingWith(en.pages.play) }).click();
     await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(5);
     if (from.includes('run=')) await expect(page).toHaveURL((url) => url.href.includes(from));

@@ -156,10 +156,34 @@ test('a student writes an explanation, grades it, and moves it to another device
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
 });
 
-test('the address of "My mistakes" leads to practice, with the mistakes that were stored before', async ({ page }) => {
-  await page.goto('./#practise');
-  await expect(page.getByRole('heading', { name: en.progress.practice.nothing })).toBeVisible();
-  await page.evaluate(() => localStorage.setItem('raftarium.missed-turns', '["tour-2/turn-vote"]'));
+test('Practice offers the test at first, and then every mistake, however many rounds that takes', async ({ page }) => {
+  const main = page.locator('main .button--primary');
+  await page.goto('./#practice');
+  await expect(main).toHaveText(en.progress.course.test);
+  const missed = ['short-log', 'long-log', 'healing', 'twice', 'figure-8', 'safe-read'];
+  const answers = Object.fromEntries(missed.map((id) => [`${id}.1`, { right: false, confidence: 'fair', times: 1 }]));
+  await page.evaluate(
+    (text) => localStorage.setItem('raftarium.challenges', text),
+    JSON.stringify({ version: 1, answers }),
+  );
   await page.reload();
-  await expect(page.locator('#narration')).toContainText(en.progress.cases['log-behind']![0]);
+  await link(page, en.practice.mistakes(6)).tap();
+  for (const place of [1, 2, 3, 4, 5]) {
+    await expect(page.locator('.reader__place')).toContainText(en.progress.practice.place(place, 5));
+    await button(page, en.progress.practice.notToday).click();
+  }
+  await button(page, en.progress.practice.goOn).click();
+  await expect(page.locator('.reader__place')).toContainText(en.progress.practice.place(6, 6));
+  await button(page, en.progress.practice.notToday).click();
+  await expect(page.getByRole('heading', { name: en.progress.practice.over })).toBeVisible();
+});
+
+test('Learn checks off a finished chapter about running a cluster', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./#story=slow-disks');
+  await page.getByRole('slider').press('End');
+  await expect(page).toHaveURL(/cue=/);
+  await page.goto('./#learn');
+  await expect(page.locator('a[href="#story=slow-disks"] h3')).toContainText(en.progress.course.read);
+  await expect(page.locator('.contents__chapter svg')).toHaveCount(1);
 });

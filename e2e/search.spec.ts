@@ -5,11 +5,11 @@ import { expect, test } from './helpers.ts';
 /** Each list, and the elements that hold the titles of its links. */
 const LISTS = {
   '#learn': 'main a :is(h2, h3)',
-  '#games': 'main a :is(h2, h3)',
   '#reference': 'main li > a[href^="#story"]',
-  '#failures': 'main li .voice',
-  '#levels': '.challenges__row > :first-child',
-  '#challenges': '.challenges__row > :first-child',
+  '#practice&kind=story': 'main a[href^="#story"] h3',
+  '#practice&kind=challenge': 'main a h3',
+  '#practice&kind=level': 'main a h3',
+  '#practice&kind=puzzle': 'main a h3',
 };
 
 for (const [hash, selector] of Object.entries(LISTS))

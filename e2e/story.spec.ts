@@ -422,7 +422,7 @@ test.describe('on a phone, in Chinese', () => {
 
   test('axe finds nothing there, and nothing scrolls sideways', async ({ page }) => {
     await presetSettings(page, { language: 'zh-CN', theme: 'dark', motion: 'reduce' });
-    for (const hash of ['#home', '#learn', '#games', '#reference', '#story=log-replication&cue=commit']) {
+    for (const hash of ['#home', '#learn', '#practice', '#reference', '#story=log-replication&cue=commit']) {
       await page.goto('about:blank');
       await page.goto(`./${hash}`);
       await expect(page.getByRole('heading').first()).toBeVisible();

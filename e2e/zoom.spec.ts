@@ -25,7 +25,7 @@ test('at 400%, a tour shows each new caption, and the vertical keys scroll', asy
   expect(footer!.y - stage!.y).toBeGreaterThan(50);
 });
 
-for (const address of ['#challenges', '#question=bug-vote-cleared']) {
+for (const address of ['#question=bug-vote-cleared']) {
   test(`${address} is long at any zoom, so it doesn’t scroll to its caption`, async ({ page }) => {
     await page.setViewportSize({ width: 390, height: 664 });
     await page.goto(`./${address}`);

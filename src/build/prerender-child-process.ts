@@ -36,7 +36,7 @@ const STAGES: Readonly<Record<keyof typeof WINDOWS, Readonly<Record<string, Size
 /** Links to the course's tours and parts. Like `DEEP_LINKS`, they're prerendered for phones, where scripts are slow. */
 const COURSE_LINKS = [...TOURS.map(({ id }) => id), ...COURSE.map(({ key }) => key)].map((place) => stepAddress(place));
 
-const MAIN_PAGES = ['#home', '#play', '#learn', '#games', '#reference', '#teach', '#summary'];
+const MAIN_PAGES = ['#home', '#play', '#learn', '#practice', '#reference', '#teach', '#summary'];
 const PUZZLE_LINKS = PUZZLES.map(({ id }) => puzzleAddress({ puzzle: id }));
 
 /** Other links that people share. */

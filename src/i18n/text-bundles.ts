@@ -35,6 +35,7 @@ import type { labTexts } from './en/site/lab';
 import type { levelTexts } from './en/site/levels';
 import type { linkPreviewTexts } from './en/site/link-previews';
 import type { newVersionTexts } from './en/site/new-version';
+import type { practiceTexts } from './en/site/practice';
 import type { progressTexts } from './en/site/progress';
 import type { proofTexts } from './en/site/proof';
 import type { summaryTexts } from './en/site/summary';
@@ -305,4 +306,8 @@ export const SUMMARY_TEXTS = lazyTextBundle(
 );
 export const ARTICLE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof articleTexts>('./*/site/article.ts', { import: 'articleTexts' }),
+);
+
+export const PRACTICE_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof practiceTexts>('./*/site/practice.ts', { import: 'practiceTexts' }),
 );

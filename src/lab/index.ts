@@ -11,10 +11,8 @@ export {
   type GuidedSearchInput,
   type GuidedSearchProgress,
   guidedViolationSearch,
-  searchMovesPerRound,
 } from './guided-search';
 export { allFeaturesChaosRun, chaosRun, faultFreeRun } from './raft/chaos-runs';
-export { measureRuleCost, type RuleCostComparison } from './raft/measure-rule-cost';
 export type { NearMiss } from './raft/near-miss';
 export { findNeededRules, type NeededRule, type NeededRules } from './raft/needed-rules';
 export { supportsRandomFuzzing } from './raft/raft-only-searches';

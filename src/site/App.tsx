@@ -275,10 +275,6 @@ function PageOf({ route }: { readonly route: Route }) {
       return <PAGES.learn />;
     case 'notFound':
       return <PAGES.notFound />;
-    case 'games':
-      return <PAGES.games />;
-    case 'failures':
-      return <PAGES.failures />;
     case 'reference':
       return <PAGES.reference />;
     case 'story':
@@ -289,20 +285,18 @@ function PageOf({ route }: { readonly route: Route }) {
       return <PAGES.embed link={route.link} />;
     case 'lab':
       return <PAGES.lab address={route.address} />;
-    case 'challenges':
-      return <PAGES.challenges place={null} assignedVariant={route.variant} />;
     case 'challenge':
-      return <PAGES.challenges place={route} />;
+      return <PAGES.challenge place={route} />;
     case 'puzzle':
       return <PAGES.puzzle link={route} />;
-    case 'practise':
-      return <PAGES.practise link={route} />;
+    case 'practice':
+      return <PAGES.practice link={route} />;
+    case 'round':
+      return <PAGES.round link={route} />;
     case 'explain':
       return <PAGES.explain key={route.part} part={route.part} from={route.from} />;
     case 'summary':
       return <PAGES.summary link={route} />;
-    case 'levels':
-      return <PAGES.levels />;
     case 'server':
       return <PAGES.server id={route.level} />;
     case 'lecture':
@@ -337,7 +331,6 @@ function DocumentSettings({ route }: { readonly route: Route }) {
     play: app.pageTitle,
     lab: pages.titles.lab,
     embed: pages.titles.embed,
-    challenges: pages.titles.challenges,
   };
   useDocumentSettings(language, titles[route.page] ?? null, usePageZoom());
   return null;

@@ -8,7 +8,6 @@ import {
   EMBED_BUILDER_TEXTS,
   EXAMPLE_TEXTS,
   EXPLANATION_TEXTS,
-  FAILURE_TEXTS,
   FIGURE_TEXTS,
   INSPECTOR_TEXTS,
   LAB_TEXTS,
@@ -21,6 +20,7 @@ import {
   loadTexts,
   NOTICE_TEXTS,
   negotiateLanguage,
+  PRACTICE_TEXTS,
   PROGRESS_TEXTS,
   PROTOCOL_TEXTS,
   PUZZLE_TEXTS,
@@ -54,10 +54,6 @@ const page =
     return component;
   };
 
-const challenges = page(
-  async () => (await import('./challenges/ChallengesPage')).ChallengesPage,
-  [CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS],
-);
 const teach = page(
   async () => (await import('./teach/TeachPage')).TeachPage,
   [TEACH_PAGE_TEXTS, LECTURE_EDITOR_TEXTS, CHAPTER_LIST_TEXTS],
@@ -68,8 +64,7 @@ export const PAGE_IMPORTS = {
   learn: page(async () => (await import('./learn/ContentsPage')).ContentsPage, [PROGRESS_TEXTS, CHAPTER_LIST_TEXTS]),
   notFound: page(async () => (await import('./shell/NotFoundPage')).NotFoundPage),
   story: page(async () => (await import('./chapters/StoryPage')).StoryPage),
-  games: page(async () => (await import('./games/GamesPage')).GamesPage, [PROGRESS_TEXTS, PUZZLE_TEXTS]),
-  failures: page(async () => (await import('./failures/FailuresPage')).FailuresPage, [FAILURE_TEXTS]),
+  practice: page(async () => (await import('./practice/PracticePage')).PracticePage, [PROGRESS_TEXTS, PRACTICE_TEXTS]),
   reference: page(
     async () => (await import('./reference/ReferencePage')).ReferencePage,
     [PROGRESS_TEXTS, CHAPTER_LIST_TEXTS],
@@ -80,8 +75,10 @@ export const PAGE_IMPORTS = {
     [EXAMPLE_TEXTS, BOARD_TEXTS, ANSWER_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES],
   ),
   questions: page(async () => (await import('./questions/FaqPage')).FaqPage),
-  challenges,
-  challenge: challenges,
+  challenge: page(
+    async () => (await import('./challenges/ChallengesPage')).ChallengesPage,
+    [CHALLENGE_LIST_TEXTS, PROGRESS_TEXTS],
+  ),
   server: page(
     async () => (await import('./be-a-server/BeAServerPage')).BeAServerPage,
     [CHALLENGE_LIST_TEXTS, LEVEL_TEXTS],
@@ -90,12 +87,11 @@ export const PAGE_IMPORTS = {
     async () => (await import('./puzzle/PuzzlePage')).PuzzlePage,
     [BOARD_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, PROGRESS_TEXTS],
   ),
-  practise: page(
-    async () => (await import('./practice/PracticePage')).PracticePage,
+  round: page(
+    async () => (await import('./practice/RoundPage')).RoundPage,
     [PROGRESS_TEXTS, TOUR_TEXTS, STEP_QUESTION_TEXTS],
   ),
   explain: page(async () => (await import('./practice/ExplainPage')).ExplainPage, [PROGRESS_TEXTS, TOUR_TEXTS]),
-  levels: page(async () => (await import('./be-a-server/LevelsPage')).LevelsPage, [LEVEL_TEXTS]),
   summary: page(
     async () => (await import('./summary/SummaryPage')).SummaryPage,
     [SUMMARY_TEXTS, LISTING_TEXTS, GLOSSARY_TEXTS, CHAPTER_LIST_TEXTS],

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import {
   challengeAddress,
-  challengeListAddress,
   chapterAddress,
   handoutAddress,
   parseRoute,
+  practiceAddress,
   printVersionAddress,
   sandboxOriginAddress,
   slidesAddress,
@@ -36,7 +36,7 @@ describe('an address', () => {
   });
 
   it.each(['practice', 'practise'])('that says %s keeps its list of exercises', (word) => {
-    expect(parseRoute(`#${word}=a,b`)).toEqual({ page: 'practise', exercises: ['a', 'b'] });
+    expect(parseRoute(`#${word}=a,b`)).toEqual({ page: 'round', exercises: ['a', 'b'] });
   });
 
   it('of a handout is that of a lecture, with or without its notes', () => {
@@ -90,10 +90,9 @@ describe('an address', () => {
   });
 
   it('of a challenge names the variant, by default the first', () => {
-    expect(parseRoute('#challenges')).toEqual({ page: 'challenges', variant: null });
-    for (const variant of [null, 1, 99])
-      expect(parseRoute(challengeListAddress(variant))).toEqual({ page: 'challenges', variant });
-    expect(parseRoute('#challenges&v=100')).toEqual({ page: 'challenges', variant: null });
+    for (const variant of [undefined, 1, 99])
+      expect(parseRoute(practiceAddress({ variant }))).toEqual({ page: 'practice', variant });
+    expect(parseRoute('#practice&v=100')).toEqual({ page: 'practice' });
     expect(parseRoute('#challenge=near-tie')).toEqual({ page: 'challenge', challenge: 'near-tie', variant: 1 });
     const place = { challenge: 'near-tie', variant: 12 };
     expect(parseRoute(challengeAddress(place))).toEqual({ page: 'challenge', ...place });

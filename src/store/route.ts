@@ -11,8 +11,8 @@ export interface ChapterLink {
   /** An encoded run that contains a custom lesson. `chapter` is then `own`. */
   readonly run?: string;
   /**
-   * Where the reader came from: `quiz`, `lookup`, or, for a back link, `failures` or `STORY/STEP`. A detour doesn't
-   * move their saved place.
+   * Where the reader came from: `quiz`, `lookup`, or, for a back link, `failures`, `rule-ID`, or `STORY/STEP`. A
+   * detour doesn't move their saved place.
    */
   readonly from?: string;
   /** The Raft group that is shown, if not the first. */
@@ -39,8 +39,20 @@ export interface PuzzleLink {
   readonly from?: string | undefined;
 }
 
+export const EXERCISE_KINDS = ['story', 'challenge', 'level', 'puzzle', 'code'] as const;
+export type ExerciseKind = (typeof EXERCISE_KINDS)[number];
+
+/** A view of the Practice page. With neither `rule` nor `kind`, it shows all the rules. */
 export interface PracticeLink {
-  /** Exercise keys from activities/progress/exercises.ts. If empty, practice whatever is due. */
+  /** The ID of a rule in content/practice-rules.ts, or of another protocol. */
+  readonly rule?: string | undefined;
+  readonly kind?: ExerciseKind | undefined;
+  /** The variant of every challenge, if the link assigns one to a class or a student. */
+  readonly variant?: number | undefined;
+}
+
+export interface RoundLink {
+  /** Exercise keys from activities/progress/exercises.ts. If none is valid, the round asks whatever is due. */
   readonly exercises: readonly string[];
 }
 
@@ -66,10 +78,6 @@ export type Route =
   | { readonly page: 'home'; readonly run: string | null }
   | { readonly page: 'learn' }
   | { readonly page: 'notFound' }
-  /** The Play section. `#play` itself is the sandbox. */
-  | { readonly page: 'games' }
-  /** The list of the "See it break" stories. */
-  | { readonly page: 'failures' }
   | { readonly page: 'reference' }
   | ({ readonly page: 'story' } & ChapterLink)
   /** `question` is the question to show, or null for the list. */
@@ -78,19 +86,16 @@ export type Route =
   | { readonly page: 'lab'; readonly address: string }
   /** Parsed in presenting/lecture-address.ts. */
   | { readonly page: 'lecture'; readonly address: string }
-  /** `variant` is the variant that the link assigns to a class or student, or null. */
-  | { readonly page: 'challenges'; readonly variant: number | null }
   /** `link` is the URL hash of what to embed, or null if the URL doesn't say. */
   | { readonly page: 'embed'; readonly link: string | null }
   | ({ readonly page: 'challenge' } & ChallengeLink)
   | ({ readonly page: 'puzzle' } & PuzzleLink)
-  | ({ readonly page: 'practise' } & PracticeLink)
+  | ({ readonly page: 'practice' } & PracticeLink)
+  | ({ readonly page: 'round' } & RoundLink)
   /** The free-response question for a course part, given as `TOUR/STEP`. See `PuzzleLink` for `from`. */
   | { readonly page: 'explain'; readonly part: string; readonly from: string | undefined }
   /** "Raft on one page". `place` is the line or section to scroll to, or empty for the top. */
   | { readonly page: 'summary'; readonly place: string }
-  /** The list of the levels of "Be a server". */
-  | { readonly page: 'levels' }
   /** A null `level` opens the first level that the reader hasn't passed. */
   | { readonly page: 'server'; readonly level: string | null }
   /** `lecture` is the locally saved lecture to edit, or null for the list. */
@@ -111,11 +116,8 @@ export type Route =
    * phones. `groups` is for a class that acts out a cluster.
    */
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }
-  /**
-   * `id` is the function to write, `own` for a whole protocol, or null for the list. `code` is source code packed into
-   * the link.
-   */
-  | { readonly page: 'write'; readonly id: string | null; readonly code: string | null }
+  /** `id` is the function to write, or `own` for a whole protocol. `code` is source code packed into the link. */
+  | { readonly page: 'write'; readonly id: string; readonly code: string | null }
   | ({ readonly page: 'example' } & ExampleLink)
   /** The sandbox. `back` is the place that it was opened from, or null. */
   | { readonly page: 'play'; readonly back: SandboxOrigin | null };
@@ -130,8 +132,7 @@ const SANDBOX_PARAMETERS = ['play', 'algorithm', 'run', 'scenario', 'servers', '
 export function parseRoute(hash: string): Route | null {
   const text = upgradeUrl(hash.replace(/^#/, ''));
   if (text === '' || text === 'home') return { page: 'home', run: null };
-  if (text === 'learn' || text === 'games' || text === 'reference' || text === 'levels' || text === 'failures')
-    return { page: text };
+  if (text === 'learn' || text === 'reference') return { page: text };
   if (text === 'teach') return { page: 'teach', lecture: null };
   if (text === 'questions') return { page: 'questions', question: null };
   if (/^embed(&|$)/.test(text)) return { page: 'embed', link: text === 'embed' ? null : `#${text.slice(6)}` };
@@ -144,15 +145,19 @@ export function parseRoute(hash: string): Route | null {
       run: fields.get('run'),
       stepId: fields.get('cue') ?? undefined,
     };
-  if (fields.get('challenges') === '') return { page: 'challenges', variant: readVariant(fields.get('v')) };
   const from = /^([\w-]+\/[\w-]+|summary)$/.exec(fields.get('from') ?? '')?.[0];
   const puzzle = fields.get('puzzle');
   if (puzzle !== null) {
     const [run, moves] = ['run', 'moves'].map((name) => fields.get(name) ?? undefined);
     return { page: 'puzzle', puzzle, run, moves, from };
   }
-  if (fields.has('practise') || fields.has('practice'))
-    return { page: 'practise', exercises: (fields.get('practise') ?? fields.get('practice'))?.match(/[^,]+/g) ?? [] };
+  const exercises = fields.get('practice');
+  if (exercises) return { page: 'round', exercises: exercises.split(',') };
+  if (exercises === '') {
+    const kind = EXERCISE_KINDS.find((one) => one === fields.get('kind'));
+    const variant = variantOf(fields.get('v') ?? '') || undefined;
+    return { page: 'practice', rule: fields.get('rule') ?? undefined, kind, variant };
+  }
   const part = fields.get('explain');
   if (part !== null) return { page: 'explain', part, from };
   const place = fields.get('summary');
@@ -169,7 +174,7 @@ export function parseRoute(hash: string): Route | null {
       groups: fields.has('groups'),
     };
   const written = fields.get('write');
-  if (written !== null) return { page: 'write', id: written || null, code: fields.get('code') };
+  if (written !== null) return { page: 'write', id: written, code: fields.get('code') };
   const question = fields.get('question');
   if (question !== null) return { page: 'questions', question };
   const made = fields.get('teach');
@@ -221,8 +226,12 @@ export function puzzleAddress({ puzzle, run, moves, from }: PuzzleLink): string 
   return `#${fields.map((field) => field.join('=')).join('&')}`;
 }
 
-export const practiceAddress = (exercises: readonly string[] = []): string =>
-  exercises.length === 0 ? '#practise' : `#practise=${exercises.join()}`;
+export function practiceAddress({ rule, kind, variant }: PracticeLink = {}): string {
+  const fields = Object.entries({ rule, kind, v: variant }).filter(([, value]) => value);
+  return ['#practice', ...fields.map((field) => field.join('='))].join('&');
+}
+
+export const roundAddress = (exercises: readonly string[] = ['due']): string => `#practice=${exercises.join()}`;
 
 const fromField = (from: string | undefined) => (from === undefined ? '' : `&from=${from}`);
 
@@ -245,11 +254,6 @@ export function printVersionAddress(hash: string): string | null {
   const route = parseRoute(hash);
   if (route?.page === 'story') return handoutAddress(chapterLectureAddress({ ...route, stepId: null }));
   return route?.page === 'lecture' ? handoutAddress(hash) : null;
-}
-
-/** The URL of the challenge list for a variant. With null, each challenge uses its first unanswered variant. */
-export function challengeListAddress(variant: number | null): string {
-  return variant === null ? '#challenges' : `#challenges&v=${variant}`;
 }
 
 export function challengeAddress({ challenge, variant, from }: ChallengeLink): string {
@@ -326,11 +330,6 @@ function backOf(text: string | null): SandboxOrigin | null {
   if (kind === 'challenge:') return { challenge: id, variant: variantOf(rest ?? '1') };
   return { chapter: id, stepId: rest ?? null, ...(group === undefined ? {} : { group: Number(group) }) };
 }
-
-const readVariant = (text: string | null): number | null => {
-  const variant = variantOf(text ?? '');
-  return Number.isNaN(variant) ? null : variant;
-};
 
 const variantOf = (text: string): number => (/^[1-9]\d?$/.test(text) ? Number(text) : Number.NaN);
 

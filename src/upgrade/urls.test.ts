@@ -15,3 +15,15 @@ test.each(['', 'story=tour&cue=list-opening', 'example&text=a%20b+c&cue=2', 'run
   'today’s URL "%s" stays as it is',
   (hash) => expect(upgradeUrl(hash)).toBe(hash),
 );
+
+test.each([
+  ['#practise', {}],
+  ['#games', { kind: 'puzzle' }],
+  ['#failures', { kind: 'story' }],
+  ['#levels', { kind: 'level' }],
+  ['#write', { kind: 'code' }],
+  ['#challenges', { kind: 'challenge' }],
+  ['#challenges&v=7', { kind: 'challenge', variant: 7 }],
+])('the former list %s opens the Practice page with its kind selected', (hash, fields) =>
+  expect(parseRoute(hash)).toEqual({ page: 'practice', ...fields }),
+);

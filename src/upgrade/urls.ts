@@ -1,5 +1,14 @@
 import { currentStepId } from './renamed-steps';
 
+/** The lists that the Practice page replaced, each with the kind of exercise that it showed. */
+const LISTS: Readonly<Record<string, string>> = {
+  failures: 'story',
+  challenges: 'challenge',
+  levels: 'level',
+  games: 'puzzle',
+  write: 'code',
+};
+
 /**
  * Rewrites a URL hash from an earlier release in today's form, and leaves any other hash as it is. `parseRoute` calls
  * this on every page, so keep it small.
@@ -8,5 +17,8 @@ import { currentStepId } from './renamed-steps';
  */
 export function upgradeUrl(hash: string): string {
   const story = /(?:^|&)(?:story|lecture|handout)=([\w-]+)/.exec(hash)?.[1] ?? '';
-  return hash.replace(/(&cue=|&t=cue:)([\w-]+)/, (_, field, stepId) => field + currentStepId(story, stepId));
+  return hash
+    .replace(/^(failures|challenges|levels|games|write)=?(?=&|$)/, (_, list) => `practice&kind=${LISTS[list]}`)
+    .replace(/^practise\b/, 'practice')
+    .replace(/(&cue=|&t=cue:)([\w-]+)/, (_, field, stepId) => field + currentStepId(story, stepId));
 }

@@ -2,7 +2,7 @@
 
 import { isRecord } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
-import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules';
+import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules/user-functions';
 import { type CodeStorage, loadDraft, mergeCode } from './saved-code';
 import { useRestorableDraft } from './useRestorableDraft';
 

@@ -1,5 +1,5 @@
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { practiceAddress } from '../../store/route';
+import { roundAddress } from '../../store/route';
 import { NextStepLink } from './NextStepLink';
 import { isPracticeFirst, todaysRound } from './practice-round';
 import { useProgress } from './progress';
@@ -10,7 +10,7 @@ export function MainLinks() {
   const progress = useProgress();
   const isFirst = isPracticeFirst(progress);
   const practice = todaysRound(progress).length > 0 && (
-    <a className={`button button--${isFirst ? 'primary' : 'plain'} next-step`} href={practiceAddress()}>
+    <a className={`button button--${isFirst ? 'primary' : 'plain'} next-step`} href={roundAddress()}>
       {offer}
     </a>
   );

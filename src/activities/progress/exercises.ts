@@ -47,5 +47,12 @@ export const COURSE_EXERCISES: readonly CourseExercise[] = [
   ...COURSE.map((part): CourseExercise => ({ kind: 'written', id: part.key, key: writtenKeyOf(part), part })),
 ];
 
+/** The challenges that the course doesn't prepare a reader for, which are optional in the same way as an aside. */
+const FURTHER_CHALLENGES = PRACTICE_RULES.flatMap(({ more, part }) =>
+  more.flatMap((key) =>
+    key.startsWith('challenge/') ? taughtAt('challenge', key.slice('challenge/'.length), part) : [],
+  ),
+).map((exercise): CourseExercise => ({ ...exercise, isAside: true }));
+
 export const findExercise = (key: string): CourseExercise | undefined =>
-  COURSE_EXERCISES.find((one) => one.key === key);
+  [...COURSE_EXERCISES, ...FURTHER_CHALLENGES].find((one) => one.key === key);

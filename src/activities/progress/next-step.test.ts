@@ -54,7 +54,7 @@ test('the path leads through the parts, the test, and its mistakes to the puzzle
     );
   expect(afterReview()).toMatch(/^#quiz=four-or-five\.99,.*&review=long-log$/);
   expect(afterReview('long-log')).toMatch(/&review=stale-read$/);
-  expect(afterReview('long-log', 'stale-read')).toBe('#games');
+  expect(afterReview('long-log', 'stale-read')).toBe('#practice&kind=puzzle');
   expect(next(range(2, 20), ['tour-3/end'], tested)).toBe('#story=tour&cue=server');
 });
 

@@ -4,7 +4,7 @@ import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { quizReviewAddress } from '../../content/challenges/worksheet-items';
 import { COURSE, type CoursePart, partWithStep } from '../../content/course';
 import { isTour, TOURS } from '../../content/tours/catalog';
-import { chapterAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
+import { chapterAddress, practiceAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
 import type { Progress } from './progress';
 import { answerTo, currentSelfTest, finishedSelfTests, nextToReview, selfTest } from './self-test';
 
@@ -35,5 +35,5 @@ export function nextStepOf({ reading, answers, practice }: Omit<Progress, 'puzzl
   const missed = nextToReview(questions, answers);
   return missed
     ? { type: 'review', address: quizReviewAddress(questions, missed.id) }
-    : { type: 'finished', address: '#games' };
+    : { type: 'finished', address: practiceAddress({ kind: 'puzzle' }) };
 }

@@ -2,13 +2,13 @@
 import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { COURSE } from '../../content/course';
-import { caseKeysOf, exerciseKeysOf, PRACTICE_RULES, ruleOfExercise } from '../../content/practice-rules';
+import { caseKeysOf, PRACTICE_RULES, ruleOfExercise } from '../../content/practice-rules';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { giveEachTestADevice, goToDay, readParts } from '../../testing/teaching/reader-device';
 import { loadTurnCase } from '../practice/load-case';
 import { COURSE_EXERCISES, type CourseExercise } from './exercises';
 import { getPractice, saveAttempt, saveFinishedRound } from './practice-record';
-import { drawExercise, dueRules, isPracticeFirst, todaysRound } from './practice-round';
+import { drawExercise, dueRules, isPracticeFirst, nextRound, todaysRound } from './practice-round';
 import { getProgress } from './progress';
 import { saveSolvedPuzzle } from './solved-puzzles';
 
@@ -33,7 +33,7 @@ function practise(day: number) {
 }
 
 test('fifteen rules have all turns, core challenges and puzzles among them, each once', () => {
-  const keys = PRACTICE_RULES.flatMap(exerciseKeysOf);
+  const keys = PRACTICE_RULES.flatMap((rule) => [...caseKeysOf(rule), ...rule.others]);
   const isRuled = ({ kind, key }: CourseExercise) => kind !== 'written' || keys.includes(key);
   expect(PRACTICE_RULES).toHaveLength(15);
   expect(keys.sort()).toEqual(
@@ -94,6 +94,21 @@ test('a round takes five minutes, and there is one a day', () => {
   const met = Object.keys(getPractice().attempts);
   for (const kind of ['written', 'puzzle', 'challenge']) expect(met.join()).toContain(`${kind}/`);
   expect(COURSE_EXERCISES.filter(({ key, isAside }) => isAside && met.includes(key))).toEqual([]);
+});
+
+test('a round asks the exercises that were missed, whatever else was answered for their rules', () => {
+  readAll();
+  for (const id of ['safe-read', 'slow-votes', 'near-tie']) saveAttempt(`challenge/${id}`, 'wrong');
+  saveAttempt('challenge/stale-read', 'right');
+  expect(nextRound(getProgress()).map(({ id }) => id)).toEqual(['slow-votes', 'near-tie', 'safe-read']);
+});
+
+test('the mistakes that don’t fit in one round make up the next one, on the same day', () => {
+  const missed = COURSE_EXERCISES.filter(({ kind }) => kind === 'challenge').slice(0, 8);
+  for (const { key } of missed) saveAttempt(key, 'wrong');
+  const [first, second] = [practise(1), nextRound(getProgress())];
+  expect([first.length, second.length]).toEqual([5, 3]);
+  expect(new Set([...first, ...second])).toEqual(new Set(missed));
 });
 
 test('a solved puzzle never comes back, unless the hints gave away its moves', () => {

@@ -1,7 +1,13 @@
 /** Decides which rules are due for practice and which exercise tests each one. */
 
 import { latestAnswerOf } from '../../content/challenges/challenge-progress';
-import { caseKeysOf, exerciseKeysOf, PRACTICE_RULES, type PracticeRule } from '../../content/practice-rules';
+import {
+  caseKeysOf,
+  exerciseKeysOf,
+  PRACTICE_RULES,
+  type PracticeRule,
+  ruleOfExercise,
+} from '../../content/practice-rules';
 import { seededRandomBetween } from '../../engine/utils';
 import { type CourseExercise, findExercise } from './exercises';
 import { attemptsOfRule } from './practice-record';
@@ -100,17 +106,33 @@ const ROUND_SECONDS = 300;
 export const hasPracticedToday = ({ practice: { practisedAt } }: Progress, now = Date.now()): boolean =>
   practisedAt !== undefined && daysUntil(now, practisedAt) === 0;
 
-/** Picks one exercise per due rule, up to five minutes in total. Empty if the reader has finished a round today. */
-export function todaysRound(progress: Progress, now = Date.now()): readonly CourseExercise[] {
-  if (hasPracticedToday(progress, now)) return [];
+/** The exercises that the reader got wrong on their latest try, in the order of the course. */
+export const mistakesOf = (progress: Progress, now = Date.now()): readonly CourseExercise[] =>
+  PRACTICE_RULES.flatMap((rule) => exercisesFor(rule, progress)).filter((exercise) => {
+    const attempts = progress.practice.attempts[exercise.key];
+    return attempts ? attempts.result === 'wrong' && attempts.at <= now : wasMissedEarlier(exercise, progress);
+  });
+
+/** Everything that's waiting to be practiced: the reader's mistakes, and then one exercise for each other due rule. */
+export function exercisesToPractice(progress: Progress, now = Date.now()): readonly CourseExercise[] {
+  const mistakes = mistakesOf(progress, now);
+  const others = dueRules(progress, now).filter((rule) => !mistakes.some(({ key }) => ruleOfExercise(key) === rule));
+  return [...mistakes, ...others.flatMap((rule) => drawExercise(rule, progress) ?? [])];
+}
+
+/** As many of the waiting exercises as fit in five minutes. */
+export function nextRound(progress: Progress, now = Date.now()): readonly CourseExercise[] {
   let left = ROUND_SECONDS;
-  return dueRules(progress, now).flatMap((rule) => {
-    const exercise = drawExercise(rule, progress);
-    if (exercise === undefined || SECONDS[exercise.kind] > left) return [];
-    left -= SECONDS[exercise.kind];
-    return exercise;
+  return exercisesToPractice(progress, now).filter(({ kind }) => {
+    const fits = SECONDS[kind] <= left;
+    if (fits) left -= SECONDS[kind];
+    return fits;
   });
 }
+
+/** The round that the course suggests, which is empty once the reader has finished one today. */
+export const todaysRound = (progress: Progress, now = Date.now()): readonly CourseExercise[] =>
+  hasPracticedToday(progress, now) ? [] : nextRound(progress, now);
 
 /** Whether practice was already due when the day began. A mistake made today doesn't interrupt today's reading. */
 export const isPracticeFirst = (progress: Progress, now = Date.now()): boolean =>

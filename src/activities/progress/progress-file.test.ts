@@ -4,6 +4,9 @@ import { loadCodeDrafts, saveVerdict } from '../code-editor/code-drafts';
 import { isUnapproved, loadDraft, loadReplaced, saveDraft } from '../code-editor/saved-code';
 import { latestText, savedTexts, saveText } from '../example/saved-texts';
 import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
+import { nextStepOf } from './next-step';
+import { saveTourStep } from './practice-record';
+import { getProgress } from './progress';
 import { openProgressFile, progressFileText } from './progress-file';
 
 giveEachTestADevice();
@@ -77,4 +80,22 @@ test('a backup adds the reader’s examples once, and the device’s own still o
       .sort(),
     latestText()?.text,
   ]).toEqual([['servers 3', 'servers 5'], 'servers 5']);
+});
+
+test.each([
+  ['an earlier tour', ['tour', 'lacks', 30], ['tour-2', 'repair', 20]],
+  ['a tour whose steps have been renumbered', ['tour-2', 'append', 99], ['tour-2', 'repair', 20]],
+] as const)('Continue leads to the later place, whichever one is in the backup: %s', (_, earlier, later) => {
+  for (const places of [
+    [earlier, later],
+    [later, earlier],
+  ]) {
+    const [file] = places.map(([tour, cue, step]) => {
+      changeDevice();
+      saveTourStep(tour, { cue, step });
+      return progressFileText();
+    });
+    openProgressFile(file);
+    expect(nextStepOf(getProgress()).address).toBe('#story=tour-2&cue=repair');
+  }
 });

@@ -8,7 +8,7 @@ import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
 import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
 import { changePractice, getPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
 import { isProgressSaved } from './progress-store';
-import { getReadingProgress, readingProgressOf, saveReadingStep } from './reading-progress';
+import { getReadingProgress, mergeReadingProgress, readingProgressOf } from './reading-progress';
 import { saveSolvedPuzzle, saveWonGame, solvedPuzzles, solvedPuzzlesOf, wonGames, wonGamesOf } from './solved-puzzles';
 
 /** Challenge progress stays at the top level, as in older files. Other progress goes in additional fields. */
@@ -34,11 +34,7 @@ export function openProgressFile(text: string): OpeningResult {
   const practice = isRecord(file.practice) ? file.practice : {};
   if (file.version > CHALLENGE_PROGRESS_FORMAT_VERSION || Number(practice.version) > PRACTICE_VERSION) return 'newer';
   changePractice((own) => merged(own, practiceOf(practice)));
-  const { places, last } = readingProgressOf(file.reading);
-  const here = getReadingProgress().places;
-  // Save the most recently read story last, because each save marks its story as the latest.
-  for (const [id, place] of Object.entries(places).sort(([a], [b]) => Number(a === last) - Number(b === last)))
-    if (place.step > (here[id]?.step ?? 0)) saveReadingStep(id, place);
+  mergeReadingProgress(readingProgressOf(file.reading));
   for (const [id, moves] of Object.entries(solvedPuzzlesOf(file.puzzles))) saveSolvedPuzzle(id, moves);
   for (const [id, moves] of Object.entries(wonGamesOf(file.games))) if (!wonGames()[id]) saveWonGame(id, moves);
   const { answers, tasks } = challengeProgressOf(file);

@@ -35,7 +35,7 @@ import { usePlaythrough } from '../../steps/playthrough';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { replaceUrl } from '../../store/address/url-writer';
-import { challengeAddress } from '../../store/route';
+import { challengeAddress, practiceAddress } from '../../store/route';
 import { hasReadChapters } from '../../store/stored-keys';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
@@ -81,7 +81,7 @@ function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
     another: linkTo(contents.another, challengeAddress({ challenge: id, variant: other })),
     end: following
       ? linkTo(contents.next, challengeAddress({ challenge: following, variant }))
-      : linkTo(contents.all, '#challenges'),
+      : linkTo(contents.all, practiceAddress({ kind: 'challenge' })),
   };
 }
 
@@ -124,7 +124,7 @@ function PlayedPage(props: ChallengePageProps & Played) {
     <ExercisePage
       page="challenge"
       title={title}
-      list={wayOn?.skip ?? { label, address: '#challenges' }}
+      list={wayOn?.skip ?? { label, address: practiceAddress({ kind: 'challenge' }) }}
       place={{ challenge: id, variant }}
       exercise={exercise}
       fault={lost ? contents.noVariant : null}

@@ -1,6 +1,7 @@
 import './practice.css';
 import type { ReactNode } from 'react';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
+import { practiceAddress } from '../../store/route';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
@@ -9,7 +10,7 @@ import { LanguageButton } from '../shell/PreferenceButtons';
 import { useSiteMenuItems } from '../shell/site-menu';
 
 interface PracticeFrameProps {
-  readonly page: 'practise' | 'explain' | 'quiz';
+  readonly page: 'round' | 'explain' | 'quiz';
   readonly title: string;
   /** Shown beside the title. */
   readonly place?: string;
@@ -21,7 +22,7 @@ interface PracticeFrameProps {
   readonly children: ReactNode;
 }
 
-/** The same layout as a tour, with a header whose title links back to the table of contents. */
+/** The same layout as a tour, with a header whose title links back to the course or to the Practice page. */
 export function PracticeFrame({ page, title, place, action, items = [], children }: PracticeFrameProps) {
   const layout = useMeasuredPageLayout();
   const { more } = useTexts(TOUR_TEXTS);
@@ -33,7 +34,7 @@ export function PracticeFrame({ page, title, place, action, items = [], children
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour ${page}`}>
         <HeaderFrame page={page} content="narration">
-          <a className="button button--plain reader__place" href="#learn">
+          <a className="button button--plain reader__place" href={page === 'explain' ? '#learn' : practiceAddress()}>
             {place && <span className="reader__title">{`${title} / `}</span>}
             <span>{place ?? title}</span>
           </a>

@@ -15,7 +15,7 @@ import type { Playthrough } from '../../steps/playthrough';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
 import { replaceUrl } from '../../store/address/url-writer';
-import { levelAddress, withSandboxOrigin } from '../../store/route';
+import { levelAddress, practiceAddress, withSandboxOrigin } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { ExercisePage } from '../activity/ExercisePage';
@@ -66,7 +66,10 @@ function LevelPage({
   usePageTitle(`${title} · ${words.title}`);
   const number = LEVELS.indexOf(level) + 1;
   const next = LEVELS.at(number);
-  const end = next === undefined ? linkTo(words.all, '#levels') : linkTo(words.next, levelAddress(next.id));
+  const end =
+    next === undefined
+      ? linkTo(words.all, practiceAddress({ kind: 'level' }))
+      : linkTo(words.next, levelAddress(next.id));
   const exercise = useLevel(level, player, end);
   const { phase, due, consequence, run } = player.state();
   const link = due === null ? runAddress({ run, time: level.from }) : null;
@@ -85,7 +88,7 @@ function LevelPage({
     <ExercisePage
       page="server"
       title={title}
-      list={{ label: words.place(number, LEVELS.length), address: '#levels' }}
+      list={{ label: words.place(number, LEVELS.length), address: practiceAddress({ kind: 'level' }) }}
       place={{ challenge, variant: 1 }}
       exercise={{ ...exercise, items: [...exercise.items, ...open] }}
       fault={isLost ? words.lost : null}

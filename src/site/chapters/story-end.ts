@@ -5,7 +5,14 @@ import { isFailureStory } from '../../content/tours/catalog';
 import type { ChapterListTexts, Texts } from '../../i18n';
 import type { tourTexts } from '../../i18n/en/site/tour';
 import type { Story } from '../../steps/step';
-import { algorithmToReturnTo, placeAddress, puzzleAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
+import {
+  algorithmToReturnTo,
+  placeAddress,
+  practiceAddress,
+  puzzleAddress,
+  SELF_TEST_ADDRESS,
+  stepAddress,
+} from '../../store/route';
 import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
 import { titleOfPart } from '../../store/texts/part-title';
 
@@ -43,7 +50,12 @@ export function waysAfterPart(part: CoursePart, words: Words): { readonly end: W
 
 /** Links back to the step or list that the reader came from; undefined if there isn't one. */
 export function wayBackTo(from: string | undefined, words: Words): WayOn | undefined {
-  if (from === 'failures') return { label: words.texts.backTo(words.pages.failures), address: '#failures' };
+  const rule = from?.match(/^rule-([\w-]+)$/)?.[1];
+  if (rule !== undefined || from === 'failures')
+    return {
+      label: words.texts.backTo(words.pages.practice),
+      address: practiceAddress(rule ? { rule } : { kind: 'story' }),
+    };
   const title = from && titleAt(from, words);
   return title ? { label: words.texts.backTo(title), address: placeAddress(from) } : undefined;
 }

@@ -3,13 +3,13 @@ import { ALGORITHM_START_ADDRESS } from '../../store/route';
 import { Card, PlayFigure, TextFigure } from '../shell/Card';
 
 export function HomeCards() {
-  const { cards, learn, games, teach } = useTexts().pages;
+  const { cards, learn, practice, teach } = useTexts().pages;
   return (
     <nav className="cards" aria-label={cards.label}>
       <Card href="#learn" title={learn} about={cards.learn}>
         <LearnFigure />
       </Card>
-      <Card href="#games" title={games} about={cards.games}>
+      <Card href="#practice" title={practice} about={cards.practice}>
         <PlayFigure />
       </Card>
       <Card href={ALGORITHM_START_ADDRESS} title={cards.algorithmTitle} about={cards.algorithm}>

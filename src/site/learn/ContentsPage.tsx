@@ -13,6 +13,7 @@ import { chapterAddress, practiceAddress, SELF_TEST_ADDRESS, stepAddress, summar
 import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
 import { titleOfPart } from '../../store/texts/part-title';
 import { useMayLoseWork } from '../../store/useMayLoseWork';
+import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ArticleLink } from '../shell/ArticleLink';
 import { PictureCard } from '../shell/contents/PictureCard';
@@ -37,9 +38,6 @@ export function ContentsPage() {
               <a className="button button--outline" href={SELF_TEST_ADDRESS}>
                 {words.course.test}
               </a>
-              <a className="button button--outline" href={practiceAddress()}>
-                {words.practice.title}
-              </a>
               <ArticleLink />
             </div>
           </div>
@@ -52,14 +50,14 @@ export function ContentsPage() {
                 <Tile href={summaryAddress()} when={words.course.atTheEnd} title={pages.summary}>
                   {words.course.summary}
                 </Tile>
-                <Tile href="#games" when={words.course.anyTime} title={pages.puzzles}>
-                  {words.games.puzzles}
+                <Tile href={practiceAddress()} when={words.course.anyTime} title={pages.practice}>
+                  {words.course.practice}
                 </Tile>
               </>
             )}
           </Tour>
         ))}
-        <RunningChapters />
+        <RunningChapters progress={progress} />
         <footer className="stack quiet">
           <BegunChapters progress={progress} />
           <p className="wrap">
@@ -124,7 +122,7 @@ function Part({
 }
 
 /** The chapters for operators, which follow the course but don't count toward it. */
-function RunningChapters() {
+function RunningChapters({ progress: { reading } }: { readonly progress: Progress }) {
   const { pages } = useTexts();
   const { course } = useTexts(PROGRESS_TEXTS);
   const titles = useTexts(CHAPTER_LIST_TEXTS);
@@ -138,7 +136,13 @@ function RunningChapters() {
       {CHAPTER_SUBJECTS.running.map((id, i) => (
         <a key={id} className="contents__tile contents__chapter" href={stepAddress(id)}>
           <h3 className="voice">
-            <span className="quiet">{i + 1}</span> {titles[id].title}
+            <span className="quiet">{i + 1}</span> {titles[id].title}{' '}
+            {isLastChapterStep(id, reading.places[id]) && (
+              <span className="contents__mark">
+                <Icon name="check" size={18} />
+                <span className="unseen">{course.read}</span>
+              </span>
+            )}
           </h3>
           <p>{titles[id].about}</p>
         </a>

@@ -1,4 +1,4 @@
-import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { defaultRaftOptions } from '../../engine/raft';
@@ -9,7 +9,6 @@ import { createFakeEnvironment } from '../../store/fake-environment';
 import { StoreProvider } from '../../store/store-hooks';
 import { createStrictRoot } from '../../testing/strict-root';
 import { en } from '../../testing/wording';
-import { violationSearchStore } from '../../tools/violation-search/search-store';
 import { ActivePanel } from './ActivePanel';
 
 const { store } = createFakeEnvironment({ reduced: true });
@@ -109,19 +108,10 @@ test('bookmarks are offered to a lecture as long as there are any', async () => 
   expect(host.textContent).toContain(en.lectureEditor.thisMoment(0));
 });
 
-test('a search that finds nothing leads to the prepared run', async () => {
-  const off = ['voteTwice'];
-  store.setDisabledRules(off);
-  const spies = [
-    vi.spyOn(violationSearchStore, 'searched').mockReturnValue({ protocol: 'raft', off, seed: 1 }),
-    vi.spyOn(violationSearchStore, 'state').mockReturnValue({ phase: 'none', moves: 10 }),
-  ];
-  onTestFinished(() => {
-    for (const spy of spies) spy.mockRestore();
-  });
+test('a rule links to its place on the Practice page', async () => {
   store.showPanel('rules');
-  const link = () => host.querySelector('.break a')?.getAttribute('href');
-  await vi.waitFor(() => expect(link()).toBe('#scenario=break-voteTwice'), 20_000);
+  const link = () => host.querySelector('.rule-foot a')?.getAttribute('href');
+  await vi.waitFor(() => expect(link()).toBe('#practice&rule=one-vote'), 20_000);
 });
 
 const labeled = (text: string) =>

@@ -1,149 +1,134 @@
-/** A five-minute practice round on the rules that are due, with one exercise per screen. */
-import { useState } from 'react';
-import { findExercise } from '../../activities/progress/exercises';
-import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
-import { daysToNextRound, hasPracticedToday, todaysRound } from '../../activities/progress/practice-round';
-import { getProgress, useProgress } from '../../activities/progress/progress';
-import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
-import type { AttemptResult } from '../../activities/progress/schedule';
-import { useNextStep } from '../../activities/progress/useNextStep';
-import { isRecord } from '../../engine/utils';
-import { PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { isCount, PlaythroughContext, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
-import { LOOKUP, type PracticeLink, practiceAddress, SELF_TEST_ADDRESS, stepAddress } from '../../store/route';
-import { titleOfPart } from '../../store/texts/part-title';
-import { Button, onSingleClick } from '../../ui';
-import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
-import { Buttons, PracticeFrame } from '../activity/PracticeFrame';
-import { PlaythroughPart, usePagePlaythrough } from '../activity/page-playthrough';
-import { PracticedExercise } from './PracticedExercise';
-import { WrittenQuestion } from './WrittenQuestion';
+/** Everything that a reader can practice, sorted by the rule that it's about. */
+import './practice-page.css';
+import { dueRules, mistakesOf } from '../../activities/progress/practice-round';
+import { type Progress, useProgress } from '../../activities/progress/progress';
+import { answerTo, finishedSelfTests, selfTest } from '../../activities/progress/self-test';
+import { PROTOCOL_CHALLENGE_TOPICS } from '../../content/challenges/catalog';
+import { worksheetQuizAddress } from '../../content/challenges/worksheet-items';
+import { exerciseKeysOf, PRACTICE_RULES, WHOLE_RAFT } from '../../content/practice-rules';
+import { PRACTICE_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { EXERCISE_KINDS, type PracticeLink, practiceAddress, roundAddress, SELF_TEST_ADDRESS } from '../../store/route';
+import { usePageTitle } from '../../views/layout/document-hooks';
+import { PageHeading } from '../../views/layout/PageHeading';
+import { PictureCard } from '../shell/contents/PictureCard';
+import { PART_THUMBNAILS } from '../shell/contents/Thumbnail';
+import { PageShell } from '../shell/PageShell';
+import { useIsDone } from './useIsDone';
 
-interface Round {
-  /** The exercises' keys. */
-  readonly queue: readonly string[];
-  /** The results so far, in queue order. */
-  readonly results: readonly AttemptResult[];
-  readonly place: number;
-  /** Whether the link specified the exercises, in which case this doesn't count as the daily round. */
-  readonly isNamed: boolean;
-}
+// The exercises' titles come from six text bundles, which the list of rules doesn't need.
+const ExercisesOfRule = lazyComponent<{ rule: string }>(async () => (await import('./Exercises')).ExercisesOfRule);
+const ExercisesOfKind = lazyComponent<PracticeLink>(async () => (await import('./Exercises')).ExercisesOfKind);
 
-const isRound = (value: unknown): value is Round =>
-  isRecord(value) &&
-  isCount(value.place) &&
-  Array.isArray(value.results) &&
-  Array.isArray(value.queue) &&
-  value.queue.every(findExercise);
-
-/** If the link names no valid exercise, the round covers the rules that are due. */
-function startRound(exercises: readonly string[]): Round {
-  const named = [...new Set(exercises)].filter(findExercise);
-  const isNamed = named.length > 0;
-  return { queue: isNamed ? named : todaysRound(getProgress()).map(({ key }) => key), results: [], place: 0, isNamed };
-}
-
-export function PracticePage({ link }: { readonly link: PracticeLink }) {
-  const playthrough = usePagePlaythrough(practiceAddress(link.exercises), link);
+export function PracticePage({ link: { rule = '', kind, variant } }: { readonly link: PracticeLink }) {
+  const { pages } = useTexts();
+  const texts = useTexts(PRACTICE_TEXTS);
+  const group = Object.hasOwn(texts.groups, rule) ? texts.groups[rule] : undefined;
+  usePageTitle(pages.titles.story(group?.[0] ?? pages.practice));
   return (
-    <PlaythroughContext key={`${link.exercises} ${playthrough.visit}`} value={playthrough}>
-      <PracticeRound exercises={link.exercises} />
-    </PlaythroughContext>
-  );
-}
-
-function PracticeRound({ exercises }: PracticeLink) {
-  const texts = useTexts(PROGRESS_TEXTS).practice;
-  const { next } = useTexts().pages.story;
-  const playthrough = usePlaythrough();
-  // The round isn't saved until its first result, so it includes whatever becomes due before then.
-  const [first] = useState(() => startRound(exercises));
-  const [round = first, setRound] = usePlaythroughValue(playthrough, 'round', isRound);
-  const { queue, results, place } = round;
-  const exercise = findExercise(queue[place]);
-  const isOpen = exercise !== undefined && place === results.length;
-  /** Only the first result of an exercise counts. */
-  const withResult = (result: AttemptResult) => (isOpen ? { ...round, results: [...results, result] } : round);
-  const goOn = (result: AttemptResult) => {
-    if (isOpen) saveAttempt(exercise.key, result);
-    setRound({ ...withResult(result), place: place + 1 });
-    if (place + 1 < queue.length) return;
-    if (!round.isNamed) saveFinishedRound();
-    finishPlaythrough(playthrough);
-  };
-  const skip = () => goOn('skipped');
-  return (
-    <PracticeFrame
-      page="practise"
-      title={texts.title}
-      place={exercise && texts.place(place + 1, queue.length)}
-      action={
-        isOpen &&
-        exercise.kind !== 'turn' && (
-          <Button variant="plain" onClick={onSingleClick(skip)}>
-            {texts.notToday}
-          </Button>
-        )
-      }
-    >
-      <HasNavigatedProvider value={true}>
-        {exercise === undefined ? (
-          <RoundEnd round={round} />
+    <PageShell page="practice" className="contents-page">
+      <main key={rule} className="page-body contents practice">
+        {group ? (
+          <ExercisesOfRule rule={rule} />
         ) : (
-          <PlaythroughPart name={exercise.key}>
-            {exercise.kind === 'written' ? (
-              <WrittenQuestion
-                part={exercise.part}
-                isFromMemory
-                end={{ label: next, go: (share) => goOn(share > 0.5 ? 'right' : 'wrong') }}
-              />
-            ) : (
-              <PracticedExercise
-                exercise={exercise}
-                onResult={(result) => setRound(withResult(result))}
-                end={{ label: next, go: skip }}
-              />
-            )}
-          </PlaythroughPart>
-        )}
-      </HasNavigatedProvider>
-    </PracticeFrame>
-  );
-}
-
-/** Tells the reader when to come back and which parts to reread for the missed exercises. */
-function RoundEnd({ round: { queue, results } }: { readonly round: Round }) {
-  const { language } = useTexts();
-  const texts = useTexts(PROGRESS_TEXTS).practice;
-  const progress = useProgress();
-  const nextStep = useNextStep();
-  const days = daysToNextRound(progress);
-  const missed = [
-    ...new Set(queue.filter((_, i) => results[i] === 'wrong').flatMap((key) => findExercise(key)?.part ?? [])),
-  ];
-  const isDone = queue.length > 0 || hasPracticedToday(progress);
-  return (
-    <>
-      <main id="narration" className="practice-end" tabIndex={-1}>
-        <PageHeading className="tour__sentence">{isDone ? texts.over : texts.nothing}</PageHeading>
-        <p>{`${isDone ? '' : texts.about}${days === undefined ? '' : texts.comesBack(days)}`}</p>
-        {!isDone && <a href={SELF_TEST_ADDRESS}>{texts.testInstead}</a>}
-        {missed.length > 0 && (
-          <p className="wrap">
-            {texts.readAgain}
-            {missed.map((part) => (
-              <a key={part.key} href={stepAddress(part.key, LOOKUP)}>
-                {titleOfPart(part, language)}
-              </a>
-            ))}
-          </p>
+          <>
+            <Head />
+            <nav className="practice__kinds" aria-label={texts.filter}>
+              {[undefined, ...EXERCISE_KINDS].map((one) => (
+                <a key={one ?? ''} href={practiceAddress({ kind: one })} aria-current={one === kind || undefined}>
+                  {one ? texts.kinds[one].name : texts.byRule}
+                </a>
+              ))}
+            </nav>
+            {kind ? <ExercisesOfKind kind={kind} variant={variant} /> : <Rules />}
+          </>
         )}
       </main>
-      <Buttons>
-        <a className="button button--primary controls__next" href={nextStep.address}>
-          {nextStep.label}
-        </a>
-      </Buttons>
+    </PageShell>
+  );
+}
+
+/** The main button leads to the reader's mistakes, or else to what's due, or else to the test. */
+function Head() {
+  const { pages } = useTexts();
+  const texts = useTexts(PRACTICE_TEXTS);
+  const { test } = useTexts(PROGRESS_TEXTS).course;
+  const progress = useProgress();
+  const mistakes = mistakesOf(progress).length;
+  const round = mistakes > 0 ? texts.mistakes(mistakes) : dueRules(progress).length > 0 ? texts.review : null;
+  const score = lastScoreOf(progress);
+  return (
+    <div className="contents__head">
+      <div className="intro">
+        <PageHeading>{pages.practice}</PageHeading>
+        <p>{texts.about}</p>
+        {(round || score) && (
+          <div className="wrap">
+            {round && (
+              <a className="button button--outline" href={SELF_TEST_ADDRESS}>
+                {test}
+              </a>
+            )}
+            {score && (
+              <a className="button button--outline" href={score.address}>
+                {texts.lastScore(score.right, score.count)}
+              </a>
+            )}
+          </div>
+        )}
+      </div>
+      <a className="button button--primary next-step" href={round ? roundAddress() : SELF_TEST_ADDRESS}>
+        {round ?? test}
+      </a>
+    </div>
+  );
+}
+
+function lastScoreOf({ answers }: Progress) {
+  const tests = finishedSelfTests(answers);
+  if (tests === 0) return null;
+  const questions = selfTest(tests - 1, answers);
+  const right = questions.map((item) => answerTo(item, answers)).filter((one) => one?.inQuiz ?? one?.right).length;
+  return { right, count: questions.length, address: worksheetQuizAddress(questions) };
+}
+
+function Rules() {
+  const texts = useTexts(PRACTICE_TEXTS);
+  const progress = useProgress();
+  const isDone = useIsDone();
+  const [mistakes, due] = [mistakesOf(progress), dueRules(progress)];
+  return (
+    <>
+      <div className="contents__tour">
+        {[...PRACTICE_RULES, WHOLE_RAFT].map((rule) => {
+          const [title = '', about] = texts.groups[rule.id] ?? [];
+          const keys = exerciseKeysOf(rule);
+          const done = keys.filter(isDone).length;
+          const isMissed = mistakes.some(({ key }) => keys.includes(key));
+          const mark = isMissed ? texts.missed : due.includes(rule) ? texts.due : done ? texts.doneCount(done) : '';
+          const href = practiceAddress({ rule: rule.id });
+          return (
+            <PictureCard
+              key={rule.id}
+              pictures={PART_THUMBNAILS}
+              id={rule.part}
+              heading="h2"
+              {...{ href, title, mark }}
+            >
+              {about}
+            </PictureCard>
+          );
+        })}
+      </div>
+      <section className="contents__tour">
+        <h2 className="voice practice__wide">{texts.otherProtocols}</h2>
+        {PROTOCOL_CHALLENGE_TOPICS.map((id) => (
+          <a key={id} className="contents__tile contents__chapter" href={practiceAddress({ rule: id })}>
+            <h3 className="voice">{texts.groups[id]?.[0]}</h3>
+            <p>{texts.groups[id]?.[1]}</p>
+          </a>
+        ))}
+      </section>
     </>
   );
 }

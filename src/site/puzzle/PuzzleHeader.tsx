@@ -30,7 +30,7 @@ export function PuzzleHeader({ link, state: { puzzle, game }, title, skip, onSta
   const texts = useTexts(BOARD_TEXTS);
   const tour = useTexts(TOUR_TEXTS);
   const all = useTexts(PUZZLE_TEXTS);
-  const { statuses } = useTexts(PROGRESS_TEXTS).games;
+  const statuses = useTexts(PROGRESS_TEXTS).puzzleStatuses;
   const siteItems = useSiteMenuItems();
   const isNarrow = usePageLayout().form === 'narrow';
   const puzzles = (): MenuItem[] =>

@@ -4,7 +4,6 @@ import { Board } from '../../activities/board/Board';
 import { builtInPuzzle } from '../../activities/board/load-puzzle';
 import { useSavedGame } from '../../activities/board/saved-game';
 import { gradePuzzle } from '../../activities/progress/grade-puzzle';
-import { PuzzleRow } from '../../activities/progress/PuzzleRow';
 import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
 import { saveWonGame, solutions, solvedPuzzles } from '../../activities/progress/solved-puzzles';
 import { useWayOn } from '../../activities/progress/useWayOn';
@@ -20,7 +19,7 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { usePagePlaythrough } from '../activity/page-playthrough';
-import { PageShell } from '../shell/PageShell';
+import { NotFoundPage } from '../shell/NotFoundPage';
 import { PuzzleHeader } from './PuzzleHeader';
 
 export function PuzzlePage({ link }: { readonly link: PuzzleLink }) {
@@ -35,7 +34,7 @@ export function PuzzlePage({ link }: { readonly link: PuzzleLink }) {
   const [played, setPlayed] = useState({ link, opened: 0, moves: link.moves ?? '' });
   if (played.link !== link) setPlayed({ link, opened: played.opened + 1, moves: link.moves ?? '' });
   const playthrough = usePagePlaythrough(`puzzle/${link.run === undefined ? link.puzzle : hashText(link.run)}`, link);
-  if (puzzle === null) return <NoPuzzle />;
+  if (puzzle === null) return <NotFoundPage kind="puzzle" />;
   return (
     <PlayedPuzzle
       key={`${played.opened} ${language}`}
@@ -45,20 +44,6 @@ export function PuzzlePage({ link }: { readonly link: PuzzleLink }) {
       firstMoves={played.moves}
       onMoves={(moves) => setPlayed((before) => (before.moves === moves ? before : { ...before, moves }))}
     />
-  );
-}
-
-function NoPuzzle() {
-  const texts = useTexts(BOARD_TEXTS);
-  usePageTitle(`${texts.title} · Raftarium`);
-  return (
-    <PageShell page="puzzle">
-      <main className="page-body stack">
-        <PageHeading>{texts.title}</PageHeading>
-        <p role="status">{texts.noPuzzle}</p>
-        <PuzzleRow />
-      </main>
-    </PageShell>
   );
 }
 

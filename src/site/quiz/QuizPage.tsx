@@ -1,6 +1,5 @@
 import '../../activities/chapter/chapter.css';
 import '../../activities/challenge/challenges.css';
-import '../../activities/challenge/list.css';
 import './quiz.css';
 import { type ReactNode, useEffect } from 'react';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
@@ -22,7 +21,7 @@ import {
 import { isCount, PlaythroughContext, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
 import { navigate } from '../../store/address/url-writer';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
-import { SELF_TEST_ADDRESS } from '../../store/route';
+import { practiceAddress, SELF_TEST_ADDRESS } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { HasNavigatedProvider, PageHeading } from '../../views/layout/PageHeading';
 import { InlineChallenge, type InlineChallengeProps } from '../activity/ChallengePage';
@@ -87,7 +86,7 @@ function LoadedQuiz({ items, review }: QuizPageProps) {
       ) : (
         <main className="page-body">
           <PageHeading>{texts.none}</PageHeading>
-          <a href="#challenges">{contents.all}</a>
+          <a href={practiceAddress({ kind: 'challenge' })}>{contents.all}</a>
         </main>
       )}
     </PageShell>

@@ -23,7 +23,7 @@ export function SandboxOverflowMenu() {
     return [
       ...(isNarrow ? [{ type: 'group', id: 'views', label: tools.label, items: views() } as const] : []),
       ...commands('share', 'open', 'branches', hasLecture() ? 'addToLecture' : 'lecture'),
-      ...(text === undefined ? [] : [linkItem('example', texts.pages.example, exampleAddress(text))]),
+      linkItem('example', texts.pages.example, text === undefined ? '#example' : exampleAddress(text)),
       { type: 'rule' },
       ...commands('legend', 'help', 'settings'),
       ...(isNarrow ? preferences().filter((item) => item.type === 'item') : []),

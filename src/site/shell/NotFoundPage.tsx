@@ -1,9 +1,11 @@
 import { NEW_VERSION_TEXTS, useTexts } from '../../i18n';
+import { type ExerciseKind, practiceAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from './PageShell';
 
-export function NotFoundPage() {
+/** `kind` is set if the URL names an exercise that doesn't exist, and the page then leads to those that do. */
+export function NotFoundPage({ kind }: { readonly kind?: ExerciseKind }) {
   const { pages } = useTexts();
   const { title, text, home } = useTexts(NEW_VERSION_TEXTS).notFound;
   usePageTitle(pages.titles.story(title));
@@ -14,8 +16,8 @@ export function NotFoundPage() {
           <PageHeading>{title}</PageHeading>
           <p>{text}</p>
           <p>
-            <a className="button button--primary" href="#home">
-              {home}
+            <a className="button button--primary" href={kind ? practiceAddress({ kind }) : '#home'}>
+              {kind ? pages.practice : home}
             </a>
           </p>
         </div>

@@ -9,7 +9,6 @@ import { StepStill } from './StepStill';
 const OPENING_STEPS = {
   lab: { chapter: 'tour', stepId: 'split' },
   questions: { chapter: 'tour', stepId: 'two-leaders' },
-  levels: { chapter: 'tour', stepId: 'asks' },
 } as const satisfies Record<string, ChapterStepRef>;
 
 interface OpeningPictureProps {

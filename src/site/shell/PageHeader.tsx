@@ -95,9 +95,8 @@ function Name({ page }: { readonly page: PageId }) {
 export function PageLinks({ page }: Pick<PageHeaderProps, 'page'>) {
   const texts = useTexts().pages;
   const here = sectionOfPage(page)?.id;
-  // A phone's header has room for only four links, so the Embed link appears only in its menu.
-  const isNarrow = usePageLayout().form === 'narrow';
-  const sections = siteSections().filter(({ id }) => !isNarrow || id !== 'embed');
+  // A phone's header has room for only three links, so the others appear only in its menu.
+  const sections = siteSections().slice(0, usePageLayout().form === 'narrow' ? 3 : undefined);
   return (
     <nav className="pages" aria-label={texts.nav}>
       {sections.map(({ id }) => (

@@ -49,6 +49,7 @@ export function useScrollRestoration(route: Route): void {
 function pageOf(route: Route): string {
   if (route.page === 'story') return `story ${route.chapter}`;
   if (route.page === 'questions') return `question ${route.question}`;
+  if (route.page === 'practice') return `practice ${route.rule}`;
   if (route.page === 'quiz') return `quiz ${route.items}`;
   if (route.page === 'summary' && route.place !== '') return 'summary line';
   if (route.page === 'server') return `server ${route.level}`;

@@ -6,6 +6,7 @@ import { menuItem } from '../../activities/exercise/ExerciseFrame';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../i18n';
 import type { StageView } from '../../picture/stage/stage-view';
 import { navigate } from '../../store/address/url-writer';
+import { practiceAddress } from '../../store/route';
 import { downloadBlob } from '../../ui/download';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES, type UserFunctionExercise } from '../../user-code/rules';
 import { UserFunctionDecidesContext } from '../../views/explain/load-narrator';
@@ -58,7 +59,7 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
       content="question"
       sandbox
       title={words.title}
-      list={{ label: texts.all, address: '#write' }}
+      list={{ label: texts.all, address: practiceAddress({ kind: 'code' }) }}
       place={{ challenge: exerciseChallengeId(id), variant: 1 }}
       items={items.map(menuItem)}
     />

@@ -18,6 +18,7 @@ import { actionSentence } from '../../picture/texts/protocol-sentences';
 import { useAppState, useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
+import { practiceAddress } from '../../store/route';
 import { Button, SelectField, useStoreSelector } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 import {
@@ -81,7 +82,7 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
   return (
     <EditorAndClusterLayout className={className} title={texts.title}>
       <p className="challenge__number">
-        <BackToListLink href="#write">{texts.all}</BackToListLink>
+        <BackToListLink href={practiceAddress({ kind: 'code' })}>{texts.all}</BackToListLink>
       </p>
       <PageHeading className="write__ask">
         <span className="unseen">{texts.title} </span>

@@ -11,7 +11,7 @@ export function rememberPreviousPage(hash: string): void {
 /** The URL hash of the page that the reader came from, if it's one that asks questions. */
 export function previousExerciseAddress(): string | null {
   const page = parseRoute(previous)?.page;
-  return page === 'challenge' || page === 'quiz' || page === 'practise' ? previous : null;
+  return page === 'challenge' || page === 'quiz' || page === 'round' ? previous : null;
 }
 
 /** Whether the reader is coming back from a sandbox that another page opened. */

@@ -45,7 +45,7 @@ export { nonRaftProtocolTexts as protocols } from '../../i18n/en/protocols/proto
 export { algorithmTexts as algorithm } from '../../i18n/en/sandbox/algorithm';
 export { bookmarkTexts as bookmark } from '../../i18n/en/sandbox/bookmarks';
 export { clientTexts as client } from '../../i18n/en/sandbox/client';
-export { dialogTexts as dialogs, violationSearchTexts as violationSearch } from '../../i18n/en/sandbox/dialogs';
+export { dialogTexts as dialogs } from '../../i18n/en/sandbox/dialogs';
 export { failureTexts as failures } from '../../i18n/en/sandbox/failures';
 export { inspectorTexts as inspector } from '../../i18n/en/sandbox/inspector';
 export { listingTexts as listing } from '../../i18n/en/sandbox/listing';
@@ -70,6 +70,7 @@ export { homePageTexts as home } from '../../i18n/en/site/home';
 export { labTexts as lab } from '../../i18n/en/site/lab';
 export { levelTexts as levels } from '../../i18n/en/site/levels';
 export { newVersionTexts as newVersion } from '../../i18n/en/site/new-version';
+export { practiceTexts as practice } from '../../i18n/en/site/practice';
 export { progressTexts as progress } from '../../i18n/en/site/progress';
 export { proofTexts as proof } from '../../i18n/en/site/proof';
 export { siteSearchTexts as search } from '../../i18n/en/site/search';

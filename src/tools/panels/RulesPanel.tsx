@@ -1,33 +1,23 @@
 import { useCallback, useState } from 'react';
+import { ruleOfExercise } from '../../content/practice-rules';
 import { counterexampleScenarioIdFor } from '../../content/scenario-registry';
-import { LINE_SWITCHES } from '../../engine/listing/line-switches';
 import { CANCELED_OPTIONS, isOptionOn, type OnOffOption } from '../../engine/protocols/raft/effective-options';
 import { isRuleOn, optionOfRule } from '../../engine/protocols/rule-state';
 import type { RaftOptions } from '../../engine/raft';
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { canShowAlgorithm, protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
-import { lazyComponent } from '../../store/loading/lazy-component';
-import { scenarioAddress } from '../../store/route';
+import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { practiceAddress, scenarioAddress } from '../../store/route';
 import { Button, Checkbox, FieldGroup, scrollIntoViewRef } from '../../ui';
 import { ComparisonLink } from '../../views/ComparisonLink';
 import { panelsMentionedIn } from '../../views/panels-mentioned-in-text';
 import { useCurrentClimaxTexts } from '../../views/useCurrentClimaxTexts';
-import { FailureLink } from '../algorithm/FailureLink';
 import { NeededRulesSection } from '../compare/NeededRulesSection';
 import { RuleConsequence } from '../compare/RuleConsequence';
 import { useListedRules } from '../compare/useListedRules';
 import { useRuleName } from '../compare/useRuleName';
-import type { ViolationSearchProps } from '../violation-search/ViolationSearch';
 import { Fold } from './Fold';
 import { NumericOptions, OptionSwitch, SnapshotOption } from './RaftOptionFields';
-import { RuleCost } from './RuleCost';
-
-/** Searches for a safety violation by simulating many clusters in web workers. */
-const PromiseSearch = lazyComponent<ViolationSearchProps>(
-  async () => (await import('../violation-search/ViolationSearch')).ViolationSearch,
-  () => null,
-);
 
 /** The rules of Raft that are listed first, in the order in which the course teaches them. */
 const CORE_RULES = ['voteTwice', 'noElectionRestriction', 'noTruncate', 'commitOldTerm', 'ackBeforeFsync'];
@@ -45,8 +35,7 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const { rules: words, switches, rulesOff, options: optionWords } = useTexts(DIALOG_TEXTS);
   const { actions } = useTexts();
-  const { id: protocol, switches: all, topics = { all } } = useAppState(({ session }) => session.trace.kit);
-  const code = useAppState(({ session }) => session.run.config.code);
+  const { switches: all, topics = { all } } = useAppState(({ session }) => session.trace.kit);
   const off = useFrameSelector(useCallback((frame: Frame) => frame.options.off, []));
   const fresh = () => {
     const { options, servers } = store.frame();
@@ -58,14 +47,6 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
   const [first] = useState(() => all.find((id) => task.includes(switches[id].name)) ?? off[0]);
   const isInvited = panelsMentionedIn(climax?.tries ?? '', actions).includes('rules');
   const leaveOut = (rules: readonly string[]) => store.setDisabledRules(rules, isInvited);
-  const known = off.map((id) => {
-    const scenario = counterexampleScenarioIdFor(protocol, id);
-    return scenario === undefined ? null : (
-      <a key={id} href={scenarioAddress(scenario)} onClick={onClose}>
-        {words.shortestOf(switches[id].name)}
-      </a>
-    );
-  });
   const hasOptions = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setOptions'));
   const asksFor = (name: OnOffOption) => task.toLowerCase().includes(optionWords[name].toLowerCase());
   const { found, listed } = useListedRules();
@@ -77,11 +58,8 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
     return (
       <div key={id} ref={id === first || (option && asksFor(option)) ? scrollIntoViewRef : undefined}>
         {option ? <OptionSwitch name={option} /> : <Rule id={id} on={!off.includes(id)} onChange={toggle} />}
-        {needed ? (
-          <RuleConsequence {...needed} />
-        ) : (
-          <RuleFoot id={id} name={name} scenario={counterexampleScenarioIdFor(protocol, id)} onClose={onClose} />
-        )}
+        {needed && <RuleConsequence {...needed} />}
+        <RuleFoot id={id} name={name} isExplained={needed !== undefined} onClose={onClose} />
       </div>
     );
   };
@@ -123,13 +101,6 @@ export function RulesPanel({ onClose }: { readonly onClose: () => void }) {
           <Button onClick={fresh}>{words.fresh}</Button>
         </div>
       )}
-      {/* User-written protocols have their own violation search, next to the code editor. */}
-      {code === undefined && (off.length > 0 || all.length === 0) && (
-        <>
-          <p>{words.search.intro}</p>
-          <PromiseSearch key={off.join()} off={off} known={known} onClose={onClose} />
-        </>
-      )}
     </div>
   );
 }
@@ -160,37 +131,34 @@ function Rule({ id, on, onChange }: RuleProps) {
 interface RuleFootProps {
   readonly id: string;
   readonly name: string;
-  readonly scenario: string | undefined;
+  /** Whether the row already links to the reader's run with the rule switched. */
+  readonly isExplained: boolean;
   readonly onClose: () => void;
 }
 
-/**
- * A link to the rule's failure story or else its counterexample. A rule that's off can also be compared with having it
- * on, and a liveness rule can be measured.
- */
-function RuleFoot({ id, name, scenario, onClose }: RuleFootProps) {
+/** Links to the rule's exercises. Other protocols have none, so their rules link to a run that breaks. */
+function RuleFoot({ id, name, isExplained, onClose }: RuleFootProps) {
   const { rules: words, comparison } = useTexts(DIALOG_TEXTS);
   const { labeled } = useTexts().common;
   const isOff = useAppState(({ session: { run } }) => !optionOfRule(id) && !isRuleOn(run, id));
-  const hasStories = useAppState(canShowAlgorithm);
-  const told = Object.values(LINE_SWITCHES)
-    .flat()
-    .find((rule) => hasStories && rule === id);
+  const { id: protocol, hasListing } = useAppState(({ session }) => session.trace.kit);
+  const rule = hasListing ? ruleOfExercise(`story/${id}`) : undefined;
+  const scenario = counterexampleScenarioIdFor(protocol, id);
+  const [label, address] = rule
+    ? [words.practice, practiceAddress({ rule: rule.id })]
+    : [words.seeItBreak, scenario && scenarioAddress(scenario)];
   return (
     <div className="rule-foot">
-      {told !== undefined ? (
-        <FailureLink rule={told} />
-      ) : scenario === undefined ? null : (
-        <a href={scenarioAddress(scenario)} aria-label={words.shortestOf(name)} onClick={onClose}>
-          {words.seeItBreak}
-        </a>
-      )}
-      {isOff && (
+      {isOff && !isExplained && (
         <ComparisonLink rule={id} aria-label={labeled(comparison.needed.seeWith, name)}>
           {comparison.needed.seeWith}
         </ComparisonLink>
       )}
-      <RuleCost rule={id} name={name} />
+      {address && (
+        <a href={address} aria-label={labeled(label, name)} onClick={onClose}>
+          {label}
+        </a>
+      )}
     </div>
   );
 }

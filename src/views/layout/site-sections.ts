@@ -1,7 +1,7 @@
 /** The sections of the site, as its header lists them. */
 import type { PageId } from '../../store/route';
 
-type NavigationPageId = 'learn' | 'games' | 'reference' | 'teach' | 'embed';
+type NavigationPageId = 'learn' | 'play' | 'practice' | 'reference' | 'teach' | 'embed';
 
 interface Section {
   /** The section's page ID, which is also its URL hash. */
@@ -14,9 +14,10 @@ interface Section {
 const canEmbed = () => globalThis.location?.protocol !== 'file:';
 
 export const siteSections = (): readonly Section[] => [
-  { id: 'learn', below: ['story', 'quiz'] },
-  { id: 'games', below: ['play', 'puzzle', 'example', 'failures', 'levels'] },
-  { id: 'reference', below: ['summary', 'questions', 'lab', 'write'] },
+  { id: 'learn', below: ['story'] },
+  { id: 'play', below: ['example'] },
+  { id: 'practice', below: ['quiz', 'round', 'challenge', 'server', 'puzzle', 'write'] },
+  { id: 'reference', below: ['summary', 'questions', 'lab'] },
   { id: 'teach' },
   ...(canEmbed() ? [{ id: 'embed' } as const] : []),
 ];

@@ -77,6 +77,5 @@ export const boardTexts = {
     fails: 'Your solution doesn’t reach the goal using the moves this board allows.',
     show: 'Show that solution',
   },
-  noPuzzle: 'That puzzle doesn’t exist. Try one of these:',
   cutShort: (count: number): string => `Move ${count} in this link isn’t legal, so the game stops just before it.`,
 };

@@ -1,8 +1,6 @@
 /** Titles of challenges and tasks by id, and the other texts of their pages. */
 export const challengeListTexts = {
   title: 'Predict, then watch',
-  about:
-    'Each challenge pauses a cluster and asks what happens next. Make a prediction before you watch, because you’ll learn the most from the ones you get wrong.',
   topics: {
     elections: 'Elections',
     logs: 'Logs',
@@ -70,7 +68,6 @@ export const challengeListTexts = {
   total: (right: number, answered: number) => `${right} of ${answered} predictions correct`,
   certain: (right: number, answered: number) => `${right} of ${answered} when you were certain`,
   fresh: 'Not tried yet',
-  noChallenge: 'This link points to a challenge that doesn’t exist. Here’s the full list.',
   noVariant: 'That variant doesn’t exist, so here’s the first one.',
 
   number: (number: number, count: number) => `Challenge ${number} of ${count}`,

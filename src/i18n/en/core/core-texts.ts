@@ -12,8 +12,7 @@ export const pageTexts = {
   nav: 'Sections',
   home: 'Home',
   learn: 'Learn',
-  games: 'Play',
-  failures: 'See it break',
+  practice: 'Practice',
   reference: 'Reference',
   running: 'Running a cluster',
   article: { whole: 'Read it as an article', section: 'Read more in the article' },
@@ -33,7 +32,6 @@ export const pageTexts = {
     learn: 'Learn Raft · Raftarium',
     lab: 'Experiments: Raft by the numbers · Raftarium',
     embed: 'Embed a cluster in your own page · Raftarium',
-    challenges: 'Challenges: predict, then watch · Raftarium',
     story: (chapter: string) => `${chapter} · Raftarium`,
   },
   backToStory: 'Back to the chapter',
@@ -47,7 +45,6 @@ export const pageTexts = {
   openings: {
     lab: 'This election is a tie. How often does that happen?',
     questions: 'Can there really be two leaders at once?',
-    levels: 'This candidate needs one more vote. Does it get yours?',
   },
 
   hero: homePageTexts,
@@ -57,7 +54,7 @@ export const pageTexts = {
     algorithm: 'Watch Raft’s pseudocode run line by line, and switch a line off to see what breaks.',
     label: 'Explore',
     learn: 'Learn Raft step by step, from leader election to membership changes.',
-    games: 'Crash servers, partition the network, solve puzzles, or enter your own logs.',
+    practice: 'Test yourself, solve puzzles, and see what breaks without each of Raft’s rules.',
     teach: 'Turn a few lines of text into a lecture, a handout, or a figure for your article.',
   },
 

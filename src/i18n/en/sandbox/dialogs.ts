@@ -1,7 +1,6 @@
 /** Texts for panels, which load when the first one opens. */
 
 import type { RuleSwitchTexts } from '../../build-rule-texts';
-import { formatDuration, formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { scenarioDescriptions } from '../core/scenarios';
 import { reasonTexts } from '../explanations/reasons';
@@ -64,40 +63,7 @@ export const legendTexts = {
   hold: 'A held link: messages wait until it’s released',
 };
 
-const count = (n: number, one: string, many: string): string => `${formatNumber(n)} ${n === 1 ? one : many}`;
-
-/** The search for the shortest run that violates a safety property under the current rules. */
-export const violationSearchTexts = {
-  intro:
-    'The search crashes servers, cuts links, and drops messages, then shows the shortest run it can find that violates a safety property.',
-  seed: 'Seed',
-  seedFault: 'The seed must be a whole number up to 4,294,967,295.',
-  hunt: 'Find what breaks',
-  pause: 'Pause',
-  resume: 'Resume',
-  cancel: 'Cancel',
-  again: 'Search again',
-  show: 'Show this run',
-  hunting: (moves: number, most: number, situations: number) =>
-    `Tried ${formatNumber(moves)} of up to ${formatNumber(most)} steps and reached ${count(situations, 'state', 'states')}`,
-  rate: (perSecond: number) => `${formatNumber(perSecond)} steps per second`,
-  paused: 'Paused',
-  shrinking: (actions: number) =>
-    `Found a violation. Shortening the run (${count(actions, 'action', 'actions')} so far)`,
-  found: (actions: number) =>
-    `The search found a run ${actions === 0 ? 'with no failures' : `with ${count(actions, 'action', 'actions')}`} that violates:`,
-  none: (moves: number) =>
-    `Nothing broke in ${count(moves, 'step', 'steps')}. That doesn’t prove it’s safe, because some bugs need a rare order of events. Try another seed.`,
-  failed: (reason: string) => `The search stopped: ${reason}.`,
-};
-
 const { server, servers } = commonPhrases;
-
-const MEASURES = {
-  terms: 'Terms elapsed',
-  leaderless: 'Time without a leader',
-  answer: 'Client wait time',
-};
 
 export const dialogTexts = {
   app: toolPanelTexts,
@@ -124,8 +90,7 @@ export const dialogTexts = {
     } as Readonly<Record<string, string>>,
     /** The text shown below a topic's name. */
     about: {
-      liveness:
-        'Without these rules, Raft is still safe, but the cluster may stall or lose a healthy leader. Searching for safety violations won’t find anything here.',
+      liveness: 'Without these rules, Raft is still safe, but the cluster may stall or lose a healthy leader.',
     } as Readonly<Record<string, string>>,
     breaks: (what: string): string => `Without this rule, ${what}`,
     moreRules: 'More rules',
@@ -134,19 +99,7 @@ export const dialogTexts = {
     allOn: 'All rules on',
     fresh: 'New cluster with these rules',
     seeItBreak: 'See it break',
-    shortestOf: (name: string): string => `See it break: ${name}`,
-    measure: 'Measure the impact',
-    measureOf: (name: string): string => `Measure the impact: ${name}`,
-    measuring: (done: number, of: number): string => `Measuring: ${done} of ${of} runs`,
-    measureFailed: (reason: string): string => `The measurement failed: ${reason}.`,
-    /** A result with and without the rule; null if it took more than a minute. */
-    measured: (measure: 'terms' | 'leaderless' | 'answer', withRule: number | null, without: number | null): string => {
-      const say = (value: number | null) =>
-        value === null ? 'more than a minute' : measure === 'terms' ? String(value) : formatDuration(value);
-      return `${MEASURES[measure]}: ${say(withRule)} with the rule, ${say(without)} without.`;
-    },
-    runs: (count: number): string => `Each number is the median of ${count} runs, measured in your browser.`,
-    search: violationSearchTexts,
+    practice: 'Practice this rule',
   },
 
   options: {

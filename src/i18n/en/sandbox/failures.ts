@@ -1,3 +1,5 @@
+import { type RuleName, ruleNames } from './option-names';
+
 /** The stories behind "See it break." Most of their captions come from lessons, as `content/failure-stories.ts` lists. */
 interface FailureText {
   readonly title: string;
@@ -12,8 +14,8 @@ interface FailureText {
 const stories = <Rule extends string>(all: Record<Rule, FailureText>) => all;
 
 export const failureTexts = {
-  about:
-    'Each story changes one line of Raft, shows what goes wrong, and then replays with the correct line. The easiest ones come first.',
+  runWithout: (rule: RuleName): string => `Without “${ruleNames[rule]}”`,
+  inSandbox: 'A prepared run that opens in the sandbox.',
   replay: 'Replay with the line on',
   stories: stories({
     countStaleReplies: {

@@ -22,13 +22,9 @@ const sends = (from: number, first: number, last: number): string =>
 /** "Be a server": the reader decides for S3. */
 export const levelTexts = {
   title: 'Be a server',
-  about:
-    'You’re S3 in a five-server cluster, and you decide how to handle each message. If you make a mistake, the run continues so you can see what breaks.',
   place: (level: number, count: number) => `Level ${level} of ${count}`,
   all: 'All levels',
   lost: 'That level doesn’t exist, so here’s the first one.',
-  done: 'Passed',
-  start: (level: number): string => `Play level ${level}`,
   titles: {
     'first-vote': 'First come, first served',
     'second-candidate': 'Two candidates',

@@ -64,12 +64,12 @@ const notes: Readonly<Record<string, string | undefined>> = {
   debug: 'Find the message that broke a rule',
   questions: 'Short answers with live examples',
   lab: 'Measure elections and latency on a thousand clusters',
+  example: 'Enter logs to see who can win and which entries are safe',
   write: 'Implement one of Raft’s functions yourself',
-  reads: 'What each kind of read costs and guarantees',
   'staying-calm': 'PreVote, CheckQuorum, and leadership transfer',
 };
 
-/** Texts for the table of contents, the Play and Reference sections, practice, written questions, and test results. */
+/** Texts for the table of contents, the Reference page, practice rounds, written questions, and test results. */
 export const progressTexts = {
   course: {
     title: 'The Raft course',
@@ -87,31 +87,19 @@ export const progressTexts = {
     atTheEnd: 'At the end',
     summary: 'All the rules together, to review before or after the test.',
     anyTime: 'Anytime',
+    practice: 'Stories, puzzles, and questions for each rule.',
     afterCourse: 'After the course',
     running: 'Seven optional chapters on what goes wrong in production, and what to do about it.',
     begun: 'Chapters you’ve started:',
   },
-  games: {
-    about: 'Experiment with a running cluster, or try to break one.',
-    open: 'Open the sandbox',
-    order: 'From easiest to hardest',
-    statuses: { solved: 'solved', hinted: 'solved with hints' },
-    play: 'Crash servers, partition the network, and rewind time.',
-    failures: 'Twelve short stories show what goes wrong when one line of Raft changes.',
-    levels: { title: 'Be a server', about: 'Make one server’s decisions yourself, level by level.' },
-    challenges: {
-      title: 'Challenges',
-      about: 'Predict what a paused cluster does next. Includes questions from the Raft user study.',
-    },
-    puzzles: 'One of Raft’s rules is off, and you control the network. Can you break the cluster?',
-    example: 'Enter logs from an exam, or make up your own. See who can win an election and which entries are safe.',
-  },
+  puzzleStatuses: { solved: 'solved', hinted: 'solved with hints' },
   reference: {
     search: 'Search for a question or term',
     article: 'The article: Raft, explained',
     algorithm: { title: 'The algorithm in pseudocode', read: 'Read it', run: 'Run it line by line' },
     logs: 'Read your cluster’s logs',
     debug: 'Debug your Raft lab',
+    deeperThan: (part: string) => `Goes deeper than the course’s introduction, “${part}”`,
     subjects: {
       lookUp: 'Look something up',
       implement: 'Implement Raft',
@@ -148,6 +136,9 @@ export const progressTexts = {
     about: 'Review the rules you’ve learned over the next few days, starting with the ones you missed. ',
     testInstead: 'Test yourself with ten questions instead',
     over: 'Done for today.',
+    roundOver: 'That’s the end of this round.',
+    left: (count: number) => `You have ${count} more to practice.`,
+    goOn: 'Keep going',
     comesBack: (days: number) => `Come back ${days === 1 ? 'tomorrow' : `in ${days} days`}.`,
     readAgain: 'Worth reading again:',
   },

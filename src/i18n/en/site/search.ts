@@ -70,6 +70,11 @@ export const siteSearchTexts = {
     'on-disk': 'persistent state, stable storage, fsync',
   },
   /** Search entries for pages that aren't otherwise indexed, keyed by URL fragment. */
+  exercises: {
+    story: 'see it break, failure stories',
+    challenge: 'predict, then watch',
+    level: 'be a server',
+  } as Readonly<Record<string, string>>,
   pages: {
     'story=tour': {
       title: 'Raft in 15 minutes',
@@ -121,10 +126,15 @@ export const siteSearchTexts = {
       text: 'Ten questions on the core algorithm, scored by topic.',
       also: 'exam, mock exam, self-test, test, quiz, revision, am I ready',
     },
-    practise: {
+    play: {
+      title: 'Sandbox',
+      text: 'Crash servers, partition the network, and rewind time.',
+      also: 'play, free play, simulator',
+    },
+    practice: {
       title: 'Practice',
-      text: 'A five-minute review of the rules you’ve learned, starting with the ones you missed.',
-      also: 'practise, my mistakes, wrong answers, missed questions, review, spaced repetition',
+      text: 'Redo your mistakes, test yourself, or find the exercises for one of Raft’s rules.',
+      also: 'practise, my mistakes, wrong answers, missed questions, review, spaced repetition, game, games, break it',
     },
     learn: {
       title: 'Course and progress',
@@ -141,12 +151,7 @@ export const siteSearchTexts = {
       text: 'Enter a table of logs to see whether it’s possible, who can win an election, and which entries are safe.',
       also: 'is this log configuration possible, log table, exercise, exam, scenario, type logs, whiteboard, .raft',
     },
-    games: {
-      title: 'Play',
-      text: 'The sandbox, puzzles, and your own examples.',
-      also: 'game, games, break it, free play, simulator',
-    },
-    write: {
+    'practice&kind=code': {
       title: 'Write a rule of Raft',
       text: 'Implement one of Raft’s functions and test it on a thousand simulated clusters.',
       also: 'write code, program, exercise, editor, javascript, implement, grantVote',

@@ -59,9 +59,6 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
 
 export const userFunctionTexts = {
   title: 'Write a rule of Raft',
-  pageTitle: 'Write a rule · Raftarium',
-  about:
-    'You write one function, and we supply the rest of the server. Try it in a live cluster, then test it on a thousand clusters with random failures. Your code is stored only in this browser, so save it to a file if you want to keep it.',
   /**
    * `reasons` explains why Raft's result differs from the reader's. It's keyed by the deciding rule, or a case of it.
    */
@@ -212,8 +209,6 @@ export const userFunctionTexts = {
   save: 'Save to a file',
   next: (title: string): string => `Next: ${title}`,
   all: 'All functions',
-  done: 'solved',
-  unknown: 'This link points to an exercise that doesn’t exist.',
   badCode: 'Couldn’t read the code in this link, so here’s the starter code instead.',
   fromLink: 'This code came from a link or a file. It won’t run until you press a button.',
   drafts: {

@@ -62,6 +62,5 @@ export const boardTexts: typeof english = {
     fails: '按棋盘上的走法，你的解法赢不了。',
     show: '看看这一局',
   },
-  noPuzzle: '没有这道谜题。现有的是这些：',
   cutShort: (count) => `链接里的第 ${count} 步走不了，棋局停在它之前。`,
 };

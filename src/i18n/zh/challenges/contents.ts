@@ -2,7 +2,6 @@ import type { challengeListTexts as en } from '../../en/challenges/contents';
 
 export const challengeListTexts: typeof en = {
   title: '先预测，再观察',
-  about: '集群停在关键时刻：先说说接下来会发生什么，再看结果。光看记不住，猜错了才忘不掉。',
   topics: {
     elections: '选举',
     logs: '日志',
@@ -69,7 +68,6 @@ export const challengeListTexts: typeof en = {
   total: (right, answered) => `共预测 ${answered} 次，对 ${right} 次`,
   certain: (right, answered) => `很确定的 ${answered} 次中对 ${right} 次`,
   fresh: '先猜第一题？',
-  noChallenge: '链接中的挑战不存在。这里是全部挑战。',
   noVariant: '链接中的变体不存在，这里是第一个变体。',
 
   number: (number, count) => `挑战 ${number}，共 ${count} 个`,

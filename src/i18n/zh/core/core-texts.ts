@@ -14,8 +14,7 @@ const pages: typeof enPages = {
   nav: '栏目',
   home: '首页',
   learn: '学习',
-  games: '动手',
-  failures: '看它如何出错',
+  practice: '练习',
   reference: '查阅',
   running: '运维集群',
   article: { whole: '阅读文章版', section: '到文章里细读' },
@@ -35,7 +34,6 @@ const pages: typeof enPages = {
     learn: '学 Raft · Raftarium',
     lab: '模拟实验：用数据看 Raft · Raftarium',
     embed: '嵌入：把集群放进你的页面 · Raftarium',
-    challenges: '挑战：先预测，再观察 · Raftarium',
     story: (chapter) => `${chapter} · Raftarium`,
   },
   backToStory: '回到本章',
@@ -48,7 +46,6 @@ const pages: typeof enPages = {
   openings: {
     lab: '平票了。这种事有多常见？',
     questions: '同时有两个领导者，这允许吗？',
-    levels: '再有一票它就当选了。你投不投？',
   },
 
   hero: homePageTexts,
@@ -58,7 +55,7 @@ const pages: typeof enPages = {
     algorithm: '看 Raft 的伪代码逐行执行，再关掉某一行，看看会出什么问题。',
     label: '去哪里',
     learn: '一步一步学 Raft：从一个节点记一个词，到不停机更换成员。',
-    games: '让集群宕机、分区，解一道谜题，或者输入自己的日志。',
+    practice: '自测、解谜题，看看少了每一条规则会出什么问题。',
     teach: '几行文字，就是一堂课、一份讲义，或文章里的一幅动图。',
   },
 

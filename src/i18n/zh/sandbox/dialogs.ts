@@ -1,39 +1,11 @@
-import type {
-  legendTexts as en,
-  dialogTexts as english,
-  violationSearchTexts as enSearch,
-} from '../../en/sandbox/dialogs';
-import { formatNumber } from '../../format-numbers';
+import type { legendTexts as en, dialogTexts as english } from '../../en/sandbox/dialogs';
 import { commonPhrases } from '../core/common-phrases';
-import { formatChineseDuration } from '../core/format-times';
 import { scenarioDescriptions } from '../core/scenarios';
 import { reasonTexts } from '../explanations/reasons';
 import { comparisonTexts } from './comparison';
 import { outageTexts } from './outages';
 import { toolPanelTexts } from './panels';
 import { ruleSwitchTexts } from './rule-switches';
-
-const search: typeof enSearch = {
-  intro: '搜索会让节点宕机、切断链路、丢失消息，并留下破坏某条性质的最短过程。',
-  seed: '种子',
-  seedFault: '种子必须是不超过 4,294,967,295 的整数。',
-  hunt: '看看会出什么错',
-  pause: '暂停',
-  resume: '继续',
-  cancel: '取消',
-  again: '重新搜索',
-  show: '打开这个过程',
-  hunting: (moves, most, situations) =>
-    `已试 ${formatNumber(moves)} 步（最多 ${formatNumber(most)} 步），见过 ${formatNumber(situations)} 种局面`,
-  rate: (perSecond) => `每秒 ${formatNumber(perSecond)} 步`,
-  paused: '已暂停',
-  shrinking: (actions) => `找到一例，正在精简：目前 ${formatNumber(actions)} 个操作`,
-  found: (actions) =>
-    `搜索找到了一个过程，${actions === 0 ? '没有任何故障' : `只需 ${formatNumber(actions)} 个操作`}，其中出的错是：`,
-  none: (moves) =>
-    `${formatNumber(moves)} 步之内没有性质被破坏。这不等于安全：有些错误要事件按罕见的顺序发生才会出现。可以换一个种子再试。`,
-  failed: (reason) => `搜索中止：${reason}。`,
-};
 
 const legend: typeof en = {
   servers: '节点：颜色代表任期',
@@ -88,12 +60,6 @@ const legend: typeof en = {
 
 const { server, servers } = commonPhrases;
 
-const MEASURES = {
-  terms: '经过的任期',
-  leaderless: '没有领导者的时间',
-  answer: '客户端的等待',
-};
-
 export const dialogTexts: typeof english = {
   app: toolPanelTexts,
   reasons: reasonTexts,
@@ -116,7 +82,7 @@ export const dialogTexts: typeof english = {
       liveness: '保持可用',
     },
     about: {
-      liveness: '缺了这些规则，集群不会给出错误的结果，但可能停滞，或失去健康的领导者。在这里搜索不到被破坏的性质。',
+      liveness: '缺了这些规则，集群不会给出错误的结果，但可能停滞，或失去健康的领导者。',
     },
     breaks: (what) => `没有这条规则，${what}`,
     moreRules: '更多规则',
@@ -125,18 +91,7 @@ export const dialogTexts: typeof english = {
     allOn: '全部启用',
     fresh: '以这些规则新建集群',
     seeItBreak: '看它如何出错',
-    shortestOf: (name) => `看它如何出错：${name}`,
-    measure: '测量它的代价',
-    measureOf: (name) => `测量它的代价：${name}`,
-    measuring: (done, of) => `正在测量：${done} / ${of} 次`,
-    measureFailed: (reason) => `无法测量：${reason}。`,
-    measured: (measure, withRule, without) => {
-      const say = (value: number | null) =>
-        value === null ? '超过一分钟' : measure === 'terms' ? ` ${value} 个` : ` ${formatChineseDuration(value)}`;
-      return `${MEASURES[measure]}：有规则时${say(withRule)}，没有时${say(without)}。`;
-    },
-    runs: (count) => `在此实测，两种情形各运行 ${count} 次，取中位数。`,
-    search,
+    practice: '练习这条规则',
   },
 
   options: {

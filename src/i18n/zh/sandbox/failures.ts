@@ -1,7 +1,9 @@
 import type { failureTexts as en } from '../../en/sandbox/failures';
+import { ruleNames } from './option-names';
 
 export const failureTexts: typeof en = {
-  about: '每个故事改动 Raft 的一行，看看会出什么问题，再用正确的写法重演一遍。由易到难排列。',
+  runWithout: (rule) => `关掉“${ruleNames[rule]}”`,
+  inSandbox: '一次准备好的运行，在沙盒中打开。',
   replay: '打开这一行再看一遍',
   stories: {
     countStaleReplies: {

@@ -9,12 +9,9 @@ const sends = (from: number, first: number, last: number): string =>
 
 export const levelTexts: typeof en = {
   title: '你来当节点',
-  about: '你是五个节点中的 S3。消息来了，由你决定。决定错了，运行照样继续，让你看到后果。',
   place: (level, count) => `第 ${level} 关，共 ${count} 关`,
   all: '所有关卡',
   lost: '没有链接里说的这一关，这里是第一关。',
-  done: '已通过',
-  start: (level) => `开始第 ${level} 关`,
   titles: {
     'first-vote': '谁先来，投给谁',
     'second-candidate': '两个候选人',

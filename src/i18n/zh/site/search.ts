@@ -65,6 +65,7 @@ export const siteSearchTexts: typeof en = {
     'voted-for': 'votedFor 没有持久化, votedFor 不持久化, 重启丢失投票',
     'on-disk': '持久化状态, 落盘, fsync',
   },
+  exercises: { challenge: '先预测，再观察', level: '你来当节点' },
   pages: {
     'story=tour': {
       title: '15 分钟看懂 Raft',
@@ -112,10 +113,11 @@ export const siteSearchTexts: typeof en = {
       text: '核心内容的十道混合题，按主题给分。',
       also: '考试, 模拟题, 测试, 测验, 刷题',
     },
-    practise: {
-      title: '复习',
-      text: '花五分钟复习读过的规则，错题优先。',
-      also: '错题, 错题本, 我的错题, 练习, 间隔重复',
+    play: { title: '沙盒', text: '让节点宕机，把网络切断，再倒带重来。', also: '动手, 模拟器' },
+    practice: {
+      title: '练习',
+      text: '重做错题、自测，或按规则查找练习。',
+      also: '错题, 错题本, 我的错题, 复习, 间隔重复, 游戏, 闯关',
     },
     learn: {
       title: '目录',
@@ -132,12 +134,7 @@ export const siteSearchTexts: typeof en = {
       text: '输入一张日志表：可能发生吗，谁能当选，哪些条目安全？',
       also: '这种日志可能出现吗, 日志表, 习题, 考题, 场景, 输入日志, .raft',
     },
-    games: {
-      title: '动手',
-      text: '沙盒、谜题，还有你自己的例子。',
-      also: '游戏, 闯关, 模拟器',
-    },
-    write: {
+    'practice&kind=code': {
       title: '自己写一条 Raft 规则',
       text: '写节点的一个函数，让一千个集群找出你的错误。',
       also: '代码, 编程, 写代码, 练习, 编辑器, 实现, grantVote',

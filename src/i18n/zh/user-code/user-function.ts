@@ -43,9 +43,6 @@ const did = ({ server: id, decision: { type, answer }, about, term, voted }: Ans
 
 export const userFunctionTexts: typeof en = {
   title: '自己写一条 Raft 规则',
-  pageTitle: '自己写规则 · Raftarium',
-  about:
-    '你来写节点的一个函数，其余部分由我们提供。先让它在集群里运行，再用一千个会出故障的集群找出你的错误。代码只保存在当前浏览器中，要长期保留请存为文件。',
   exercises: {
     grantVote: {
       title: '投票',
@@ -177,8 +174,6 @@ export const userFunctionTexts: typeof en = {
   save: '保存为文件',
   next: (title) => `下一个：${title}`,
   all: '全部函数',
-  done: '正确',
-  unknown: '链接里的函数这里没有。',
   badCode: '链接里的代码读不出来，所以显示原来的开头。',
   fromLink: '这段代码来自链接或文件，按下按钮才会运行。',
   drafts: {

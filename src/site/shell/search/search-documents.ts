@@ -1,33 +1,26 @@
 /** Everything that the search finds, in one language. */
 
 import { articleSectionsIn, notesOf, paragraphsOf } from '../../../activities/chapter/article-sections';
+import { loadExerciseList } from '../../../activities/progress/exercise-list';
 import { findChallenge, PROTOCOL_CHALLENGE_TOPICS } from '../../../content/challenges/catalog';
 import { CHAPTERS } from '../../../content/chapters/catalog';
 import { COURSE } from '../../../content/course';
-import { FAILURE_RULES } from '../../../content/failure-stories';
 import { FAQ_TOPICS, findFaqQuestion } from '../../../content/faq';
 import { GLOSSARY_TERMS, TERMS_WITH_QUESTION } from '../../../content/faq/glossary';
-import { LEVEL_IDS } from '../../../content/levels/level-ids';
-import { PUZZLES, puzzlePremiseOf, puzzleTitleOf } from '../../../content/puzzles';
 import { SUMMARY_PARTS, type SummaryPartId } from '../../../content/summary/summary-lines';
-import { failureStoryId } from '../../../content/tours/catalog';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import {
-  CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
   DIALOG_TEXTS,
-  FAILURE_TEXTS,
   INSPECTOR_TEXTS,
   LAB_TEXTS,
   type Language,
-  LEVEL_TEXTS,
   loadTexts,
+  PRACTICE_TEXTS,
   PROGRESS_TEXTS,
-  PUZZLE_TEXTS,
   SCENARIO_TEXTS,
   SUMMARY_TEXTS,
-  USER_FUNCTION_TEXTS,
   withProtocolTextOverrides,
 } from '../../../i18n';
 import { GLOSSARY_TEXTS, loadFaqTexts } from '../../../i18n/faq-text-loaders';
@@ -37,9 +30,9 @@ import { LAZY_PROTOCOL_TEXT_ADAPTER } from '../../../picture/texts/protocol-text
 import { UI_COMMAND_REGISTRY, type UiCommandId, type UiCommandTexts } from '../../../store';
 import {
   ALGORITHM_START_ADDRESS,
+  EXERCISE_KINDS,
   LOOKUP,
-  levelAddress,
-  puzzleAddress,
+  practiceAddress,
   scenarioAddress,
   stepAddress,
   summaryAddress,
@@ -47,7 +40,6 @@ import {
 import { articleAddress, hasArticle } from '../../../store/texts/article-address';
 import { CHAPTER_SUBJECTS, lookupAddress } from '../../../store/texts/listed-chapters';
 import { titleOfPart } from '../../../store/texts/part-title';
-import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import { explanationsOf } from './rule-explanations';
 
 export type SearchDocumentKind =
@@ -84,12 +76,27 @@ export interface SearchDocument {
   readonly paragraphs?: readonly string[];
   /** The documents that explain a rule, as `KIND:ID`. A query that finds them finds the rule too. */
   readonly explainedBy?: readonly string[];
+  /** The sandbox runs that show what a part of the tour teaches. A query that finds one finds the part first. */
+  readonly runs?: readonly string[] | undefined;
 }
 
 type Titles = Readonly<Record<string, string>>;
 type TitlesById = Readonly<Record<string, { readonly title: string; readonly about: string }>>;
 
 const namesIn = (names: Titles, id: string) => names[id]?.split(', ');
+
+const RUNS_OF_PARTS: Readonly<Partial<Record<string, readonly string[]>>> = {
+  'tour/raft': ['first-election'],
+  'tour/ready': ['replication', 'writes-wait'],
+  'tour/what-if': ['leader-crash', 'split-vote'],
+  'tour/five': ['two-leaders'],
+  'tour-2/repair': ['lagging-follower'],
+  'tour-2/on-majority': ['figure-8'],
+  'tour-3/no-answer': ['exactly-once'],
+  'tour-3/read': ['stale-read'],
+  'tour-3/grows': ['snapshot', 'install-snapshot'],
+  'tour-3/swap': ['add-server', 'joint-consensus'],
+};
 
 /** Commands that only make sense as a key press, or that open the search. */
 const HIDDEN: readonly UiCommandId[] = ['palette', 'close'];
@@ -108,18 +115,15 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     chapters,
     names,
     more,
-    challenges,
     lab,
     texts,
     { hints },
     speak,
     search,
-    { course, games, reference },
-    written,
+    { course, reference },
     summary,
-    failures,
-    puzzles,
-    levels,
+    exercises,
+    practice,
     { listedScenariosOf },
   ] = await Promise.all([
     GLOSSARY_TEXTS.load(language),
@@ -130,18 +134,15 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     CHAPTER_LIST_TEXTS.load(language),
     SCENARIO_TEXTS.load(language),
     DIALOG_TEXTS.load(language),
-    CHALLENGE_LIST_TEXTS.load(language),
     LAB_TEXTS.load(language),
     loadTexts(language),
     INSPECTOR_TEXTS.load(language),
     LAZY_PROTOCOL_TEXT_ADAPTER.load(language),
     SEARCH_TEXTS.load(language),
     PROGRESS_TEXTS.load(language),
-    USER_FUNCTION_TEXTS.load(language),
     SUMMARY_TEXTS.load(language),
-    FAILURE_TEXTS.load(language),
-    PUZZLE_TEXTS.load(language),
-    LEVEL_TEXTS.load(language),
+    loadExerciseList(language),
+    PRACTICE_TEXTS.load(language),
     import('../../../content/scenario-registry'),
   ]);
   const made = (
@@ -161,8 +162,8 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
     ...Object.entries(questions).map(([id, { ask, answer, also }]) =>
       made(findFaqQuestion(id)?.bug ? 'bug' : 'question', id, `#question=${id}`, ask, answer, also.split(', ')),
     ),
-    ...COURSE.map((part) =>
-      made(
+    ...COURSE.map((part) => ({
+      ...made(
         'part',
         part.key,
         stepAddress(part.key, LOOKUP),
@@ -170,7 +171,8 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
         course.parts[part.key],
         namesIn(search.parts, part.key),
       ),
-    ),
+      runs: RUNS_OF_PARTS[part.key],
+    })),
     ...[...sections, ...sections.flatMap(notesOf)].map((section) => ({
       ...made('section', section.anchor, articleAddress(language, section.anchor), section.title, ''),
       paragraphs: paragraphsOf(section),
@@ -208,28 +210,24 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
         return made('summary', id, summaryAddress(id), title, says.replaceAll('`', ''), namesIn(search.lines, id));
       }),
     ),
-    ...FAILURE_RULES.map((rule) => {
-      const { title, outcome } = failures.stories[rule];
-      return made('story', rule, stepAddress(failureStoryId(rule), 'failures'), title, outcome);
-    }),
-    ...PUZZLES.map(({ id }) =>
-      made('puzzle', id, puzzleAddress({ puzzle: id }), puzzleTitleOf(puzzles[id]), puzzlePremiseOf(puzzles[id])),
-    ),
-    ...LEVEL_IDS.map((id) => made('level', id, levelAddress(id), levels.titles[id], levels.goals[id])),
-    ...Object.entries(challenges.titles as Titles).map(([id, title]) =>
-      made('challenge', id, `#challenge=${id}`, title, ''),
-    ),
-    ...USER_FUNCTION_EXERCISES.map(({ id }) =>
-      made('challenge', exerciseChallengeId(id), `#write=${id}`, written.exercises[id].title, written.title),
-    ),
+    // A rule's prepared run is found as that rule.
+    ...exercises
+      .filter(({ id, address }) => id !== 'own' && !address.startsWith('#scenario='))
+      .map(({ kind, id, address, title, about }) =>
+        kind === 'code'
+          ? made('challenge', `write-${id}`, address, title, practice.kinds.code.task)
+          : made(kind, id, address, title, kind === 'challenge' ? '' : about),
+      ),
     ...Object.entries(lab.experiments as TitlesById).map(([id, { title, about }]) =>
       made('experiment', id, `#lab=${id}`, title, about, namesIn(search.experiments, id)),
     ),
-    made('page', 'failures', '#failures', pages.failures, games.failures),
-    made('page', 'levels', '#levels', levels.title, games.levels.about),
-    made('page', 'challenges', '#challenges', games.challenges.title, games.challenges.about, [challenges.title]),
-    made('page', 'puzzles', '#games', pages.puzzles, games.puzzles),
-    made('page', 'play', '#play', pages.play, games.play),
+    ...EXERCISE_KINDS.filter((kind) => kind !== 'code').map((kind) => {
+      const { name, task, about } = practice.kinds[kind];
+      return made('page', kind, practiceAddress({ kind }), name, about, [
+        task,
+        ...(namesIn(search.exercises, kind) ?? []),
+      ]);
+    }),
     made('page', 'questions', '#questions', pages.questions, reference.notes.questions ?? ''),
     made('page', 'lab', '#lab', pages.lab, reference.notes.lab ?? ''),
     ...Object.entries(search.pages).map(([id, { title, text, also }]) =>

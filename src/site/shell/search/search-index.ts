@@ -197,6 +197,11 @@ export async function createSearchIndex(
         const rank = isNamedCommand ? (commandsFirst ? 3 : 1.25) : kind === 'term' ? 2 : 1;
         worth.set(key, step * EXACT_MATCH_SCORE * rank + (worth.get(key) ?? 0) * boosts[kind]);
       }
+      for (const [key, { document }] of entries) {
+        const run = Math.max(0, ...(document.runs ?? []).map((id) => worth.get(`scenario:${id}`) ?? 0));
+        // Someone who types a run's exact name wants that run.
+        if (run > (worth.get(key) ?? 0) && run < 2 * EXACT_MATCH_SCORE) worth.set(key, run + 0.01);
+      }
       const ranked = [...worth]
         .sort(([, one], [, other]) => other - one)
         .flatMap(([key]) => entries.get(key)?.document ?? []);

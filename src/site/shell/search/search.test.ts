@@ -172,9 +172,9 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['候选', 'term:candidate'],
   ['how does log repair work', 'part:tour-2/repair'],
   ['two votes', 'puzzle:two-votes'],
-  ['be a server', 'page:levels'],
+  ['be a server', 'page:level'],
   ['voting twice', 'story:voteTwice'],
-  ['challenges', 'page:challenges'],
+  ['challenges', 'page:challenge'],
   ['causal consistency', 'section:linearizable-reads'],
   ['故障模型', 'section:why-consensus'],
   ['glossary', 'page:summary=glossary'],
@@ -185,11 +185,11 @@ const QUERIES: readonly (readonly [query: string, first: string])[] = [
   ['quiz', 'page:quiz=core'],
   ['测验', 'page:quiz=core'],
   ['test yourself', 'page:quiz=core'],
-  ['错题', 'page:practise'],
+  ['错题', 'page:practice'],
   ['progress', 'page:learn'],
   ['handout', 'page:teach'],
-  ['write code', 'page:write'],
-  ['写代码', 'page:write'],
+  ['write code', 'page:practice&kind=code'],
+  ['写代码', 'page:practice&kind=code'],
   ['print', 'page:teach'],
   ['打印', 'page:teach'],
 ];
@@ -334,4 +334,14 @@ test.each([
 
 test('the question about a leader that leaves is found in the words of someone who asks it', () => {
   expect(first('en', 'what if the leader is not in the new configuration')).toBe('question:leader-leaves');
+});
+
+test.each([
+  ['en', 'what happens when the leader dies', 'tour/what-if'],
+  ['en', 'what happens if the leader crashes', 'tour/what-if'],
+  ['en', 'what happens when the network is partitioned', 'tour/five'],
+  ['zh-CN', '领导者挂了以后会发生什么', 'tour/what-if'],
+] as const)('in %s, “%s” finds the tour’s part before any run in the sandbox', (language, query, part) => {
+  const found = indexes[language].find(query);
+  expect(found.find(({ id, kind }) => id === part || kind === 'scenario')?.id).toBe(part);
 });

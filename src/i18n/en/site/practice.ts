@@ -1,0 +1,75 @@
+type Described = readonly [title: string, about: string];
+
+/** Each rule's name and what it prevents, followed by the groups that aren't rules. */
+const groups: Readonly<Record<string, Described | undefined>> = {
+  'one-vote': ['One vote per term', 'If servers could vote twice, one term could have two leaders.'],
+  majority: ['Wait for a majority', 'Any two majorities overlap, so two sides of a partition can’t both commit.'],
+  timeouts: ['Randomized timeouts', 'Servers that time out together split the vote, and no leader emerges.'],
+  'log-behind': ['Only up-to-date logs win', 'A leader that’s missing a committed entry would erase it.'],
+  'newer-term': ['The higher term wins', 'Terms stop a replaced leader from overwriting its successor’s entries.'],
+  check: ['The consistency check', 'Checking the previous entry keeps logs from diverging unnoticed.'],
+  conflict: ['Delete conflicting entries', 'A follower that kept a conflicting entry would apply the wrong command.'],
+  'last-term': ['Compare last terms first', 'Otherwise, a long but outdated log could win an election.'],
+  'own-term': [
+    'Commit only in your own term',
+    'In Figure 8, an older entry is overwritten even though a majority stores it.',
+  ],
+  'later-leaders': ['Leader Completeness', 'Every later leader has every committed entry, so none is ever lost.'],
+  'disk-first': ['Persist before replying', 'Otherwise, a crash could erase a vote or an acknowledged entry.'],
+  retry: ['Number each request', 'Serial numbers keep a retried write from being applied twice.'],
+  read: ['Check before answering a read', 'A leader that doesn’t know it’s been replaced would return stale data.'],
+  snapshot: ['Snapshot only what’s applied', 'Snapshots keep the log from filling the disk, without losing an entry.'],
+  members: ['Change membership in safe steps', 'Switching all at once could create two separate majorities.'],
+  raft: ['Raft itself', 'Put all the rules together, and try to break them.'],
+  'two-phase-commit': ['Two-phase commit', 'Every participant must agree, so one crash can block them all.'],
+  paxos: ['Paxos', 'Promises and proposals choose one value at a time.'],
+  zab: ['Zab', 'ZooKeeper’s leader synchronizes its followers before it takes writes.'],
+  'viewstamped-replication': ['Viewstamped Replication', 'The servers take turns as the primary, without an election.'],
+};
+
+/** The Practice page. */
+export const practiceTexts = {
+  about: 'Pick one of Raft’s rules to see what goes wrong without it, and then try it yourself.',
+  mistakes: (count: number) => (count === 1 ? 'Redo your mistake' : `Redo your ${count} mistakes`),
+  review: 'Review what’s due',
+  lastScore: (right: number, count: number) => `Your last test: ${right} of ${count}`,
+  filter: 'Show exercises',
+  byRule: 'By rule',
+  groups,
+  otherProtocols: 'Other protocols',
+  missed: 'Missed',
+  due: 'Due',
+  doneCount: (count: number) => `${count} done`,
+  allRules: 'All rules',
+  learn: (part: string) => `Learn it: ${part}`,
+  questions: 'Quick questions',
+  /** Each kind of exercise: what the reader does, what it's called, and how it works. */
+  kinds: {
+    story: {
+      task: 'Watch it break',
+      name: 'Stories',
+      about: 'Each story changes one line of Raft, shows what goes wrong, and then replays with the correct line.',
+    },
+    challenge: {
+      task: 'Predict',
+      name: 'Challenges',
+      about: 'Each challenge pauses a cluster and asks what happens next. Make a prediction before you watch.',
+    },
+    level: {
+      task: 'Decide',
+      name: 'Levels',
+      about:
+        'You’re one server, and you decide how to handle each message. If you make a mistake, you see what breaks.',
+    },
+    puzzle: {
+      task: 'Break it yourself',
+      name: 'Puzzles',
+      about: 'One of Raft’s rules is off, and you control the network. Can you break the cluster?',
+    },
+    code: {
+      task: 'Code it',
+      name: 'Coding',
+      about: 'You write one function, and we supply the rest of the server. Then test it on a thousand clusters.',
+    },
+  },
+};

@@ -1,0 +1,19 @@
+import { loadCodeDrafts } from '../../activities/code-editor/code-drafts';
+import { useChallengeProgress } from '../../activities/progress/challenge-record';
+import { useProgress } from '../../activities/progress/progress';
+import { challengeScoreOf } from '../../content/challenges/challenge-progress';
+import { passedLevels } from '../../content/levels/passed-levels';
+
+/** Returns a function that tells from an exercise's key whether the reader has solved it. Stories don't count. */
+export function useIsDone(): (key: string) => boolean {
+  const challenges = useChallengeProgress();
+  const done = [
+    ...Object.keys(useProgress().puzzles).map((id) => `puzzle/${id}`),
+    ...[...passedLevels(challenges)].map((id) => `level/${id}`),
+    ...Object.entries(loadCodeDrafts()).flatMap(([id, { isRight }]) => (isRight ? `code/${id}` : [])),
+  ];
+  return (key) => {
+    const [kind, id] = key.split('/');
+    return kind === 'challenge' ? challengeScoreOf(challenges, id).right > 0 : done.includes(key);
+  };
+}
