@@ -186,7 +186,12 @@ test('the phones stay with one window, and the presenter is asked about a new au
   await expect(option(phone)).toBeEnabled();
 
   await other.goBack();
-  await other.getByRole('button', { name: useThisWindow }).click();
+  await expect(other.getByText(elsewhere)).toBeVisible();
+  const [otherPresenter] = await Promise.all([other.waitForEvent('popup'), other.keyboard.press('s')]);
+  await expect(otherPresenter.getByText(en.lecture.presenter.inStep)).toBeVisible();
+  await otherPresenter.getByRole('button', { name: useThisWindow }).click();
+  await expect(otherPresenter.getByText(elsewhere)).toBeHidden();
+  await otherPresenter.close();
   await expect(option(phone)).toBeHidden();
   await expect(projector.getByText(elsewhere)).toBeVisible();
   await other.close();

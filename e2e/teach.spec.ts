@@ -169,3 +169,22 @@ test('a PowerPoint file is well formed, and each slide links to the step that it
   const sentence = await page.locator('.tour__sentence').innerText();
   expect(parts['ppt/slides/slide2.xml'].replace(/<[^>]*>/g, '')).toContain(sentence.slice(0, 20).replace(/\s/g, ' '));
 });
+
+test('a Moodle quiz describes every picture, has no blank one, and asks with question marks', async ({ page }) => {
+  await page.goto('./#sheet');
+  const [download] = await Promise.all([
+    page.waitForEvent('download'),
+    page.getByRole('button', { name: en.worksheet.files.forMoodle }).click(),
+  ]);
+  const xml = readFileSync(await download.path(), 'utf8');
+  const questions = await page.evaluate((xml) => {
+    const parser = new DOMParser();
+    return [...parser.parseFromString(xml, 'application/xml').querySelectorAll('questiontext text')].map((text) => {
+      const html = parser.parseFromString(text.textContent, 'text/html');
+      return { prompt: html.querySelector('strong')?.textContent, alt: html.querySelector('img')?.alt };
+    });
+  }, xml);
+  expect(questions.filter(({ prompt }) => !prompt?.endsWith('?'))).toEqual([]);
+  expect(questions.filter(({ alt }) => alt !== undefined && !/S1.*S2/.test(alt))).toEqual([]);
+  expect(questions.filter(({ alt }) => alt).length).toBeGreaterThan(0);
+});

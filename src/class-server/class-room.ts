@@ -161,7 +161,12 @@ export class ClassRoomModel {
     if (next === null) return false;
     const sitting = this.sittingNumber > 1 ? this.sittingNumber : undefined;
     const question = next.question && { ...next.question, sitting };
-    this.steering = { ...next, question };
+    // The saved answers are graded by the right one, which the phones don't get until it's revealed.
+    const shown =
+      question?.wording && !question.isShown
+        ? { ...question, wording: { ...question.wording, answer: undefined } }
+        : question;
+    this.steering = { ...next, question: shown };
     this.isPresenting = true;
     if (question === null) return true;
     const known = this.polls.get(question.id);

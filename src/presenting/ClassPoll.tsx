@@ -35,6 +35,7 @@ function usePollWords(): ClassPollTexts {
     tied: played,
     tried: played,
     partial: '⚠',
+    noAnswers: '∅',
     takenBack: (choice: string) => `↶ ${choice}`,
     vote: (round: number) => `${round}.`,
     answered: (count: number, all: number) => `${count} / ${all}`,
@@ -57,7 +58,7 @@ function useVotes(poll: ClassPollQuestion) {
 
 function ClassPollContent({ poll, lines, isRevealed, played }: ClassPollProps) {
   const words = usePollWords();
-  const { place, phase, rounds, isPartial, isEarlier } = useVotes(poll);
+  const { place, phase, rounds, isPartial, isEarlier, isReachable, answered } = useVotes(poll);
   const { index, goal, turn } = place;
   const { choices } = poll.parts[0];
   // An earlier class's wrong choice would give the answer away.
@@ -69,11 +70,13 @@ function ClassPollContent({ poll, lines, isRevealed, played }: ClassPollProps) {
     return words[verdict](choices[option].replace(/^[A-Z]\. /, ''));
   };
   const hasBars = rounds.length > 0 && (isRevealed || !phase.isOpen);
+  const isUnanswered = isReachable && phase.round > 0 && !phase.isOpen && !phase.isByHand && answered === 0;
   return (
     <>
       {hasBars && <Bars poll={poll} rounds={rounds} isRevealed={isRevealed} wrong={wrong} words={words} />}
       {hasBars && isPartial && <p className="class-poll__partial">{words.partial}</p>}
       {!hasBars && played === undefined && <SlideLines lines={lines} />}
+      {isUnanswered && !isRevealed && wrong === null && <p className="class-poll__partial">{words.noAnswers}</p>}
       {wrong !== null && <p className="class-poll__choice">{say(wrong)}</p>}
     </>
   );

@@ -52,6 +52,7 @@ function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPicturePro
   const { height = Math.round(width * HEIGHT_BY_WIDTH) } = given;
   const { stage } = useTexts();
   if (step.heading !== undefined) return step.heading && step.sentence.text ? <h2>{step.heading}</h2> : null;
+  if (step.hasNoCluster) return null;
   if (!showsStage(step)) {
     return (
       <div className="handout__figure" inert={step.together !== undefined}>

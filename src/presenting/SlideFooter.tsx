@@ -11,7 +11,7 @@ import {
   useStepOfShownCaption,
 } from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
-import { useWhatIf } from './what-if/useWhatIf';
+import { useNextMove } from './useNextMove';
 
 /** A slide's footer, with the progress bar, keyboard hints, and lecture title. */
 export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
@@ -50,12 +50,15 @@ export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
  */
 function useWhatIfHint(): string | undefined {
   const { returned } = useTexts(LECTURE_TEXTS).whatIf;
-  const whatIf = useWhatIf();
+  const { improvised } = useLectureState();
+  const move = useNextMove();
   const { id } = useNarratedSlideStep();
   const [changedAt, setChangedAt] = useState<string | null>(null);
-  const current = whatIf || changedAt === id ? id : null;
+  const current = improvised || changedAt === id ? id : null;
   if (current !== changedAt) setChangedAt(current);
-  return whatIf?.next ?? (current === null ? undefined : returned);
+  // A slide's caption is for the presenter's preview, and the audience mustn't read it early.
+  if (improvised) return move.type === 'slide' ? undefined : move.text;
+  return current === null ? undefined : returned;
 }
 
 function Keys() {

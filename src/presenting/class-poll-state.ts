@@ -2,6 +2,7 @@
 import { useLayoutEffect } from 'react';
 import { choiceOfClass } from '../steps/turns';
 import type { LectureSession } from './lecture-session';
+import type { NextMove } from './next-move';
 import { NO_LECTURE_OVERLAYS } from './overlay-state';
 import type { ClassPollQuestion, PollPhase } from './poll';
 import type { PollTally } from './sync/class-messages';
@@ -91,34 +92,34 @@ export function classPollStateOf({ question }: ClassPollQuestion, session: PollS
  * vote, then shows the results, and only then moves on. If the question's options can be played, it plays the one that
  * the audience chose.
  */
+export function pollMoveOf(session: LectureSession, desk: LecturerState | null): NextMove | null {
+  // An unreachable class server must not block the lecture.
+  const hasClass = desk?.outage === null;
+  const { place, show, side, improvised } = session.state();
+  if (hasClass && show.qr) return { type: 'hideQr', run: session.controls.qr };
+  const { steps } = session.plan;
+  const { poll, isQuestion } = steps[place.index];
+  if (poll === undefined || !isQuestion) return null;
+  const { phase, answered, rounds, isInDoubt, ask, close } = classPollStateOf(poll, session, desk);
+  const isAtQuestion = side === 0 && place.goal === null && !improvised;
+  // Going on would show one class's votes to another, and then give the answer away.
+  if (isAtQuestion && isInDoubt) return { type: 'askAboutClass', run: () => undefined };
+  if (phase.isOpen && (hasClass || answered > 0)) return { type: 'closeVote', run: close };
+  if (!isAtQuestion) return null;
+  const choice = phase.played === rounds.length ? null : choiceOfClass(steps, place, rounds.at(-1)?.[0] ?? []);
+  if (choice === null)
+    return hasClass && phase.round === 0 && rounds.length === 0 ? { type: 'openVote', run: ask } : null;
+  const play = () => {
+    session.setPoll(poll.question, { ...phase, played: rounds.length });
+    session.choose(choice);
+  };
+  return { type: 'choice', choice: poll.parts[0].choices[choice], run: play };
+}
+
 export function usePollRemoteControl(session: LectureSession): void {
   const desk = useLecturerState();
   useLayoutEffect(() => {
-    // An unreachable class server must not block the lecture.
-    const hasClass = desk?.outage === null;
-    session.divert(() => {
-      const { place, show, side, improvised } = session.state();
-      if (hasClass && show.qr) {
-        session.controls.qr();
-        return true;
-      }
-      const { steps } = session.plan;
-      const { poll, isQuestion } = steps[place.index];
-      if (poll === undefined || !isQuestion) return false;
-      const { phase, answered, rounds, isInDoubt, ask, close } = classPollStateOf(poll, session, desk);
-      const isAtQuestion = side === 0 && place.goal === null && !improvised;
-      // Going on would show one class's votes to another, and then give the answer away.
-      if (isAtQuestion && isInDoubt) return true;
-      const isNew = isAtQuestion && phase.played !== rounds.length;
-      const choice = isNew ? choiceOfClass(steps, place, rounds.at(-1)?.[0] ?? []) : null;
-      if (phase.isOpen && (hasClass || answered > 0)) close();
-      else if (choice !== null) {
-        session.setPoll(poll.question, { ...phase, played: rounds.length });
-        session.choose(choice);
-      } else if (hasClass && isAtQuestion && phase.round === 0 && rounds.length === 0) ask();
-      else return false;
-      return true;
-    });
+    session.divert(() => pollMoveOf(session, desk));
     return () => session.divert(null);
   }, [session, desk]);
 }

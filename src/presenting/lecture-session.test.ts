@@ -9,7 +9,9 @@ import { EMBED_TEXTS } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import { stepIndexAt } from '../steps/step';
 import { createFakeEnvironment } from '../store/fake-environment';
+import { runsOf } from '../testing/seeded-sample';
 import { en } from '../testing/wording';
+import { pollMoveOf } from './class-poll-state';
 import { parseLectureAddress } from './lecture-address';
 import { announcedIndex, LectureSession } from './lecture-session';
 import {
@@ -30,6 +32,7 @@ import {
 } from './plan/lecture-plan';
 import { loadStoryPlan } from './plan/story-plan';
 import { hashStoreState } from './sync';
+import type { LecturerState } from './sync/lecturer-client';
 
 const open: LectureSession[] = [];
 
@@ -92,7 +95,7 @@ describe('with the four buttons of a remote', () => {
       reduced: true,
     });
     let votes = 1;
-    session.divert(() => votes-- > 0);
+    session.divert(() => (votes > 0 ? { type: 'closeVote', run: () => votes-- } : null));
     session.controls.next();
     expect(index()).toBe(0);
     session.controls.next();
@@ -498,4 +501,83 @@ test('Undo takes back an action that the other window added to a chapter’s sce
   expect([session.state().improvised, store.getState().session.undoable]).toEqual([true, false]);
   session.controls.undo();
   expect(session.state().improvised).toBe(false);
+});
+
+describe('the preview of Next', async () => {
+  const plan = await chapterPlan('45-minutes-core');
+  const questions = plan.steps.filter(({ question }) => question?.turn);
+  const sitting = { number: 1, answers: 0, status: 'running' };
+  const desk = { outage: null, sitting, votes: {}, steering: { question: null } } as LecturerState;
+  const keys = fc.constantFrom(
+    'next',
+    'next',
+    'next',
+    'back',
+    'again',
+    'black',
+    'qr',
+    'crash',
+    'wrong',
+    'hands',
+    'wait',
+  );
+
+  test('agrees with what Next then does, after any keys', () => {
+    const property = fc.property(
+      fc.constantFrom(...questions),
+      fc.boolean(),
+      fc.boolean(),
+      fc.array(keys, { minLength: 10 }),
+      ({ id, question, poll }, reduced, hasClass, pressed) => {
+        const { session, store, page } = begin(plan, `#lecture=45-minutes&cue=${id}`, { reduced });
+        session.divert(() => pollMoveOf(session, hasClass ? desk : null));
+        const wrong = question!.options.findIndex(({ correct }) => !correct);
+        const look = () => {
+          const { place, show, improvised } = session.state();
+          const slide = session.plan.steps[place.goal ?? place.index];
+          return { slide, ...show, improvised, isOpen: show.polls[slide.poll?.question ?? '']?.isOpen === true };
+        };
+        for (const key of pressed) {
+          const [move, before] = [session.nextMove(), look()];
+          if (key === 'crash') store.act({ type: 'crash', server: 2 });
+          else if (key === 'wrong') session.choose(wrong);
+          else if (key === 'hands')
+            session.setHands(poll!.question, [[question!.options.map((_, i) => Number(i === wrong))]]);
+          else if (key === 'wait') for (let frame = 0; frame < 30; frame++) page.pass(50);
+          else session.controls[key]();
+          if (key !== 'next') continue;
+          const after = look();
+          const isKept = {
+            slide:
+              move.type === 'slide' &&
+              after.slide.id === move.slide.id &&
+              after.slide.sentence.text === move.slide.sentence.text,
+            choice:
+              move.type === 'choice' &&
+              before.slide.poll?.parts[0].choices[session.state().place.turn?.tried.at(-1) ?? -1] === move.choice,
+            unblank: before.black && !after.black,
+            hideQr: before.qr && !after.qr,
+            openVote: !before.isOpen && after.isOpen,
+            closeVote:
+              Object.values(after.polls).filter((one) => one?.isOpen).length <
+              Object.values(before.polls).filter((one) => one?.isOpen).length,
+            consequence: after.improvised && after.isOpen === before.isOpen,
+            write: store.getState().session.run.actions.at(-1)?.action.type === 'clientRequest',
+            lecture: before.improvised && !after.improvised,
+            end: after.slide === plan.steps.at(-1),
+            askAboutClass: false,
+          };
+          expect(isKept[move.type], move.type).toBe(true);
+        }
+      },
+    );
+    fc.assert(property, { numRuns: runsOf(120) });
+  });
+
+  test('after a wrong answer has played, names the question that it rewinds to', () => {
+    const [{ id, question, sentence }] = questions;
+    const { session } = begin(plan, `#lecture=45-minutes&cue=${id}`, { reduced: true });
+    session.choose(question!.options.findIndex(({ correct }) => !correct));
+    expect(session.nextMove()).toMatchObject({ type: 'slide', slide: { id, sentence } });
+  });
 });

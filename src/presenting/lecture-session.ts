@@ -5,11 +5,12 @@
 
 import { type AnyRun, MILLISECOND, type Microseconds, type Run, withBookmarks } from '../engine/sim';
 import { isRecord } from '../engine/utils';
-import { type StepPosition, showsStage } from '../steps/step';
+import { type StepPlayback, type StepPosition, showsStage } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { type AppStore, type LectureControls, type LinkCodec, seekSynchronously } from '../store';
 import { storePlayback } from '../store/playback/store-playback';
 import { type LectureAddress, parseLectureAddress, serializeLectureAddress } from './lecture-address';
+import { type NextMove, slideAfterNext } from './next-move';
 import {
   LECTURE_SYNC_PARSERS,
   type LectureOverlayState,
@@ -34,6 +35,8 @@ interface LectureOverlays {
   readonly ink: readonly PenStroke[];
   readonly laser: SlidePoint | null;
   readonly timer: LectureTimer;
+  /** Set if another lecture has the class's phones. It's `wanted` once the presenter window has asked for them. */
+  readonly phones: 'elsewhere' | 'wanted' | null;
 }
 
 export interface LectureState extends LectureOverlays {
@@ -107,6 +110,7 @@ export class LectureSession {
   /** Exposed so that pictures can read the playback progress. Use `controls` to navigate. */
   readonly player: StepPlayer<SlideStep>;
   private readonly store: AppStore;
+  private readonly playback: StepPlayback;
   private readonly address: LectureAddress;
   private readonly environment: LectureEnvironment;
   private readonly runs: ReturnType<typeof runTexts>;
@@ -118,7 +122,7 @@ export class LectureSession {
   private channel: string | null;
   private sync: WindowSync | null = null;
   private following: StoreSync | null = null;
-  private detour: (() => boolean) | null = null;
+  private pollMove: (() => NextMove | null) | null = null;
   private addressedAt = Number.NEGATIVE_INFINITY;
   private laserAt = Number.NEGATIVE_INFINITY;
   private isOver = false;
@@ -138,7 +142,8 @@ export class LectureSession {
     this.channel = address.channel;
     this.runs = runTexts(links.encodeRun);
     const first = firstPlace(plan, address, links);
-    this.player = createStepPlayer(storePlayback(store, this.runs.isSame), plan.steps, {
+    this.playback = storePlayback(store, this.runs.isSame);
+    this.player = createStepPlayer(this.playback, plan.steps, {
       first: first.index,
       tracksPlayhead: true,
       drivesPlayback: () => (this.following?.drivesPlayback() ?? true) && (environment.drivesPlayback?.() ?? true),
@@ -151,6 +156,7 @@ export class LectureSession {
       ...this.position(),
       ink: [],
       laser: null,
+      phones: null,
       tool: null,
       others: 'none',
       hasPresenter: false,
@@ -354,45 +360,51 @@ export class LectureSession {
   }
 
   /** If the presenter changed the cluster, Next plays the consequences one at a time and then resets the slide. */
-  private playWhatIf(): boolean {
+  private whatIfMove(): NextMove | null {
     const { store, player } = this;
     const { index, turn } = player.position();
     const slide = this.plan.steps[index];
-    if (!this.isImprovised() || !showsStage(slide)) return false;
+    if (!this.isImprovised() || !showsStage(slide)) return null;
     const { session, playback } = store.getState();
     const from = store.time();
     const next = takesMoves(session.trace) ? nextConsequence(session.run as Run, slide, this.plan.steps, from) : null;
-    if (next === null) {
-      player.goTo(index, turn);
-      return true;
-    }
-    const { run, until } = next;
-    const skipsAhead = playback.playing || store.isMotionReduced();
-    store.select(null);
-    store.show(run, skipsAhead ? until : from);
-    const rate = Math.max(SLOWEST_RATE, (until - from) / MILLISECOND / CONSEQUENCE_MS);
-    if (!skipsAhead) store.playTo({ until, rate, passesViolations: true });
-    return true;
+    if (next === null) return { type: 'lecture', run: () => player.goTo(index, turn) };
+    const { run, until, isWrite } = next;
+    const play = () => {
+      const skipsAhead = playback.playing || store.isMotionReduced();
+      store.select(null);
+      store.show(run, skipsAhead ? until : from);
+      const rate = Math.max(SLOWEST_RATE, (until - from) / MILLISECOND / CONSEQUENCE_MS);
+      if (!skipsAhead) store.playTo({ until, rate, passesViolations: true });
+    };
+    return { type: isWrite ? 'write' : 'consequence', run: play };
   }
 
   /**
    * Ends an animation that leads to a question or to its answer, without going on. The class needs its chance to vote,
    * and an answer's caption appears only at the end.
    */
-  private finishAtQuestion(): boolean {
-    const { index, goal, turn } = this.player.position();
+  private finishingMove(): NextMove | null {
+    const { player } = this;
+    const { index, goal, turn } = player.position();
     const { steps } = this.plan;
     if (goal !== null) {
-      const waits = goal > index && Boolean(steps[index].isQuestion || steps[goal].isQuestion);
-      if (waits) this.player.finish();
-      return waits;
+      const waits = goal > index && (steps[index].isQuestion || steps[goal].isQuestion);
+      return waits ? { type: 'slide', slide: steps[goal], run: player.finish } : null;
     }
     // The answer has appeared, but only a moment ago, and its effects are still playing.
-    const from = this.player.progress.getSnapshot().motion?.from;
-    if (!from?.isQuestion || from.id !== steps[index - 1]?.id || this.store.isMotionReduced()) return false;
-    this.player.goTo(index, turn);
-    return true;
+    const from = player.progress.getSnapshot().motion?.from;
+    if (!from?.isQuestion || from.id !== steps[index - 1]?.id || this.store.isMotionReduced()) return null;
+    return { type: 'slide', slide: steps[index], run: () => player.goTo(index, turn) };
   }
+
+  readonly nextMove = (): NextMove => {
+    if (this.current.show.black) return { type: 'unblank', run: () => this.setShow({ black: false }) };
+    const move = this.pollMove?.() ?? this.whatIfMove() ?? this.finishingMove();
+    if (move !== null) return move;
+    const slide = slideAfterNext(this.player, this.playback);
+    return slide ? { type: 'slide', slide, run: this.player.next } : { type: 'end', run: () => this.end(1) };
+  };
 
   readonly goTo = (index: number) => this.step(() => this.player.goTo(index));
 
@@ -404,10 +416,7 @@ export class LectureSession {
   };
 
   readonly controls: LectureControls = {
-    next: () =>
-      this.step(
-        () => this.detour?.() || this.playWhatIf() || this.finishAtQuestion() || this.player.next() || this.end(1),
-      ),
+    next: () => this.step(() => this.nextMove().run()),
     back: () => this.step(() => this.player.back() || this.end(-1)),
     again: () => this.step(() => this.player.again()),
     undo: () => this.undo(),
@@ -519,9 +528,18 @@ export class LectureSession {
     this.sync?.set({ ink: this.current.ink });
   };
 
-  /** Sets a callback that can intercept a move to the next step by returning true. Pass null to remove it. */
-  readonly divert = (detour: (() => boolean) | null) => {
-    this.detour = detour;
+  /** Sets the function that says what Next does about a class's poll, if anything. Pass null to remove it. */
+  readonly divert = (pollMove: (() => NextMove | null) | null) => {
+    this.pollMove = pollMove;
+    for (const listener of this.listeners) listener();
+  };
+
+  /** Changes whenever the class does, which can change what Next does. */
+  readonly diversion = () => this.pollMove;
+
+  readonly setPhones = (phones: LectureState['phones']) => {
+    this.put({ phones });
+    this.sync?.set({ phones });
   };
 
   /** Plays the outcome of one answer to the slide's question. */

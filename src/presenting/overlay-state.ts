@@ -51,12 +51,15 @@ function readAll<Item>(value: unknown, most: number, read: (item: unknown) => It
   return items.every((item) => item !== null) ? (items as Item[]) : null;
 }
 
-export const LECTURE_SYNC_PARSERS: Readonly<Record<'place' | 'show' | 'ink' | 'laser' | 'timer', SyncValueParser>> = {
+export const LECTURE_SYNC_PARSERS: Readonly<
+  Record<'place' | 'show' | 'ink' | 'laser' | 'timer' | 'phones', SyncValueParser>
+> = {
   place: parseStepPosition,
   show: parseLectureOverlays,
   ink: (value): readonly PenStroke[] | undefined =>
     readAll(value, MAX_PEN_STROKES, (stroke) => readAll(stroke, MAX_STROKE_POINTS, readPoint)) ?? undefined,
   laser: (value): SlidePoint | null | undefined => (value === null ? null : (readPoint(value) ?? undefined)),
+  phones: (value) => (value === null || value === 'elsewhere' || value === 'wanted' ? value : undefined),
   timer: (value): LectureTimer | undefined => {
     if (!isRecord(value)) return undefined;
     return value.since === null || isInteger(value.since, 0, 2 ** 50) ? { since: value.since } : undefined;

@@ -19,7 +19,7 @@ import { changeSitting, sendPhoneDisplayState, useLecturerState } from './sync/l
 export const PHONE_UPDATE_INTERVAL_MS = 1000;
 
 /** What a phone shows of a step, which includes neither notes nor answers. */
-export interface ProjectedStep extends Pick<Step, 'sentence' | 'voice'> {
+export interface ProjectedStep extends Pick<Step, 'sentence' | 'voice' | 'hasNoCluster'> {
   readonly view: StageView;
 }
 
@@ -34,7 +34,7 @@ export interface ProjectedRunState {
 export const projectionOf = (step: Step, steps: readonly Step[]): ProjectedRunState => ({
   run: step.run,
   time: step.time,
-  step: { sentence: step.sentence, voice: step.voice, view: viewOfStep(step, steps) },
+  step: { sentence: step.sentence, voice: step.voice, hasNoCluster: step.hasNoCluster, view: viewOfStep(step, steps) },
 });
 
 export async function writeLook({ run, time, step }: ProjectedRunState): Promise<string> {
@@ -103,8 +103,7 @@ function showOnPhones(
   const tell = async () => {
     later = null;
     const look = await lookNow();
-    // The saved votes are graded by the revealed answer, so it's sent even if the instructor has already moved on.
-    if ((isOver && !steering.question?.isShown) || look === told) return;
+    if (isOver || look === told) return;
     await sendPhoneDisplayState({ ...steering, look });
     told = look;
   };
@@ -123,17 +122,14 @@ function showOnPhones(
   };
 }
 
-/** A custom question's text for the phones. It includes the right answer only once that has been revealed. */
-function wordingOf(
-  { text, parts: [{ choices, answer }] }: ClassPollQuestion,
-  isShown: boolean,
-): CustomPollWording | undefined {
+/** A custom question's text for the class server. */
+function wordingOf({ text, parts: [{ choices, answer }] }: ClassPollQuestion): CustomPollWording | undefined {
   if (text === undefined) return undefined;
   return {
     text: text.slice(0, CUSTOM_POLL_LIMITS.text),
     choices: choices.map((choice) => choice.slice(0, CUSTOM_POLL_LIMITS.choice)),
     isMultiple: answer.length > 1,
-    ...(isShown && { answer }),
+    answer,
   };
 }
 
@@ -146,7 +142,7 @@ function wordingOf(
 export function usePhoneMirroring(mirrors: boolean): PhoneOwnership {
   const session = useLectureSession();
   const { steps } = session.plan;
-  const { improvised, others, show } = useLectureState();
+  const { improvised, others, show, phones } = useLectureState();
   const slide = useNarratedSlideStep();
   const store = useAppStore();
   const desk = useLecturerState();
@@ -159,6 +155,14 @@ export function usePhoneMirroring(mirrors: boolean): PhoneOwnership {
   useEffect(() => {
     if (isAsking) take();
   }, [isAsking, take]);
+  // The presenter window warns that another lecture has the phones, and can ask this window to take them.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a presenter window that has just opened has to be told too.
+  useEffect(() => {
+    if (mirrors) session.setPhones(owner === 'elsewhere' ? 'elsewhere' : null);
+  }, [session, mirrors, owner, others]);
+  useEffect(() => {
+    if (mirrors && phones === 'wanted') take();
+  }, [mirrors, phones, take]);
   const sittingId = desk?.sittingId;
   useLayoutEffect(() => {
     if (sittingId !== undefined) session.enterSitting(sittingId);
@@ -182,7 +186,7 @@ export function usePhoneMirroring(mirrors: boolean): PhoneOwnership {
     const isShown = !slide.isQuestion && slide.played === undefined;
     if (isShown && isOpen) return session.setPoll(poll.question, { round, isOpen: false });
     const parts = poll.parts.map(({ choices }) => choices.length);
-    const question = { id: poll.question, parts, round, isOpen, isShown, wording: wordingOf(poll, isShown) };
+    const question = { id: poll.question, parts, round, isOpen, isShown, wording: wordingOf(poll) };
     return showOnPhones(store, { question }, async () => {
       // Phones already have a challenge's run, so it's sent only for other questions.
       const look = poll.text === undefined ? null : await writeLook(projection);
@@ -198,5 +202,6 @@ export function usePhoneMirroring(mirrors: boolean): PhoneOwnership {
   });
   const question = slide.poll?.question;
   useEffect(() => (question === undefined ? undefined : () => leave.current(question)), [question]);
-  return ownership;
+  if (mirrors || others === 'none') return ownership;
+  return { owner: phones && 'elsewhere', take: () => session.setPhones('wanted') };
 }

@@ -25,7 +25,7 @@ export function usePhoneOwnership(isWanted: boolean, activity?: unknown): PhoneO
   const [owner, setOwner] = useState<PhoneOwnership['owner']>(null);
   /** The latest request for the lock, from when it's made until it's refused or the lock is lost. */
   const latest = useRef<AbortController | null>(null);
-  const request = useCallback((how: 'ask' | 'steal' | 'reclaim') => {
+  const request = useCallback((how: 'ask' | 'steal' | 'reclaim' | 'watch') => {
     // Browsers have locks only on localhost and with HTTPS.
     if (!navigator.locks) return setOwner('here');
     if (latest.current !== null && how !== 'steal') return;
@@ -35,21 +35,27 @@ export function usePhoneOwnership(isWanted: boolean, activity?: unknown): PhoneO
     let hasHeld = false;
     const hold = () => {
       if (own.signal.aborted) return;
-      if (how === 'reclaim' && document.hidden) throw new Error('A background tab isn’t the projector.');
+      // The other window has closed. A background tab isn't the projector, so it waits until it's used again.
+      if (how === 'watch' || (how === 'reclaim' && document.hidden)) {
+        latest.current = null;
+        return setOwner(null);
+      }
       hasHeld = true;
       setOwner('here');
       return new Promise((release) => own.signal.addEventListener('abort', release));
     };
-    // Chrome 123 has only part of `AbortSignal.timeout`.
     const waiting = new AbortController();
-    setTimeout(() => waiting.abort(), WAIT_MS);
-    const options = { ask: { signal: waiting.signal }, steal: { steal: true }, reclaim: { signal: own.signal } }[how];
+    // A busy window can get the timeout before the lock, so it gives up only if a request really is still pending.
+    const giveUp = async () =>
+      (await navigator.locks.query()).pending?.some(({ name }) => name === LOCK) && waiting.abort();
+    if (how === 'ask') setTimeout(giveUp, WAIT_MS);
+    const options = how === 'steal' ? { steal: true } : { signal: (how === 'ask' ? waiting : own).signal };
     navigator.locks.request(LOCK, options, hold).catch(() => {
       if (latest.current !== own) return;
       latest.current = null;
       setOwner('elsewhere');
       // The phones come back when the window that took them closes.
-      if (hasHeld) request('reclaim');
+      request(hasHeld ? 'reclaim' : 'watch');
     });
   }, []);
   useEffect(() => {

@@ -30,6 +30,8 @@ interface QuestionOptionsProps {
   readonly missed?: readonly number[];
   /** Null if the selection can't be changed. */
   readonly onChoose: ((chosen: readonly number[]) => void) | null;
+  /** Renders what follows the options. `isUnconfirmed` is true if the selection differs from `chosen`. */
+  readonly children?: (isUnconfirmed: boolean) => ReactNode;
 }
 
 const SIGNS = {
@@ -114,6 +116,7 @@ export function QuestionOptions(props: QuestionOptionsProps) {
       {isCorrected ? (
         <strong className="step-question__correction">{words.answerIs(right.map((i) => options[i].text))}</strong>
       ) : null}
+      {props.children?.(marked.join() !== chosen.join())}
     </fieldset>
   );
 }

@@ -71,6 +71,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
       chapter,
       isSkipped,
       isKey,
+      hasNoCluster: step.hasNoCluster,
       id: step.name ?? String(number),
       time: step.at,
       sentence: inSentence(step.sentence),

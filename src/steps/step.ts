@@ -136,6 +136,8 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
   readonly point?: () => StageSelectionTarget | null;
   /** Makes this a text-only step, with this title (which may be empty) and its sentence. */
   readonly heading?: string;
+  /** Marks a step of a poll that lists no servers, so its run isn't shown. */
+  readonly hasNoCluster?: true;
   /** A figure shown instead of the cluster. The run isn't played on the way into or out of it. */
   readonly figure?: StepFigure;
   /** Runs of several protocols, side by side in place of `run`. */
@@ -255,5 +257,5 @@ export function stepIndexAt(steps: readonly Step[], index: number, time: Microse
 export const rightChoicesOf = (options: readonly QuestionOption[]): readonly number[] =>
   options.flatMap(({ correct }, i) => (correct ? i : []));
 
-export const showsStage = ({ heading, figure, together }: Step): boolean =>
-  heading === undefined && figure === undefined && together === undefined;
+export const showsStage = ({ heading, figure, together, hasNoCluster }: Step): boolean =>
+  !hasNoCluster && heading === undefined && figure === undefined && together === undefined;

@@ -1,4 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
+import { storeText } from './browser-storage';
+import { persistence } from './lasting-storage';
 
 afterEach(() => {
   vi.unstubAllGlobals();
@@ -6,8 +8,7 @@ afterEach(() => {
 });
 
 test.each([true, false])('the first save of the reader’s own work asks the browser to keep it: %s', async (answer) => {
-  vi.resetModules();
-  const [{ storeText }, { isStorageLasting }] = [await import('./browser-storage'), await import('./lasting-storage')];
+  persistence.setState(persistence.getInitialState());
   const persist = vi.fn(async () => answer);
   vi.stubGlobal('navigator', { storage: { persist } });
   storeText('raftarium.settings', '{}');
@@ -15,5 +16,5 @@ test.each([true, false])('the first save of the reader’s own work asks the bro
   storeText('raftarium.example.17', 'servers 3');
   storeText('raftarium.lectures', '[]');
   expect(persist).toHaveBeenCalledOnce();
-  await vi.waitFor(() => expect(isStorageLasting.getState()).toBe(answer));
+  await vi.waitFor(() => expect(persistence.getState().isLasting).toBe(answer));
 });

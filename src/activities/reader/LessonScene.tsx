@@ -88,16 +88,17 @@ export function LessonScene(props: LessonSceneProps) {
   return (
     <div className="tour__main" lang={voice?.language} data-playing={position.goal !== null}>
       <section className={`tour__stage${handlers.onCut ? ' is-cutting' : ''}`} aria-label={app.regions.stage}>
-        {picture ?? (
-          <LiveStage
-            player={player}
-            view={view}
-            selection={null}
-            onSelect={undefined}
-            onPoint={explains ? point : undefined}
-            {...handlers}
-          />
-        )}
+        {!step.hasNoCluster &&
+          (picture ?? (
+            <LiveStage
+              player={player}
+              view={view}
+              selection={null}
+              onSelect={undefined}
+              onPoint={explains ? point : undefined}
+              {...handlers}
+            />
+          ))}
       </section>
       {player.steps.some(mayWarn) && (
         <div className="tour__rules">

@@ -98,7 +98,8 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
     for (const { step, among, number } of chosen) {
       say(texts.making(slides.length + 1, chosen.length));
       const still = stillOfSlide(step, among);
-      const png = step.heading === undefined ? await draw({ step, still, isBare: true }, BARE_SCALE) : null;
+      const png =
+        step.heading === undefined && !step.hasNoCluster ? await draw({ step, still, isBare: true }, BARE_SCALE) : null;
       const picture = png && { png, description: descriptionOf(step, still) };
       slides.push({ step, number, picture, url: site && liveUrlOf(step, steps, site) });
     }

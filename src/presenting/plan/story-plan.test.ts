@@ -5,8 +5,10 @@ import { decodeLecture, encodeLecture, type Lecture } from '../../engine/share/l
 import { type Run, withRecordedAction } from '../../engine/sim';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { storyOfLesson } from '../../steps/lesson-story';
+import { showsStage } from '../../steps/step';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { en } from '../../testing/wording';
+import { projectionOf } from '../phone-mirroring';
 import { revealDeckHtml } from '../slides/reveal-deck';
 import { lectureStepsOfFile, lectureStepsOfLinkOrText } from './create-lecture-steps';
 import { loadCustomLecturePlan } from './custom-lecture-plan';
@@ -91,4 +93,15 @@ test('a wrong option of a turn is named above its harm, and the second case has 
     { lines: [en.stepQuestion.answerIs(['A. Yes'])] },
   ]);
   expect(secondCase?.[0]).not.toMatchObject({ poll: { question: step?.poll?.question } });
+});
+
+test('a question and its options make a poll without a cluster', async () => {
+  const poll = compileScenario('? Which language do you use?\n- [ ] Go\n- [ ] Rust');
+  const steps = (poll.ok && (await planOf(poll.value.run))?.steps) || [];
+  expect(steps.map((step) => [step.poll?.parts[0].choices, showsStage(step)])).toEqual([
+    [['A. Go', 'B. Rust'], false],
+    [['A. Go', 'B. Rust'], false],
+  ]);
+  expect(projectionOf(steps[0], steps).step?.hasNoCluster).toBe(true);
+  expect(compileScenario('? Who wins?\n- [x] S1\n- [ ] S2\nS1 times out').ok).toBe(false);
 });

@@ -6,7 +6,7 @@ export interface CustomPollWording {
   readonly text: string;
   readonly choices: readonly string[];
   readonly isMultiple: boolean;
-  /** The indexes of the right choices. Absent until they're revealed. */
+  /** The indexes of the right choices. The server keeps them from the phones until they're revealed. */
   readonly answer?: readonly number[];
 }
 

@@ -5,7 +5,7 @@ import { useLectureSession, useLectureState, useNarratedSlideStep } from '../lec
 import { captionOfMoment } from './moment-caption';
 import { momentsOf, takesMoves } from './what-if';
 
-/** The latest consequence of the instructor's change, and what Next will do. Null while the slide is unchanged. */
+/** The latest consequence of the instructor's change. Null while the slide is unchanged. */
 export function useWhatIf() {
   const texts = useTexts(LECTURE_TEXTS).whatIf;
   const slide = useNarratedSlideStep();
@@ -16,13 +16,10 @@ export function useWhatIf() {
   const moment = useAppState(({ playback }) => moments.findLast(({ at }) => at <= playback.time));
   const isPast = useAppState(({ playback }) => playback.playing);
   if (!improvised) return null;
-  const isLast = moment === moments.at(-1);
-  const ending = moment?.says[0]?.type === 'inherited' ? texts.next.write : texts.next.lecture;
   return {
     caption: moment ? captionOfMoment(moment, slide, texts) : '',
     isPast,
     since: moment && moment !== moments[0] ? moment.at : undefined,
     until: moments.at(-1)?.at,
-    next: isLast ? ending : texts.next.consequence,
   };
 }

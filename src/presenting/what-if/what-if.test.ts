@@ -25,7 +25,7 @@ const crashLeader = (frame: Frame): Action => ({ type: 'crash', server: leadersO
 /** Changes a slide, and presses Next until it would return to the lecture. */
 function playOut(slide: SlideStep, change: (frame: Frame) => Action) {
   const start = slide.time + 1;
-  let next: ReturnType<typeof nextConsequence> = {
+  let next: { run: Run; until: number } | null = {
     run: withRecordedAction(slide.run as Run, start, change(frameOf(slide))),
     until: start,
   };

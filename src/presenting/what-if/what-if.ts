@@ -60,7 +60,7 @@ export function nextConsequence(run: Run, slide: Step, slides: readonly Step[], 
   const now = Math.max(Math.floor(time), run.actions.at(-1)?.at ?? 0);
   const next = actions.reduce<Run>((before, action, i) => withRecordedAction(before, now + 1 + i, action), run);
   const until = momentsOf(next, slide, slides).find(({ at }, i) => i > 0 && at > time)?.at;
-  return until === undefined ? null : { run: next, until };
+  return until === undefined ? null : { run: next, until, isWrite: time >= outcome.at };
 }
 
 /**

@@ -29,7 +29,7 @@ import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { BackToListLink } from '../shell/BackToListLink';
 import { currentHistoryEntry } from '../shell/useScrollRestoration';
-import { type ClassRolePlay, createClassRolePlay } from './class-role-play';
+import { type ClassRolePlay, createClassRolePlay, pollPrefixOf } from './class-role-play';
 
 const SERVERS = 5;
 
@@ -119,7 +119,7 @@ function Turn({ rolePlay, store, openPoll, phones }: TurnProps) {
   const resumable = useRef(openPoll);
   const id = useMemo(() => {
     if (due === null) return null;
-    const decision = `s${due.by}-${due.decision.toLowerCase()}-${due.at}-`;
+    const decision = pollPrefixOf(due);
     // The time makes the ID unique, so that a decision that is asked again gets a new poll.
     return resumable.current?.startsWith(decision) ? resumable.current : `${decision}${Date.now()}.1`;
   }, [due]);
@@ -147,7 +147,6 @@ function Turn({ rolePlay, store, openPoll, phones }: TurnProps) {
   useEffect(() => {
     if (isDone) rolePlay.decide(chosen);
   }, [isDone, chosen, rolePlay]);
-  const right = due === null ? 0 : (due.choices as readonly unknown[]).indexOf(due.raftAnswer.answer);
   if (!isStarted) {
     const sizes = desk?.groups.slice(0, SERVERS) ?? [];
     const start = async () => {
@@ -185,7 +184,7 @@ function Turn({ rolePlay, store, openPoll, phones }: TurnProps) {
       ) : (
         <div className="class-poll__acts wrap">
           <output>{words.answered(answered, size)}</output>
-          <Button onClick={onSingleClick(() => rolePlay.decide(answered > 0 ? chosen : right))}>
+          <Button onClick={onSingleClick(() => rolePlay.decide(answered > 0 ? chosen : null))}>
             {answered > 0 ? words.groups.decide : words.groups.skip}
           </Button>
         </div>

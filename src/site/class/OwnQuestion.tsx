@@ -1,4 +1,5 @@
 import type { ReactNode } from 'react';
+import { CLASS_POLL_TEXTS, useTexts } from '../../i18n';
 import type { CustomPollWording, PollBallot } from '../../presenting/sync/class-messages';
 import { QuestionOptions } from '../../steps/StepQuestion';
 import { plainSentence, type Voice } from '../../steps/step';
@@ -25,6 +26,8 @@ export function OwnQuestion({
   onAnswer,
   children,
 }: OwnQuestionProps) {
+  const { unconfirmed } = useTexts(CLASS_POLL_TEXTS);
+  const status = answer !== undefined || (isOpen && given === null) ? null : message;
   const options = choices.map((choice, i) => ({
     ...plainSentence(choice),
     correct: answer?.includes(i) === true,
@@ -41,8 +44,13 @@ export function OwnQuestion({
         chosen={given?.[0] ?? []}
         isRevealed={answer !== undefined}
         onChoose={isOpen ? (chosen) => onAnswer([chosen]) : null}
-      />
-      <p role="status">{answer !== undefined || (isOpen && given === null) ? null : message}</p>
+      >
+        {(isUnconfirmed) => (
+          <p className="class__status" role="status">
+            {isUnconfirmed ? unconfirmed : status}
+          </p>
+        )}
+      </QuestionOptions>
     </div>
   );
 }

@@ -53,7 +53,7 @@ export function PhoneAsServer({ steering, server, undelivered, given, onServer, 
           question={question}
           shown={shown}
           undelivered={undelivered}
-          before={given?.[0][0] ?? null}
+          given={given?.[0][0] ?? null}
           onDecide={(made, place) => {
             setLast(made);
             onAnswer([[place]]);
@@ -73,16 +73,15 @@ export function PhoneAsServer({ steering, server, undelivered, given, onServer, 
 interface DecisionProps extends Pick<PhoneAsServerProps, 'undelivered'> {
   readonly question: ActivePollQuestion;
   readonly shown: NonNullable<ReturnType<typeof useProjectedRunState>>;
-  readonly before: number | null;
+  readonly given: number | null;
   readonly onDecide: (made: JudgedLevelDecision, place: number) => void;
 }
 
 /** The decision that is pending on the projector, recomputed from the same run. */
-function Decision({ question: { server = 0, parts }, shown, undelivered, before, onDecide }: DecisionProps) {
+function Decision({ question: { server = 0, parts }, shown, undelivered, given, onDecide }: DecisionProps) {
   const texts = useTexts();
   const levels = useTexts(LEVEL_TEXTS);
   const { groups } = useTexts(CLASS_POLL_TEXTS);
-  const [given, setGiven] = useState(before);
   const due = useMemo(() => nextDecisionForServers(shown.run as Run, shown.time, [server]), [shown, server]);
   if (due === null || due.choices.length !== parts[0]) return null;
   return (
@@ -93,7 +92,6 @@ function Decision({ question: { server = 0, parts }, shown, undelivered, before,
         given={given}
         onDecide={(choice) => {
           const place = (due.choices as readonly unknown[]).indexOf(choice);
-          setGiven(place);
           onDecide({ due, answer: choice, isRight: choice === due.raftAnswer.answer }, place);
         }}
       />

@@ -62,9 +62,11 @@ export function PhoneStep({ run, time, step, asked }: ProjectedRunState & { read
   return (
     <div className="class__step" lang={step?.voice?.language}>
       <DisabledRulesNote className="narration__modified" step={step} />
-      <div className="class__stage">
-        <LiveStage view={view} />
-      </div>
+      {!step?.hasNoCluster && (
+        <div className="class__stage">
+          <LiveStage view={view} />
+        </div>
+      )}
       {step !== undefined && step.sentence.text !== asked && (
         <p className="class__sentence" aria-live="polite">
           <SentenceText sentence={step.sentence} target="_blank" />

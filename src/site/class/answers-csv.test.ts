@@ -1,6 +1,7 @@
 import { csvFormatValue } from 'd3';
 import { expect, test } from 'vitest';
 import { ClassRoomModel } from '../../class-server/class-room';
+import type { PendingLevelDecision } from '../../content/levels/judge-decisions';
 import * as links from '../../engine/protocols/run-link';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { levelTexts } from '../../i18n/en/site/levels';
@@ -8,6 +9,7 @@ import { classPollTexts } from '../../i18n/en/teaching/class-poll';
 import type { LinkCodec } from '../../store';
 import { en } from '../../testing/wording';
 import { readableAnswersCsv } from './answers-csv';
+import { pollPrefixOf } from './class-role-play';
 
 const { columns } = en.classPoll;
 const { ask, parts } = en.electionsChallenges['first-candidate'];
@@ -57,9 +59,9 @@ test('a question of the lecturer’s own is named by its words, which stay text'
   expect([ask(false, { choices: ['one'] }), ask(true, { answer: [2] }), ask(false)]).toEqual([false, false, true]);
   room.applyEvent({ type: 'vote', phone: 'a', ballot: [[0]] });
   expect(await saved()).toBe(`"'=1+1, or ""two""?",1,1,,'@home,,1`);
-  ask(true, { answer: [1] });
-  // The answer is kept when the class is asked again.
-  ask(false);
+  // The answer grades the votes even if it's never shown, and until then the phones don't get it.
+  ask(false, { answer: [1] });
+  expect(JSON.stringify(room.steering)).not.toContain('"answer"');
   expect(await saved()).toBe(`"'=1+1, or ""two""?",1,1,,'@home,no,1`);
 });
 
@@ -73,4 +75,16 @@ test('two questions of the same words are told apart', async () => {
     'Do you commit it? (1),1,1,,Yes,,1',
     'Do you commit it? (2),1,1,,No,,1',
   ]);
+});
+
+test('a group’s decision to commit is saved as its words', async () => {
+  const id = `${pollPrefixOf({ by: 3, decision: 'commitEntries', at: 9, choices: [0, 1, 4] } as unknown as PendingLevelDecision)}17.1`;
+  const rows = ['question,round,phone,answer,class', ...[1, 2, 3].map((place) => `${id},1,1,${place},1`), ''];
+  const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en') };
+  const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
+  const answers = table
+    .split('\r\n')
+    .slice(1, -1)
+    .map((row) => row.split(',')[4]);
+  expect(answers).toEqual(['Nothing new yet', 'Commit up to entry 1', 'Commit up to entry 4']);
 });

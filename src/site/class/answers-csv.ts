@@ -35,11 +35,15 @@ interface AnswerTexts {
 /** The yes-or-no decisions that groups make as servers. */
 const DECISIONS = ['standForElection', 'grantVote', 'countVotes', 'acceptEntries'] as const;
 
-/** The server that a group played, and its answer. `name` is the poll ID that `ClassRolePlayProjector.tsx` creates. */
+/** The server that a group played, and its answer. `name` is a poll ID that starts with `pollPrefixOf`. */
 function groupRow(name: string, chosen: string, { levels, texts }: AnswerTexts): readonly [string, string] {
-  const [server, asked] = name.split('-');
+  const [server, asked, , indexes = ''] = name.split('-');
+  const place = Number(chosen) - 1;
   const decision = DECISIONS.find((id) => id.toLowerCase() === asked);
-  const answer = decision === undefined ? chosen : levels.answers[decision][Number(chosen) - 1];
+  // The first option is always the current commit index. Older class files don't record the others.
+  const answer = decision
+    ? levels.answers[decision][place]
+    : levels.answers.commitEntries(indexes.split('i')[place + 1] ?? '?', place > 0);
   return [texts.common.server(Number(server.slice(1))), answer];
 }
 
@@ -74,7 +78,7 @@ export async function readableAnswersCsv(csv: string, all: AnswerTexts, links: L
       const places = chosen === '' ? [] : chosen.split(' ').map((place) => Number(place) - 1);
       const isRight = places.length === part.answer.length && places.every((place) => part.answer.includes(place));
       const said = places.map((place) => part.choices[place]).join(' · ');
-      // A custom question may have no right answer, or its answer may never have been revealed.
+      // A custom question may have no right answer, and older class files have only the answers that were revealed.
       const isOpen = Object.hasOwn(wordings, name) && part.answer.length === 0;
       return [
         titleOf(name, step.sentence.text),

@@ -101,3 +101,18 @@ test('a group that joins late doesn’t interrupt an open question', async () =>
   decideRightly();
   expect(untilAsked()?.by).toBe(2);
 });
+
+test('a group that didn’t answer is neither right nor wrong', async () => {
+  const { rolePlay, untilAsked } = await begin([1, 2, 3, 4, 5]);
+  untilAsked();
+  rolePlay.decide(null);
+  expect(rolePlay.state().last).toBeNull();
+  expect(untilAsked()?.decision).toBe('grantVote');
+});
+
+test('a role-play that was running keeps running after a reload', async () => {
+  const { store } = await begin([]);
+  const other = createFakeEnvironment({ hash: '#servers=3&seed=1&t=1' });
+  createClassRolePlay(other.store, () => [], { run: store.getState().session.run, time: 500_000 });
+  expect(other.store.getState().playback.playing).toBe(true);
+});

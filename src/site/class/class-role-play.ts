@@ -47,8 +47,8 @@ export interface ClassRolePlay {
   state(): ClassRolePlayState;
   subscribe(listener: () => void): () => void;
   start(): void;
-  /** Continues with the option that the group chose, given by its index. */
-  decide(place: number): void;
+  /** Continues with the option that the group chose, given by its index. With null, Raft decides for them. */
+  decide(place: number | null): void;
   dispose(): void;
 }
 
@@ -98,6 +98,7 @@ export function createClassRolePlay(
   store.openRun(before?.run ?? CLASS_ROLE_PLAY_RUN, before?.time ?? 0);
   plan();
   look();
+  if (state.isStarted && state.due === null) store.play();
   const endings = [store.subscribeTime(look), store.subscribe(look)];
   return {
     state: () => state,
@@ -112,9 +113,10 @@ export function createClassRolePlay(
     decide: (place) => {
       const { due } = state;
       if (due === null) return;
-      const answer = due.choices[place];
+      const answer = place === null ? due.raftAnswer.answer : due.choices[place];
       const run = levelRunWithAnswers({ run: planned.run as Run }, withLevelAnswer([], due, answer));
-      set({ ...state, due: null, last: { due, answer, isRight: answer === due.raftAnswer.answer } });
+      const last = place === null ? null : { due, answer, isRight: answer === due.raftAnswer.answer };
+      set({ ...state, due: null, last });
       store.amend(run);
       store.play();
     },
@@ -124,3 +126,7 @@ export function createClassRolePlay(
     },
   };
 }
+
+/** The start of a decision's poll ID. The server records only an option's place, so the ID lists any log indexes. */
+export const pollPrefixOf = ({ by, decision, at, choices }: PendingLevelDecision): string =>
+  `s${by}-${decision.toLowerCase()}-${at}-${decision === 'commitEntries' ? `${choices.map((index) => `i${index}`).join('')}-` : ''}`;

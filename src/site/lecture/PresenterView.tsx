@@ -11,7 +11,7 @@ import {
 import { formatElapsed } from '../../presenting/overlay-state';
 import { countLectureSteps } from '../../presenting/plan/lecture-plan';
 import { plannedMinutesUntil } from '../../presenting/plan/timing';
-import { useWhatIf } from '../../presenting/what-if/useWhatIf';
+import { useNextMove } from '../../presenting/useNextMove';
 import { useAppState } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Button, Icon, useSize } from '../../ui';
@@ -94,17 +94,14 @@ function Time() {
 }
 
 function Next() {
-  const { plan } = useLectureSession();
   const { presenter: words, optional } = useTexts(LECTURE_TEXTS);
-  const whatIf = useWhatIf();
-  const next = plan.steps[useCurrentStep().reached];
-  const end = plan.next === undefined ? words.end : words.nextChapter(plan.next.title);
+  const move = useNextMove();
   return (
     <section className="presenter__next" aria-label={words.next}>
       <h2>{words.next}</h2>
       <p>
-        {!whatIf && next?.isOptional && <em>{optional} </em>}
-        {whatIf?.next ?? (next === undefined ? end : next.sentence.text || next.name)}
+        {move.type === 'slide' && move.slide.isOptional && <em>{optional} </em>}
+        {move.text}
       </p>
     </section>
   );

@@ -33,13 +33,22 @@ export function LmsQuizDownloads({ texts, questions }: LmsQuizDownloadsProps) {
     const { challenge, words, posed } = question;
     await new Promise<void>((done) => setShot({ question, done }));
     const box = studio.current;
-    const picture = box === null || box.offsetHeight === 0 ? null : await pngOfElement(box, SCALE);
+    const description = [...(box?.querySelectorAll<HTMLElement>('[data-alt]') ?? [])]
+      .map((part) => part.innerText)
+      .join(' ')
+      .replaceAll(/\s+/g, ' ');
+    const picture =
+      box && description ? { png: await pngOfElement(box, SCALE), width: box.offsetWidth, description } : null;
     const { question: asked, answer, parts } = challengeStepTexts(posed.a.situation, words, contents, all);
     return {
       title: contents.titles[challenge.id as keyof typeof contents.titles],
       question: asked.sentence.text,
       picture,
-      parts: parts.map((part, i) => ({ ...part, isOne: posed.a.situation.parts[i].form === 'one' })),
+      parts: parts.map((part, i) => ({
+        ...part,
+        label: all.common.asked(part.label, []).trim(),
+        isOne: posed.a.situation.parts[i].form === 'one',
+      })),
       why: answer.sentence.text,
     };
   };
@@ -77,7 +86,7 @@ export function LmsQuizDownloads({ texts, questions }: LmsQuizDownloadsProps) {
             situation={shot.question.posed.a.situation}
             challenge={shot.question.challenge}
             clients={shot.question.challenge.client ? texts.clients : null}
-            name=""
+            name={null}
           >
             {null}
           </WorksheetPictures>

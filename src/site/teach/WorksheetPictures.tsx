@@ -7,6 +7,7 @@ import { runOfRaftGroup } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { describeInLines } from '../../picture/stage/describe-marks';
 import { Stage } from '../../picture/stage/Stage';
 import { StageDescription } from '../../picture/stage/StageDescription';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';
@@ -54,8 +55,8 @@ interface PicturesProps {
   readonly challenge: Pick<Challenge, 'logs' | 'hidesCommits'>;
   /** The heading for the clients' operations, or null to leave them out. */
   readonly clients: string | null;
-  /** The exercise's name, which labels its tables. */
-  readonly name: string;
+  /** The exercise's name, which labels its tables. Null in an exported image, whose alt text is marked `data-alt`. */
+  readonly name: string | null;
   /** Shown beside the cluster. */
   readonly children: ReactNode;
 }
@@ -77,24 +78,27 @@ function SituationPictures({ situation, challenge: { logs, hidesCommits }, clien
   if (frame.time === 0) return <div className="exercise__parts">{children}</div>;
   const notes = shortServerNotes(situation) ?? serverNotesAt(situation.notes, frame, contents);
   const operations = clients === null ? [] : latestOperations(frame, OPERATIONS);
+  const ring: StageView = { arrangement: 'ring', without: ['logs', 'values', 'client'], notes, isQuestion: true };
   const cluster = (
-    <Stage
-      trace={trace}
-      time={frame.time}
-      view={{ arrangement: 'ring', without: ['logs', 'values', 'client'], notes, isQuestion: true }}
-      texts={stage}
-      size={STAGE}
-      reducedMotion
-      groups={groups}
-    />
+    <Stage trace={trace} time={frame.time} view={ring} texts={stage} size={STAGE} reducedMotion groups={groups} />
   );
   const without: readonly StagePart[] = hidesCommits ? [...BESIDE_LOGS, 'commit'] : BESIDE_LOGS;
   const view: StageView = { arrangement: 'rows', without, isQuestion: true };
   const rows = { trace, time: frame.time, view, texts: stage };
+  const linesOf = (view: StageView) => describeInLines({ trace, time: frame.time, view }, { texts: stage });
   return (
     <>
+      {name === null && (
+        <p hidden data-alt>
+          {[...new Set((logs ? [ring, view] : [ring]).flatMap(linesOf))].join(' ')}
+        </p>
+      )}
       <Row stage={cluster}>
-        {notes !== undefined && frame.servers.length > MAX_LABELED_SERVERS ? <ServerNoteList notes={notes} /> : null}
+        {notes !== undefined && frame.servers.length > MAX_LABELED_SERVERS ? (
+          <div data-alt>
+            <ServerNoteList notes={notes} />
+          </div>
+        ) : null}
         {children}
       </Row>
       {logs ? (
@@ -102,12 +106,14 @@ function SituationPictures({ situation, challenge: { logs, hidesCommits }, clien
           <div aria-hidden="true" inert>
             <Stage {...rows} size={{ width: WIDTH, height: heightOfLogs(frame.servers.length) }} reducedMotion />
           </div>
-          <StageDescription {...rows} heading={common.labeled(app.regions.describe, name)} isInFigure />
+          {name !== null && (
+            <StageDescription {...rows} heading={common.labeled(app.regions.describe, name)} isInFigure />
+          )}
         </div>
       ) : null}
-      {hidesCommits ? <p>{stage.verdicts.commitsHidden}</p> : null}
+      {hidesCommits ? <p data-alt>{stage.verdicts.commitsHidden}</p> : null}
       {operations.length === 0 ? null : (
-        <div className="exercise__clients">
+        <div className="exercise__clients" data-alt>
           <strong>{clients}</strong>
           <OperationList rows={operations} count={operations.length} />
         </div>

@@ -2,7 +2,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
 import { canvasQtiZip, type LmsQuizItem, moodleQuizXml } from './lms-quiz-export';
 
-const picture = new Uint8Array([137, 80, 78, 71]);
+const picture = { png: new Uint8Array([137, 80, 78, 71]), width: 720, description: 'S1 has "tea".' };
 const ITEMS: readonly LmsQuizItem[] = [
   {
     title: 'Who leads?',
@@ -48,7 +48,9 @@ test('Moodle gets each part as a question whose right answers are worth all poin
   ]);
   // The text is HTML within XML.
   expect(textIn(questions[0], 'questiontext text')).toContain('Two ask &amp; &quot;one&quot; &lt;wins&gt;.');
-  expect(textIn(questions[0], 'questiontext text')).toContain('@@PLUGINFILE@@/cluster-1.png');
+  expect(textIn(questions[0], 'questiontext text')).toContain(
+    '<img src="@@PLUGINFILE@@/cluster-1.png" width="720" alt="S1 has &quot;tea&quot;." />',
+  );
   expect(textIn(questions[0], 'file')).toBe('iVBORw==');
   expect(questions[2].querySelector('file')).toBeNull();
 });

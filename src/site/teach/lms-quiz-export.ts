@@ -4,8 +4,8 @@ import { type ZipEntry, zipFiles } from '../../engine/share/zip';
 export interface LmsQuizItem {
   readonly title: string;
   readonly question: string;
-  /** A PNG of the cluster at the moment of the question, or null if there's nothing to show. */
-  readonly picture: Uint8Array | null;
+  /** The cluster at the moment of the question, or null if there's nothing to show. `width` is in CSS pixels. */
+  readonly picture: { readonly png: Uint8Array; readonly width: number; readonly description: string } | null;
   /** The parts of the question, each with its choices. */
   readonly parts: readonly QuizPart[];
   /** Why the answer is right, shown after answering. */
@@ -43,7 +43,10 @@ function askedOf(
 ): readonly LmsQuestion[] {
   return items.flatMap(({ title, question, picture, parts, why }, i) => {
     const name = `cluster-${i + 1}.png`;
-    const image = picture === null ? '' : `<p><img src="${addressOf(name)}" alt="" /></p>`;
+    const image =
+      picture === null
+        ? ''
+        : `<p><img src="${addressOf(name)}" width="${picture.width}" alt="${escaped(picture.description)}" /></p>`;
     return parts.map((part, j): LmsQuestion => {
       // Platforms require at least one right choice, so a multiple-answer question gets a "none of these" choice.
       const all = part.isOne ? part : { ...part, choices: [...part.choices, none] };
@@ -55,7 +58,7 @@ function askedOf(
         title: parts.length === 1 ? title : `${title} ${j + 1}`,
         html: `<p>${escaped(question)}</p>${image}<p><strong>${escaped(part.label)}</strong></p>`,
         why,
-        picture: picture === null ? null : [name, picture],
+        picture: picture === null ? null : [name, picture.png],
       };
     });
   });

@@ -1,6 +1,11 @@
 import { expect, test } from 'vitest';
 import { type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../../content/challenges';
-import { challengeAnswerEventPayload, challengePredictEventPayload, type ReportedPrediction } from './xapi-statements';
+import {
+  challengeAnswerEventPayload,
+  challengePredictEventPayload,
+  puzzleWinEventPayload,
+  type ReportedPrediction,
+} from './xapi-statements';
 
 const BASE = 'https://host.example/raftarium/';
 
@@ -96,4 +101,11 @@ test('the checker finds invalid statements', async () => {
   const result = xapi.result as Fields;
   expect(faultsOf({ ...xapi, result: { ...result, duration: '12 s' } })).toEqual(['result']);
   expect(faultsOf({ ...xapi, result: { ...result, extensions: { confidence: 1 } } })).toEqual(['extensions']);
+});
+
+test('a puzzle has no correct pattern, because any game that wins is right', async () => {
+  const given = predicted(await loadSituation('first-candidate'), [true, true]);
+  const won = puzzleWinEventPayload({ ...given, task: 'Win.', moves: ['S1 times out.'], fewest: 1, link: BASE });
+  expect(JSON.stringify(challengeAnswerEventPayload(given))).toContain('correctResponsesPattern');
+  expect(JSON.stringify(won)).not.toContain('correctResponsesPattern');
 });

@@ -16,6 +16,8 @@ interface AnsweredPart {
 export interface ReportedPrediction {
   readonly id: string;
   readonly variant: number;
+  /** Whether many responses are right, so that the statement has no correct pattern. */
+  readonly isOpenEnded?: boolean;
   /** The URL fragment on the full page, including `#`. Defaults to the fragment for the challenge's variant. */
   readonly address?: string;
   readonly title: string;
@@ -78,7 +80,14 @@ interface WonPuzzle extends Omit<ReportedPrediction, 'variant' | 'question' | 'c
 export function puzzleWinEventPayload({ task, moves, fewest, link, ...won }: WonPuzzle): object {
   const game = moves.join(' ');
   const parts = [{ part: { id: 'moves' }, question: task, yours: game, truth: game, isRight: true }];
-  const answer = challengeAnswerEventPayload({ ...won, variant: 1, question: task, confidence: 'certain', parts });
+  const answer = challengeAnswerEventPayload({
+    ...won,
+    variant: 1,
+    question: task,
+    confidence: 'certain',
+    parts,
+    isOpenEnded: true,
+  });
   return { ...answer, moves: moves.length, fewest, link };
 }
 
@@ -109,7 +118,7 @@ function statement(event: StatementKind, predicted: ReportedPrediction): object 
 
 function activity(
   event: StatementKind,
-  { base, id, variant, address, title, question, language, parts }: ReportedPrediction,
+  { base, id, variant, address, title, question, language, parts, isOpenEnded }: ReportedPrediction,
 ): object {
   const asked = parts.length === 1 ? question : `${question} ${parts.map((part) => `(${part.question})`).join(' ')}`;
   return {
@@ -120,7 +129,9 @@ function activity(
       interactionType: 'other',
       name: { [language]: title },
       description: { [language]: asked },
-      ...(event === 'answer' ? { correctResponsesPattern: [parts.map(({ truth }) => truth).join('[,]')] } : {}),
+      ...(event === 'answer' && !isOpenEnded
+        ? { correctResponsesPattern: [parts.map(({ truth }) => truth).join('[,]')] }
+        : {}),
     },
   };
 }

@@ -247,7 +247,11 @@ export class SceneReader {
 
   finish(): Omit<ParsedScenario, 'title'> {
     const { line, options, figure } = this;
-    if (this.tableLines.length === 0) atLine(line, () => refuse({ type: 'serverCount', count: 0 }));
+    const hasNoCluster = this.tableLines.length === 0;
+    // A poll doesn't have to be about a cluster. Every step needs a run, so it gets servers that aren't drawn.
+    const isPoll = !this.hasBegun && this.steps.some((step) => step.options);
+    if (hasNoCluster)
+      this.count = isPoll ? RUN_LIMITS.serversLeast : atLine(line, () => refuse({ type: 'serverCount', count: 0 }));
     const { table, notes: ofTable } = this.readTable();
     const notes = [...ofTable, ...this.notes];
     const headings = notes.filter(({ type }) => type === 'heading').map(({ line }) => line);
@@ -285,7 +289,14 @@ export class SceneReader {
         Object.assign(said, detail);
         for (const key of Object.keys(detail)) detailLines[key] = line;
       }
-      const parsed = { ...step, ...said, detailLines, instructions, view: viewAfter(views) };
+      const parsed = {
+        ...step,
+        ...said,
+        detailLines,
+        instructions,
+        view: viewAfter(views),
+        ...(hasNoCluster && { hasNoCluster }),
+      };
       if (turn === undefined) return parsed;
       const detours = turn.detours.map((detour) => {
         const outcome = { ...stepOf(detour), option: detour.option };

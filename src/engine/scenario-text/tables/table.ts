@@ -72,8 +72,9 @@ function printRow(
 export function withTable(text: string, table: LogTable, scene = 0): string | null {
   const parsed = parseLesson(text);
   if (!parsed.ok) return null;
-  const { tableLines } = parsed.value.scenes[scene];
+  const { tableLines, steps } = parsed.value.scenes[scene];
   const replaced = (line: string, i: number) => {
+    if (tableLines.length === 0 && i + 1 === steps[0].line) return [printTable(table), line];
     if (!tableLines.includes(i + 1)) return line;
     const comments = splitOutsideQuotes(line, /(?=\/\/)/)
       .slice(1)

@@ -80,6 +80,16 @@ export const lectureTexts = {
     'This page is running on your computer, so other people can’t open it. Enter the URL of a public copy of Raftarium.',
   qrUse: 'Use this URL',
   qrWrong: 'Other people won’t be able to open that URL.',
+  /** What Next will do, if it won't go to a slide. */
+  moves: {
+    ...whatIfTexts.next,
+    unblank: 'Next: show the slide again',
+    hideQr: 'Next: hide the QR code',
+    askAboutClass: 'Say whether this is a new class before you go on.',
+    openVote: 'Next: open the vote',
+    closeVote: 'Next: close the vote',
+    choice: (choice: string): string => `Next: play “${choice}”`,
+  },
   presenter: {
     notes: 'Notes',
     noNotes: 'No notes for this step.',

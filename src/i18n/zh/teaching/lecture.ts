@@ -74,6 +74,15 @@ export const lectureTexts: typeof en = {
   qrAsk: '别人打不开你电脑上的这个页面。大家在哪个网址能打开 Raftarium？',
   qrUse: '使用这个网址',
   qrWrong: '这个网址别人打不开。',
+  moves: {
+    ...whatIfTexts.next,
+    unblank: '下一步：恢复画面',
+    hideQr: '下一步：收起二维码',
+    askAboutClass: '请先确认这是不是新的一堂课，再继续。',
+    openVote: '下一步：开始投票',
+    closeVote: '下一步：结束投票',
+    choice: (choice) => `下一步：演示“${choice}”`,
+  },
   presenter: {
     notes: '备注',
     noNotes: '这一步没有备注。',
