@@ -28,6 +28,10 @@ test('--json names the lines of each finding, and lists warnings apart', () => {
   });
 }, 60_000);
 
+test('a report with no findings says so', () => {
+  expect(explain('--lines', LOG.slice(0, 1))).toContain('No problems were found');
+}, 60_000);
+
 test('a panic is shown even if nothing else is recognized', () => {
   const what = 'Fatal error: panic: bad page';
   expect(explain('--lines', ['2027-03-09T22:00:00Z stderr F panic: bad page'])).toContain(

@@ -232,6 +232,7 @@ function textOf(report: LogReport, problem: string | null, linesOf: LinesOf): st
   const { notable, warnings } = groupFindingsByHeading(findings);
   return [
     ...section(words.page.findings, notable, MAX_FINDINGS),
+    ...(problem === null && notable.length + warnings.length === 0 ? [words.page.nothingFound, ''] : []),
     ...led,
     ...section(words.page.warnings, warnings, MAX_WARNINGS),
     ...(problem === null ? [] : [problem]),

@@ -78,6 +78,21 @@ function joinOnlyVoter(text: string, evidence: LogFactCollector): void {
   }
 }
 
+const IP_AND_PORT = /^[\d.]+:\d+$/;
+
+/** Notices a server that starts at an address that its configuration doesn't list. Host names can't be compared. */
+function checkOwnAddress(text: string, me: string | null, evidence: LogFactCollector): void {
+  const { notes } = evidence;
+  if (text.includes('nitial configuration'))
+    notes.set('listed', [...text.matchAll(PEER)].map(([, , address]) => address).join(', '));
+  const listed = notes.get('listed');
+  if (me === null || !listed) return;
+  notes.delete('listed');
+  const addresses = listed.split(', ');
+  if (!addresses.includes(me) && [me, ...addresses].every((one) => IP_AND_PORT.test(one)))
+    evidence.notice('unlisted', listed);
+}
+
 /** Messages that only a leader logs. Any other facts in them are extracted by the line patterns. */
 const AS_LEADER =
   /emoved ourself|emoved peer|RemoveServer|dded peer.*starting replication|has newer term, stopping|ew leader elected, stepping down|cluster leadership lost/;
@@ -195,6 +210,7 @@ export const hashicorpLogFormat: ServerLogFormat = {
       : (parseLogField(text, 'term') ?? /in term (\d+)/.exec(text)?.[1] ?? null);
     joinOwnId(text, term, evidence);
     joinOnlyVoter(text, evidence);
+    checkOwnAddress(text, me, evidence);
     if (AS_LEADER.test(text)) evidence.tell('leads', {});
     // Old versions don't say whether a follower that times out had a leader, so record only that it was a follower.
     if (text.trimEnd().endsWith('Heartbeat timeout reached, starting election')) evidence.tell('follows', {});

@@ -97,10 +97,10 @@ export type VoteRefusalReason =
 export type TroubleKind = 'slowDisk' | 'slowApply' | 'slowWork' | 'lateHeartbeat' | 'lostPeer';
 
 /**
- * Messages that aren't tied to a term: a peer has a different cluster ID, the server doesn't know any peers, or a
- * leader was announced under a name that Raft doesn't use.
+ * Messages that aren't tied to a term: a peer has a different cluster ID, the server doesn't know any peers or isn't
+ * in its own configuration, or a leader was announced under a name that Raft doesn't use.
  */
-export const NOTICE_KINDS = ['otherCluster', 'noPeers', 'announced'] as const;
+export const NOTICE_KINDS = ['otherCluster', 'noPeers', 'unlisted', 'announced'] as const;
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
 /** All occurrences of the same notice in one section of a log. */

@@ -922,3 +922,16 @@ describe.each(['[::]:8400', '0.0.0.0:8400'])('the address %s', (address) => {
     expect(read(...logs).groups[0].leaderships.map(({ server }) => server)).toEqual(['db-2', 'db-3']);
   });
 });
+
+test.each([
+  ['10.0.0.5:8300', true],
+  ['10.0.0.9:8300', false],
+  ['vault-0.internal:8300', false],
+])('a server at 10.0.0.9:8300 whose configuration lists only %s is missing from it: %s', (listed, isMissing) => {
+  const all = sentences([
+    [0, `raft: Initial configuration (index=1): [{Suffrage:Voter ID:${listed} Address:${listed}}]`],
+    [0, 'raft: Node at 10.0.0.9:8300 [Follower] entering Follower state (Leader: "")'],
+    [8, 'raft: Node at 10.0.0.9:8300 [Candidate] entering Candidate state in term 21'],
+  ]);
+  expect(all.some((one) => one.startsWith('10.0.0.9:8300 started at an address that isn’t in'))).toBe(isMissing);
+});

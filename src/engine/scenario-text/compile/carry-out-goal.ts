@@ -1,6 +1,9 @@
 /** Carries out the lines that name a result, such as `elect` and `copy`, by whatever messages it takes. */
+
 import { isMember, type ServerId, type Term, termAt } from '../../cluster-model';
 import { isCandidateUpToDate } from '../../raft';
+import { isQuorum } from '../../raft/configuration';
+import { isUpToDate } from '../../raft/log';
 import { isServerToServerPacket } from '../../sim';
 import { refuse } from '../scenario-errors';
 import type { InstructionOf } from '../scenario-types';
@@ -60,10 +63,32 @@ export class GoalRunner {
       );
       if (this.servers.leads(id)) return;
     }
-    const obstacles = voteObstacles(this.servers.host(id).server.log, this.nonVoters(id, hears));
-    const asked = this.servers.host(id).server.configuration.voters.filter(hears);
-    const absence = this.servers.absenceBetween(id, asked);
-    refuse({ type: 'cannotWin', server: this.servers.name(id), obstacles, absence });
+    this.refuseElection(id, hears);
+  }
+
+  /** Explains why a candidate can't win, and suggests a change only if it would give the candidate a majority. */
+  private refuseElection(id: ServerId, hears: (id: ServerId) => boolean): never {
+    const { servers } = this;
+    const { log, configuration } = servers.host(id).server;
+    const willing = this.recorder.cluster.hosts.flatMap(({ id: other, server }) =>
+      isMember(configuration, other) && isUpToDate(log.term, log.index, server.log) ? other : [],
+    );
+    const isReachable = (other: ServerId) =>
+      other === id || !(servers.silenceOf(id, other) || servers.isBlockedBetween(id, other));
+    const asked = willing.filter((other) => other === id || hears(other));
+    const absence = servers.absenceBetween(id, asked);
+    const returns = (other: ServerId) =>
+      absence?.type === 'down' || absence?.type === 'paused'
+        ? absence.servers.includes(servers.name(other)) && !servers.isBlockedBetween(id, other)
+        : [other, id].some((one) => absence?.servers.includes(servers.name(one)));
+    const helps = isQuorum(
+      configuration,
+      asked.filter((other) => isReachable(other) || returns(other)),
+    );
+    // If asking every server wouldn't be enough, what matters is how the others would vote.
+    const isAskingEnough = helps || isQuorum(configuration, willing.filter(isReachable));
+    const obstacles = voteObstacles(log, this.nonVoters(id, isAskingEnough ? hears : () => true));
+    return refuse({ type: 'cannotWin', server: servers.name(id), obstacles, absence: helps ? absence : null });
   }
 
   /** Isolates the server and lets it time out until its next election will be for `term`. */

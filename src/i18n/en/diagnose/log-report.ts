@@ -204,6 +204,8 @@ function notice(f: Extract<ReportFinding, { type: 'notice' }>): string {
       return `${server} and a peer have different cluster IDs, according to ${count(f.times, 'line', 'lines')}. They belong to different clusters and ignore each other. Check how each was first started and which data directory it uses.`;
     case 'noPeers':
       return `${server} didn’t start an election because it had no known peers.`;
+    case 'unlisted':
+      return `${server} started at an address that isn’t in its own configuration, which lists ${f.other}. If its address has changed, the configuration still expects it at the old one. Restore that address, or update the configuration.`;
     case 'announced':
       return `${f.other} was announced as leader; its term is not known.`;
   }
@@ -391,6 +393,7 @@ const page = {
   copy: 'Copy as Markdown',
   copied: 'Copied',
   findings: 'What stands out',
+  nothingFound: 'No problems were found in these files.',
   warnings: 'Warnings and errors near leader changes and at the end of each log',
   leaders: 'Leadership history',
   open: 'What the files don’t tell us',

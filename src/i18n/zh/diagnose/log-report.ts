@@ -150,6 +150,8 @@ function notice(f: Extract<ReportFinding, { type: 'notice' }>): string {
       return `${server}与对端的集群 ID 不同（有 ${formatNumber(f.times)} 行提到），两者分属两个集群，互不理睬。请检查它们最初的启动参数和数据目录。`;
     case 'noPeers':
       return `${server}不知道任何其他节点，因此没有发起选举。`;
+    case 'unlisted':
+      return `${server}启动时的地址不在它自己的配置里，配置里只有 ${f.other}。如果它换过地址，配置里记的还是旧地址。请恢复旧地址，或者更新配置。`;
     case 'announced':
       return `日志宣布 ${f.other} 成为领导者，任期不明。`;
   }
@@ -338,6 +340,7 @@ const page: (typeof english)['page'] = {
   copy: '复制为 Markdown',
   copied: '已复制',
   findings: '值得注意',
+  nothingFound: '这些文件里没有发现问题。',
   warnings: '领导者更替前后和日志末尾的警告与错误',
   leaders: '谁曾领导，为何结束',
   open: '文件没有说明的内容',
