@@ -41,9 +41,9 @@ function groupRow(name: string, chosen: string, { levels, texts }: AnswerTexts):
   const place = Number(chosen) - 1;
   const decision = DECISIONS.find((id) => id.toLowerCase() === asked);
   // The first option is always the current commit index. Older class files don't record the others.
-  const answer = decision
-    ? levels.answers[decision][place]
-    : levels.answers.commitEntries(indexes.split('i')[place + 1] ?? '?', place > 0);
+  const index = indexes.split('i').at(place + 1);
+  const commit = index === undefined && place > 0 ? '?' : levels.answers.commitEntries(Number(index), place > 0);
+  const answer = decision ? levels.answers[decision][place] : commit;
   return [texts.common.server(Number(server.slice(1))), answer];
 }
 

@@ -7,7 +7,9 @@ import { type PhoneConnection, usePhoneConnection } from './usePhoneConnection';
 
 enableReactAct();
 
-const streams = new Set<ReadableStreamDefaultController>();
+/** Each of these answers a poll that's waiting for the class's state to change. */
+const polls: ((response: unknown) => void)[] = [];
+let version = 0;
 
 /** The HTTP status with which the server answers a vote; 0 means that the network is down, and -1 that it hangs. */
 let status = 204;
@@ -15,14 +17,13 @@ let arrived: { phone: string; ballot: unknown }[] = [];
 
 beforeEach(() => {
   [status, arrived] = [204, []];
-  streams.clear();
+  polls.length = 0;
   localStorage.clear();
   vi.useFakeTimers();
   vi.stubGlobal(
     'fetch',
     async (_: string, { body, signal }: { readonly body?: string; readonly signal: AbortSignal }) => {
-      if (body === undefined)
-        return { ok: true, body: new ReadableStream({ start: (stream) => void streams.add(stream) }) };
+      if (body === undefined) return new Promise((answer) => polls.push(answer));
       if (status === -1) return new Promise((_, reject) => signal.addEventListener('abort', reject));
       if (status === 0) throw new TypeError('no network');
       if (status === 204) arrived.push(JSON.parse(body));
@@ -39,7 +40,10 @@ afterEach(() => {
 const question = { id: 'healing.2', parts: [3], round: 1, isOpen: true, isShown: false };
 const steer = (steering: PhoneDisplayState) =>
   act(async () => {
-    for (const stream of streams) stream.enqueue(new TextEncoder().encode(`data: ${JSON.stringify(steering)}\n\n`));
+    // A phone pauses between two polls.
+    if (polls.length === 0) await vi.advanceTimersByTimeAsync(200);
+    const state = { version: String(++version), message: steering };
+    for (const answer of polls.splice(0)) answer({ ok: true, json: async () => state });
     await vi.advanceTimersByTimeAsync(0);
   });
 const wait = (milliseconds: number) => act(() => vi.advanceTimersByTimeAsync(milliseconds));

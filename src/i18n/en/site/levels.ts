@@ -79,8 +79,7 @@ export const levelTexts = {
     acceptEntries: ['Append', 'Reject'],
     keepEntries: (index: number, all: boolean) =>
       all ? 'Keep my whole log' : index === 0 ? 'Replace everything' : `Keep ${entries(1, index)}, replace the rest`,
-    commitEntries: (index: number | string, more: boolean) =>
-      more ? `Commit up to entry ${index}` : 'Nothing new yet',
+    commitEntries: (index: number, more: boolean) => (more ? `Commit up to entry ${index}` : 'Nothing new yet'),
   },
   /** What the message says, and what is on the reader's own disk. */
   facts: {
