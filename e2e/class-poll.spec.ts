@@ -199,6 +199,11 @@ test('the phones stay with one window, and the presenter is asked about a new au
   await expect(projector.getByText(elsewhere)).toBeHidden();
 
   await phone.close();
+  // A phone that closes between two requests is missed only when the next one is overdue.
+  const desk = await projector.context().newPage();
+  await desk.goto(classServer.forYou);
+  await expect(desk.getByText(en.classPoll.desk.phones(0))).toBeVisible();
+  await desk.close();
   const newcomer = await browser.newPage({ serviceWorkers: 'block' });
   await newcomer.goto(classServer.forPhones);
   await expect(projector.getByText(earlier.departed(1, true))).toBeVisible();

@@ -171,7 +171,11 @@ export const lectureAddress = (lecture: Lecture): string => `#lecture=named&step
 
 /**
  * The URL hash that presents a saved lecture of any size without revealing its notes. If the browser couldn't save the
- * lecture, the hash has to hold it, or the presenter window wouldn't find it.
+ * lecture, the hash has to hold it, or the presenter window wouldn't find it. `changed` is never read, but it makes an
+ * open dialog load the lecture again after an edit.
  */
-export const savedLectureAddress = ({ id, lecture }: Pick<SavedLecture, 'id' | 'lecture'>): string =>
-  getSavedLectureStore().isSaved() ? `#lecture=saved&id=${encodeURIComponent(id)}` : lectureAddress(lecture);
+export function savedLectureAddress({ id, lecture }: Pick<SavedLecture, 'id' | 'lecture'>): string {
+  const shelf = getSavedLectureStore();
+  const { changed = 0 } = shelf.getState().find((saved) => saved.id === id) ?? {};
+  return shelf.isSaved() ? `#lecture=saved&id=${encodeURIComponent(id)}&changed=${changed}` : lectureAddress(lecture);
+}

@@ -151,7 +151,7 @@ function notice(f: Extract<ReportFinding, { type: 'notice' }>): string {
     case 'noPeers':
       return `${server}不知道任何其他节点，因此没有发起选举。`;
     case 'unlisted':
-      return `${server}启动时的地址不在它自己的配置里，配置里只有 ${f.other}。如果它换过地址，配置里记的还是旧地址。请恢复旧地址，或者更新配置。`;
+      return `${server}启动时的地址不在它所保存的配置里，配置里只有 ${f.other}。如果它换过地址，配置里记的还是旧地址。请恢复旧地址，或者修改配置。`;
     case 'announced':
       return `日志宣布 ${f.other} 成为领导者，任期不明。`;
   }
