@@ -145,9 +145,9 @@ test('axe finds nothing with every mark on the page, in any menu and in any pane
     await page.keyboard.press('Escape');
   }
   await serverLocator(page, 4).click({ button: 'right' });
-  await page.locator('.server-card').getByRole('button', { name: en.app.few.more }).click();
+  await page.locator('.selection-card').getByRole('button', { name: en.app.few.more }).click();
   await expect(page.getByRole('menu')).toBeVisible();
-  await check(page, 'the card of a server', { within: '.server-card, [role="menu"]' });
+  await check(page, 'the card of a server', { within: '.selection-card, [role="menu"]' });
   await page.keyboard.press('Escape');
   await page.keyboard.press('Escape');
 
@@ -199,7 +199,7 @@ test.describe('on a phone', () => {
     await check(page, 'nothing selected');
     await serverLocator(page, 2).tap();
     await check(page, 'a server selected');
-    await page.locator('.server-card').getByRole('button', { name: en.app.few.more }).click();
+    await page.locator('.selection-card').getByRole('button', { name: en.app.few.more }).click();
     await page.getByRole('menuitem', { name: en.commands.inspector.label }).click();
     await expect(page.getByRole('dialog', { name: en.panels.panels.inspector })).toBeVisible();
     // Axe mistakes a link to a `#` route for a skip link while it's scrolled out of view.

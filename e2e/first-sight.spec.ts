@@ -10,7 +10,6 @@ import {
   openInspector,
   openPage,
   openSendForm,
-  presetSettings,
   quietRun,
   serverIdOf,
   serverLocator,
@@ -136,10 +135,6 @@ test('tools open beside the stage, and stay as the reader left them @slow', asyn
   await expect(page.locator('.sequence__rows')).toBeVisible();
   await toggleTool(page, en.app.tools.names.diagram);
   await expect(serverLocator(page, 1)).toBeInViewport();
-  // A drawer that was saved before it became a panel opens as that panel.
-  await presetSettings(page, { drawers: ['clients'] });
-  await page.reload();
-  await expect(page.getByRole('dialog', { name: en.panels.panels.write })).toBeVisible();
 });
 
 for (const viewport of [

@@ -70,7 +70,7 @@ test('the menus have at most 33 items', async ({ page }) => {
   };
   for (const opener of buttons) await countItems(opener);
   await serverLocator(page, 2).click();
-  await countItems(page.locator('.server-card [aria-haspopup="menu"]'));
+  await countItems(page.locator('.selection-card [aria-haspopup="menu"]'));
   expect(count).toBeLessThanOrEqual(33);
 });
 
@@ -217,7 +217,7 @@ test.describe('on a phone', () => {
     };
     await openAt(page, runWith(), 400);
     await serverLocator(page, 2).tap();
-    await expectAbove(page.locator('.server-card'));
+    await expectAbove(page.locator('.selection-card'));
     await page.getByRole('button', { name: en.commands.crash.states![0], exact: true }).tap();
     await chooseFromMenu(page, en.app.few.more, en.commands.timing.label);
     await expectAbove(page.getByRole('dialog'));

@@ -70,7 +70,7 @@ export async function chooseFromMenu(page: Page, menu: string | RegExp, ...path:
 export async function actOnServer(page: Page, id: number, action: string): Promise<void> {
   await serverLocator(page, id).click();
   const name = { name: action, exact: true };
-  await page.locator('.server-card').getByRole('button', name).or(page.getByRole('menuitem', name)).click();
+  await page.locator('.selection-card').getByRole('button', name).or(page.getByRole('menuitem', name)).click();
 }
 
 /** Opens the sandbox's form for a write or a read, unless it's open. */

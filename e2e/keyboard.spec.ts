@@ -89,7 +89,9 @@ test('menus, command list and dialogs open by key, close with Esc and restore th
   await serverLocator(page, 2).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('Enter');
-  await expect(page.locator('.server-card').getByRole('button', { name: en.commands.crash.states![0] })).toBeFocused();
+  await expect(
+    page.locator('.selection-card').getByRole('button', { name: en.commands.crash.states![0] }),
+  ).toBeFocused();
   await page.keyboard.press('Enter');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(serverLabel(2, 'crashed'));
   await expect(serverLocator(page, 2)).toBeFocused();
@@ -202,7 +204,7 @@ test('after a click, Space plays and does not click again', async ({ page }) => 
   await page.keyboard.press('Space');
   await expect(playback.getByRole('button', { name: en.app.transport.pause })).toBeVisible();
   await expect(page.getByRole('menu')).toBeHidden();
-  await page.locator('.server-card').getByRole('button', { name: en.commands.crash.states![0] }).click();
+  await page.locator('.selection-card').getByRole('button', { name: en.commands.crash.states![0] }).click();
   await expect(serverLocator(page, 2)).toHaveAccessibleName(serverLabel(2, 'crashed'));
   await page.keyboard.press('Space');
   await expect(playback.getByRole('button', { name: en.app.transport.play })).toBeVisible();

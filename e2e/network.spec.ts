@@ -172,8 +172,9 @@ test('a click selects a message, and its menu acts on it', async ({ page }) => {
   const message = messages(page).first();
   const name = (await message.getAttribute('aria-label')) ?? '';
   await message.click({ button: 'right' });
-  const menu = page.getByRole('menu');
-  await menu.getByRole('menuitem', { name: en.commands.drop.label }).click();
+  const card = page.locator('.selection-card');
+  await expect(card.locator('dt').first()).toHaveText('term');
+  await card.getByRole('button', { name: en.commands.drop.label }).click();
   await waitForPaint(page);
   await expect(page.getByRole('button', { name, exact: true })).toHaveCount(0);
 });

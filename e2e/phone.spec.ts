@@ -63,7 +63,7 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   const id = await serverIdOf(leader);
   await serverLocator(page, id).tap();
   const actions = page.getByRole('group', { name: en.app.few.label });
-  const card = page.locator('.server-card');
+  const card = page.locator('.selection-card');
   await expect(card.getByRole('button')).toHaveCount(6);
   for (const button of await card.getByRole('button').all()) await expectLarge(button);
   await card.getByRole('button', { name: en.commands.crash.states![0] }).tap();
@@ -292,7 +292,7 @@ test('a long press opens the card of a server, as a tap does', async ({ page, co
   await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [point] });
   await page.waitForTimeout(800);
   await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  await page.locator('.server-card').getByRole('button', { name: en.commands.isolate.states![0] }).tap();
+  await page.locator('.selection-card').getByRole('button', { name: en.commands.isolate.states![0] }).tap();
   await expect(serverLocator(page, 3)).toHaveAccessibleName(matching(en.stage.isolated));
 });
 

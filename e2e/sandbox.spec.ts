@@ -154,8 +154,8 @@ test.describe('on a phone', () => {
       450,
     );
     await serverLocator(page, 3).tap();
-    const rows = page.locator('.server-card').getByRole('row');
-    await expect(rows).toHaveText([/S1S2S4S5/, /nextIndex\d\d33/, /matchIndex0022/]);
+    await expect(page.locator('.selection-card dd')).toHaveText(['2', 'S3', '2']);
+    await expect(page.locator('.why__sentence')).toBeVisible();
     await button(page, en.app.close).tap();
     for (const id of [1, 3]) await actOnServer(page, id, en.app.few.writeHere);
     await letSecondsPass(page, 1);

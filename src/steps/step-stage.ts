@@ -119,7 +119,8 @@ function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   const alike = (isApart ? [step] : scene).filter(
     (other) => showsStage(other) && pictureOf(other).arrangement === arrangement,
   );
-  const isAbout = (field: keyof SceneRoom['subject']) => alike.some(({ about }) => about?.[field]) || undefined;
+  const isAbout = (field: 'timers' | 'disk' | 'serials' | 'value') =>
+    alike.some(({ about }) => about?.[field]) || undefined;
   return {
     parts: without.filter((part) => alike.some((other) => !pictureOf(other).without?.includes(part))),
     claims: alike.flatMap(({ about }) => about?.claim ?? []),
@@ -128,7 +129,7 @@ function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
       disk: isAbout('disk'),
       serials: isAbout('serials'),
       value: isAbout('value'),
-      configurations: isAbout('configurations'),
+      variables: alike.find(({ about }) => about?.variables)?.about?.variables,
     },
     you: alike.find(({ picture }) => picture?.you)?.picture?.you,
   };

@@ -10,7 +10,7 @@ import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons
 import type { Breakpoint, BreakpointHit } from '../engine/trace/breakpoints';
 import type { Trace } from '../engine/trace/trace-types';
 import type { Language, UnreadableFileCause } from '../i18n';
-import type { StageView } from '../picture/stage/stage-view';
+import type { Arrangement, StageView } from '../picture/stage/stage-view';
 
 export interface AppState {
   readonly session: RunSession;
@@ -163,6 +163,10 @@ export interface ViewState {
   /** The latest report on log files, even if the reader has closed it, or null if there's none. */
   readonly report: OpenedLogReport | null;
   readonly sideView: SideView | null;
+  /** The sandbox's open drawers, or null until a link names them or the sandbox takes them from the settings. */
+  readonly drawers: readonly Drawer[] | null;
+  /** The sandbox's layout, if the reader or a link chose one. */
+  readonly arrangement: Arrangement | null;
   /** A line for the Algorithm pane to highlight at time `at`, instead of the one that it would choose itself. */
   readonly line: { readonly id: string; readonly at: Microseconds } | null;
   /** How the stage should draw the step that the Algorithm pane shows. */
@@ -297,7 +301,7 @@ export type NoticeContent =
   | { readonly type: 'offerPlay' };
 
 /** The part of a link that is invalid. */
-export type InvalidLinkPart = 'link' | 'run' | 'time' | 'servers' | 'seed' | 'scenario' | 'compare' | 'luck';
+export type InvalidLinkPart = 'link' | 'run' | 'time' | 'servers' | 'seed' | 'scenario' | 'compare' | 'beside' | 'luck';
 
 /** Forward or backward in time. */
 export type TimeDirection = -1 | 1;
@@ -318,8 +322,8 @@ export interface UserSettings {
   readonly drawers: readonly Drawer[];
 }
 
-/** Only the timeline is still a drawer. Saved settings may name the other two, which open as panels. */
-export const DRAWERS = ['timeline', 'inspector', 'clients'] as const;
+/** The views that stay open from one visit to the next. */
+export const DRAWERS = ['timeline', 'variables'] as const;
 export type Drawer = (typeof DRAWERS)[number];
 
 export const UI_SCALES = [0.75, 0.875, 1, 1.25, 1.5, 2, 2.5] as const;
@@ -343,6 +347,10 @@ export const DEFAULT_BREAKPOINTS: readonly Breakpoint[] = [{ type: 'violation' }
 /** Whether the Algorithm pane applies to this run. Recordings and other protocols don't follow our pseudocode. */
 export const canShowAlgorithm = ({ session: { trace } }: AppState): boolean =>
   trace.kit.hasListing === true && trace.source.origin === null;
+
+/** The server whose events Next and Previous stay with. */
+export const followedServer = (state: AppState): ServerId | null =>
+  state.view.selection?.type === 'server' && canShowAlgorithm(state) ? state.view.selection.id : null;
 
 export const isComparing = ({ view }: AppState): boolean => view.comparison !== null;
 

@@ -136,7 +136,9 @@ const COMMANDS = {
   /** The URL hash for this run at the play head. Rejects for a recording, or if the link codec can't be loaded. */
   link: async (core: StoreInternals) => {
     if (isImportedRecording(core.playhead.trace)) throw new Error('a recording has no link');
-    return runAddressAt(core, core.playhead.time, await loadLinkCodec(core));
+    const links = await loadLinkCodec(core);
+    const link = runAddressAt(core, core.playhead.time, links);
+    return link + comparison.linkedBranchField(core, link, links);
   },
   /**
    * A synchronous `link`. Returns null before the codec is loaded, and for recordings, which have no link.
@@ -166,6 +168,10 @@ const COMMANDS = {
     // Nobody can read code at the speed at which it runs.
     if (sideView === 'algorithm') playback.pause(core);
     patchAppState(core, 'view', sideView === null ? { sideView } : { sideView, comparison: null });
+    syncAddressBar(core);
+  },
+  showViews: (core: StoreInternals, views: Partial<Pick<ViewState, 'drawers' | 'arrangement'>>) => {
+    patchAppState(core, 'view', views);
     syncAddressBar(core);
   },
   lightLine: (core: StoreInternals, line: ViewState['line']) => {

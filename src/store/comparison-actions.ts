@@ -1,9 +1,12 @@
 /** Opening, playing, and closing the comparison of two runs. */
-import { type AnyRun, MILLISECOND, type Microseconds } from '../engine/sim';
+import { RUN_LIMITS } from '../engine/share/run-limits';
+import { type AnyRun, MILLISECOND, type Microseconds, type Run } from '../engine/sim';
 import type { ContrastScene } from '../engine/trace/compare/contrast';
-import { type ComparedWith, comparedBranch } from './app-state';
-import { branchLeftBehind } from './branch-list';
+import { type AppState, branchesOf, type ComparedWith, comparedBranch, newlyOpened } from './app-state';
+import { branchLeftBehind, nextBranchName } from './branch-list';
+import type { LinkCodec } from './link-codec-type';
 import { pause, playTo, seek } from './playback/playback';
+import { isSameRun } from './run-relations';
 import { openBranch } from './session-actions';
 import {
   keepInHistory,
@@ -40,6 +43,29 @@ export function openComparison(core: StoreInternals, other: ComparedWith, leftAt
 export function compareWith(core: StoreInternals, other: ComparedWith): void {
   keepInHistory(core);
   openComparison(core, other, returnTime(core));
+}
+
+/** Adds the other run of a link as a branch, unless it's one already, and shows it beside the open run. */
+export function compareWithLinkedBranch(core: StoreInternals, run: AnyRun | null): void {
+  const { session } = core.state.getState();
+  if (run === null || run.protocol !== session.run.protocol) {
+    showNotice(core, { type: 'badLink', part: 'beside', error: null });
+    return;
+  }
+  const known = branchesOf(session).find((branch) => isSameRun(branch.run, run));
+  const branch = known ?? { ...newlyOpened(run), ...nextBranchName(core), leftAt: core.playhead.time, seen: 0 };
+  if (known === undefined) patchAppState(core, 'session', { branches: [...session.branches, branch] });
+  openComparison(core, { branch: branch.id }, null, false);
+}
+
+/** The link's field for the branch beside the run. It's empty if there's none, or if the link would be too long. */
+export function linkedBranchField(core: StoreInternals, link: string, { encodeRun }: LinkCodec): string {
+  const { run } = comparedBranch(core.state.getState()) ?? {};
+  if (run === undefined) return '';
+  // Bookmarks and a scenario's text can hold notes, and a comparison shows neither.
+  const { bookmarks, text, ...bare } = run as Run;
+  const field = `&beside=${encodeRun(bare)}`;
+  return link.length + field.length <= RUN_LIMITS.link ? field : '';
 }
 
 /** Plays from just before the decision that differs to its outcome. With null, there's no difference to play. */
@@ -95,3 +121,7 @@ export function keepOtherRun(core: StoreInternals, run: AnyRun): void {
   if (left !== undefined) showNotice(core, { type: 'branchKept', branch: left.id, name: left.name });
   else if (branch !== compared) patchAppState(core, 'view', { notice: null });
 }
+
+/** Whether two branches are side by side, but only one of them fit in the link. */
+export const leavesOutBranch = ({ view }: AppState, link: string): boolean =>
+  view.comparison?.branch !== undefined && !link.includes('&beside=');

@@ -124,6 +124,8 @@ export function createStoreInternals(
         reading: null,
         report: null,
         sideView: null,
+        drawers: null,
+        arrangement: null,
         line: null,
         stepPicture: null,
         task: null,
@@ -240,6 +242,10 @@ export function runAddressAt(
     group,
     sideView: compare === undefined ? view.sideView : null,
     line,
+    shown:
+      compare === undefined
+        ? [view.drawers ?? [], view.arrangement ?? [], view.panel === 'safety' ? 'safety' : []].flat()
+        : [],
     compare: compare ?? (comparison?.rule === undefined ? undefined : comparison),
     scenario: isWhole ? scenario : null,
   });

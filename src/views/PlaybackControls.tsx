@@ -1,6 +1,6 @@
 import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
 import { formatInstant, formatPlaybackRate, useTexts } from '../i18n';
-import { type TimeDirection, useAppState, useAppStore } from '../store';
+import { followedServer, type TimeDirection, useAppState, useAppStore } from '../store';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../ui';
 
 /** The speeds in the menu, where 0 means automatic. The [ and ] keys step through a longer list. */
@@ -37,13 +37,19 @@ export function MobilePlaybackControls({ children }: { readonly children: ReactN
 function StepButton({ direction }: { readonly direction: TimeDirection }) {
   const store = useAppStore();
   const texts = useTexts();
+  const followed = useAppState(followedServer);
   const name = direction < 0 ? 'back' : 'forward';
   return (
     <IconButton
       tip="above-start"
-      label={texts.app.transport[name]}
+      label={followed === null ? texts.app.transport[name] : texts.app.transport.eventOf(direction, followed)}
       hint={texts.keyName(direction < 0 ? 'ArrowLeft' : 'ArrowRight')}
-      icon={<Icon name={name} />}
+      icon={
+        <>
+          <Icon name={name} />
+          {followed !== null && <small className="transport__only">{texts.app.transport.only(followed)}</small>}
+        </>
+      }
       onClick={() => store.stepEvent(direction, true)}
     />
   );

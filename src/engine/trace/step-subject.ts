@@ -23,6 +23,9 @@ export const STAGE_PARTS = [
 
 export type StagePart = (typeof STAGE_PARTS)[number];
 
+/** `timeout` is the election timeout that a server drew, and `configuration` lists the voters in its own. */
+export type ServerVariable = 'commitIndex' | 'lastApplied' | 'nextIndex' | 'matchIndex' | 'timeout' | 'configuration';
+
 /** The servers to draw, and whether to draw the client. Everything else is left out of the picture. */
 export interface StepFocus {
   readonly servers: readonly ServerId[];
@@ -61,8 +64,8 @@ export interface StepSubject {
   readonly untold?: readonly number[];
   /** Labels each server's bar with its commitIndex. */
   readonly commitIndex?: boolean;
-  /** Labels the leader with the two indexes that a ReadIndex read compares, for pictures without logs. */
-  readonly readIndex?: boolean;
+  /** The variables to show in place of the servers' values. */
+  readonly variables?: readonly ServerVariable[];
   /** Draws slow links, and labels each learner with its round of catching up. */
   readonly catchUp?: boolean;
   /** Shows the leader's nextIndex for each follower. */
@@ -73,8 +76,6 @@ export interface StepSubject {
   readonly matchIndex?: boolean;
   /** Whether the step is about the value that the servers store. In rows, each server then gets a state machine. */
   readonly value?: boolean;
-  /** Lists the members in each server's own configuration, in place of its values. */
-  readonly configurations?: boolean;
   /** An entry that was committed before this run and isn't in it. It's drawn as lost, beside this server's log. */
   readonly lost?: { readonly server: ServerId; readonly entry: Entry };
   /** Shows each command's client serial number. */

@@ -115,7 +115,9 @@ const subjectOf = (marks: readonly Mark[], spoken: Spoken): string[] =>
 
 /** A server's description, followed by any labels next to it. */
 function serverOf(marks: readonly Mark[], { id, says = '' }: ServerMark, spoken: Spoken): string {
-  const labels = wordsIn(withKey(marks, new RegExp(`^(waits|nextIndex|progress|commitIndex|skipped) ${id}\\b`)));
+  const labels = wordsIn(
+    withKey(marks, new RegExp(`^(waits|nextIndex|progress|commitIndex|skipped|variable) ${id}\\b`)),
+  );
   return spoken.join([says, labels.length > 0 ? spoken.labeled(labels) : '']);
 }
 

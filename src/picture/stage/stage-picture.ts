@@ -1,4 +1,5 @@
 /** Computes the shapes to draw on the stage, as a pure function of a trace, a time, and the animation's progress. */
+
 import { easeSinInOut } from 'd3';
 import { clamp } from '../../engine/utils';
 import { withServerNames } from '../../i18n/server-display-names';
@@ -10,6 +11,7 @@ import { type Box, boxAround, overlapDepth } from '../primitives/geometry';
 import { roleMarks } from '../roles/role-marks';
 import { deletedMarks } from '../table/deleted-marks';
 import { logMarks } from '../table/log-marks';
+import { variableMarks } from '../table/variable-marks';
 import { claimKey } from './counts/claim-marks';
 import { largeCountMarks, placeOfCounts, rivalCountMarks, talliesAtEnd } from './counts/ring-count';
 import { stripsBesideRows } from './counts/row-counts';
@@ -159,6 +161,7 @@ function marksOf(scene: StageScene): Mark[] {
     ...withoutSlotsUnder([...changes, ...deleted], bodies),
     ...deleted,
     ...machineMarks(scene),
+    ...variableMarks(scene),
     ...timerMarks(scene, clocks),
     // Leave the tallies out of the servers' labels while a large tally is drawn.
     ...captionMarks(scene, clocks, place === null ? tallies : []),

@@ -439,7 +439,7 @@ function noopKey(scene: StageScene, cells: readonly Mark[], width: number, { hea
   const { log, values } = layout.seats[rows[0] - 1];
   const { note: font } = layout.sizes;
   const last = Math.ceil(scene.longestLog);
-  const right = values?.right ?? log.x + width;
+  const right = (view.variables ? undefined : values?.right) ?? log.x + width;
   const text = firstThatFits(noopMeans, right - log.x - columns.left(last + 1), font);
   return text ? [textMark({ key: 'no-op key', text, look: 'plain' }, right, log.y - head, font, 'end')] : [];
 }

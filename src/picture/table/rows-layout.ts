@@ -74,8 +74,8 @@ function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   // Reserve room for the tallies' labels whenever they can appear, so that no row moves when one does.
   const lines = room / count < 2.4 * sizes.line ? 1 : 2;
   const words = needs.strips > 0 || needs.hasNote ? sizes.rowSeat + 5 + lines * sizes.line : 0;
-  const marginsOf = ({ above, below, head }: ReturnType<typeof rowOfHeight>) => [
-    Math.max(above + 1, words, needs.hasIndexes || needs.hasMachines ? head + sizes.line / 2 : 0),
+  const marginsOf = ({ above, below, top }: ReturnType<typeof rowOfHeight>) => [
+    Math.max(above + 1, words, needs.hasIndexes || needs.hasMachines || needs.variables ? top : 0),
     Math.max(below + 1, needs.hasNote && needs.strips === 0 ? words - sizes.line : words),
   ];
   const most = Math.min(sizes.rowPitch, room / count);
@@ -117,7 +117,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const widthOfMachines = needs.hasMachines ? sizes.arrow + machine + font / 2 : 0;
   // A caption normally goes by its disc. If the rows are too short, it shares the end of the row with the values.
   const captions =
-    hasLineBelow || hasWordsBeside || needs.caption === 0
+    hasLineBelow || hasWordsBeside || needs.caption === 0 || needs.variables
       ? 0
       : Math.min(needs.caption * font + 8, width * SHARE.captions);
   // A phone has no width to spare, so its logs make room for tallies only in the steps that show them.
@@ -125,7 +125,10 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const wanted = widthOfValues + captions + widthOfStrips;
   // Each entry needs room for its term.
   const leastForLogs = entries === 0 ? 0 : clamp((entries ?? 0) * MIN_FONT, width * SHARE.logs, width / 2);
-  const after = Math.min(wanted, Math.max(0, width - leastForLogs - before - widthOfMachines - 2));
+  const after = Math.min(
+    wanted,
+    Math.max(needs.variables ? widthOfValues : 0, width - leastForLogs - before - widthOfMachines - 2),
+  );
   // When space is tight, captions and values share an area first, and then the tallies shrink.
   const words = Math.max(widthOfValues, Math.min(captions, after / 2), after - widthOfStrips);
   const strips = Math.max(0, after - words);

@@ -11,16 +11,28 @@ import { byServer, type LayoutNeeds, type LogsLayout } from '../stage/layout/sta
 export const MAX_VALUES = 3;
 
 /** The vertical spacing of the rows, their term labels, and the index labels. */
-export function rowHeights(pitch: number, cellHeight: number, { hasIndexes }: LayoutNeeds, { note, line }: Sizes) {
+export function rowHeights(
+  pitch: number,
+  cellHeight: number,
+  { hasIndexes, variables }: LayoutNeeds,
+  { note, line }: Sizes,
+) {
   const gap = pitch - cellHeight;
   const hasTermsAbove = hasIndexes && gap >= note + 5;
   // The distance from the middle of the first row to the index labels.
   const head = cellHeight / 2 + (hasTermsAbove ? line : 0) + line * (gap >= 3 * line ? 0.8 : 0.6);
-  return { gap, hasTermsAbove, head, headroom: hasIndexes ? Math.max(0, head + line / 2 - pitch / 2) : 0 };
+  const top = head + line / 2 + (variables?.hasViewpoint ? line * 0.9 : 0);
+  return { gap, hasTermsAbove, head, top, headroom: hasIndexes || variables ? Math.max(0, top - pitch / 2) : 0 };
 }
 
 /** The size of the area for stored values at the end of a row. Values go side by side if there's no room to stack. */
-export function valuesBox({ value, values }: LayoutNeeds, { note, line }: Sizes, pitch: number, most: number) {
+export function valuesBox(
+  { value, values, variables }: LayoutNeeds,
+  { note, line }: Sizes,
+  pitch: number,
+  most: number,
+) {
+  if (variables) return { lines: 1, width: variables.width * note + 4 };
   const lines = clamp(Math.floor((pitch - 3) / line), 1, MAX_VALUES);
   const each = Math.min(value, 8) * note + note / 2;
   const across = Math.min(Math.ceil(Math.min(values, MAX_VALUES) / lines), Math.max(1, Math.floor(most / each)));
@@ -45,7 +57,8 @@ export const widthOfTable = (needs: LayoutNeeds, sizes: Sizes): number =>
 export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
   // A partition may reorder the ring, so sort the table's rows by ID.
   const order = needs.seating.toSorted((a, b) => a - b);
-  const pitch = Math.min(sizes.tablePitch, (box.height - (needs.hasIndexes ? sizes.line * 1.4 : 0)) / order.length);
+  const heads = (needs.hasIndexes ? 1.4 : 0) + Number(needs.variables?.hasViewpoint ?? 0);
+  const pitch = Math.min(sizes.tablePitch, (box.height - heads * sizes.line) / order.length);
   // In a live run (`entries` is null), a commit bar and the leader's pointers can appear under any row, above the next
   // row's term.
   const forMarks = needs.entries === null ? 9 : 0;

@@ -4,6 +4,7 @@ import { DIALOG_TEXTS, languageSuffix, RECORDING_TEXTS, useTexts } from '../../i
 import { useAppState, useAppStore } from '../../store';
 import { shareableUrl } from '../../store/address/url-writer';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
+import { leavesOutBranch } from '../../store/comparison-actions';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Button, Icon } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
@@ -40,7 +41,13 @@ export function SharePanel() {
     );
   };
   if (useIsViewingRecording()) return <NoLink />;
-  const oneBranch = branches.length === 0 ? null : <p>{texts.share.oneBranch}</p>;
+  const isPartial = link !== null && leavesOutBranch(store.getState(), link);
+  const isWhole = branches.length <= Number(link?.includes('&beside=') ?? 0);
+  const oneBranch = isPartial ? (
+    <p className="warning">{texts.share.onlyOneFits}</p>
+  ) : isWhole ? null : (
+    <p>{texts.share.oneBranch}</p>
+  );
   return (
     <div className="panel-stack">
       <p>{texts.share.intro}</p>

@@ -3,6 +3,7 @@ import { useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 import { shareableUrl } from '../../store/address/url-writer';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
+import { leavesOutBranch } from '../../store/comparison-actions';
 import { Button } from '../../ui';
 
 /** Copies a link to this run at the current time. */
@@ -12,12 +13,15 @@ export function CopyLinkButton() {
   const recorded = useIsViewingRecording();
   const [state, setState] = useState<'idle' | 'copied' | 'failed'>('idle');
   const copy = () => {
-    const write = (link: string) => navigator.clipboard.writeText(shareableUrl(link));
+    const write = async (link: string) => {
+      await navigator.clipboard.writeText(shareableUrl(link));
+      return leavesOutBranch(store.getState(), link);
+    };
     store
       .link()
       .then(write)
       .then(
-        () => setState('copied'),
+        (isPartial) => (isPartial ? store.showPanel('share') : setState('copied')),
         () => {
           setState('failed');
           store.showPanel('share');

@@ -8,6 +8,7 @@ import { isReadyForProposals, PROPOSALS, rehearse } from '../../views/raft/propo
 import { useSituation } from '../../views/why/useSituation';
 import { hasSeenHowToCut } from './how-to-cut';
 import { RulesOffer } from './RulesOffer';
+import { useVariablesOffer } from './useVariablesOffer';
 
 const IDS = Object.keys(PROPOSALS) as ProposalId[];
 
@@ -30,9 +31,10 @@ export interface ProposalProps {
 /** The buttons after the caption: a look back at the run, and something to try next. */
 export function Proposal(props: ProposalProps) {
   const [isExperimenting, setExperimenting] = useState(false);
+  const variables = useVariablesOffer();
   return (
     <>
-      {!isExperimenting && <RulesOffer />}
+      {variables ?? (!isExperimenting && <RulesOffer />)}
       <Experiment {...props} onRunning={setExperimenting} />
     </>
   );

@@ -4,12 +4,14 @@ import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { useTexts } from '../../i18n';
 import type { Arrangement } from '../../picture/stage/stage-view';
 import { canShowAlgorithm, isComparing, type SideView, useAppState, useAppStore } from '../../store';
-import { historyState, updateHistoryState } from '../../store/address/url-writer';
+import { DRAWERS, type Drawer } from '../../store/app-state';
 import { type MenuItem, usePanelMotion } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 
-/** An open timeline is saved in the settings, and an open side view in the URL. */
-export type Tool = 'timeline' | SideView;
+/** The URL names every open tool. The settings also remember the drawers, for a URL that names none. */
+export type Tool = Drawer | SideView;
+
+const NO_DRAWERS: readonly Drawer[] = [];
 
 interface Tools {
   readonly open: readonly Tool[];
@@ -41,6 +43,9 @@ interface ToolsProviderProps {
 /** The state diagram is only available for protocols with Raft's roles. */
 const useHasRoles = (): boolean => useAppState(({ session }) => protocolKitOf(session.run).hasRoles);
 
+/** Variables are Raft's own, and a recording doesn't reveal them all. */
+export const useHasVariables = (): boolean => useAppState(canShowAlgorithm);
+
 /** Closing a side view removes whatever had the focus in it. The stage is what's left, so move the focus there. */
 function useFocusAfterClosing(sideView: SideView | null): void {
   const shown = useRef(sideView);
@@ -51,23 +56,6 @@ function useFocusAfterClosing(sideView: SideView | null): void {
   }, [sideView]);
 }
 
-/** The arrangement that the reader chose for each run. The run outlasts the page, as when they present it and exit. */
-const chosenArrangements = new WeakMap<object, Arrangement | undefined>();
-
-function useChosenArrangement() {
-  const store = useAppStore();
-  const [chosen, arrange] = useState(
-    (historyState().arrangement as Arrangement | undefined) ?? chosenArrangements.get(store.getState().session.tree),
-  );
-  const hasComparison = useAppState(isComparing);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a comparison's link starts a history entry with no state.
-  useEffect(() => {
-    updateHistoryState({ arrangement: chosen });
-    return () => void chosenArrangements.set(store.getState().session.tree, chosen);
-  }, [chosen, store, hasComparison]);
-  return [chosen, arrange] as const;
-}
-
 export function ToolsProvider({ startsClosed, usualArrangement, children }: ToolsProviderProps) {
   const store = useAppStore();
   const stored = useAppState(({ settings }) => settings.drawers);
@@ -75,34 +63,41 @@ export function ToolsProvider({ startsClosed, usualArrangement, children }: Tool
     state.view.sideView === 'algorithm' && !canShowAlgorithm(state) ? null : state.view.sideView,
   );
   useFocusAfterClosing(sideView);
-  const [hasOpened, setOpened] = useState(false);
   const [latest, setLatest] = useState<Tool | null>(null);
-  const [chosen, arrange] = useChosenArrangement();
+  const chosen = useAppState(({ view }) => view.arrangement);
   const hasRoles = useHasRoles();
   const isWide = usePageLayout().form === 'wide';
+  const hasVariables = useHasVariables();
+  const own = useAppState(({ view }) => view.drawers);
+  const drawers = own ?? (startsClosed ? NO_DRAWERS : stored);
   useEffect(() => {
-    // A saved inspector or client drawer opens once, as the panel that took its place.
-    const saved = stored.find((one) => one !== 'timeline');
-    if (saved === undefined || startsClosed) return;
-    store.showPanel(saved === 'clients' ? 'write' : saved);
-    store.setSettings({ drawers: stored.filter((one) => one === 'timeline') });
-  }, [stored, startsClosed, store]);
+    if (own === null) store.showViews({ drawers });
+  }, [own, drawers, store]);
   const wanted = chosen ?? usualArrangement;
   const arrangement = wanted === 'roles' && !hasRoles ? 'ring' : wanted;
   const value = useMemo((): Tools => {
-    const drawers = startsClosed && !hasOpened ? [] : stored.filter((one) => one === 'timeline');
-    const open: readonly Tool[] = sideView === null ? drawers : [...drawers, sideView];
+    const open: readonly Tool[] = [
+      ...drawers.filter((one) => hasVariables || one !== 'variables'),
+      ...(sideView ? [sideView] : []),
+    ];
     const toggle = (tool: Tool) => {
       setLatest(tool);
-      // A panel would cover a new tool, except the timeline. A wide page also has room for a panel next to the diagram.
-      const isCovered = !open.includes(tool) && (tool === 'diagram' ? !isWide : tool !== 'timeline');
+      // A panel would cover a new side view, although a wide page has room for one next to the diagram.
+      const isCovered = !open.includes(tool) && (tool === 'diagram' ? !isWide : tool === 'algorithm');
       if (isCovered) store.showPanel(null);
       if (tool === 'diagram' || tool === 'algorithm') return store.showSideView(tool === sideView ? null : tool);
-      setOpened(true);
-      store.setSettings({ drawers: open.includes(tool) ? [] : [tool] });
+      const toggled = (all: readonly Drawer[]) =>
+        DRAWERS.filter((one) => (one === tool ? !open.includes(tool) : all.includes(one)));
+      store.setSettings({ drawers: toggled(stored) });
+      // The state diagram has no logs to put the variables beside.
+      store.showViews({
+        drawers: toggled(drawers),
+        ...(tool === 'variables' && arrangement === 'roles' && { arrangement: null }),
+      });
     };
+    const arrange = (to: Arrangement) => store.showViews({ arrangement: to });
     return { open, latest, toggle, arrangement, arrange };
-  }, [startsClosed, hasOpened, latest, stored, sideView, arrangement, arrange, isWide, store]);
+  }, [drawers, hasVariables, latest, stored, sideView, arrangement, isWide, store]);
   return <ToolsContext.Provider value={value}>{children}</ToolsContext.Provider>;
 }
 
@@ -124,10 +119,10 @@ export function DrawerBox({ tool, children }: { readonly tool: Tool; readonly ch
 
 const NOTHING = { current: null };
 
-const TOOLS: readonly Tool[] = ['algorithm', 'diagram', 'timeline'];
+const TOOLS: readonly Tool[] = ['variables', 'algorithm', 'diagram', 'timeline'];
 
 /** Phones have no room for the timeline, only for its scrubber. */
-const ON_PHONES: readonly Tool[] = ['algorithm', 'diagram'];
+const ON_PHONES: readonly Tool[] = ['variables', 'algorithm', 'diagram'];
 
 /** The menu items for toggling tools and choosing the stage's layout. */
 export function useViewItems(): () => MenuItem[] {
@@ -140,7 +135,7 @@ export function useViewItems(): () => MenuItem[] {
   const hasAlgorithm = useAppState(canShowAlgorithm);
   const hasComparison = useAppState(isComparing);
   const offered = (usePageLayout().form === 'narrow' ? ON_PHONES : TOOLS).filter(
-    (tool) => hasAlgorithm || tool !== 'algorithm',
+    (tool) => hasAlgorithm || (tool !== 'algorithm' && tool !== 'variables'),
   );
   return () => [
     ...offered.map(

@@ -6,7 +6,7 @@ import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { errorResult } from '../../engine/utils';
 import { canShowAlgorithm } from '../app-state';
 import { type AppStore, createAppStoreWithEnvironment } from '../app-store';
-import { openComparison } from '../comparison-actions';
+import { compareWithLinkedBranch, openComparison } from '../comparison-actions';
 import type { ResolvedScenario, StoreEnvironment } from '../environment-types';
 import { pause, pauseAtScenarioClimax, playIntoClimax, seek } from '../playback/playback';
 import { movePlayheadTo } from '../playback/playhead';
@@ -21,7 +21,7 @@ import {
   syncAddressBar,
   syncAfterSeek,
 } from '../store-internals';
-import { parseAddress, protocolForNewCluster, sideViewOf } from './parse-address';
+import { parseAddress, protocolForNewCluster, shownViewsOf, sideViewOf } from './parse-address';
 
 /** Creates a store that opens the current URL and follows hash changes. An empty hash starts a new cluster. */
 export const createAppStore = (environment: StoreEnvironment): AppStore =>
@@ -50,7 +50,10 @@ function openAddress(core: StoreInternals): void {
   const kept = state.view.sideView === 'algorithm' ? 'algorithm' : null;
   patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? kept });
   const address = parseAddress(hash, core.links ?? MISSING_LINK_CODEC);
-  const { compared } = address;
+  const { compared, beside } = address;
+  const isSameRun = address.type === 'run' && isOpen(core, address.run);
+  const shown = shownViewsOf(hash) ?? (isSameRun ? {} : { drawers: null, arrangement: null });
+  patchAppState(core, 'view', shown);
   const { scenario: startedAs, leftAt: storedTime } = core.environment.historyEntry?.() ?? {};
   const [left, leftAt, now] = [state.session.run, returnTime(core), core.playhead.time];
   switch (address.type) {
@@ -67,7 +70,7 @@ function openAddress(core: StoreInternals): void {
       patchAppState(core, 'view', { line: line === undefined ? null : { id: line, at: time } });
       const found = scenario === null ? null : core.environment.findScenario(scenario);
       const isScenario = found !== null && core.links?.encodeRun(found.run) === core.links?.encodeRun(run);
-      if (isOpen(core, run) && (!isScenario || state.session.scenario === (found.id ?? scenario))) {
+      if (isSameRun && (!isScenario || state.session.scenario === (found.id ?? scenario))) {
         // A lecture's Exit link doesn't know which side view the reader left open.
         if (compared === undefined) patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? state.view.sideView });
         returnTo(core, compared?.hasTime === false ? now : time);
@@ -98,7 +101,9 @@ function openAddress(core: StoreInternals): void {
     }
   }
   const { run } = core.state.getState().session;
+  if (shown.panel) patchAppState(core, 'view', shown);
   if (address.fault !== null) showNotice(core, { type: 'badLink', ...address.fault });
+  else if (beside !== undefined) compareWithLinkedBranch(core, beside);
   else if (compared === undefined) return;
   else if (!canSwitchRule(run, compared.rule)) showNotice(core, { type: 'badLink', part: 'compare', error: null });
   else {

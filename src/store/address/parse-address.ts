@@ -10,7 +10,7 @@ import { parseRunLinkError, type RunLinkError } from '../../engine/share/link-er
 import { parseLinkTime } from '../../engine/share/link-time-format';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { AnyRun, Microseconds } from '../../engine/sim';
-import type { InvalidLinkPart, SideView, SwitchedRule } from '../app-state';
+import { DRAWERS, type InvalidLinkPart, type SideView, type SwitchedRule, type ViewState } from '../app-state';
 import type { LinkCodec } from '../link-codec-type';
 import { SERVER_COUNT_RANGE } from '../new-cluster-run';
 import { ALGORITHM_ADDRESS } from '../route';
@@ -47,6 +47,8 @@ type Target =
 type Address = Target & {
   /** The rule that the link compares its run with. Without a time, the link plays the difference. */
   readonly compared?: SwitchedRule & { readonly hasTime: boolean };
+  /** The branch that the link shows beside its run, or null if that part of the link is damaged. */
+  readonly beside?: AnyRun | null;
 };
 
 /** What is wrong with a link. */
@@ -68,6 +70,9 @@ export function parseAddress(hash: string, links: Pick<LinkCodec, 'decodeRun'>):
   if (text.length > LENGTH_MAX) return fresh({ part: 'link', error: null });
   const fields = new URLSearchParams(text);
   const target = readTarget(fields, links);
+  const beside = fields.get('beside');
+  const branch = beside === null ? null : links.decodeRun(beside);
+  if (branch !== null) return { ...target, beside: branch.ok ? branch.value : null };
   const rule = fields.get('compare');
   const luck = fields.get('luck') ?? undefined;
   return rule === null ? target : { ...target, compared: { rule, luck, hasTime: fields.has('t') } };
@@ -106,6 +111,17 @@ export const protocolForNewCluster = (named: string): string =>
 
 export const sideViewOf = (hash: string): SideView | null =>
   hash === ALGORITHM_ADDRESS ? 'algorithm' : ((/&view=(diagram|algorithm)(?:&|$)/.exec(hash)?.[1] as SideView) ?? null);
+
+/** The views that a link asks for, or null if it doesn't say. */
+export function shownViewsOf(hash: string): Partial<ViewState> | null {
+  const names = new URLSearchParams(hash.slice(1)).get('show')?.match(/[a-z]+/g);
+  if (!names) return null;
+  return {
+    drawers: DRAWERS.filter((name) => names.some((one) => one === name)),
+    arrangement: (['ring', 'rows', 'roles'] as const).find((name) => names.some((one) => one === name)) ?? null,
+    ...(names.some((one) => one === 'safety') && { panel: 'safety' }),
+  };
+}
 
 function readFresh(
   protocol: string,

@@ -1,4 +1,5 @@
 /** Finds the events that Next and Previous stop at, which leave out idle heartbeats and repeated retries. */
+import type { ServerId } from '../../engine/cluster-model';
 import type { AnyTransition, Microseconds, Transition } from '../../engine/sim';
 import { findTransitionAfter, findTransitionBefore } from '../../engine/trace/find-transitions';
 import { transitionAt } from '../../engine/trace/trace-operations';
@@ -27,14 +28,29 @@ function isNotable(transition: AnyTransition): boolean {
   }
 }
 
+/** A server's events include a leader's handling of its replies, which is where its nextIndex and matchIndex change. */
+const involves = ({ server, kind, flight }: AnyTransition, id: ServerId): boolean =>
+  server === id ||
+  (kind === 'deliver' && flight?.packet.from === id && flight.packet.type.endsWith('Response') && server !== null);
+
 /**
  * The time of the next or previous notable event in a simulated Raft run. Returns null if the step should go to the
  * adjacent event instead, which lets the reader step through an idle cluster's heartbeats and back again.
+ *
+ * @param only the server whose events to stay with, if any
  */
-export function adjacentNotableTime(trace: Trace, time: Microseconds, direction: TimeDirection): Microseconds | null {
-  const next = () => findTransitionAfter(trace, time, isNotable)?.at ?? null;
-  if (direction > 0) return next();
+export function adjacentNotableTime(
+  trace: Trace,
+  time: Microseconds,
+  direction: TimeDirection,
+  only: ServerId | null = null,
+): Microseconds | null {
+  const isOwn = (transition: AnyTransition) => only === null || involves(transition, only);
+  const isWanted = (transition: AnyTransition) => isOwn(transition) && isNotable(transition);
+  const next = (wanted: typeof isOwn) => findTransitionAfter(trace, time, wanted)?.at ?? null;
+  if (direction > 0) return next(isWanted) ?? (only === null ? null : next(isOwn));
   const here = transitionAt(trace, time);
-  if (here?.at === time && !isNotable(here) && next() === null) return null;
-  return findTransitionBefore(trace, time, isNotable)?.at ?? 0;
+  const isIdle = here?.at === time && !isNotable(here) && next(isWanted) === null;
+  if (isIdle && only === null) return null;
+  return findTransitionBefore(trace, time, isIdle ? isOwn : isWanted)?.at ?? 0;
 }

@@ -11,6 +11,7 @@ import { hasArrived, isAtEnd, type PlayRequest } from '../../steps/play-request'
 import { violationBetween } from '../../steps/safety-status';
 import {
   canShowAlgorithm,
+  followedServer,
   type NoticeContent,
   PLAYBACK_RATES,
   type ScenarioClimaxState,
@@ -260,8 +261,9 @@ export function playIntoClimax(core: StoreInternals, at: Microseconds, start?: M
 export function seekToAdjacentEvent(core: StoreInternals, direction: TimeDirection, skipsRoutine = false): void {
   hold(core);
   const { trace, time } = core.playhead;
+  const state = core.state.getState();
   const notable =
-    skipsRoutine && canShowAlgorithm(core.state.getState()) ? adjacentNotableTime(trace, time, direction) : null;
+    skipsRoutine && canShowAlgorithm(state) ? adjacentNotableTime(trace, time, direction, followedServer(state)) : null;
   if (direction < 0) {
     seek(core, notable ?? transitionBefore(trace, time)?.at ?? 0);
     return;

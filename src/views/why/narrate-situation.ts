@@ -19,8 +19,10 @@ import {
 } from '../../i18n/situation-text-params';
 import { troubleOrSituationAt } from '../../steps/narration/lasting-trouble';
 import { type NarratedSituation, withWord } from '../../steps/narration/narrated-situation';
+import { followsRules } from '../../steps/narration/per-action';
 import type { RecentEvent } from '../../steps/narration/situation';
 import type { Narrator } from '../explain/narrator-types';
+import { inVariables } from './in-variables';
 
 export interface NarrationOptions {
   readonly texts: ExplanationTexts;
@@ -36,13 +38,15 @@ export interface NarrationOptions {
    * own sentence, unless it's an action or it changes the situation.
    */
   readonly isStepping?: boolean;
+  /** Whether Variables is on, in which case a step of log replication at the play head is told in the paper's terms. */
+  readonly hasVariables?: boolean;
 }
 
 /** Recordings, and protocols that are narrated in rounds, are described one event at a time instead. */
 export const hasSituations = ({ kit, source }: Trace): boolean => !isNarratedInRounds(kit) && source.origin === null;
 
 export function narrateSituation(trace: Trace, frame: Frame, options: NarrationOptions): NarratedSituation {
-  const { texts, narrator, isOwn, inWords, jumps, isStepping } = options;
+  const { texts, narrator, isOwn, inWords, jumps, isStepping, hasVariables } = options;
   const ofEvent = (situation: RecentEvent): NarratedSituation => ({
     situation,
     says: texts.pane.sentence(narrator.step(trace, situation.transition)),
@@ -68,9 +72,12 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
       replayWith: rule !== undefined && !isRuleOn(trace.run, rule) ? rule : undefined,
     };
   };
+  const transition = isStepping || hasVariables ? transitionAt(trace as RaftTrace, frame.time) : null;
+  if (transition?.at !== frame.time || transition.action !== null) return tell(frame);
+  const says = hasVariables && followsRules(trace, frame) && inVariables(trace as RaftTrace, transition, texts);
+  if (says) return { ...ofEvent({ type: 'event', transition }), says };
   const told = tell(frame);
-  const transition = isStepping ? transitionAt(trace as RaftTrace, frame.time) : null;
-  if (transition?.at !== frame.time || transition.action !== null) return told;
+  if (!isStepping) return told;
   return tell(frameAt(trace, frame.time - 1)).says === told.says ? ofEvent({ type: 'event', transition }) : told;
 }
 

@@ -17,13 +17,16 @@ export function useSituation(inWords = false): NarratedSituation | null {
   const narrator = useNarrator();
   const trace = useAppState(({ session }) => session.trace);
   const isOwn = useAppState(({ session }) => session.scenario === null || session.undoable);
+  const hasVariables = useAppState(
+    ({ view, playback }) => !playback.playing && view.drawers?.includes('variables') === true,
+  );
   const select = useCallback(
     (frame: Frame): NarratedSituation | null => {
       if (!hasSituations(trace)) return null;
       const [jumps, isStepping] = [store.isMotionReduced(), store.isHeld()];
-      return narrateSituation(trace, frame, { texts, narrator, isOwn, inWords, jumps, isStepping });
+      return narrateSituation(trace, frame, { texts, narrator, isOwn, inWords, jumps, isStepping, hasVariables });
     },
-    [store, trace, narrator, texts, isOwn, inWords],
+    [store, trace, narrator, texts, isOwn, inWords, hasVariables],
   );
   return useFrameSelector(select, isSame);
 }

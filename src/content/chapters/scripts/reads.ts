@@ -92,14 +92,14 @@ export const chapter: Chapter = {
         defineStep('index-note', on.rule('beginRead', 1), '§8; D§6.4', {
           part: 'index',
           pause: 'midway',
-          about: { servers: [1], readIndex: true },
+          about: { servers: [1], variables: ['lastApplied', 'commitIndex'] },
           holds: (at) =>
             at.server(1).reads[0]?.index === 3 &&
             at.log(1).length === 3 &&
             at.flights('AppendEntries', { from: 1 }).length === 4,
         }),
         defineStep('index-yes', on.rule('serveRead', 1), '§8; D§6.4', {
-          about: { servers: [1], client: true, readIndex: true },
+          about: { servers: [1], client: true, variables: ['lastApplied', 'commitIndex'] },
           shows: ['tallies'],
           holds: (at) =>
             confirmed(at, 1).length === at.majority && at.server(1).reads.length === 0 && at.log(1).length === 3,
@@ -227,7 +227,7 @@ export const chapter: Chapter = {
         }),
         defineStep('follower-index', on.rule('sendReadIndex', 1), 'D§6.4', {
           aside: true,
-          about: { servers: [1], value: true, readIndex: true },
+          about: { servers: [1], value: true, variables: ['lastApplied', 'commitIndex'] },
           shows: ['tallies'],
           holds: (at) => at.server(1).commitIndex === 3 && confirmed(at, 1).length >= at.majority,
         }),

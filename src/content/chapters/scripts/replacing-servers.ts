@@ -94,20 +94,20 @@ export const chapter: Chapter = {
         defineStep('last', on.action('crash', 1), 'D§4.1', {
           ...WITH_LOGS,
           facts: () => ({ last: fact.servers(1) }),
-          about: { servers: [1], configurations: true },
+          about: { servers: [1], variables: ['configuration'] },
           holds: (at) => at.crashed.length === 3 && at.ids.every((id) => members(at, id).length === id),
         }),
         defineStep('back', on.action('restart', 2), 'D§4.1', {
           ...WITH_LOGS,
           facts: () => ({ one: fact.servers(2), absent: fact.servers(1) }),
-          about: { servers: [2, 1], configurations: true },
+          about: { servers: [2, 1], variables: ['configuration'] },
           holds: (at) => members(at, 2).join() === '1,2' && at.crashed.includes(1),
         }),
         defineStep('strangers', on.electionStart(3), 'D§4.1', {
           ...WITH_LOGS,
           question: 'leave-or-fail',
           facts: () => ({ one: fact.servers(2), other: fact.servers(3) }),
-          about: { servers: [2, 3], configurations: true },
+          about: { servers: [2, 3], variables: ['configuration'] },
           holds: (at) => at.candidates.join() === '2,3' && !members(at, 2).includes(3),
         }),
         defineStep('behind', on.rule('electAgain', 3), 'D§4.1, §5.4.1', {
@@ -115,7 +115,7 @@ export const chapter: Chapter = {
           question: 'leave-or-fail',
           tryAt: 'dead',
           facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),
-          about: { servers: [3, 2, 1], cells: [logCells([2], 3)], configurations: true },
+          about: { servers: [3, 2, 1], cells: [logCells([2], 3)], variables: ['configuration'] },
           holds: (at) => at.crashed.join() === '1' && `${at.log(3)} ${at.log(2)}` === '1,1 1,1,1',
         }),
       ],

@@ -268,6 +268,13 @@ export const decisionCardTexts = {
   stateMachine: 'state machine',
   state: 'state',
   applies: 'applies',
+  variables: {
+    /** The other variables go by their names in the paper. */
+    titles: { configuration: 'own config' } as Readonly<Record<string, string>>,
+    viewpoint: (leader: number | null): string => (leader === null ? 'no leader' : `as ${server(leader)} sees them`),
+    spoken: (name: string, value: number | string, leader?: number): string =>
+      `${name} ${value}${leader === undefined ? '' : ` according to ${server(leader)}`}`,
+  },
   progress: (follower: number, next: number, match: number): string =>
     `nextIndex for ${server(follower)} = ${next}${match > 0 ? `, matchIndex = ${match}` : ''}`,
   /** Labels for the strip that tallies progress toward a majority. */

@@ -6,13 +6,16 @@ import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
 import { proposalTexts } from './proposals';
 import { recordedEventExplanations } from './recorded-events';
-import { ruleExplanations } from './rules';
+import { mismatch, ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
 import { situationTexts } from './situations';
 import { troubleTexts } from './troubles';
+import { variableTexts } from './variables';
 
 export const explanationTexts = {
   rules: ruleExplanations,
+  mismatch,
+  variables: variableTexts,
   /** Replaces `rules.overruled` when the reader's function made the decision. */
   overruledByFunction: overriddenDecisionExplanations('Your function'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },

@@ -66,6 +66,12 @@ function entriesOf(f: TransitionFacts): string {
   return capital(entries(f.from, f.from + f.count - 1));
 }
 
+/** Why a request failed the consistency check. */
+export const mismatch = (f: TransitionFacts): string =>
+  f.ownTerm < 0
+    ? `${otherServerName(f)} assumes ${actingServerName(f)} has entry ${f.index}, but ${actingServerName(f)}’s log ${f.ownIndex === 0 ? 'is empty' : `ends at entry ${f.ownIndex}`}.`
+    : `${otherServerName(f)}’s entry ${f.index} is from term ${f.otherTerm}, but ${actingServerName(f)}’s is from term ${f.ownTerm}.`;
+
 export const ruleExplanations = {
   adoptNewerTerm: defineExplanation(
     (f) => `Why is ${actingServerName(f)} in term ${f.term} now?`,
@@ -282,7 +288,7 @@ export const ruleExplanations = {
   stepBack: defineExplanation(
     (f) => `Why does ${actingServerName(f)} back up for ${otherServerName(f)}?`,
     (f) =>
-      `${otherServerName(f)}’s log doesn’t match at entry ${f.index}. ${actingServerName(f)} lowers nextIndex to ${f.index} to try one entry earlier.`,
+      `${otherServerName(f)}’s log doesn’t match at entry ${f.index}, so ${actingServerName(f)} lowers its nextIndex for ${otherServerName(f)} to ${f.index}.`,
     (f) => `${actingServerName(f)} backed up to entry ${f.index} for ${otherServerName(f)}`,
     'After a rejection, the leader tries one entry earlier.',
   ),
@@ -338,10 +344,7 @@ export const ruleExplanations = {
   ),
   failConsistencyCheck: defineExplanation(
     (f) => `Why did ${actingServerName(f)} reject the entries?`,
-    (f) =>
-      f.ownTerm < 0
-        ? `${otherServerName(f)} assumes ${actingServerName(f)} has entry ${f.index}, but ${actingServerName(f)}’s log ${f.ownIndex === 0 ? 'is empty' : `ends at entry ${f.ownIndex}`}. A follower accepts new entries only if the previous entry matches.`
-        : `${otherServerName(f)}’s entry ${f.index} is from term ${f.otherTerm}, but ${actingServerName(f)}’s is from term ${f.ownTerm}. A follower accepts new entries only if the previous entry matches.`,
+    (f) => `${mismatch(f)} A follower accepts new entries only if the previous entry matches.`,
     (f) => `${actingServerName(f)} rejected the request because entry ${f.index} didn’t match`,
     'A follower rejects new entries if the previous entry doesn’t match.',
   ),

@@ -79,6 +79,7 @@ const PARTS = {
   servers: 'The link must specify between 3 and 9 servers',
   seed: 'The seed in the link is not a whole number below 4,294,967,296',
   scenario: 'The scenario in this link doesn’t exist',
+  beside: 'The link’s second branch is damaged',
   compare: 'This protocol doesn’t have the rule that the link compares',
   luck: 'The near miss in this link doesn’t fit its run',
 };
@@ -144,7 +145,7 @@ export const noticeTexts = {
   badLink: (facts: LinkFaultFacts): string => {
     const why = facts.error === null ? '' : `: ${RUN_FAULTS[facts.error.code](facts.error)}`;
     const what = PARTS[facts.part] + why;
-    if (facts.part === 'compare' || facts.part === 'luck') return `${what}, so here’s the run by itself.`;
+    if (['compare', 'luck', 'beside'].includes(facts.part)) return `${what}, so here’s the run by itself.`;
     return facts.part === 'time'
       ? `${what}, so the run starts from the beginning.`
       : `${what}. Here’s a new cluster instead.`;

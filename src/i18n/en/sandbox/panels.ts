@@ -131,6 +131,7 @@ export const toolPanelTexts = {
 
   share: {
     intro: 'Anyone who opens this link will see this run at this moment.',
+    onlyOneFits: 'Both branches together are too long for one link, so this link has only the one that you’re on.',
     oneBranch:
       'Links and files include only the current branch. To keep another branch and its bookmarks, open it and save it separately.',
     withNotes: 'Copy link with notes',

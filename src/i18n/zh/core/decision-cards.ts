@@ -242,6 +242,11 @@ export const decisionCardTexts: DecisionCardTexts = {
   stateMachine: '状态机',
   state: '状态',
   applies: '应用',
+  variables: {
+    titles: { configuration: '各自的配置', timeout: '超时' },
+    viewpoint: (leader) => (leader === null ? '没有领导者' : `${server(leader)} 的记录`),
+    spoken: (name, value, leader) => `${leader === undefined ? '' : `${server(leader)} 记录的 `}${name} 为 ${value}`,
+  },
   progress: (follower, next, match) =>
     `为 ${server(follower)} 记的 nextIndex = ${next}${match > 0 ? `，matchIndex = ${match}` : ''}`,
   counts: {

@@ -5,13 +5,16 @@ import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
 import { proposalTexts } from './proposals';
 import { recordedEventExplanations } from './recorded-events';
-import { ruleExplanations } from './rules';
+import { mismatch, ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
 import { situationTexts } from './situations';
 import { troubleTexts } from './troubles';
+import { variableTexts } from './variables';
 
 export const explanationTexts: typeof en = {
   rules: ruleExplanations,
+  mismatch,
+  variables: variableTexts,
   overruledByFunction: overriddenDecisionExplanations('你的函数'),
   events: { ...simulatorEventExplanations, ...recordedEventExplanations },
   messages: messageTitles,

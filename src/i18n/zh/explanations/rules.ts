@@ -52,6 +52,12 @@ const before = ({ from, broken }: TransitionFacts): string => {
   return from === 1 ? '' : `：此前两份日志到条目 ${from - 1} 为止已经一致`;
 };
 
+/** Why a request failed the consistency check. */
+export const mismatch = (f: TransitionFacts): string =>
+  f.ownTerm < 0
+    ? `${otherServerName(f)} 要求前一条是条目 ${f.index}，但 ${actingServerName(f)} 的日志${f.ownIndex === 0 ? '是空的' : `只到条目 ${f.ownIndex}`}。`
+    : `在条目 ${f.index} 处，${otherServerName(f)} 的任期是 ${f.otherTerm}，${actingServerName(f)} 的任期是 ${f.ownTerm}。`;
+
 export const ruleExplanations: typeof en = {
   adoptNewerTerm: defineExplanation(
     (f) => `为什么 ${actingServerName(f)} 现在处于任期 ${f.term}？`,
@@ -263,7 +269,7 @@ export const ruleExplanations: typeof en = {
   stepBack: defineExplanation(
     (f) => `${actingServerName(f)} 为什么把 ${otherServerName(f)} 的 nextIndex 往回调？`,
     (f) =>
-      `${otherServerName(f)} 的日志在条目 ${f.index} 处不一致。${actingServerName(f)} 往前再试一个条目：nextIndex 现为 ${f.index}。`,
+      `${otherServerName(f)} 的日志在条目 ${f.index} 处不一致，所以 ${actingServerName(f)} 把它的 nextIndex 降到 ${f.index}。`,
     (f) => `${actingServerName(f)} 把 ${otherServerName(f)} 的 nextIndex 调回 ${f.index}`,
     '被拒绝后，领导者往前再试一个条目。',
   ),
@@ -324,10 +330,7 @@ export const ruleExplanations: typeof en = {
   ),
   failConsistencyCheck: defineExplanation(
     (f) => `为什么 ${actingServerName(f)} 拒绝了这些条目？`,
-    (f) =>
-      f.ownTerm < 0
-        ? `${otherServerName(f)} 要求前一条是条目 ${f.index}，但 ${actingServerName(f)} 的日志${f.ownIndex === 0 ? '是空的' : `只到条目 ${f.ownIndex}`}。只有之前的日志一致，条目才会被接受。`
-        : `在条目 ${f.index} 处，${otherServerName(f)} 的任期是 ${f.otherTerm}，${actingServerName(f)} 的任期是 ${f.ownTerm}。只有之前的日志一致，条目才会被接受。`,
+    (f) => `${mismatch(f)}只有之前的日志一致，条目才会被接受。`,
     (f) => `${actingServerName(f)} 拒绝：条目 ${f.index} 处不一致`,
     '之前的日志不一致时，条目被拒绝。',
   ),

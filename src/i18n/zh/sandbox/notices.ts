@@ -70,6 +70,7 @@ const PARTS = {
   servers: '链接要求的节点数量不在 3 到 9 之间',
   seed: '链接中的随机种子不是小于 4,294,967,296 的整数',
   scenario: '链接指定的场景不存在',
+  beside: '链接里的第二个分支已损坏',
   compare: '这个协议没有链接要对比的那条规则',
   luck: '链接里假设的意外与这次运行对不上',
 };
@@ -113,7 +114,7 @@ export const noticeTexts: typeof enNotices = {
   noEvent: () => '除非你进行操作，否则不会再发生任何事。',
   badLink: ({ part, error }) => {
     const what = PARTS[part] + (error === null ? '' : `：${RUN_FAULTS[error.code](error)}`);
-    if (part === 'compare' || part === 'luck') return `${what}，因此只显示这次运行。`;
+    if (['compare', 'luck', 'beside'].includes(part)) return `${what}，因此只显示这次运行。`;
     return part === 'time' ? `${what}，因此停在开头。` : `${what}，因此打开了一个全新的集群。`;
   },
   notOpened: ({ name, part, error }) => {

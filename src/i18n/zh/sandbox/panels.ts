@@ -127,6 +127,7 @@ export const toolPanelTexts: typeof en = {
 
   share: {
     intro: '别人打开这个链接，看到的就是此刻的集群。',
+    onlyOneFits: '两个分支合起来太长，一个链接装不下，所以这个链接只包含你所在的分支。',
     oneBranch: '链接和文件只含当前分支。想留下别的分支和它的书签，请切换过去再存一份。',
     withNotes: '复制链接（含备注）',
     address: '地址',

@@ -8,6 +8,8 @@ import { type LabelPlace, labelMarks, type Statement, textMark, type Words } fro
 import { termInDisc } from '../../marks/MarkShape';
 import type { Mark } from '../../marks/mark-types';
 import { crownHeight } from '../../marks/sizes';
+import { variablesOf } from '../../table/variable-columns';
+import { variableStatements } from '../../table/variable-marks';
 import { serverStateText, specialStandingText } from '../../texts/server-labels';
 import { talliesAtEnd } from '../counts/ring-count';
 import { type Count, countStatements } from '../counts/strip-marks';
@@ -21,7 +23,7 @@ import { currentLeader } from './membership-status';
 import { showsRole } from './server-marks';
 import { stageServerStateOf } from './server-state';
 import { hasElectionTimer } from './timer-marks';
-import { memberStatements, valueStatements } from './value-marks';
+import { valueStatements } from './value-marks';
 
 /** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
 const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, change: 5 };
@@ -48,10 +50,10 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
     const moving = [
       ...waitingStatements(scene, clock, first, drop > 0),
+      ...variableStatements(scene, server, RANK.own),
       ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count, sizes.seat)),
     ];
-    const stored = scene.subject.configurations ? memberStatements : valueStatements;
-    const values = layout.machines ? [] : stored(scene, server, RANK.value);
+    const values = layout.machines || variablesOf(scene).length > 0 ? [] : valueStatements(scene, server, RANK.value);
     // In a ring, a new candidate keeps its role label next to the event label, because the role just changed too.
     const isNewCandidate = server.role === 'candidate' && server.status === 'up' && layout.arrangement === 'ring';
     const draw = () => {

@@ -72,10 +72,6 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
       ],
     };
   }
-  if (scene.subject.readIndex && server.role === 'leader') {
-    const texts = [`lastApplied = ${server.lastApplied}`, `commitIndex = ${server.commitIndex}`];
-    return { words: texts.map((text) => ({ text, look: 'strong' })) };
-  }
   const catchUp = scene.subject.catchUp ? currentLeader(scene.frame.servers)?.leaderActivity?.catchUp : null;
   if (catchUp?.newcomers.includes(server.id)) {
     return { words: [{ text: verdicts.round(catchUp.round), look: 'strong' }] };
