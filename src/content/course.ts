@@ -6,6 +6,8 @@ import { TOURS } from './tours/catalog';
 interface PartPlan {
   /** The ID of the part's section in the article, which is also the name of that section's Markdown files. */
   readonly anchor: string;
+  /** The ID of a figure in the article that the end of the part links to, instead of to the top of the section. */
+  readonly figure?: 'outage';
   /** The step to use for the part's thumbnail, optionally followed by the servers to limit it to. */
   readonly thumbnail: readonly [step: string, ...servers: number[]];
   /**
@@ -126,6 +128,7 @@ const PLANS = {
   },
   'tour-3/timeouts': {
     anchor: 'timeouts',
+    figure: 'outage',
     thumbnail: ['too-short'],
     line: 'timing',
     offered: challenges('slow-votes', 'slow-heartbeats', 'go-worldwide'),

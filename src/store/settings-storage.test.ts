@@ -4,8 +4,8 @@ import { loadSettings } from './settings-storage';
 const drawersOf = (saved: object) =>
   loadSettings({ getItem: () => JSON.stringify({ version: 1, ...saved }), setItem() {} }).drawers;
 
-test('whoever had all tools gets every drawer, until they choose for themselves', () => {
-  expect(drawersOf({ allTools: true })).toEqual(['timeline', 'inspector', 'clients']);
+test('whoever had all tools gets the timeline, until they choose for themselves', () => {
+  expect(drawersOf({ allTools: true })).toEqual(['timeline']);
   expect(drawersOf({ allTools: false })).toEqual([]);
-  expect(drawersOf({ allTools: true, drawers: ['logs', 'clients'] })).toEqual(['clients']);
+  expect(drawersOf({ allTools: true, drawers: ['clients', 'variables'] })).toEqual(['variables']);
 });

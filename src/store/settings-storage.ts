@@ -28,7 +28,7 @@ export const saveSettings = (changed: Partial<UserSettings>, storage: StorageAre
 
 function readSettings(saved: unknown): UserSettings {
   if (!isRecord(saved)) return DEFAULT_SETTINGS;
-  const fields = upgradeSettings(saved, DRAWERS);
+  const fields = upgradeSettings(saved);
   const choose = <Name extends Choice>(name: Name): UserSettings[Name] =>
     CHOICES[name].find((choice) => choice === fields[name]) ?? DEFAULT_SETTINGS[name];
   return {

@@ -18,7 +18,7 @@ export interface PartOffersProps {
 export function PartOffers({ part, contents, skip }: PartOffersProps) {
   const { language, pages } = useTexts();
   const texts = useTexts(TOUR_TEXTS);
-  const { tour, number, ending, line, deeper, asides, offered = [] } = part;
+  const { tour, number, ending, line, deeper, asides, figure, offered = [] } = part;
   const from = `${tour}/${ending}`;
   const untold = COURSE.slice(COURSE.findLastIndex((one) => one.number < number && one.ending) + 1, number);
   const [first, ...others] = [
@@ -28,7 +28,10 @@ export function PartOffers({ part, contents, skip }: PartOffersProps) {
       label: texts.asides[part.key],
       address: chapterAddress({ chapter: tour, stepId: asides[0], from }),
     },
-    hasArticle() && { label: pages.article.section, address: articleAddress(language, untold[0].anchor) },
+    hasArticle() && {
+      label: figure ? texts.figures[figure] : pages.article.section,
+      address: articleAddress(language, figure ?? untold[0].anchor),
+    },
     deeper && {
       label: texts.deeper(contents[deeper[0]].title),
       address: chapterAddress({ chapter: deeper[0], stepId: `${deeper[1]}-opening`, from }),

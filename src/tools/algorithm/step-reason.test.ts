@@ -212,8 +212,8 @@ const CLAIMS: readonly (readonly [RegExp, (seen: Seen, n: number[], text: string
     ({ m, now }, n) => same(n, now.id, m.prevLogIndex + m.entries.length, now.id, now.commitIndex) && n[1] < n[3],
   ],
   [
-    /^S.’s log doesn’t match at entry \d+\. S. lowers nextIndex to \d+ to try one entry earlier\./,
-    ({ m, now }, n) => same(n, m.from, m.prevLogIndex, now.id, now.nextIndex[m.from]) && !m.success,
+    /^S.’s log doesn’t match at entry \d+, so S. lowers its nextIndex for S. to \d+\./,
+    ({ m, now }, n) => same(n, m.from, m.prevLogIndex, now.id, m.from, now.nextIndex[m.from]) && !m.success,
   ],
   [
     /^S. has acknowledged everything through entry \d+, so S. advances that follower’s matchIndex to \d+\./,

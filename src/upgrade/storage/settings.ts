@@ -1,5 +1,3 @@
-/** Settings once had a single `allTools` flag instead of a list of the open drawers. */
-export const upgradeSettings = (
-  saved: Readonly<Record<string, unknown>>,
-  allDrawers: readonly string[],
-): Readonly<Record<string, unknown>> => (saved.allTools === true ? { drawers: allDrawers, ...saved } : saved);
+/** Settings once had a single `allTools` flag instead of a list of the open drawers. Only the timeline is still one. */
+export const upgradeSettings = (saved: Readonly<Record<string, unknown>>): Readonly<Record<string, unknown>> =>
+  saved.allTools === true ? { drawers: ['timeline'], ...saved } : saved;

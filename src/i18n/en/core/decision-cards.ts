@@ -270,7 +270,7 @@ export const decisionCardTexts = {
   applies: 'applies',
   variables: {
     /** The other variables go by their names in the paper. */
-    titles: { configuration: 'own config' } as Readonly<Record<string, string>>,
+    titles: { configuration: 'own config', timeout: 'timeout' } as Readonly<Record<string, string>>,
     viewpoint: (leader: number | null): string => (leader === null ? 'no leader' : `as ${server(leader)} sees them`),
     spoken: (name: string, value: number | string, leader?: number): string =>
       `${name} ${value}${leader === undefined ? '' : ` according to ${server(leader)}`}`,

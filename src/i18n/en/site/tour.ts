@@ -36,6 +36,7 @@ export const tourTexts = {
   deeper: (title: string) => `Go deeper: “${title}”`,
   openings,
   asides,
+  figures: { outage: 'See what a crash costs' },
   exercises: 'Exercises',
   predict: (title: string) => `Challenge: ${title}`,
   puzzle: (title: string) => `Puzzle: ${title}`,

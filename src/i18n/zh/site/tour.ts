@@ -28,6 +28,7 @@ export const tourTexts: typeof english = {
     'tour-2/completeness': '补充：几种险情',
     'tour-3/swap': '补充：连续变更与领导者退出',
   },
+  figures: { outage: '看看一次宕机的代价' },
   exercises: '练习',
   predict: (title) => `挑战：${title}`,
   puzzle: (title) => `谜题：${title}`,
