@@ -1,4 +1,5 @@
 /** Exports a lecture as a PowerPoint file, with images for the diagrams and editable text for the rest. */
+import { toBase64 } from '@exodus/bytes/base64.js';
 import PptxGenJS from 'pptxgenjs';
 import type { Sentence } from '../../engine/scenario-text';
 import { withNoBreakSpaces } from '../../steps/attached-numbers';
@@ -88,8 +89,7 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
   return answered ? [...poll, ...sentence] : [...sentence, ...poll, ...code];
 }
 
-const dataUrlOf = (png: Uint8Array) =>
-  `image/png;base64,${btoa(Array.from(png, (byte) => String.fromCharCode(byte)).join(''))}`;
+const dataUrlOf = (png: Uint8Array) => `image/png;base64,${toBase64(png)}`;
 
 export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOptions): Promise<Uint8Array> {
   const deck = new PptxGenJS();
