@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { draw, drawSteps } from './draw';
+import { draw, drawSequenceDiagram, drawSteps } from './draw';
 import { FIGURE_MARKS } from './engine/scenario-text';
 import { ANY, en, matching, zh } from './testing/wording';
 
@@ -93,5 +93,14 @@ test.each(['en', 'zh'] as const)('no server is called by its number if it has a 
   for (const figure of ['', '\nfigure ring, without logs']) {
     const words = draw(text + figure, { step: 'all', language }).replace(/<style>.*<\/style>| d="[^"]*"/gs, '');
     expect(words.match(/.{0,30}\bS\d\b/g)).toBeNull();
+  }
+});
+
+test('a picture keeps its direction on any page, and a Hebrew caption takes its own', () => {
+  const [hebrew, english] = ['S3 מנצח בבחירות.', 'S3 wins.'].map((caption) => `servers 3\n> ${caption}\nS3 times out`);
+  for (const drawn of [(text: string) => draw(text, { step: 'all' }), (text: string) => drawSequenceDiagram(text)]) {
+    expect(drawn(hebrew)).toMatch(/^<svg [^>]*direction="ltr"/);
+    expect(drawn(hebrew).match(/direction="rtl".*?>([^<]+)<\/text>/g)).toEqual([expect.stringContaining('S3 מנצח')]);
+    expect(drawn(english)).not.toContain('"rtl"');
   }
 });

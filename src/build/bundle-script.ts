@@ -16,7 +16,10 @@ export async function viteBuildInMemory(config: InlineConfig) {
   return [result].flat().flatMap((built) => (built as Rolldown.RolldownOutput).output);
 }
 
-/** Bundles a source file and its imports into one classic script. */
+/**
+ * Bundles a source file and its imports into one classic script. It's all ASCII, because browsers decode a classic
+ * script with the host page's encoding.
+ */
 export async function bundleScript(
   source: string,
   target: string | string[] = BROWSER_TARGETS,
@@ -32,5 +35,8 @@ export async function bundleScript(
     plugins,
     build: { target, modulePreload: false, rolldownOptions },
   });
-  return script.type === 'chunk' ? script.code : '';
+  return (script.type === 'chunk' ? script.code : '').replace(
+    /[\u0080-\uffff]/g,
+    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
 }

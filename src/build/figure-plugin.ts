@@ -17,13 +17,9 @@ export const ON_PREACT: Plugin = {
 const NOTICE =
   '/*! Raftarium (MIT), with Preact (MIT) and D3 (ISC). Their notices are in licences.txt of the same build. */';
 
-/** Escapes non-ASCII characters, because browsers decode a classic script with the host page's encoding. */
 async function figureScript(): Promise<string> {
   const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, [ON_PREACT]);
-  return `${COMPILE_HINT}${NOTICE}\n${code}`.replace(
-    /[\u0080-\uffff]/g,
-    (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
-  );
+  return `${COMPILE_HINT}${NOTICE}\n${code}`;
 }
 
 /**

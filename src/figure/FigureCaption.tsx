@@ -5,6 +5,7 @@ import type { Step } from '../steps/step';
 import { stepsBehindTurn } from '../steps/turns';
 import { announceChangesRef } from '../ui/announcer';
 import { onSingleClick } from '../ui/single-click';
+import { directionOf } from '../ui/text-direction';
 
 interface FigureCaptionProps {
   /** All steps, so that room can be reserved for the longest caption. */
@@ -45,12 +46,13 @@ function StepWords({
   onChoose,
 }: Omit<FigureCaptionProps, 'steps' | 'isLive'>) {
   const options = question?.options;
+  const direction = directionOf(sentence.text + (question?.sentence?.text ?? ''));
   const [chosen, setChosen] = useState<number | null>(null);
   // A question may have no option marked correct, leaving its answer to the next step.
   const isJudged = chosen !== null && options?.some(({ correct }) => correct);
   return (
     <>
-      <p>
+      <p dir={direction}>
         <SentenceText sentence={sentence} />
         {question?.sentence && (
           <b>
@@ -60,7 +62,7 @@ function StepWords({
         )}
       </p>
       {options && (
-        <div className="figure__buttons">
+        <div className="figure__buttons" dir={direction}>
           {options.map((option, i) => (
             <button
               // biome-ignore lint/suspicious/noArrayIndexKey: the options of a question never change.

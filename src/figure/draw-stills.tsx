@@ -12,6 +12,7 @@ import { describeInLines } from '../picture/stage/describe-marks';
 import { stagePicture } from '../picture/stage/stage-picture';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
+import { directionOf } from '../ui/text-direction';
 import { stageHeightOf, USUAL_WIDTH } from './figure-content';
 import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
 
@@ -138,6 +139,31 @@ function panelsOf(stills: readonly Still[], options: DrawingOptions): Panel[] {
 
 export const viewsOf = (marks: readonly Mark[]) => marks.map((mark) => <MarkView key={mark.key} mark={mark} />);
 
+/**
+ * An author's caption, in its own direction. `y` is the first baseline. Right-to-left lines are placed by their middles,
+ * because viewers disagree about which end is their start.
+ */
+export function captionAt(
+  x: number,
+  y: number,
+  width: number,
+  lines: readonly string[],
+  {
+    font = SENTENCE.font,
+    leading = SENTENCE.leading,
+    ...style
+  }: Partial<TextMark> & { readonly leading?: number } = {},
+): ReactNode {
+  const marks = lines.map((line, i) => lineAt(x, y + i * leading, line, { font, ...style }));
+  if (directionOf(lines.join(' ')) === 'ltr') return viewsOf(marks);
+  const atRight = (mark: TextMark): Mark => ({
+    ...mark,
+    x: x + width - estimateTextWidth(mark.text, font) / 2,
+    anchor: 'middle',
+  });
+  return <g direction="rtl">{viewsOf(marks.map(atRight))}</g>;
+}
+
 function drawPanels(panels: readonly Panel[], options: DrawingOptions): Drawing {
   const { width } = panels[0].box;
   let height = -SENTENCE.gap;
@@ -148,13 +174,11 @@ function drawPanels(panels: readonly Panel[], options: DrawingOptions): Drawing 
     const heading = warning.map(({ text, look }, i) =>
       lineAt(box.x + MARGIN, box.y + (i + 1) * SENTENCE.leading, text, { look }),
     );
-    const said = lines.map((text, i) =>
-      lineAt(box.x + MARGIN, box.y + box.height + SENTENCE.font + i * SENTENCE.leading, text),
-    );
     return (
       <g key={top} transform={`translate(${-box.x} ${top - box.y})`}>
         {viewsOf(marks)}
-        {viewsOf([...heading, ...said])}
+        {viewsOf(heading)}
+        {captionAt(box.x + MARGIN, box.y + box.height + SENTENCE.font, width - 2 * MARGIN, lines)}
       </g>
     );
   });
@@ -188,7 +212,7 @@ export function svgFileOf(
   const background = <rect width={width} height={height} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
   const content = [(hasBackground || theme === 'auto') && background, drawn];
   const svg = [
-    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${fontFaces ? OWN_FONTS : FONTS}">`,
+    `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${fontFaces ? OWN_FONTS : FONTS}" direction="ltr">`,
     ...(fontFaces ? [`<style>${escapeXml(fontFaces)}</style>`] : []),
     `<title>${escapeXml(title ?? name)}</title>`,
     `<desc>${escapeXml(described.join('\n'))}</desc>`,

@@ -2,6 +2,7 @@
 
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { TextStep } from '../steps/scenario-steps';
+import { directionOf } from '../ui/text-direction';
 import { drawEachStill } from './draw-stills';
 import { stillOfFigure, wordsOf } from './figure-content';
 import { figureRootOf } from './figure-styles';
@@ -13,6 +14,22 @@ const SLIDE_ASPECT = 2;
 function columnsFor(count: number, picture: number): number {
   const widthWith = (columns: number) => Math.min(SLIDE_ASPECT / columns, picture / Math.ceil(count / columns));
   return Array.from({ length: count }, (_, i) => i + 1).reduce((a, b) => (widthWith(b) > widthWith(a) ? b : a));
+}
+
+const unescaped = (xml: string) => xml.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code));
+
+/** Builds the elements of our own SVG text, because Trusted Types blocks `innerHTML` and `DOMParser`. */
+function appendSvg(box: Element, svg: string): void {
+  let parent = box;
+  for (const [part, name, attributes] of svg.trim().matchAll(/<(\w+)([^>]*)>|<\/\w+>|[^<]+/g)) {
+    if (part.startsWith('</')) parent = parent.parentElement as Element;
+    else if (name === undefined) parent.append(unescaped(part));
+    else {
+      const element = parent.appendChild(box.ownerDocument.createElementNS('http://www.w3.org/2000/svg', name));
+      for (const [, key, value] of attributes.matchAll(/(\S+)="([^"]*)"/g)) element.setAttribute(key, unescaped(value));
+      if (!part.endsWith('/>')) parent = element;
+    }
+  }
 }
 
 /** Draws steps into a box. It doesn't use React, which may not have rendered by the time the browser prints. */
@@ -27,8 +44,12 @@ export function drawSheet(box: HTMLElement, shown: readonly TextStep[], all: rea
   box.replaceChildren(
     ...drawings.map(({ svg }, i) => {
       const panel = box.ownerDocument.createElement('div');
-      panel.innerHTML = svg;
-      panel.appendChild(box.ownerDocument.createElement('p')).textContent = wordsOf(shown[i]);
+      appendSvg(panel, svg);
+      const caption = wordsOf(shown[i]);
+      Object.assign(panel.appendChild(box.ownerDocument.createElement('p')), {
+        textContent: caption,
+        dir: directionOf(caption),
+      });
       return panel;
     }),
   );

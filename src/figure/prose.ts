@@ -13,7 +13,7 @@ export interface DrivenFigure {
 }
 
 const figures = new Set<DrivenFigure>();
-const listening = new Map<Document, () => void>();
+const listening = new Map<Document, ReturnType<typeof listen>>();
 
 const figuresIn = (page: Document) => [...figures].filter(({ host }) => host.ownerDocument === page);
 
@@ -22,10 +22,11 @@ export function letProseDrive(figure: DrivenFigure): () => void {
   const page = figure.host.ownerDocument;
   figures.add(figure);
   if (!listening.has(page)) listening.set(page, listen(page));
+  else listening.get(page)?.refresh();
   return () => {
     figures.delete(figure);
     if (figuresIn(page).length > 0) return;
-    listening.get(page)?.();
+    listening.get(page)?.stop();
     listening.delete(page);
   };
 }
@@ -75,7 +76,7 @@ function scroll(page: Document, entries: readonly IntersectionObserverEntry[]): 
   }
 }
 
-function listen(page: Document): () => void {
+function listen(page: Document) {
   const reached = new IntersectionObserver((entries) => scroll(page, entries), { root: page, rootMargin: READ });
   const prepare = () => {
     for (const paragraph of page.querySelectorAll('[data-raft-scroll]')) reached.observe(paragraph);
@@ -89,10 +90,16 @@ function listen(page: Document): () => void {
   prepare();
   page.addEventListener('click', press);
   page.addEventListener('keydown', press);
-  return () => {
+  const stop = () => {
     reached.disconnect();
     added.disconnect();
     page.removeEventListener('click', press);
     page.removeEventListener('keydown', press);
   };
+  /** Reports every paragraph again, for a figure that has started late. */
+  const refresh = () => {
+    reached.disconnect();
+    prepare();
+  };
+  return { stop, refresh };
 }

@@ -1,43 +1,5 @@
 import { type CSSProperties, type RefObject, useEffect, useState } from 'react';
-
-/** An element and its ancestors, across shadow roots. */
-function* outwardsFrom(start: Element): Generator<Element> {
-  for (let at: Element | undefined = start; at; at = at.parentElement ?? (at.getRootNode() as ShadowRoot).host)
-    yield at;
-}
-
-/** A color's red, green, blue, and alpha values from 0 to 255, whatever notation it's written in. */
-function channelsOf(color: string): ArrayLike<number> {
-  const written = /^rgba?\((.*)\)/.exec(color)?.[1].split(',').map(Number);
-  if (written) return [...written.slice(0, 3), 255 * (written[3] ?? 1)];
-  const pixel = document.createElement('canvas').getContext('2d');
-  if (pixel === null) return [0, 0, 0, 0];
-  pixel.fillStyle = color;
-  pixel.fillRect(0, 0, 1, 1);
-  return pixel.getImageData(0, 0, 1, 1).data;
-}
-
-function lightnessOf(color: string): number {
-  const channels = channelsOf(color);
-  return channels[0] * 0.3 + channels[1] * 0.59 + channels[2] * 0.11;
-}
-
-/**
- * The color scheme and background of the page around an element. Text that's lighter than its background means a dark
- * page, whether or not the page declares that.
- */
-function pageColorsAt(element: Element): CSSProperties {
-  const backgrounds = [...outwardsFrom(element)].map((at) => getComputedStyle(at).backgroundColor);
-  const background = backgrounds.find((color) => channelsOf(color)[3] > 200);
-  const text = lightnessOf(getComputedStyle(element).color);
-  // An image or a gradient may cover the background color, so trust the color only if it contrasts with the text.
-  const isBehindText = background !== undefined && Math.abs(lightnessOf(background) - text) > 60;
-  const isDark = text > (isBehindText ? lightnessOf(background) : 128);
-  return {
-    colorScheme: isDark ? 'dark' : 'light',
-    '--page-background': isBehindText ? background : 'Canvas',
-  } as CSSProperties;
-}
+import { onPageColorsChange, pageColorsAt } from './page-colors';
 
 /** Tracks whether the page around an element is light or dark, and the color behind it. Returns both as styles. */
 export function usePageColors(ref: RefObject<Element | null>): CSSProperties | undefined {
@@ -45,17 +7,14 @@ export function usePageColors(ref: RefObject<Element | null>): CSSProperties | u
   useEffect(() => {
     const element = ref.current;
     if (element === null) return;
-    const read = () => setColors(pageColorsAt(element));
-    const afterFade = ({ target, propertyName }: TransitionEvent) => {
-      if (propertyName === 'background-color' && [...outwardsFrom(element)].includes(target as Element)) read();
+    const read = () => {
+      const { colorScheme, background } = pageColorsAt(element);
+      setColors({ colorScheme, '--page-background': background } as CSSProperties);
     };
     read();
-    element.addEventListener('transitionend', read);
-    element.ownerDocument.addEventListener('transitionend', afterFade);
-    return () => {
-      element.removeEventListener('transitionend', read);
-      element.ownerDocument.removeEventListener('transitionend', afterFade);
-    };
+    const listening = new AbortController();
+    onPageColorsChange(element, read, listening.signal);
+    return () => listening.abort();
   }, [ref]);
   return colors;
 }

@@ -4,6 +4,7 @@
  */
 
 import { defaultEmbedSize } from '../../engine/share/embed-size';
+import { onPageColorsChange, pageColorsAt } from '../../figure/page-colors';
 import { customElementTexts as english } from '../../i18n/en/embed/element';
 import { customElementTexts as chinese } from '../../i18n/zh/embed/element';
 import { suggestParameterName } from '../frame/content/misspelt-parameters';
@@ -18,12 +19,11 @@ import {
   FRAME_PERMISSIONS,
   LIVE_PARAMETERS,
 } from '../protocol/embed-client';
-import { isOnDarkBackground } from './detect-dark-background';
 
 const STYLE = [
   ':host{display:block;position:relative;box-sizing:border-box;max-width:100%;',
   'overflow:hidden;border-radius:12px;box-shadow:0 0 0 1px #8884}',
-  ':host([hidden]){display:none}',
+  ':host([hidden]){display:none}:host>div{transition:color 1ms}',
   'iframe,.poster,button{position:absolute;inset:0;width:100%;height:100%;border:0}',
   '.poster{display:grid;place-items:center;text-align:center}',
   '::slotted(*){max-width:100%;max-height:100%}',
@@ -59,10 +59,7 @@ class RaftariumEmbed extends Element {
     if (this.shadowRoot === null) this.#build(this.attachShadow({ mode: 'open' }));
     this.#size();
     this.#follow();
-    window.matchMedia('(prefers-color-scheme: dark)').addEventListener('change', () => this.#follow(), { signal });
-    const watch = new MutationObserver(() => this.#follow());
-    for (const element of [document.documentElement, document.body]) watch.observe(element, { attributes: true });
-    signal.addEventListener('abort', () => watch.disconnect());
+    onPageColorsChange(this.#box, () => this.#follow(), signal);
     const load = this.getAttribute('load');
     if (load === 'eager') this.open();
     else if (load === 'click') this.#offer();
@@ -192,7 +189,7 @@ class RaftariumEmbed extends Element {
   #theme(): string {
     const wanted = this.getAttribute('theme') ?? 'auto';
     if (wanted !== 'auto') return wanted;
-    return isOnDarkBackground(this) ? 'dark' : 'light';
+    return pageColorsAt(this).colorScheme;
   }
 
   #follow(): void {

@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { showFencedBlocks, sourceTextOf } from './fenced-blocks';
 
 const TEXT = 'servers 3\n\n&gt; Go';
@@ -112,4 +112,16 @@ test('a figure follows its block: when the page edits it, moves it, copies it, r
   expect([after(() => code.setAttribute('class', 'language-js')), hiddenIn(page)]).toEqual([[], []]);
   expect(after(() => code.setAttribute('class', 'raft'))).toEqual(['servers 5']);
   expect(after(() => page.removeChild(block))).toEqual([]);
+});
+
+test.each([`<div class="raft">\n${TEXT}\n</div>`, `<div class="raft"><pre>${TEXT}</pre></div>`])(
+  'a scenario in %j becomes a figure',
+  (html) => expect(textsIn(pageOf(html))).toEqual(['servers 3\n\n> Go']),
+);
+
+test('other text with the class "raft" stays, with one warning if it could be a mistyped scenario', () => {
+  const warn = vi.spyOn(console, 'warn').mockReturnValue();
+  onTestFinished(() => warn.mockRestore());
+  expect(textsIn(pageOf('<div class="raft">Raft</div><div class="raft">Hello there.\nGoodbye.</div>'))).toEqual([]);
+  expect(warn).toHaveBeenCalledTimes(1);
 });

@@ -2,11 +2,18 @@
  * Finds the HTML that Markdown tools generate for `raft` code blocks. The host page may change or remove a block at any
  * time, so we hide the block and add a figure after it instead of replacing it.
  */
+import { beginsAsScenario } from '../../engine/scenario-text';
 import { slideOf } from '../../figure/slides';
 
 /** Markdown tools mark a block's language on the `code` element, the `pre`, or a wrapper. */
 const NAMED = '.raft, .language-raft, .lang-raft, [data-language="raft"], [data-lang="raft"]';
 const NAMED_AROUND = '.language-raft, [data-language="raft"], .highlight.raft, .highlight-raft';
+
+/**
+ * Authors who know Mermaid put the class on a `<div>`. A post about Raft may use that class for anything, so such an
+ * element counts only if its text is a scenario.
+ */
+const NAMED_LOOSELY = 'div.raft, p.raft, .raft > pre';
 
 /** A first-line comment that identifies a block when the Markdown tool drops its language. */
 const MARKED = /^\s*\/\/ *raft *(?:\n|$)/;
@@ -83,15 +90,23 @@ const codeIn = (block: Element) => [...block.children].find(({ localName }) => l
 export const sourceTextOf = (figure: Element): string =>
   figure.getAttribute('text') ?? textOf([...figure.querySelectorAll('pre')].at(-1) ?? figure);
 
+const warned = new WeakSet<Element>();
+
 /** A block's scenario text, or null if it isn't a `raft` block that should become a figure. */
 function scenarioIn(block: Element): string | null {
   const code = codeIn(block);
-  const isNamed = block.matches(NAMED) || code.matches(NAMED) || block.closest(NAMED_AROUND) !== null;
-  if (!isNamed && !/\/\/\s*raft/.test(code.textContent)) return null;
+  const isNamed =
+    !block.matches('div, p') && (block.matches(NAMED) || code.matches(NAMED) || block.closest(NAMED_AROUND) !== null);
+  const isLoose = block.matches(NAMED_LOOSELY);
+  if (!isNamed && !isLoose && !/\/\/\s*raft/.test(code.textContent)) return null;
   if (block.parentElement?.closest('pre, raftarium-figure, [contenteditable="true"]')) return null;
   if (isLineNumbers(code) || block.querySelector('pre') !== null) return null;
   const text = textOf(code);
-  return isNamed || MARKED.test(text) ? text : null;
+  if (isNamed || MARKED.test(text) || (isLoose && beginsAsScenario(text))) return text;
+  if (isLoose && !warned.has(block) && text.includes('\n'))
+    console.warn('Raftarium: This isn’t drawn as a figure. Put a scenario in <pre class="raft">.', block);
+  warned.add(block);
+  return null;
 }
 
 /** Whether a node has no visible content other than the block. */
@@ -118,6 +133,7 @@ export const BLOCK_CSS = `
     position: absolute !important; visibility: hidden !important; overflow: hidden !important;
     width: 0 !important; height: 0 !important; min-height: 0 !important; padding: 0 !important; border: 0 !important;
   }
+  [data-raft-added][data-raft-waiting] { display: block; margin-block: 1.5em; height: var(--reserved-height, 400px); }
   ${COUNTED}:not(.blocks > *) { display: contents !important; }
   ${COUNTED} > :is(.lang, button, .line-numbers-wrapper) { display: none !important; }
   .blocks > .language-raft > raftarium-figure { margin: 0; padding: 20px 24px; }`;
@@ -148,7 +164,7 @@ function createFigureFor(block: HTMLElement): Element {
 export function showFencedBlocks(root: ParentNode): void {
   const stale = new Set(root.querySelectorAll('[data-raft-source], [data-raft-added]'));
   for (const block of root.querySelectorAll<HTMLElement>(
-    `pre, marp-pre, table:is(${NAMED}), :is(${NAMED_AROUND}, .highlight) table`,
+    `pre, marp-pre, ${NAMED_LOOSELY}, table:is(${NAMED}), :is(${NAMED_AROUND}, .highlight) table`,
   )) {
     const text = scenarioIn(block);
     if (text === null) continue;

@@ -5,6 +5,7 @@ import { figureRootOf } from '../../figure/figure-styles';
 import type { SiteProps } from '../../figure/SandboxLink';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { sourceTextOf } from './fenced-blocks';
+import { startInTurn } from './start-in-turn';
 
 /** Defines the element. An element's `base` attribute overrides the `base` given here. */
 export function defineFigureElement({ base, likelyBase }: SiteProps): void {
@@ -14,6 +15,7 @@ export function defineFigureElement({ base, likelyBase }: SiteProps): void {
       static observedAttributes = ['lang', 'base', 'text'];
 
       #root: Root | null = null;
+      #cancelStart = () => {};
       /** Preserves the figure's current step when the element is moved in the DOM. */
       readonly #kept: CachedPlayer = {};
       /**
@@ -23,12 +25,17 @@ export function defineFigureElement({ base, likelyBase }: SiteProps): void {
       readonly #changes = new MutationObserver(() => this.querySelector('font') ?? this.#render());
 
       connectedCallback(): void {
-        this.#root ??= createRoot(figureRootOf(this));
-        this.#changes.observe(this, { childList: true, characterData: true, subtree: true });
-        this.#render();
+        this.toggleAttribute('data-raft-waiting', true);
+        this.#cancelStart = startInTurn(this, () => {
+          this.removeAttribute('data-raft-waiting');
+          this.#root ??= createRoot(figureRootOf(this));
+          this.#changes.observe(this, { childList: true, characterData: true, subtree: true });
+          this.#render();
+        });
       }
 
       disconnectedCallback(): void {
+        this.#cancelStart();
         this.#changes.disconnect();
         this.#root?.unmount();
         this.#root = null;

@@ -5,7 +5,9 @@
 import type { EmbedOptions } from './embed-options';
 import { defaultEmbedSize } from './embed-size';
 import { embedRelativeUrl, serializeEmbedOptions } from './serialize-embed-options';
-import { crc16, escapeHtml } from './text-encoding';
+import { crc16, escapeHtml as escapeMarkup, escapeSymbols } from './text-encoding';
+
+const escapeHtml = (text: string): string => escapeSymbols(escapeMarkup(text));
 
 export const EMBED_SNIPPET_KINDS = [
   'iframe',

@@ -81,3 +81,10 @@ export function crc16(bytes: readonly number[]): number {
 /** Escapes text for HTML content or a double-quoted attribute. */
 export const escapeHtml = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
+
+/**
+ * Writes symbols such as arrows and curly quotes as character references, which survive a page in any encoding. Letters
+ * and Chinese punctuation stay readable, and the author's editor saves them like the rest of the post.
+ */
+export const escapeSymbols = (html: string): string =>
+  html.replace(/[^\p{ASCII}\p{L}\p{M}\u3000-\u303f\uff00-\uffef]/gu, (sign) => `&#${sign.codePointAt(0)};`);

@@ -1,6 +1,8 @@
 /** Draws a sequence diagram as SVG. These components have no hooks, so they can also be written to a file. */
+
 import { memo } from 'react';
 import { formatInstant } from '../../i18n/format-numbers';
+import { directionOf } from '../../ui/text-direction';
 import { fitName } from '../marks/fit-text';
 import { termColorClassName } from '../primitives/canvas-styles';
 import { arrowsSentIn, isShortStub } from './arrange-rows';
@@ -132,7 +134,10 @@ function Time({ at, x, y }: Readonly<Record<'at' | 'x' | 'y', number>>) {
 
 const Label = memo(
   ({ label, y, grid }: { readonly label: SequenceLabel; readonly y: number; readonly grid: SequenceGrid }) => {
-    const { x, width, height, lines, look, anchor, term } = label;
+    const { x, width, height, lines, look, term } = label;
+    // Viewers disagree about which end of a right-to-left line is its start, so such a caption is centered.
+    const direction = isBanner(look) && directionOf(lines.join(' ')) === 'rtl' ? 'rtl' : undefined;
+    const anchor = direction ? 'middle' : label.anchor;
     const { font } = grid;
     const [leading, indent] = isBanner(look) ? [font + BANNER_GAP, 10] : [grid.leading, 0];
     const top = y + label.y;
@@ -149,6 +154,7 @@ const Label = memo(
               y={at}
               fontSize={font}
               textAnchor={anchor}
+              direction={direction}
             >
               {line}
             </text>

@@ -6,6 +6,7 @@ import type { ReactNode } from 'react';
 import type { SentenceSpan } from '../../engine/scenario-text';
 import {
   around,
+  captionAt,
   type Drawing,
   fileOf,
   layOut,
@@ -15,6 +16,7 @@ import {
   warningLookOf,
 } from '../../figure/draw-stills';
 import type { Box } from '../../picture/primitives/geometry';
+import { directionOf } from '../../ui/text-direction';
 import { framesOfPost, openingOf, type Post, type PostStill, stillsOfPost } from './post-stills';
 
 /** The width of one step's picture. It's small because posts are read on phones too. */
@@ -55,6 +57,7 @@ const stacked = (blocks: readonly Block[]): Block =>
 function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--ink)'): Block {
   const text = spans.map((span) => span.text).join('');
   const isBold = spans.flatMap((span) => Array<boolean>(span.text.length).fill(span.bold === true));
+  const placement = directionOf(text) === 'rtl' && { x: width, direction: 'rtl' };
   let end = 0;
   const lines = linesOf(text, width / VOICE_WIDTH).map((line, row) => {
     const start = text.indexOf(line, end);
@@ -64,7 +67,7 @@ function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--i
     );
     const y = VOICE.font + row * VOICE.leading;
     return (
-      <text key={y} y={y} fontFamily={SERIF} fontSize={VOICE.font} fill={color}>
+      <text key={y} y={y} fontFamily={SERIF} fontSize={VOICE.font} fill={color} {...placement}>
         {cuts.map((cut, i) => (
           <tspan key={cut} fontWeight={isBold[cut] ? 600 : 400}>
             {text.slice(cut, cuts[i + 1] ?? end)}
@@ -79,7 +82,7 @@ function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--i
 function labelOf(text: string, width: number, font: number, look: 'strong' | 'fault' | 'quiet'): Block {
   const leading = Math.round(font * 1.4);
   const lines = linesOf(text, (width * 15) / font);
-  const drawn = viewsOf(lines.map((line, row) => lineAt(0, font + row * leading, line, { font, look })));
+  const drawn = captionAt(0, font, width, lines, { font, look, leading });
   return { height: lines.length * leading, drawn };
 }
 

@@ -179,7 +179,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
             onChange={(kind) => change({ kind })}
           />
         </div>
-        <InstallSteps kind={kind} base={folder} code={code} />
+        <InstallSteps kind={kind} base={folder} code={lesson.ok ? code : null} />
         <details>
           <summary>{texts.options}</summary>
           <div className="builder__column">
@@ -205,6 +205,9 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
               <FigureOptionFields
                 options={options}
                 plays={PLAYS[source]}
+                isArrangedByStep={
+                  lesson.ok && lesson.value.scenes.some(({ steps }) => steps.some(({ view }) => view.arrangement))
+                }
                 onChange={(changed) =>
                   source === 'own'
                     ? setText(withFigureLine(text, changed))

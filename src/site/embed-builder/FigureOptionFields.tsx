@@ -7,22 +7,26 @@ interface FigureOptionFieldsProps {
   readonly options: FigureOptions;
   /** The playback modes that suit this scenario. */
   readonly plays: readonly FigureOptions['play'][];
+  /** Whether the scenario has `as` lines, which override the figure's arrangement. */
+  readonly isArrangedByStep: boolean;
   readonly onChange: (options: FigureOptions) => void;
 }
 
-export function FigureOptionFields({ options, plays, onChange }: FigureOptionFieldsProps) {
+export function FigureOptionFields({ options, plays, isArrangedByStep, onChange }: FigureOptionFieldsProps) {
   const { figure: texts } = useTexts(EMBED_BUILDER_TEXTS);
   const set = (fields: Partial<FigureOptions>) => onChange({ ...options, ...fields });
   const others = (marks: FigureOptions['without']) => FIGURE_MARKS.filter((mark) => !marks.includes(mark));
   return (
     <>
       <div className="wrap">
-        <SegmentedControl
-          label={texts.arrangement}
-          value={options.arrangement}
-          choices={(['rows', 'ring'] as const).map((value) => ({ value, label: texts.choices[value] }))}
-          onChange={(arrangement) => set({ arrangement })}
-        />
+        {!isArrangedByStep && (
+          <SegmentedControl
+            label={texts.arrangement}
+            value={options.arrangement}
+            choices={(['rows', 'ring'] as const).map((value) => ({ value, label: texts.choices[value] }))}
+            onChange={(arrangement) => set({ arrangement })}
+          />
+        )}
         {plays.length > 1 && (
           <SegmentedControl
             label={texts.play}

@@ -8,7 +8,8 @@ interface InstallStepsProps {
   readonly kind: FigureCodeKind;
   /** The URL that the author entered for the folder of `figure.js`, or null if there's no valid one. */
   readonly base: string | null;
-  readonly code: string;
+  /** Null while the scenario has a mistake. */
+  readonly code: string | null;
 }
 
 /** The numbered steps that put a figure in a post. */
@@ -33,8 +34,14 @@ export function InstallSteps({ kind, base, code }: InstallStepsProps) {
       )}
       <Step number={setting ? 3 : 2} title={texts.paste}>
         {!setting && hints[kind] && <p className="builder__hint">{hints[kind]}</p>}
-        <Code className="builder__figure-code">{code}</Code>
-        <CopyButton text={code} label={copy} />
+        {code === null ? (
+          <p className="builder__warning">{texts.fixFirst}</p>
+        ) : (
+          <>
+            <Code className="builder__figure-code">{code}</Code>
+            <CopyButton text={code} label={copy} />
+          </>
+        )}
       </Step>
     </>
   );

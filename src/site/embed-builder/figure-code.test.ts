@@ -68,3 +68,9 @@ test.each(FIGURE_CODE_KINDS)('the code for %s has no notes', (kind) => {
     /^(?!.*secret).*One/s,
   );
 });
+
+test('the code spells out symbols that another encoding would garble, but not letters', () => {
+  const text = 'servers 3\n> 写入。\nwrite x←1';
+  const code = figureCode('HTML / Markdown', { text, base: '', language: 'en', sandbox: false, height: 400 });
+  expect(code).toContain('> 写入。\nwrite x&#8592;1');
+});

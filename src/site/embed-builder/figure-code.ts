@@ -8,6 +8,7 @@ import {
 } from '../../engine/scenario-text/parse/figure-options';
 import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { forAudience } from '../../engine/share/for-audience';
+import { escapeSymbols } from '../../engine/share/text-encoding';
 import { stageHeightOfSteps, stepsOfFigure, wordsOf } from '../../figure/figure-content';
 import { BLOG_TOOLS, type BlogTool, type BlogToolName } from './blog-tools';
 
@@ -62,7 +63,7 @@ export function figureCode(kind: FigureCodeKind, parts: FigureCodeParts): string
 function blockOf(text: string, { syntax }: BlogTool, lang: string, height: number): string {
   if (syntax === 'mdx')
     return `<pre className="raft"${lang} style={{ height: ${height}, overflow: 'auto' }}>${templateLiteralOf(text)}</pre>`;
-  const escaped = text.replaceAll('&', '&amp;').replaceAll('<', '&lt;');
+  const escaped = escapeSymbols(text.replaceAll('&', '&amp;').replaceAll('<', '&lt;'));
   const content = syntax === 'template' || syntax === 'shortcode' ? escaped.replaceAll('{', '&#123;') : escaped;
   if (syntax === 'shortcode') return `{{< raft${lang} height="${height}" >}}\n${content}\n{{< /raft >}}`;
   return `<pre class="raft"${lang}${syntax === 'vue' ? ' v-pre' : ''} style="height: ${height}px; overflow: auto">

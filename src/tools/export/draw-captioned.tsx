@@ -1,5 +1,5 @@
 /** Draws a moment of a run at the size of a video frame, with captions around it. */
-import { type DrawingOptions, fileOf, lineAt, linesOf, type Still, viewsOf } from '../../figure/draw-stills';
+import { captionAt, type DrawingOptions, fileOf, lineAt, linesOf, type Still, viewsOf } from '../../figure/draw-stills';
 import { stagePicture } from '../../picture/stage/stage-picture';
 
 export const EXPORT_IMAGE_SIZE = { width: 960, height: 540 } as const;
@@ -18,12 +18,13 @@ export function drawCaptioned(still: Still, { title, sentence, off, broken, foot
     broken: still.broken,
   });
   const stage = <g transform="translate(20 78)">{viewsOf(marks)}</g>;
+  const room = width - 2 * SIDE;
+  const heading = captionAt(SIDE, 32, room, [title], { font: 20, look: 'strong' });
+  const caption = captionAt(SIDE, 54, room, linesOf(sentence, room), { leading: 19 });
   const words = viewsOf([
-    lineAt(SIDE, 32, title, { font: 20, look: 'strong' }),
-    ...linesOf(sentence, width - 2 * SIDE).map((line, i) => lineAt(SIDE, 54 + 19 * i, line)),
     lineAt(SIDE, height - 30, broken, { font: 13, look: 'fault' }),
     lineAt(width - SIDE, height - 12, off, { font: 13, look: 'fault', anchor: 'end' }),
     lineAt(SIDE, height - 12, foot, { font: 12, look: 'quiet' }),
   ]);
-  return fileOf([stage, words], { width, height, still }, { ...options, title });
+  return fileOf([stage, heading, caption, words], { width, height, still }, { ...options, title });
 }

@@ -103,7 +103,7 @@ function RunView({ scale, className = '', ...story }: StoryParts & { readonly sc
   const fold = useViewArrangement(chosen, servers, scale, controls !== 'none', hasActions);
   const folded = fold !== null;
   const hasWhy = views.includes('why') && !folded;
-  const isSilent = narration === 'off' && !hasWhy;
+  const isSilent = narration === 'off' && !hasWhy && !story.isAsking;
   const turned = folded && fold.turned;
   const hasStage = views.includes('cluster') && !turned;
   const others = views.filter((view) => (view !== 'cluster' || turned) && (view !== 'why' || folded));
@@ -130,13 +130,17 @@ function RunView({ scale, className = '', ...story }: StoryParts & { readonly sc
           {hasStage ? <InteractiveEmbedCluster /> : null}
           <Caption brief={!hasWhy} isSilent={isSilent} words={story.words} />
         </div>
-      ) : null}
+      ) : story.words && !isSilent ? (
+        <Caption brief isSilent={false} words={story.words} />
+      ) : (
+        <Faults />
+      )}
       {others.length === 0 ? null : <EmbedViews views={others} folded={folded} />}
       {hasActions && <ActionButtons />}
       {story.controls || <EmbedControlBar />}
       {story.wayBack}
       <LectureButton />
-      <ScreenReaderText announces={isSilent || !(scene || hasStage || hasWhy || turned)} />
+      <ScreenReaderText announces={isSilent || !(story.words || hasStage || hasWhy || turned)} />
     </main>
   );
 }

@@ -30,6 +30,8 @@ import { FullPageLink } from './EmbedControlBar';
 export interface StoryParts {
   readonly className?: string;
   readonly words?: ReactNode;
+  /** Whether the step asks a question, which is shown even if narration is off. */
+  readonly isAsking?: boolean;
   /** Replaces both the stage and the caption, if the cluster is the only view and narration isn't off. */
   readonly scene?: ReactNode;
   readonly controls?: ReactNode;
@@ -82,6 +84,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
   const question = options.controls !== 'full' && <StepQuestion player={player} onAnswered={focusNext} isAsked />;
   return layOut({
     className,
+    isAsking: Boolean(step.question),
     scene: story.lesson && (
       <LessonScene player={player} view={view} word={word} onWord={onWord}>
         {question}
@@ -91,6 +94,12 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
       <>
         <p className="why__sentence" lang={voice?.language}>
           <SentenceText sentence={sentence} target="_blank" />
+          {step.question?.sentence && (
+            <b>
+              {' '}
+              <SentenceText sentence={step.question.sentence} target="_blank" />
+            </b>
+          )}
         </p>
         {source && <p className="why__section">{source.text}</p>}
         {question}

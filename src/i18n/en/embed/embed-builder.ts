@@ -28,6 +28,7 @@ export const embedBuilderTexts = {
       Hexo: 'It replaces the empty skip_render line, and tells Hexo to publish the file unchanged.',
     },
     /** What readers see in a post's summary, or if the script is missing. It has to fit on one line of a phone. */
+    fixFirst: 'The code will appear here once you’ve fixed the mistake in the scenario.',
     notice: 'A Raft cluster, animated by figure.js.',
     aboutLive:
       'Readers can partition the network to get two leaders, and then write to both. The code starts S1 as the leader and gives S4 a short timeout, so that the second election is quick.',

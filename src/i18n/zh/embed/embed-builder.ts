@@ -27,6 +27,7 @@ export const embedBuilderTexts: typeof english = {
         '请加在这个文件导出的函数里，Eleventy 才会发布 figure.js。如果启用了 HTML base 插件，它会自动加上子路径，地址就不用改了。',
       Hexo: '用它替换原来空着的 skip_render 一行，Hexo 就会原样发布这个文件。',
     },
+    fixFirst: '改正场景中的错误后，代码会显示在这里。',
     notice: 'Raft 集群动画，由 figure.js 绘制。',
     aboutLive:
       '读者可以制造网络分区，得到两个领导者，再分别向它们写入。代码让 S1 先当选，并缩短 S4 的超时，这样第二次选举很快就有结果。',

@@ -1,0 +1,40 @@
+/** Starts figures one task at a time, so that a post with many of them stays responsive. */
+import { letProseDrive } from '../../figure/prose';
+import { slideOf } from '../../figure/slides';
+
+/** The function that starts each waiting figure. */
+const waiting = new Set<() => void>();
+
+/** Starts a figure now if it can't wait, and otherwise soon. Returns a function that cancels that. */
+export function startInTurn(host: HTMLElement, start: () => void): () => void {
+  const { top, bottom, width } = host.getBoundingClientRect();
+  const isInView = width > 0 && bottom >= 0 && top <= innerHeight;
+  // A deck counts a slide's steps when it loads. A figure without reserved room would move the text as it appears.
+  if (slideOf(host) !== null || (isInView && !host.hasAttribute('data-raft-reserved'))) {
+    start();
+    return () => {};
+  }
+  const cancel = () => {
+    waiting.delete(startNow);
+    removeEventListener('beforeprint', startNow, true);
+    leaveProse();
+  };
+  const startNow = () => {
+    cancel();
+    start();
+  };
+  // Without this stand-in, the text after a waiting figure would drive the figure before it.
+  const leaveProse = letProseDrive({ host, title: null, play: (_, isPressed) => isPressed && startNow() });
+  // Capturing runs this first, in time for the figure to add its own listener for the same event.
+  addEventListener('beforeprint', startNow, true);
+  waiting.add(startNow);
+  if (waiting.size === 1) setTimeout(drain);
+  if (isInView) setTimeout(() => waiting.has(startNow) && startNow());
+  return cancel;
+}
+
+function drain(): void {
+  if (waiting.size > 1) setTimeout(drain);
+  const [start] = waiting;
+  start?.();
+}

@@ -1,0 +1,8 @@
+const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufdff\ufe70-\ufefc]/g;
+
+/**
+ * The direction of most of a text's letters. `dir="auto"` goes by the first letter, which is wrong for a Hebrew or
+ * Arabic caption that begins with a server's name.
+ */
+export const directionOf = (text: string): 'ltr' | 'rtl' =>
+  2 * (text.match(RIGHT_TO_LEFT)?.length ?? 0) > (text.match(/\p{L}(?!\d)/gu)?.length ?? 0) ? 'rtl' : 'ltr';
