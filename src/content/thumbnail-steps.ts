@@ -23,3 +23,6 @@ export const THUMBNAIL_STEPS: Readonly<Record<string, string>> = {
   'viewstamped-replication': 'best',
   'same-trouble': 'taken-over',
 };
+
+/** The `TOUR/STEP` that each of these pages opens with. */
+export const OPENING_STEPS = { lab: 'tour/split', questions: 'tour/two-leaders' } as const;

@@ -2,6 +2,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeLecture, type LectureStep } from '../engine/share/lecture-file';
+import { runFromJson } from '../engine/share/run-json';
 import { loadTexts } from '../i18n';
 import { loadCustomLecturePlan } from '../presenting/plan/custom-lecture-plan';
 import { showsStage } from '../steps/step';
@@ -44,6 +45,8 @@ test.each([
   expect(slides.map(({ origin }) => [origin?.story, origin?.stepId])).toEqual(steps.map((s) => [s.chapter, s.cue]));
   for (const slide of slides) {
     expect(slide.sentence.text).toMatch(script);
+    // The files hold their runs unchecked, so a change to the run format has to show up here.
+    expect(runFromJson(JSON.stringify(slide.run))).toEqual({ ok: true, value: slide.run });
     if (showsStage(slide)) expect(stillOfStep(slide, slides).trace.run).toEqual(slide.run);
     else expect(slide.figure).toEqual({ type: 'markup', markup: expect.stringMatching(/^<(svg|table)/) });
   }

@@ -1,15 +1,9 @@
 import './opening-picture.css';
 import type { ReactNode } from 'react';
-import type { ChapterStepRef } from '../../content/faq/faq-types';
+import { OPENING_STEPS } from '../../content/thumbnail-steps';
 import { useTexts } from '../../i18n';
-import { lookupAddress } from '../../store/texts/listed-chapters';
-import { StepStill } from './StepStill';
-
-/** The step of a tour that each page opens with. */
-const OPENING_STEPS = {
-  lab: { chapter: 'tour', stepId: 'split' },
-  questions: { chapter: 'tour', stepId: 'two-leaders' },
-} as const satisfies Record<string, ChapterStepRef>;
+import { LOOKUP, stepAddress } from '../../store/route';
+import { PART_THUMBNAILS, Thumbnail } from './contents/Thumbnail';
 
 interface OpeningPictureProps {
   readonly page: keyof typeof OPENING_STEPS;
@@ -24,11 +18,9 @@ export function OpeningPicture({ page, children }: OpeningPictureProps) {
     <div className="opening">
       {children}
       <figure>
-        <div className="opening__stage" inert>
-          <StepStill {...step} />
-        </div>
+        <Thumbnail pictures={PART_THUMBNAILS} id={step} />
         <figcaption>
-          <a href={lookupAddress(step)}>{useTexts().pages.openings[page]}</a>
+          <a href={stepAddress(step, LOOKUP)}>{useTexts().pages.openings[page]}</a>
         </figcaption>
       </figure>
     </div>

@@ -51,6 +51,6 @@ export function turnOf(key: string) {
 /** The texts of the step `CHAPTER/STEP` in a frozen chapter. */
 export function frozenTextsOf(key: string): { say: string; tryIt: string; question: string; options: string[] } {
   const [chapter, stepId] = key.split('/');
-  const { steps } = JSON.parse(readFileSync(`src/upgrade/chapters/${chapter}.json`, 'utf8'));
-  return steps.find(({ id }: { id: string }) => id === stepId).en;
+  const { steps } = JSON.parse(readFileSync(`src/upgrade/chapters/${chapter}.en.json`, 'utf8'));
+  return steps.find(({ id }: { id: string }) => id === stepId);
 }

@@ -2,32 +2,21 @@
  * Converts a frozen chapter to a `Story`. The JSON files never change, so when `Step` does, adapt this conversion.
  */
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
-import { decodeRun } from '../../engine/share/run-link';
 import type { StepSubject } from '../../engine/trace/step-subject';
-import { assert } from '../../engine/utils';
 import { CHAPTER_LIST_TEXTS, type Language, loadTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/scene/decision-to-show';
 import type { Step, StepPicture, Story } from '../../steps/step';
 
-type Translated<Texts> = Readonly<Record<'en' | 'zh', Texts>>;
-
-interface FrozenChapter extends Translated<Pick<Story, 'tryIt'> & Pick<StepPicture, 'words'>> {
+interface FrozenChapter extends Pick<Story, 'tryIt'>, Pick<StepPicture, 'words'> {
   readonly id: string;
   readonly replacement: string;
-  readonly runs: readonly { readonly link: string; readonly scenario: string | null }[];
+  /** Each `run` is in the format of a run file. Links would be shorter, but their decoder weighs more than a chapter. */
+  readonly runs: readonly Pick<Step, 'run' | 'scenario'>[];
   readonly steps: readonly FrozenStep[];
 }
 
-interface FrozenTexts extends Pick<Step, 'part' | 'next' | 'notes' | 'tryIt'> {
-  readonly say: string;
-  readonly question?: string;
-  readonly options?: readonly string[];
-  /** The SVG or table that replaces the cluster. Its colors are the variables in `tokens.css`. */
-  readonly figure?: string;
-}
-
 /** `about` and `look` list exactly the fields that the files use, so that removing one of them is a type error here. */
-interface FrozenStep extends Translated<FrozenTexts>, Pick<Step, 'id' | 'time' | 'tryAt'> {
+interface FrozenStep extends Pick<Step, 'id' | 'time' | 'tryAt' | 'part' | 'next' | 'notes' | 'tryIt'> {
   /** An index into the chapter's runs. */
   readonly run: number;
   readonly about: Pick<
@@ -38,6 +27,11 @@ interface FrozenStep extends Translated<FrozenTexts>, Pick<Step, 'id' | 'time' |
   readonly selected?: StageSelectionTarget;
   readonly section: string;
   readonly details?: string;
+  readonly say: string;
+  readonly question?: string;
+  readonly options?: readonly string[];
+  /** The SVG or table that replaces the cluster. Its colors are the variables in `tokens.css`. */
+  readonly figure?: string;
   /** The index of the correct option. */
   readonly answer?: number;
 }
@@ -46,28 +40,16 @@ const FILES = import.meta.glob<FrozenChapter>('./*.json', { import: 'default' })
 
 /** Rejects if the chapter can't be fetched. */
 export async function loadFrozenChapter(language: Language, file: string): Promise<Story> {
-  const [chapter, contents, { common, citation }] = await Promise.all([
-    FILES[`./${file}.json`](),
+  const [{ id, replacement, tryIt, words, runs, steps }, contents, { common, citation }] = await Promise.all([
+    FILES[`./${file}.${language === 'zh-CN' ? 'zh' : 'en'}.json`](),
     CHAPTER_LIST_TEXTS.load(language),
     loadTexts(language),
   ]);
-  const translation = language === 'zh-CN' ? 'zh' : 'en';
-  const { tryIt, words } = chapter[translation];
-  const runs = chapter.runs.map(({ link, scenario }) => {
-    const run = decodeRun(link);
-    assert(run.ok, `the runs of ${file} can be read`);
-    return { run: run.value, scenario };
-  });
-  const steps = chapter.steps.map((step): Step => {
-    const { id, time, tryAt, about, look, selected = null, section, details, answer } = step;
-    const { say, question, options = [], figure, ...texts } = step[translation];
+  const convert = (step: FrozenStep): Step => {
+    const { run, look, selected = null, section, details, say, question, options = [], answer, figure, ...same } = step;
     return {
-      ...runs[step.run],
-      ...texts,
-      id,
-      time,
-      tryAt,
-      about,
+      ...same,
+      ...runs[run],
       picture: { ...look, words },
       point: () => selected,
       sentence: parseSentence(say),
@@ -80,6 +62,6 @@ export async function loadFrozenChapter(language: Language, file: string): Promi
         },
       }),
     };
-  });
-  return { id: chapter.id, title: contents[chapter.id].title, steps, tryIt, replacement: chapter.replacement };
+  };
+  return { id, title: contents[id].title, steps: steps.map(convert), tryIt, replacement };
 }

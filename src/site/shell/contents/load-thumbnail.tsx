@@ -15,10 +15,10 @@ const SIZES = { ringWithLogs: { width: 1000, height: 520 }, other: { width: 640,
 /** The parts of the picture that would be too small to read in a thumbnail. */
 const LEFT_OUT: readonly StagePart[] = ['captions', 'indexes', 'clock', 'verdicts'];
 
-/** Returns a function that draws a part's thumbnail, without captions and emphasis. */
+/** Returns a function that draws the thumbnail of a part or of any other `TOUR/STEP`, without captions and emphasis. */
 export async function loadThumbnail(language: Language, key: string) {
-  const { tour, thumbnail } = findPart(key)!;
-  const [stepId, ...servers] = thumbnail;
+  const [tour, named] = key.split('/');
+  const [stepId, ...servers] = findPart(key)?.thumbnail ?? ([named] as const);
   const lesson = await COMPILED_TOURS.load(language, tour);
   const scenes = lesson.scenes.filter(({ steps }) => steps.some(({ name }) => name === stepId));
   const step = stepsOfLesson({ ...lesson, scenes }).find(({ id }) => id === stepId);
