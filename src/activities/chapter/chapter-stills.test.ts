@@ -200,3 +200,19 @@ test('the check of sentences notices a wrong count', async () => {
   expect(findMiscounts(wrong, 'en', marks)).toHaveLength(4);
   expect(findMiscounts('已有两份，是五个节点中的两个，需要四个。', 'zh-CN', marks)).toHaveLength(3);
 });
+
+test('a step about a denied vote draws the refusal and its reason', async () => {
+  const { marks } = await stillOfChapter('replacing-servers', 'behind');
+  const verdict = marks.flatMap((mark) => (mark.type === 'text' && mark.key.startsWith('verdict') ? mark.text : []));
+  expect(verdict.join(' ')).toMatch(/S2.*S3.*log/);
+});
+
+test.each([
+  ['only-one', '对手需要的票'],
+  ['confirm', '已确认收到茶'],
+  ['refused', 'S3 的日志到条目 1，我的到条目 2'],
+  ['refused', '（你）'],
+])('on a phone, the Chinese tour’s step %s has the whole label “%s”', async (stepId, label) => {
+  const [{ marks }] = await stillsOfChapter('tour', 'zh-CN', PHONE_STAGE, {}, stepId);
+  expect(marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []))).toContain(label);
+});

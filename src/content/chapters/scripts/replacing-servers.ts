@@ -1,5 +1,6 @@
+import type { Run } from '../../../engine/sim';
 import { addBeforeRemoveScenario, allMembersLeaveScenario, removeBeforeAddScenario } from '../../scenarios';
-import { fact, on } from '../../vocabulary';
+import { act, fact, ms, on } from '../../vocabulary';
 import type { Chapter, ChapterLook, StepCaptionValues } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
 import { defineStep, logCells } from '../step-builders';
@@ -13,6 +14,12 @@ const count = (at: ClusterAtStep): StepCaptionValues => ({
 const running = (at: ClusterAtStep) => members(at).filter((id) => at.host(id).status === 'up').length;
 
 const WITH_LOGS: ChapterLook = { stage: 'logs', shows: ['logs'] };
+
+/** In the scenario, S2 has always voted for itself by the time S3 asks, so it never gets to compare their logs. */
+const S3_ASKS_FIRST: Run = {
+  ...allMembersLeaveScenario.run,
+  actions: [...allMembersLeaveScenario.run.actions, { at: ms(1000), action: act.expireTimer(3) }],
+};
 
 export const chapter: Chapter = {
   id: 'replacing-servers',
@@ -75,7 +82,7 @@ export const chapter: Chapter = {
       ],
     },
     {
-      scenario: allMembersLeaveScenario,
+      scenario: { ...allMembersLeaveScenario, id: null, run: S3_ASKS_FIRST },
       stopsGracefully: true,
       without: ['indexes'],
       steps: [
@@ -110,8 +117,9 @@ export const chapter: Chapter = {
           about: { servers: [2, 3], variables: ['configuration'] },
           holds: (at) => at.candidates.join() === '2,3' && !members(at, 2).includes(3),
         }),
-        defineStep('behind', on.rule('electAgain', 3), 'D§4.1, §5.4.1', {
+        defineStep('behind', on.rule('refuseStaleLog', 2), 'D§4.1, §5.4.1', {
           ...WITH_LOGS,
+          shows: ['logs', 'indexes', 'verdicts'],
           question: 'leave-or-fail',
           tryAt: 'dead',
           facts: () => ({ one: fact.servers(2), other: fact.servers(3), absent: fact.servers(1) }),

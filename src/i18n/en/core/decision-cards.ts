@@ -359,6 +359,7 @@ export const decisionCardTexts = {
   inBothMajorities: (ids: readonly number[]): string => `Both majorities include ${servers(ids)}`,
   /** Ends a label that another follows on the same line. */
   fullStop: '.',
+  inParentheses: (text: string): string => `(${text})`,
   mustOverlap: (ids: readonly number[]): string => `The majorities must overlap, for example at ${servers(ids)}`,
   /** The title of a majority that's only supposed. `id` is null if there's no actual candidate. */
   wouldNeed: (id: number | null): string => `${id === null ? 'a rival' : server(id)} would need`,

@@ -86,7 +86,7 @@ function lastEntries(other: string, theirs: IndexAndTerm, own: IndexAndTerm): st
   if (theirs.index === 0) return `${other} 的日志为空，我的不空`;
   if (own.index === 0) return '我的日志是空的';
   if (theirs.term !== own.term) return `末尾任期：${other} 是 ${theirs.term}，我是 ${own.term}`;
-  return `${other} 止于条目 ${theirs.index}，我到 ${own.index}`;
+  return `${other} 的日志到条目 ${theirs.index}，我的到条目 ${own.index}`;
 }
 
 const UNITS = { term: '任期', ballot: '编号', epoch: '纪元', view: '视图', zxid: '末尾', id: '节点 ID' };
@@ -310,15 +310,16 @@ export const decisionCardTexts: DecisionCardTexts = {
     `${typeof what === 'number' ? `确认条目 ${what}` : { running: '在运行', votes: '投了票' }[what]}：${ids.map(server).join(' ') || '无'}`,
   log: (entries, commit) => `日志：${entries.join('、') || '空'}${commit === null ? '' : `；已提交至 ${commit}`}`,
   hold: (entry) => `存有${/^\w/.test(entry) ? ' ' : ''}${entry}`,
-  confirmedTo: (entry, id) => `向 ${server(id)} 确认了${/^\w/.test(entry) ? ' ' : ''}${entry}`,
+  confirmedTo: (entry) => `已确认收到${/^\w/.test(entry) ? ' ' : ''}${entry}`,
   confirmed: '已确认',
   votedTwice: '投了两票',
   votedFor: (id) => `投给了 ${server(id)}`,
   inBoth: (ids) => `${ids.map(server).join('、')}：两边都有`,
   inBothMajorities: (ids) => `两个多数派里都有 ${ids.map(server).join('、')}`,
   fullStop: '。',
+  inParentheses: (text) => `（${text}）`,
   mustOverlap: (ids) => `两个多数派必有交集，比如 ${ids.map(server).join('、')}`,
-  wouldNeed: (id) => `${id === null ? '对手' : `${server(id)} `}当选需要`,
+  wouldNeed: (id) => `${id === null ? '对手' : `${server(id)} `}需要的票`,
   alreadyVoted: (ids) => `但 ${ids.map(server).join('、')} 在这个任期已经投过票`,
   votedNo: (ids, id) => `但 ${ids.map(server).join('、')} 拒绝给 ${server(id)} 投票`,
   commitsHidden: '这张图不区分条目是否已提交',

@@ -123,7 +123,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
     parts: [{ key: `${name} ${id}`, text, look, font }],
     rank,
   });
-  const you = hasChange ? `(${texts.verdicts.you})` : texts.verdicts.you;
+  const you = hasChange ? texts.verdicts.inParentheses(texts.verdicts.you) : texts.verdicts.you;
   const own = [
     say('you', view.you === id && !isYouAtLeft(scene, id) ? you : '', 'strong', RANK.own, layout.sizes.word),
     say('note', view.notes?.[id - 1] ?? '', 'plain', RANK.own),
