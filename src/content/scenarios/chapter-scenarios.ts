@@ -5,7 +5,7 @@ import { randomTimeoutConfig, type Scenario, toRecordedActions } from './scenari
 
 const plain = { noop: false };
 
-export const oneServerScenario: Scenario = {
+const oneServerScenario: Scenario = {
   id: 'one-server',
   about: 'One server remembers one word; when it crashes, nobody else knows.',
   run: {
@@ -15,7 +15,7 @@ export const oneServerScenario: Scenario = {
   until: 260 * MILLISECOND,
 };
 
-export const threeServersScenario: Scenario = {
+const threeServersScenario: Scenario = {
   id: 'three-servers',
   about: 'Three servers remember the same word, because all of them keep the same list in the same order.',
   run: {
@@ -33,7 +33,7 @@ export const threeServersScenario: Scenario = {
   until: 1000 * MILLISECOND,
 };
 
-export const twoWayPartitionScenario: Scenario = {
+const twoWayPartitionScenario: Scenario = {
   id: 'two-sides',
   about: 'A cut leaves a leader on each side; only the side with a majority can keep a new word.',
   run: {
@@ -53,7 +53,7 @@ export const twoWayPartitionScenario: Scenario = {
   until: 900 * MILLISECOND,
 };
 
-export const replicatedStateScenario: Scenario = {
+const replicatedStateScenario: Scenario = {
   id: 'replicated-state',
   about: 'Three servers hold what one would lose: the same log, in the same order, gives the same state.',
   run: {
@@ -71,7 +71,7 @@ export const replicatedStateScenario: Scenario = {
   until: 800 * MILLISECOND,
 };
 
-export const partitionOrCrashScenario: Scenario = {
+const partitionOrCrashScenario: Scenario = {
   id: 'cut-or-crash',
   about: 'Followers cannot tell a cut from a crash; two majorities always share a server, so one side decides.',
   run: {
@@ -91,7 +91,7 @@ export const partitionOrCrashScenario: Scenario = {
   until: 900 * MILLISECOND,
 };
 
-export const termsAsClockScenario: Scenario = {
+const termsAsClockScenario: Scenario = {
   id: 'term-clock',
   about: 'Terms are a logical clock: a leader that comes back with an old one steps down.',
   run: {
@@ -106,7 +106,7 @@ export const termsAsClockScenario: Scenario = {
   until: 520 * MILLISECOND,
 };
 
-export const electionScenario: Scenario = {
+const electionScenario: Scenario = {
   id: 'election',
   about: 'A timer runs out, votes are asked for and given once; then the leader crashes, and two become candidates.',
   run: {
@@ -138,7 +138,7 @@ export const staleCandidateScenario: Scenario = {
 
 const twoClients = { ...randomTimeoutConfig().clients, count: 2 };
 
-export const writesDuringPartitionScenario: Scenario = {
+const writesDuringPartitionScenario: Scenario = {
   id: 'cut-writes',
   about:
     'A client on each side of a cut: one is answered, the other waits; after the heal the minority is overwritten.',
@@ -230,7 +230,7 @@ export const lostClientReplyScenario: Scenario = crashing(
 
 const callers = { ...randomTimeoutConfig().clients, count: 2 };
 
-export const leaderLostScenario: Scenario = {
+const leaderLostScenario: Scenario = {
   id: 'leader-lost',
   about: 'A leader crashes before it hears that its entry is stored; the next one commits it without asking for it.',
   run: {
@@ -245,7 +245,7 @@ export const leaderLostScenario: Scenario = {
   until: 720 * MILLISECOND,
 };
 
-export const leaderPartitionedScenario: Scenario = {
+const leaderPartitionedScenario: Scenario = {
   id: 'leader-cut',
   about: 'A leader is cut off alone: it commits nothing, the others elect, and its entry gives way when the cut heals.',
   run: {

@@ -19,18 +19,8 @@ export {
   crashBeforeAcksScenario,
   crashBeforeReplicationScenario,
   crashBeforeRequestScenario,
-  electionScenario,
-  leaderLostScenario,
-  leaderPartitionedScenario,
   lostClientReplyScenario,
-  oneServerScenario,
-  partitionOrCrashScenario,
-  replicatedStateScenario,
   staleCandidateScenario,
-  termsAsClockScenario,
-  threeServersScenario,
-  twoWayPartitionScenario,
-  writesDuringPartitionScenario,
 } from './chapter-scenarios';
 export { FIGURE_7_LOGS, FIGURE_7_MATCHED_AT, FIGURE_7_REPAIRED_AT, figure7Scenario } from './figure7';
 export { FIGURE_8_TIMES, figure8CommitScenario, figure8Scenario, figure8UnsafeScenario } from './figure8';
@@ -48,8 +38,6 @@ export {
   allMembersLeaveScenario,
   conditionalPaymentScenario,
   duplicatePaymentScenario,
-  highLatencyLongTimeoutsScenario,
-  highLatencyScenario,
   quorumRestoredScenario,
   rebuildFromSurvivorScenario,
   removeBeforeAddScenario,
@@ -59,7 +47,7 @@ export {
   slowFollowerScenario,
   twoServersScenario,
 } from './operator-scenarios';
-export { laggingFollowerScenario, replicationScenario, splitVoteScenario } from './random-timeouts';
+export { replicationScenario } from './random-timeouts';
 export {
   exactlyOnceScenario,
   followerReadScenario,

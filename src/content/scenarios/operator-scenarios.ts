@@ -117,7 +117,7 @@ const worldwide: LinkQuality = {
   shape: 'tail',
 };
 
-export const highLatencyScenario: Scenario = {
+const highLatencyScenario: Scenario = {
   id: 'far-apart',
   about: 'Five servers far apart, with the timeouts of a single data center: one election after the other.',
   run: {
@@ -127,7 +127,7 @@ export const highLatencyScenario: Scenario = {
   until: 2200 * MILLISECOND,
 };
 
-export const highLatencyLongTimeoutsScenario: Scenario = {
+const highLatencyLongTimeoutsScenario: Scenario = {
   id: 'far-patient',
   about: 'The same distances with timeouts to match: one leader, until it crashes. Then the pause is longer, too.',
   run: {

@@ -63,7 +63,7 @@ const leaderCrash: Scenario = {
   until: 1200 * MILLISECOND,
 };
 
-export const splitVoteScenario: Scenario = {
+const splitVoteScenario: Scenario = {
   id: 'split-vote',
   topic: 'elections',
   about:
@@ -104,7 +104,7 @@ const twoLeaders: Scenario = {
   until: 1900 * MILLISECOND,
 };
 
-export const laggingFollowerScenario: Scenario = {
+const laggingFollowerScenario: Scenario = {
   id: 'lagging-follower',
   topic: 'log',
   about: 'A follower that was down lacks entries; the leader steps back to where the logs meet, then forward.',

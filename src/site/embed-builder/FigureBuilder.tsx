@@ -44,8 +44,6 @@ interface FigureDraft {
   readonly partKey?: string;
   /** The options for the built-in figures. An author's own scenario has its options in its text. */
   readonly chosen?: Partial<Record<Source, FigureOptions>>;
-  /** Earlier versions kept the author's scenario here instead of with their saved texts. */
-  readonly edited?: { readonly own?: string };
   /** The saved text that this page created. Any other may be a lesson that's in use, so edits go to a copy. */
   readonly textKey?: string;
   readonly kind: FigureCodeKind;
@@ -65,17 +63,15 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
     source: given === null ? 'live' : 'own',
     kind: FIGURE_CODE_KINDS[0],
   }));
-  const { source, partKey, chosen } = draft;
-  // A saved draft may have a kind that isn't offered.
-  const kind = FIGURE_CODE_KINDS.includes(draft.kind) ? draft.kind : FIGURE_CODE_KINDS[0];
+  const { source, partKey, chosen, kind } = draft;
   const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
-  const [link] = useState({ text: draft.edited?.own ?? given, run: null });
+  const [link] = useState({ text: given, run: null });
   const own = useExampleText(link, texts.first);
   const isSample = link.text === null && own.saved === null && !own.isUnsaved && own.text.trim() !== '';
   const setText = (text: string, replacesAll = false) => {
     const isNew = savedTexts().every((saved) => saved.text !== text);
     const textKey = own.typeInto(draft.textKey, text, replacesAll);
-    change({ edited: undefined, ...(isNew && { textKey }) });
+    if (isNew) change({ textKey });
   };
   const wasAllSelected = useRef(false);
   // React's `onBeforeInput` doesn't fire for deletions.
