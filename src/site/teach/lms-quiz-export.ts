@@ -1,4 +1,5 @@
 /** Writes questions as the files that Moodle and Canvas import: Moodle XML, and QTI 1.2 in a zip. */
+import { toBase64 } from '@exodus/bytes/base64.js';
 import { type ZipEntry, zipFiles } from '../../engine/share/zip';
 
 export interface LmsQuizItem {
@@ -67,12 +68,6 @@ function askedOf(
 /** One of `count` equal shares, in percent, to the precision that Moodle compares. */
 const share = (count: number): string => String(Number((100 / count).toFixed(5)));
 
-const base64 = (bytes: Uint8Array): string => {
-  let text = '';
-  for (const byte of bytes) text += String.fromCharCode(byte);
-  return btoa(text);
-};
-
 export function moodleQuizXml(items: readonly LmsQuizItem[], none: string): string {
   const questions = askedOf(items, none, (name) => `@@PLUGINFILE@@/${name}`).map(
     ({ title, html, why, picture, choices, answer, isOne }) => {
@@ -84,7 +79,7 @@ export function moodleQuizXml(items: readonly LmsQuizItem[], none: string): stri
       const file =
         picture === null
           ? ''
-          : `<file name="${picture[0]}" path="/" encoding="base64">${base64(picture[1] as Uint8Array)}</file>`;
+          : `<file name="${picture[0]}" path="/" encoding="base64">${toBase64(picture[1] as Uint8Array)}</file>`;
       return [
         '  <question type="multichoice">',
         `    <name><text>${escaped(title)}</text></name>`,
