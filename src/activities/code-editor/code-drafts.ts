@@ -4,7 +4,6 @@ import { isRecord } from '../../engine/utils';
 import { storedJson } from '../../store/browser-storage';
 import { USER_FUNCTION_IDS, type UserFunctionId } from '../../user-code/rules/user-functions';
 import { type CodeStorage, loadDraft, mergeCode } from './saved-code';
-import { useRestorableDraft } from './useRestorableDraft';
 
 const KEY = 'raftarium.written';
 
@@ -32,7 +31,7 @@ const stored = storedJson(KEY, codeDraftsOf);
 /** The latest verdicts, which a draft needs if it couldn't be saved. */
 const verdicts = new Map<UserFunctionId, CodeDraft>();
 
-const storageOf = (id: UserFunctionId): CodeStorage => ({
+export const storageOf = (id: UserFunctionId): CodeStorage => ({
   id,
   key: KEY,
   load: () => stored.load()[id]?.source ?? null,
@@ -50,9 +49,6 @@ export function loadCodeDrafts(): CodeDrafts {
     }),
   );
 }
-
-export const useCodeDraft = (id: UserFunctionId, start: string, linked: string | null) =>
-  useRestorableDraft(storageOf(id), start, [start], linked);
 
 /** Testing takes a while, so a verdict is dropped if the saved draft is no longer the code that was tested. */
 export function saveVerdict(id: UserFunctionId, tested: CodeDraft): void {

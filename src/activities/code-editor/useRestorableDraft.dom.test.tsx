@@ -7,9 +7,10 @@ import { failedSaves, needsSaveWarning } from '../../store/failed-saves';
 import { enableReactAct } from '../../testing/react-act';
 import { progressFileText } from '../progress/progress-file';
 import { isUserCodeAllowed, useProtocolDraft } from '../user-protocol/draft-and-consent';
-import { saveVerdict, useCodeDraft } from './code-drafts';
+import { saveVerdict } from './code-drafts';
 import { forgetUnsavedCode } from './saved-code';
 import type { RestorableDraft } from './useRestorableDraft';
+import { useCodeDraft } from './useRestorableDraft';
 
 enableReactAct();
 afterEach(() => {

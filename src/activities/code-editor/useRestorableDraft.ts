@@ -1,6 +1,8 @@
 import { useEffect, useState } from 'react';
 import { currentHash, replaceUrl } from '../../store/address/url-writer';
 import { useSavedDraft } from '../../store/useSavedDraft';
+import type { UserFunctionId } from '../../user-code/rules';
+import { storageOf } from './code-drafts';
 import {
   type CodeStorage,
   isUnapproved,
@@ -87,3 +89,6 @@ export function useRestorableDraft(
     replace,
   };
 }
+
+export const useCodeDraft = (id: UserFunctionId, start: string, linked: string | null) =>
+  useRestorableDraft(storageOf(id), start, [start], linked);

@@ -6,7 +6,7 @@ import { exampleAddress } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
-import { linkItem, usePreferenceItems } from '../shell/site-menu';
+import { linkItem, usePageItems, usePreferenceItems } from '../shell/site-menu';
 import { useViewItems } from './tools';
 
 /** The sandbox's menu. Commands that only experts use are left out, because they can be found by searching. */
@@ -16,6 +16,7 @@ export function SandboxOverflowMenu() {
   const { header, tools } = texts.app;
   const isNarrow = usePageLayout().form === 'narrow';
   const views = useViewItems();
+  const pages = usePageItems();
   const preferences = usePreferenceItems();
   const commands = (...ids: UiCommandId[]) => commandMenuItems(ids, uiCommandContextOf(store), texts);
   const items = (): MenuItem[] => {
@@ -25,6 +26,7 @@ export function SandboxOverflowMenu() {
       ...commands('share', 'open', 'branches', hasLecture() ? 'addToLecture' : 'lecture'),
       linkItem('example', texts.pages.example, text === undefined ? '#example' : exampleAddress(text)),
       { type: 'rule' },
+      ...(isNarrow ? [{ type: 'group', id: 'pages', label: texts.pages.nav, items: pages() } as const] : []),
       ...commands('legend', 'help', 'settings'),
       ...(isNarrow ? preferences().filter((item) => item.type === 'item') : []),
     ];

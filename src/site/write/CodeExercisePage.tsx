@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import { CodeExercise } from '../../activities/code-editor/CodeExercise';
-import { saveVerdict, useCodeDraft } from '../../activities/code-editor/code-drafts';
+import { saveVerdict } from '../../activities/code-editor/code-drafts';
+import { useCodeDraft } from '../../activities/code-editor/useRestorableDraft';
 import { sourceIn, userFunctionAddress } from '../../activities/code-editor/user-function-link';
 import { menuItem } from '../../activities/exercise/ExerciseFrame';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../i18n';
