@@ -67,13 +67,13 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await expect(says).toHaveText(en.home.say.kept(facts({ word: 'apples', leader: 4, isFirst: true })));
   await live.getByRole('button', { name: en.home.crash(4) }).click();
   await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));
-  await expect(says).toContainText(matching(en.home.say.asks(facts({ again: false }))));
+  await expect(says).toContainText(matching(en.home.say.asks(facts({ again: false, isFirst: true }))));
   const won = matching(en.home.say.elected(facts({ votes: 3, all: 5, word: 'apples', knows: true })));
   await expect(says).toHaveText(won);
 
   // The reader writes another word before crashing more servers.
   await page.getByRole('button', { name: en.home.tell, exact: true }).click();
-  await expect(says).toContainText(matching(en.home.say.kept(facts({ word: ANY_TEXT, isFirst: false }))));
+  await expect(says).toContainText(matching(en.home.say.kept(facts({ word: ANY_TEXT, isFirst: false, newTerm: 2 }))));
   // A caption appears before its event, so wait for the commit before pressing anything else.
   await expect(
     live.locator('[data-cell]:has(.entry__body:not([stroke-dasharray]))', { hasText: en.home.suggestions[0] }).first(),

@@ -1,4 +1,4 @@
-import { type FormEvent, type ReactNode, type RefObject, useCallback, useRef, useState } from 'react';
+import { type FormEvent, type ReactNode, type RefObject, useCallback, useMemo, useRef, useState } from 'react';
 import { LazyMainLinks } from '../../activities/progress/LazyNextStepLink';
 import type { Action, Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -30,8 +30,7 @@ const VIEW: StageView = {
   arrangement: 'ring',
   entries: 3,
   isDrawnAsStep: true,
-  keepsHues: true,
-  without: ['terms', 'values', 'verdicts', 'indexes', 'keys'],
+  without: ['values', 'verdicts', 'indexes', 'keys'],
 };
 
 /** The headline, next to a cluster that stores the reader's word. */
@@ -185,16 +184,16 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
   // TypeScript can't tell that the text function for this event type accepts this event, so it needs a cast.
   const sentence =
     saying === undefined ? '' : (hero.say[saying.type] as (saying: HomeNarrationEvent) => string)(saying);
-  const overlay: LiveStageProps['overlay'] = (layout, _, marks) =>
+  const overlay: LiveStageProps['overlay'] = (layout) =>
     next === null || next.isSecond || (demo.isRunning && down.length > 0) ? null : (
       <ClickServerHint
         layout={layout}
         server={next.server}
         label={next.type === 'crash' ? hero.crashMe : hero.restartMe}
-        term={marks.find(({ key }) => key === `server ${next.server}`)?.term ?? 0}
-        isLeader={saying?.type === 'kept' && next.server === saying.leader}
       />
     );
+  const deletedAt = saying?.type === 'replaced' ? narration?.at : undefined;
+  const view = useMemo(() => ({ ...VIEW, deletedAt }), [deletedAt]);
   const select = (target: StageSelectionTarget | null) => {
     if (target?.type === 'server') onAct({ type: down.includes(target.id) ? 'restart' : 'crash', server: target.id });
   };
@@ -208,7 +207,7 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
       onFocusCapture={demo.stop}
     >
       <div className="hero__stage">
-        <LiveStage view={VIEW} selection={null} onSelect={select} overlay={overlay} />
+        <LiveStage view={view} selection={null} onSelect={select} overlay={overlay} />
       </div>
       {/* The demo never ends, so it would keep interrupting a screen reader. */}
       <p className="hero__say" ref={demo.isRunning ? undefined : announceRef}>

@@ -4,10 +4,10 @@ import { type Action, type Run, simulateRaftRun } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { homePageTexts } from '../../i18n/en/site/home';
+import { nextDemoAction } from './demo-script';
 import { createHomeNarrator, type HomeNarrationEvent, storedWordsOf } from './home-narration';
-import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction } from './home-page-run';
+import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction, withOneKey } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
-import { nextDemoAction } from './useHomeDemo';
 
 const crash = (server: number): Action => ({ type: 'crash', server });
 const restart = (server: number): Action => ({ type: 'restart', server });
@@ -55,9 +55,9 @@ test('a word survives the crash of the leader, and of two more', () => {
       "S4 is the leader. It adds “plums” to its log and sends it to the other servers.",
       "A majority has stored “plums”, so it’s committed. What if S4 crashes now?",
       "The leader, S4, crashes. Without its heartbeats, the other servers’ timers run down.",
-      "S2 times out first and asks the others to vote for it.",
+      "S2 times out and starts term 2. Each term begins with an election and has at most one leader.",
       "S5 votes for S2, which now has two of the three votes it needs.",
-      "S2 is the new leader, with three of five votes. It still has “plums”.",
+      "S2 is the leader of term 2, with three of five votes. It still has “plums”.",
       "S1 crashes. The remaining three are just enough for a majority.",
       "Without a majority, nothing new can commit, but “plums” is still there. Try restarting a server.",
       "S4 is back. With three servers running, there’s a majority again.",
@@ -68,9 +68,11 @@ test('a word survives the crash of the leader, and of two more', () => {
 test('a word that only the crashed leader had is told again', () => {
   const told = sentences(runWith([200, storeWordAction('plums', 4)], [202, crash(4)]), 1500);
   expect(told.at(-2)).toMatchInlineSnapshot(
-    `"S1 is the new leader, with three of five votes. It never got “plums”, so the client retries."`,
+    `"S1 is the leader of term 2, with three of five votes. It never got “plums”, so the client retries."`,
   );
-  expect(told.at(-1)).toMatchInlineSnapshot(`"A majority has stored “plums”, so it’s committed and can’t be lost."`);
+  expect(told.at(-1)).toMatchInlineSnapshot(
+    `"A majority has stored “plums”, so it’s committed. Its color shows that it’s from term 2."`,
+  );
 });
 
 test('a word told to two of five is no promise until a third is back', () => {
@@ -104,7 +106,7 @@ test('each sentence comes before its motion, silence is short, and one can count
   /** When each sentence appeared, and when its event happened, in real milliseconds. */
   const shown: Record<string, number> = {};
   const moved: Record<string, number> = {};
-  for (let now = 0; now < 8000; now += 10) {
+  for (let now = 0; now < 11_000; now += 10) {
     const told = narrator.until(time + 1);
     const { at, event } = told[narrationIndexAt(told, time)];
     shown[event.type] ??= now;
@@ -233,18 +235,64 @@ test('four running servers are not called a majority when a partition splits the
   });
 });
 
-test('the demo keeps crashing the leader and restarting it after each election', () => {
-  const acts: [number, Action][] = [];
-  for (let at = 150; at < 6000; at += 150) {
-    const run = runWith(...acts);
-    const action = nextDemoAction(
-      eventsOf(run, at).at(-1) ?? expect.fail(),
-      frameAt(createTrace(run), HOME_PAGE_RUN_START_TIME + at * 1000),
-    );
-    if (action !== null) acts.push([at, action]);
+/** Plays the demo as the page does, and returns each caption with the real second at which it appears. */
+function playDemo(seconds: number, pause: number) {
+  let run = createHomePageRun(homePageTexts.words, false);
+  let narrator = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME);
+  let time = HOME_PAGE_RUN_START_TIME;
+  const scenes = () => narrator.until(time + 700_000);
+  const pace = createNarrationPacer({ time: () => time, scenes, usual: 1 / 30, isStill: () => false });
+  const shown: { at: number; since: number; event: HomeNarrationEvent }[] = [];
+  for (let now = 0; now < seconds * 1000; now += 50) {
+    const { at, event, least } = scenes()[narrationIndexAt(scenes(), time)];
+    if (at !== shown.at(-1)?.at) shown.push({ at, since: now, event });
+    const waited = now - shown[shown.length - 1].since;
+    const isDue = waited > 0 && waited % Math.max(pause, least) === 0;
+    const action = isDue ? nextDemoAction(event, frameAt(createTrace(run), time), run, homePageTexts.words) : null;
+    if (action !== null) {
+      run = { ...run, actions: [...run.actions, { at: time, action }] };
+      narrator = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME);
+    }
+    time += Math.floor(pace(50));
   }
-  const story = eventsOf(runWith(...acts), 6000).flatMap(({ type }) => (/^(asks|vote)/.test(type) ? [] : type));
-  expect(story.join(' ')).toMatchInlineSnapshot(
-    `"leads leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back leaderDown elected back"`,
-  );
+  return { run, time, shown };
+}
+
+test('within a minute, the demo explains terms, writes in each, and loses an uncommitted word', () => {
+  const { run, time, shown } = playDemo(52, 3200);
+  expect(shown.map(({ since, event }) => `${Math.round(since / 1000)} ${say(event)}`)).toMatchInlineSnapshot(`
+    [
+      "0 S4 is the leader. It adds “milk” to its log and sends it to the other servers.",
+      "2 A majority has stored “milk”, so it’s committed. What if S4 crashes now?",
+      "5 The leader, S4, crashes. Without its heartbeats, the other servers’ timers run down.",
+      "7 S5 times out and starts term 2. Each term begins with an election and has at most one leader.",
+      "12 S2 votes for S5, which now has two of the three votes it needs.",
+      "13 S5 is the leader of term 2, with three of five votes. It still has “milk”.",
+      "16 S5 is the leader. It adds “eggs” to its log and sends it to the other servers.",
+      "18 A majority has stored “eggs”, so it’s committed. Its color shows that it’s from term 2.",
+      "21 S4 is back, and S5 sends it the entries it missed.",
+      "24 S5 is cut off from the majority. It still thinks it’s the leader, but it can’t commit new writes.",
+      "28 S2 times out first, starts term 3, and asks the others to vote for it.",
+      "30 S3 votes for S2, which now has two of the three votes it needs.",
+      "31 S2 is the leader of term 3, with three of five votes. It still has “eggs”.",
+      "34 S5, still in term 2, adds “jam” to its log. It can’t reach a majority, so it can’t commit it.",
+      "38 S2 is the leader. It adds “oats” to its log and sends it to the other servers.",
+      "40 A majority has stored “oats”, so it’s committed and can’t be lost.",
+      "43 The network heals, and the servers can reach each other again.",
+      "45 “jam” was never committed, so S5 deletes it and copies the log of term 3’s leader.",
+      "49 The leader, S2, crashes. Without its heartbeats, the other servers’ timers run down.",
+      "51 S3 times out first, starts term 4, and asks the others to vote for it.",
+    ]
+  `);
+  for (const written of [run, withOneKey(run)]) {
+    for (const { server } of simulateRaftRun(written, time).hosts) {
+      const words = storedWordsOf(server.log, EMPTY_LOG).map(({ text }) => text);
+      expect(words).toEqual(['tea', 'bread', 'milk', 'eggs', 'oats']);
+    }
+  }
+});
+
+test.each([3200, 3250, 3400, 4000])('the demo goes on and on when it waits %i ms between actions', (pause) => {
+  const { shown } = playDemo(300, pause);
+  expect(shown.filter(({ event }) => event.type === 'replaced').length).toBeGreaterThanOrEqual(4);
 });

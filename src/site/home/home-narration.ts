@@ -11,7 +11,7 @@ import {
   type SimulatedCluster,
   type Transition,
 } from '../../engine/sim';
-import { becameLeader, startedElection } from '../../engine/trace/explain/detect-server-changes';
+import { becameLeader, startedElection, truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import { wordWrittenByAction } from './home-page-run';
 import type { PacedNarrationEvent } from './narration-pacer';
 
@@ -20,8 +20,17 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
   | { readonly type: 'leads'; readonly server: ServerId }
   /** The reader entered a word. `leader` is the server that receives it, if any. */
   | { readonly type: 'told'; readonly word: string; readonly leader: ServerId | null }
-  /** A majority has stored a word. `isFirst` is true if no server has crashed yet and there's no partition. */
-  | { readonly type: 'kept'; readonly word: string; readonly leader: ServerId; readonly isFirst: boolean }
+  /**
+   * A majority has stored a word. `isFirst` is true if no server has crashed yet and there's no partition. `newTerm` is
+   * the word's term if this is the first time that a word of a later term is committed.
+   */
+  | {
+      readonly type: 'kept';
+      readonly word: string;
+      readonly leader: ServerId;
+      readonly isFirst: boolean;
+      readonly newTerm: number | null;
+    }
   | { readonly type: 'leaderDown'; readonly server: ServerId }
   | { readonly type: 'down'; readonly server: ServerId }
   /** Less than a majority is up. `word` is the last one entered, if all the remaining servers have stored it. */
@@ -43,10 +52,23 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
       readonly stranded: ServerId | null;
       readonly word: string | null;
     }
+  /** A word was sent once, to a leader that's cut off from the majority. */
+  | { readonly type: 'stranded'; readonly word: string; readonly server: ServerId; readonly term: number }
   | { readonly type: 'healed' }
-  | { readonly type: 'stepsDown'; readonly server: ServerId }
-  /** A server asks for votes. `again` is true if the last election had no winner, with no crash or restart since. */
-  | { readonly type: 'asks'; readonly server: ServerId; readonly again: boolean }
+  /** A server deleted an uncommitted word to make room for its leader's entries. */
+  | { readonly type: 'replaced'; readonly server: ServerId; readonly word: string; readonly term: number }
+  | { readonly type: 'stepsDown'; readonly server: ServerId; readonly term: number }
+  /**
+   * A server asks for votes. `again` is true if the last election had no winner, with no crash or restart since.
+   * `isFirst` is true in the first election that the reader sees.
+   */
+  | {
+      readonly type: 'asks';
+      readonly server: ServerId;
+      readonly term: number;
+      readonly again: boolean;
+      readonly isFirst: boolean;
+    }
   /** Another server asks for votes in the same term. */
   | { readonly type: 'asksToo'; readonly server: ServerId }
   | { readonly type: 'vote'; readonly voter: ServerId; readonly server: ServerId; readonly votes: number }
@@ -54,6 +76,7 @@ export type HomeNarrationEvent = { readonly up: number; readonly all: number } &
   | {
       readonly type: 'elected';
       readonly server: ServerId;
+      readonly term: number;
       readonly votes: number;
       readonly word: string | null;
       readonly knows: boolean;
@@ -90,7 +113,7 @@ function putsIn(log: Log) {
     const id = `${command.client} ${command.serial}`;
     if (seen.has(id)) return [];
     seen.add(id);
-    return [{ index, term, text: command.operation.value }];
+    return [{ index, term, request: id, text: command.operation.value }];
   });
 }
 
@@ -102,7 +125,14 @@ function putsIn(log: Log) {
 export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
   const cluster = createRaftCluster(run);
   const narrated: (NarratedHomeEvent & { seenAt?: Microseconds })[] = [];
-  const memory: Memory = { word: null, crashed: false, asked: null, committedLogs: [{ at: 0, log: EMPTY_LOG }] };
+  const memory: Memory = {
+    word: null,
+    crashed: false,
+    asked: null,
+    elections: 0,
+    replaced: null,
+    committedLogs: [{ at: 0, log: EMPTY_LOG }],
+  };
   const note = (transition: Transition, after: SimulatedCluster) => {
     const last = narrated[narrated.length - 1];
     if (last !== undefined && isWrittenDown(last.event, transition)) last.seenAt ??= transition.at;
@@ -110,11 +140,13 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
     if (saying === null || transition.at < from) return;
     // Nothing that happens in a minority changes the outcome, so the narration ignores it.
     if (transition.action === null && !majorityIn(after).some((id) => id === transition.server)) return;
+    if (saying.type === 'asks') memory.elections++;
     // If two events happen at almost the same time, keep only the later one, which is the outcome.
     if (narrated.length > 0 && transition.at - narrated[narrated.length - 1].at < SIMULTANEITY_WINDOW) narrated.pop();
     // A caption normally appears just before its event. One that gives a count must wait until the picture shows it.
     const at = transition.at + Number(['kept', 'vote', 'elected'].includes(saying.type));
-    narrated.push({ at, event: { ...saying, ...strengthOf(after) }, ...SCENE_DURATION_MS[saying.type] });
+    const duration = saying.type === 'asks' && saying.isFirst ? FIRST_ELECTION_MS : SCENE_DURATION_MS[saying.type];
+    narrated.push({ at, event: { ...saying, ...strengthOf(after) }, ...duration });
   };
   // Stop just before `from`, because an action taken before the first frame happens at exactly `from`.
   advanceCluster(cluster, run, from - 1, note);
@@ -145,6 +177,8 @@ const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedNarrationE
   tooFew: { least: 2500, most: 4000 },
   back: { least: 1500, most: 2500 },
   partitioned: { least: 3500, most: 4000 },
+  stranded: { least: 3500, most: 4000 },
+  replaced: { least: 4000, most: 5000 },
   healed: { least: 2000, most: 2500 },
   stepsDown: { least: 2500, most: 3500 },
   asks: { least: 1700, most: 2000 },
@@ -153,6 +187,9 @@ const SCENE_DURATION_MS: Record<HomeNarrationEvent['type'], Pick<PacedNarrationE
   elected: { least: 3000, most: 4000 },
 };
 
+/** The first election's caption explains terms, so it takes longer to read. */
+const FIRST_ELECTION_MS = { least: 4500, most: 4500 };
+
 /** What the narrator remembers about the run so far. */
 interface Memory {
   /** The last word that was entered. */
@@ -160,6 +197,10 @@ interface Memory {
   crashed: boolean;
   /** The term of the latest election, or null if a server has won, crashed, or restarted since it began. */
   asked: number | null;
+  /** How many elections have been narrated. */
+  elections: number;
+  /** The last word whose deletion was narrated. Each server that had it deletes it in turn. */
+  replaced: string | null;
   /** A snapshot of the committed log from each time that it grew. */
   readonly committedLogs: { readonly at: Microseconds; readonly log: Log }[];
 }
@@ -190,7 +231,14 @@ export const isPartitioned = ({ network }: { readonly network: { readonly groups
 function duringPartition(action: Action, cluster: SimulatedCluster): Plain {
   const majority = majorityIn(cluster);
   const stranded = cluster.hosts.find((host) => isLeading(host) && !majority.includes(host.id))?.id ?? null;
-  return { type: 'partitioned', majority, stranded, word: wordWrittenByAction(action) };
+  const word = wordWrittenByAction(action);
+  if (word !== null && action.type === 'clientRequest' && action.to !== null) {
+    const { to } = action;
+    if (to === stranded && action.once)
+      return { type: 'stranded', word, server: to, term: cluster.hosts[to - 1].server.currentTerm };
+    if (majority.includes(to) && isLeading(cluster.hosts[to - 1])) return { type: 'told', word, leader: to };
+  }
+  return { type: 'partitioned', majority, stranded, word };
 }
 
 function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Memory): Plain | null {
@@ -201,21 +249,30 @@ function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Mem
   }
   if (id === null || before === null || after === null) return null;
   const { server } = cluster.hosts[id - 1];
+  const term = after.currentTerm;
   if (becameLeader(transition)) {
     memory.asked = null;
+    memory.replaced = null;
     const knows = putsIn(after.log).some(({ text }) => text === memory.word);
-    return { type: 'elected', server: id, votes: server.votesGranted.length, word: memory.word, knows };
+    return { type: 'elected', server: id, term, votes: server.votesGranted.length, word: memory.word, knows };
   }
-  if (before.role === 'leader' && after.role === 'follower') return { type: 'stepsDown', server: id };
-  if (startedElection(transition) && majorityIn(cluster).includes(id)) return asked(id, after.currentTerm, memory);
+  const lost = lostWordIn(transition, memory);
+  if (lost !== undefined && lost !== memory.replaced) {
+    memory.replaced = lost;
+    return { type: 'replaced', server: id, word: lost, term };
+  }
+  if (before.role === 'leader' && after.role === 'follower') return { type: 'stepsDown', server: id, term };
+  if (startedElection(transition) && majorityIn(cluster).includes(id)) return asked(id, term, memory);
   const known = memory.committedLogs[memory.committedLogs.length - 1].log;
   if (after.role === 'leader' && after.commitIndex > known.index) {
     const log = entryAt(after.log, after.commitIndex) ?? after.log;
     memory.committedLogs.push({ at: transition.at, log });
-    const word = putsIn(log).findLast(({ index }) => index > known.index)?.text;
-    return word === undefined
-      ? null
-      : { type: 'kept', word, leader: id, isFirst: !memory.crashed && !isPartitioned(cluster) };
+    const words = putsIn(log);
+    const kept = words.findLast(({ index }) => index > known.index);
+    if (kept === undefined) return null;
+    const isFirstOfNewTerm = kept.term > words[0].term && words.at(-2)?.term === words[0].term;
+    const isFirst = !memory.crashed && !isPartitioned(cluster);
+    return { type: 'kept', word: kept.text, leader: id, isFirst, newTerm: isFirstOfNewTerm ? kept.term : null };
   }
   const packet = transition.flight?.packet;
   const isVote = packet?.type === 'RequestVoteResponse' && packet.voteGranted && after.role === 'candidate';
@@ -223,10 +280,21 @@ function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Mem
   return { type: 'vote', voter: packet.from, server: id, votes: server.votesGranted.length };
 }
 
+/** The last word that a server deleted in this transition, unless a retry has committed it anyway. */
+function lostWordIn(transition: Transition, { committedLogs }: Memory): string | undefined {
+  const kept = truncatedEntriesOf(transition)?.kept;
+  if (kept === undefined || transition.before === null) return undefined;
+  const committed = putsIn(committedLogs[committedLogs.length - 1].log).map(({ request }) => request);
+  return putsIn(transition.before.log).findLast(({ index, request }) => index > kept && !committed.includes(request))
+    ?.text;
+}
+
 function asked(id: ServerId, term: number, memory: Memory): Plain {
   const before = memory.asked;
   memory.asked = term;
-  return before === term ? { type: 'asksToo', server: id } : { type: 'asks', server: id, again: before !== null };
+  return before === term
+    ? { type: 'asksToo', server: id }
+    : { type: 'asks', server: id, term, again: before !== null, isFirst: memory.elections === 0 };
 }
 
 /** Whether the leader appends the reader's word in this transition. The client may have tried crashed servers first. */
@@ -241,7 +309,8 @@ function afterAction(action: Action, { before }: Transition, cluster: SimulatedC
   if (action.type === 'heal') return { type: 'healed' };
   const word = wordWrittenByAction(action);
   if (word !== null) {
-    memory.word = word;
+    // Captions say that the client retries this word, which isn't so if it was sent once.
+    if (action.type === 'clientRequest' && !action.once) memory.word = word;
     return { type: 'told', word, leader };
   }
   if (action.type === 'crash') {

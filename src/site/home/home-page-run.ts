@@ -17,8 +17,20 @@ const SEED = 146;
 const TOLD_AT = [300, 360, 420];
 
 /** The action that writes a word. A later word with the same key replaces it. */
-export function storeWordAction(word: string, key: number | string): Action {
+export function storeWordAction(word: string, key: number | string): WordAction {
   return { type: 'clientRequest', client: 1, operation: { type: 'put', key: String(key), value: word }, to: null };
+}
+
+type WordAction = Extract<Action, { type: 'clientRequest' }>;
+
+/** The same run with each write changed. */
+export function withWrites(run: Run, change: (word: string, key: string) => readonly [word: string, key: string]): Run {
+  const actions = run.actions.map(({ at, action }) => {
+    if (action.type !== 'clientRequest' || action.operation.type !== 'put') return { at, action };
+    const [value, key] = change(action.operation.value, action.operation.key);
+    return { at, action: { ...action, operation: { ...action.operation, key, value } } };
+  });
+  return { ...run, actions };
 }
 
 /** The word that an action writes, or null. */
@@ -27,13 +39,7 @@ export function wordWrittenByAction(action: AnyAction): string | null {
 }
 
 /** The same run with all words written to one key, for the sandbox, where each server shows the latest word. */
-export function withOneKey(run: Run): Run {
-  const actions = run.actions.map(({ at, action }) => {
-    const word = wordWrittenByAction(action);
-    return { at, action: word === null ? action : storeWordAction(word, 'x') };
-  });
-  return { ...run, actions };
-}
+export const withOneKey = (run: Run): Run => withWrites(run, (word) => [word, 'x']);
 
 /** @param isStill whether the picture doesn't autoplay, in which case every word is stored before the reader arrives */
 export function createHomePageRun(words: readonly string[], isStill = true): Run {
@@ -44,9 +50,9 @@ export function createHomePageRun(words: readonly string[], isStill = true): Run
   const run = createRaftRun(SEED, { ...config, clients, timing });
   return {
     ...run,
-    actions: words.map((word, i) => ({
-      at: isStill || i < words.length - 1 ? TOLD_AT[i] * MILLISECOND : HOME_PAGE_RUN_START_TIME,
-      action: storeWordAction(word, i + 1),
+    actions: TOLD_AT.map((at, i) => ({
+      at: isStill || i < TOLD_AT.length - 1 ? at * MILLISECOND : HOME_PAGE_RUN_START_TIME,
+      action: storeWordAction(words[i], i + 1),
     })),
   };
 }

@@ -5,7 +5,7 @@ import { recentHistory } from '../../picture/stage/scene/recent-history';
 import { type AppStore, useAppState, useAppStore } from '../../store';
 import { loadedLinkCodec } from '../../store/loading/preload-for-address';
 import { createHomeNarrator, type HomeWordLogEntry, type NarratedHomeEvent, storedWordsOf } from './home-narration';
-import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction, wordWrittenByAction } from './home-page-run';
+import { createHomePageRun, HOME_PAGE_RUN_START_TIME, withWrites, wordWrittenByAction } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 
 /** The playback speed while nothing is narrated, as a ratio of virtual to real time. */
@@ -16,9 +16,11 @@ const ELECTION_HORIZON = 700_000;
 
 /** The encoded run that each store has opened, or null for the reader's own cluster. */
 const opened = new WeakMap<AppStore, string | null>();
+/** The words that each store's run was written with. */
+const vocabularies = new WeakMap<AppStore, readonly string[]>();
 
 /**
- * Opens the cluster from a link, or a new one that stores these words. A run that's already open stays as it is.
+ * Opens the cluster from a link, or a new one that stores the first of these words. A run that's already open stays as it is.
  *
  * @param sent the encoded run from a link, or null
  * @returns false if the link is damaged
@@ -28,21 +30,24 @@ export function openHomePageRun(store: AppStore, words: readonly string[], sent:
   const isRead = read === null || read?.ok === true;
   if (opened.has(store) && (sent === null || sent === opened.get(store))) return isRead;
   opened.set(store, sent);
+  vocabularies.set(store, words);
   store.openRun(read?.ok ? read.value : createHomePageRun(words, store.isMotionReduced()), HOME_PAGE_RUN_START_TIME);
   if (!store.isMotionReduced()) store.play();
   return isRead;
 }
 
-/** Translates the cluster's words after a change of language, unless the run came from a link or has added words. */
+/** Translates the cluster's words after a change of language, unless the run came from a link or has the reader's words. */
 export function translateHomePageRun(store: AppStore, words: readonly string[]): void {
-  const { run } = store.getState().session;
+  const from = vocabularies.get(store) ?? words;
+  const run = store.getState().session.run as Run;
   const known = run.actions.flatMap(({ action }) => wordWrittenByAction(action) ?? []);
-  if (opened.get(store) !== null || known.length !== words.length || known.join() === words.join()) return;
+  if (opened.get(store) !== null || from.join() === words.join() || known.some((word) => !from.includes(word))) return;
+  vocabularies.set(store, words);
   const { playing } = store.getState().playback;
-  const actions = run.actions.map((one, i) =>
-    i < words.length ? { ...one, action: storeWordAction(words[i], i + 1) } : one,
+  store.openRun(
+    withWrites(run, (word, key) => [words[from.indexOf(word)], key]),
+    store.time(),
   );
-  store.openRun({ ...run, actions }, store.time());
   if (playing) store.play();
 }
 

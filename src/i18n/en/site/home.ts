@@ -23,8 +23,8 @@ const rest = ({ up, all }: Strength): string =>
 export const homePageTexts = {
   title: 'Watch five servers agree.',
   about: 'Raft keeps the same data on several servers, even when some of them crash.',
-  /** The words that the servers have already stored when the reader arrives. */
-  words: ['tea', 'bread', 'milk'],
+  /** The first three are stored when the reader arrives, and the demo writes the rest. Every language has as many. */
+  words: ['tea', 'bread', 'milk', 'eggs', 'jam', 'oats', 'pears', 'soup', 'beans', 'corn', 'nuts', 'limes'],
   suggestions: ['plums', 'figs', 'salt', 'rice'],
   word: 'Word to store',
   tell: 'Send',
@@ -61,9 +61,18 @@ export const homePageTexts = {
       if (leader === null) return `There’s no leader right now, so ${said(word)} has to wait.`;
       return `${server(leader)} is the leader. It adds ${said(word)} to its log and sends it to the other servers.`;
     },
-    kept: ({ word, leader, isFirst }: Strength & { word: string; leader: number; isFirst: boolean }): string =>
-      `A majority has stored ${said(word)}, so it’s committed` +
-      (isFirst ? `. What if ${server(leader)} crashes now?` : ' and can’t be lost.'),
+    kept: ({
+      word,
+      leader,
+      isFirst,
+      newTerm,
+    }: Strength & { word: string; leader: number; isFirst: boolean; newTerm: number | null }): string => {
+      const committed = `A majority has stored ${said(word)}, so it’s committed`;
+      if (isFirst) return `${committed}. What if ${server(leader)} crashes now?`;
+      return newTerm === null
+        ? `${committed} and can’t be lost.`
+        : `${committed}. Its color shows that it’s from term ${newTerm}.`;
+    },
     leaderDown: ({ server: id }: Strength & { server: number }): string =>
       `The leader, ${server(id)}, crashes. Without its heartbeats, the other servers’ timers run down.`,
     down: ({ server: id, ...strength }: Strength & { server: number }): string =>
@@ -85,22 +94,32 @@ export const homePageTexts = {
       if (isBehind) return `${server(id)} is back, and ${server(leader)} sends it the entries it missed.`;
       return `${server(id)} is back. ${again || 'It rejoins as a follower, with its log intact.'}`;
     },
-    asks: ({ server: id, again, all }: Strength & { server: number; again: boolean }): string =>
-      again
-        ? `Nobody got ${number(enough(all))} votes, so ${server(id)} starts another election.`
-        : `${server(id)} times out first and asks the others to vote for it.`,
+    asks: ({
+      server: id,
+      term,
+      again,
+      isFirst,
+      all,
+    }: Strength & { server: number; term: number; again: boolean; isFirst: boolean }): string => {
+      if (again)
+        return `Nobody got ${number(enough(all))} votes, so ${server(id)} starts another election, in term ${term}.`;
+      return isFirst
+        ? `${server(id)} times out and starts term ${term}. Each term begins with an election and has at most one leader.`
+        : `${server(id)} times out first, starts term ${term}, and asks the others to vote for it.`;
+    },
     asksToo: ({ server: id, all }: Strength & { server: number }): string =>
       `${server(id)} is a candidate too, but only one of them can get ${number(enough(all))} votes.`,
     vote: ({ voter, server: id, votes, all }: Strength & { voter: number; server: number; votes: number }): string =>
       `${server(voter)} votes for ${server(id)}, which now has ${number(votes)} of the ${number(enough(all))} votes it needs.`,
     elected: ({
       server: id,
+      term,
       votes,
       word,
       knows,
       all,
-    }: Strength & { server: number; votes: number; word: string | null; knows: boolean }): string => {
-      const won = `${server(id)} is the new leader, with ${share(votes, all)} votes.`;
+    }: Strength & { server: number; term: number; votes: number; word: string | null; knows: boolean }): string => {
+      const won = `${server(id)} is the leader of term ${term}, with ${share(votes, all)} votes.`;
       if (word === null) return won;
       return `${won} ${knows ? `It still has ${said(word)}.` : `It never got ${said(word)}, so the client retries.`}`;
     },
@@ -120,11 +139,15 @@ export const homePageTexts = {
         ? `${servers(majority)} can reach each other, so their side has a majority.`
         : `${server(stranded)} is cut off from the majority. It still thinks it’s the leader, but it can’t commit new writes.`;
     },
+    stranded: ({ server: id, word, term }: { server: number; word: string; term: number }): string =>
+      `${server(id)}, still in term ${term}, adds ${said(word)} to its log. It can’t reach a majority, so it can’t commit it.`,
+    replaced: ({ server: id, word, term }: { server: number; word: string; term: number }): string =>
+      `${said(word)} was never committed, so ${server(id)} deletes it and copies the log of term ${term}’s leader.`,
     healed: (strength: Strength): string =>
       isEnough(strength)
         ? 'The network heals, and the servers can reach each other again.'
         : 'The network heals, but too many servers are down. Try restarting one.',
-    stepsDown: ({ server: id }: { server: number }): string =>
-      `${server(id)} finds out there’s been a newer election, so it steps down and becomes a follower.`,
+    stepsDown: ({ server: id, term }: { server: number; term: number }): string =>
+      `${server(id)} hears that it’s now term ${term}, so it steps down and becomes a follower.`,
   },
 };

@@ -21,7 +21,7 @@ const rest = ({ up, all }: Strength): string =>
 export const homePageTexts: typeof en = {
   title: `${whole('看五个节点')}${whole('达成一致')}`,
   about: 'Raft 让多个节点保存同样的数据，坏掉几个也不丢。',
-  words: ['茶', '面包', '牛奶'],
+  words: ['茶', '面包', '牛奶', '豆腐', '果酱', '燕麦', '梨', '汤', '红豆', '玉米', '花生', '柠檬'],
   suggestions: ['李子', '鸡蛋', '盐', '大米'],
   word: '要保存的词',
   tell: '发送',
@@ -54,8 +54,11 @@ export const homePageTexts: typeof en = {
       if (leader === null) return `现在没有领导者，${said(word)}要等一等。`;
       return `${server(leader)} 是领导者。它记下${said(word)}，再告诉其他节点。`;
     },
-    kept: ({ word, leader, isFirst }) =>
-      `过半节点存下了${said(word)}，它已提交。${isFirst ? `如果 ${server(leader)} 现在宕机呢？` : '它不会再丢了。'}`,
+    kept: ({ word, leader, isFirst, newTerm }) => {
+      const committed = `过半节点存下了${said(word)}，它已提交。`;
+      if (isFirst) return `${committed}如果 ${server(leader)} 现在宕机呢？`;
+      return committed + (newTerm === null ? '它不会再丢了。' : `颜色表示它写于任期 ${newTerm}。`);
+    },
     leaderDown: ({ server: id }) => `领导者 ${server(id)} 宕机了。收不到心跳，其他节点的定时器就会走完。`,
     down: ({ server: id, ...strength }) => `${server(id)} 宕机了。${rest(strength)}`,
     tooFew: ({ up, all, word }) =>
@@ -71,15 +74,17 @@ export const homePageTexts: typeof en = {
       if (isBehind) return `${server(id)} 回来了，${server(leader)} 把它错过的补给它。`;
       return `${server(id)} 回来了。${again || '它什么都没忘。'}`;
     },
-    asks: ({ server: id, again, all }) =>
-      again
-        ? `谁也没有得到${number(enough(all))}票，${server(id)} 再次拉票。`
-        : `${server(id)} 最先超时，开始向大家拉票。`,
+    asks: ({ server: id, term, again, isFirst, all }) => {
+      if (again) return `谁也没有得到${number(enough(all))}票，${server(id)} 在任期 ${term} 再次拉票。`;
+      return isFirst
+        ? `${server(id)} 超时，开启任期 ${term}。每个任期从一次选举开始，最多只有一个领导者。`
+        : `${server(id)} 最先超时，开启任期 ${term}，向大家拉票。`;
+    },
     asksToo: ({ server: id, all }) => `${server(id)} 也来拉票。只有一个能得到${number(enough(all))}票。`,
     vote: ({ voter, server: id, votes, all }) =>
       `${server(voter)} 投给 ${server(id)}：已有${number(votes)}票，需要${number(enough(all))}票。`,
-    elected: ({ server: id, votes, word, knows, all }) => {
-      const won = `${number(all)}票中得了${number(votes)}票，${server(id)} 当选新的领导者`;
+    elected: ({ server: id, term, votes, word, knows, all }) => {
+      const won = `${number(all)}票中得了${number(votes)}票，${server(id)} 当选任期 ${term} 的领导者`;
       if (word === null) return `${won}。`;
       return knows ? `${won}，${said(word)}也还在。` : `${won}。它没收到过${said(word)}，所以客户端会重试。`;
     },
@@ -90,8 +95,12 @@ export const homePageTexts: typeof en = {
         ? `${servers(majority)} 还能互相通信，它们这一边占多数。`
         : `${server(stranded)} 联系不上多数节点了。它还以为自己是领导者，却提交不了新的写入。`;
     },
+    stranded: ({ server: id, word, term }) =>
+      `${server(id)} 还停留在任期 ${term}。它记下了${said(word)}，但联系不上多数节点，提交不了。`,
+    replaced: ({ server: id, word, term }) =>
+      `${said(word)}从未提交，所以 ${server(id)} 删掉它，改用任期 ${term} 领导者的日志。`,
     healed: (strength) =>
       isEnough(strength) ? '网络恢复了，节点之间又能通信了。' : '网络恢复了，但宕机的节点太多。重启一个吧。',
-    stepsDown: ({ server: id }) => `${server(id)} 得知已经有过新的选举，于是退位，成为跟随者。`,
+    stepsDown: ({ server: id, term }) => `${server(id)} 得知现在已是任期 ${term}，于是退位，成为跟随者。`,
   },
 };
