@@ -52,7 +52,7 @@ export function deletedMarks(scene: StageScene): Mark[] {
     const place = placeBesideRow(
       scene,
       server.id,
-      at,
+      deletion,
       logs,
       taken,
       scene.view.isHarm || isLoss || isSubject ? MIN_HEIGHT : 0,
@@ -170,12 +170,12 @@ const senderAt = ({ history }: StageScene, id: ServerId, at: Microseconds) =>
 
 /**
  * Positions deleted entries above or below their row. Prefers the side opposite the incoming entries, if it has room
- * and no partition line.
+ * and no partition line or server.
  */
 function placeBesideRow(
   scene: StageScene,
   id: ServerId,
-  at: Microseconds,
+  { at, entries }: Deletion,
   { cellHeight, table }: LogsLayout,
   taken: readonly number[],
   leastHeight: number,
@@ -184,7 +184,20 @@ function placeBesideRow(
   const { layout, viewBox } = scene;
   const { y, free = 1 } = layout.seats[id - 1].log;
   const usual = Math.max(cellHeight * FALLEN.height, scene.view.deletedAt ? MIN_HEIGHT : 0);
-  if (table === null) return { y: y + free * ((cellHeight + usual) / 2 + 2 * MARGIN), height: usual };
+  const isUnderServer = (middle: number) =>
+    entries.some((entry) => {
+      const column = scene.columnOf(entry) ?? 0;
+      const box = boxAround(
+        { x: scene.slot(id, column).x, y: middle },
+        scene.columns.width(column) * FALLEN.width,
+        usual,
+      );
+      return scene.servers.some((other) => boxesOverlap(box, boxAround(layout.seats[other.id - 1], 2 * layout.r)));
+    });
+  if (table === null) {
+    const [near, far] = [free, -free].map((side) => y + side * ((cellHeight + usual) / 2 + 2 * MARGIN));
+    return { y: isUnderServer(near) && !isUnderServer(far) ? far : near, height: usual };
+  }
   const { line } = layout.sizes;
   const sender = senderAt(scene, id, at);
   // Prefer to draw a lost entry below its row. Above, it would seem to have fallen out of the previous row.
@@ -201,12 +214,13 @@ function placeBesideRow(
     const isTaken = taken.some((other) => Math.abs(other - edge - (side * table.gap) / 2) < table.gap / 2);
     const height = isTaken ? 0 : Math.max(leastHeight, Math.min(usual, room - 2 * MARGIN));
     const isCut = scene.cuts.some(({ a }) => side * (a.y - edge) > 0 && side * (a.y - edge) < table.gap);
-    const isClipped = isOuter && room < height;
+    const middle = edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2);
+    const isClipped = isOuter && (room < height || isUnderServer(middle));
     const worth =
       isClipped || (scene.view.deletedAt && height < MIN_HEIGHT)
         ? 0
         : Math.min(height, (leastHeight || usual * 0.8) / (isCut ? 2 : 1));
-    return { y: edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2), height, worth };
+    return { y: middle, height: isUnderServer(middle) ? 0 : height, worth };
   });
   return greatest(places, ({ worth }) => worth) ?? places[0];
 }

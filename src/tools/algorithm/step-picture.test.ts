@@ -53,3 +53,16 @@ test('a line about a new leader’s first entry counts acknowledgments instead o
   expect(counted).not.toEqual([]);
   expect(counted).not.toContain('votes');
 });
+
+test('a replaced leader’s tally isn’t shown while a follower takes the new leader’s entries', () => {
+  const text = `servers 5
+    elect S2
+    partition S2 S3 | S1 S4 S5
+    write x=old at S2
+    elect S1
+    write x=new at S1
+    partition S2 | S1 S3 S4 S5
+    wait 200 ms`;
+  const { marks } = pictureAt(text, 'deleteConflict', false);
+  expect(marks.filter(({ key }) => key.startsWith('tally 2'))).toEqual([]);
+});

@@ -43,12 +43,26 @@ interface Counted {
   readonly opacity: number;
 }
 
+/**
+ * Whether a server is a replaced leader that has no part in what's being explained. Its entry stays open for as long as
+ * it's cut off, so its tally would otherwise stand beside every sentence about the new leader's entries.
+ */
+function isSideshow(scene: StageScene, { id, role, term }: ServerView): boolean {
+  const { running, subject, isDrawnAsStep } = scene.view;
+  const successor = scene.frame.servers.find((other) => other.role === 'leader' && other.term > term);
+  if (role !== 'leader' || successor === undefined) return false;
+  if (running !== undefined) return running.server !== id && running.from !== id;
+  const appendedAt = (server: ServerId) => scene.events('append', server).at(-1)?.at ?? -1;
+  return subject === undefined && isDrawnAsStep === true && appendedAt(id) <= appendedAt(successor.id);
+}
+
 export function talliesOf(scene: StageScene): Count[] {
   const tallies = (scene.shows('tallies') ? scene.servers : []).flatMap((server) => {
     const { id } = server;
     const isElecting = server.votes !== null && server.role !== 'leader';
     // At high speed, only an election's tally lasts long enough to be read.
     if (server.status === 'crashed' || (scene.detail === 'states' && !isElecting)) return [];
+    if (isSideshow(scene, server)) return [];
     const counts = scene.history.decisions.filter((one) => one.server === id && one.evidence?.type === 'count');
     if (server.votes === null && counts.length === 0) return [];
     const replies = scene.history.journeys.filter((one) => one.flight.packet.to === id && isCountedReply(scene, one));
