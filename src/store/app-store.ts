@@ -124,6 +124,7 @@ const COMMANDS = {
   openRecording: afterKeepingInHistory(session.openRecording),
   leaveRecording: session.leaveRecording,
   openBranch: session.openBranch,
+  restoreFuture: session.restoreFuture,
   restoreBranches: branches.restoreBranches,
   setSavedBranches: branches.setSavedBranches,
   deleteBranch: branches.deleteBranch,

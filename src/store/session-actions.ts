@@ -9,8 +9,10 @@ import {
   type AnyAction,
   type AnyRun,
   type Bookmark,
+  lastActionTime,
   type Microseconds,
   runOfRaftGroup,
+  SECOND,
   toRaftGroupAction,
   withBookmarks,
   withRecordedAction,
@@ -427,11 +429,23 @@ export function openBranch(core: StoreInternals, branch: RunBranch): void {
   core.opened = {};
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(branch.run, branch.group));
   replaceSession(core, { ...session, ...openRunOf(branch), trace, ...kept }, 0, branch.leftAt, true);
+  restoreFuture(core, Math.max(branch.seen, lastActionTime(branch.run)));
   const climax = scenarioClimaxTime(core);
   if (climax === null) patchAppState(core, 'playback', { climax });
   else pauseAtScenarioClimax(core, climax);
   syncAfterSeek(core);
   showNotice(core, { type: opened || saved?.isAutomatic ? 'branchOpened' : 'branchCopied', branch });
+}
+
+/** How far ahead a restored run is simulated, which blocks the page. */
+const RESTORED_FUTURE_MAX = 60 * SECOND;
+
+/** Simulates up to `until`. The scrubber shows only what has been simulated, so later actions would look lost. */
+export function restoreFuture(core: StoreInternals, until: Microseconds): void {
+  const { trace, time, goal } = core.playhead;
+  if (goal !== null || trace.horizon >= until) return;
+  extendTrace(trace, Math.min(until, time + RESTORED_FUTURE_MAX));
+  syncAfterSeek(core);
 }
 
 /**

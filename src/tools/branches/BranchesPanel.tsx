@@ -8,16 +8,22 @@ import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { useScenarioName } from '../../i18n/scenario-text-hooks';
 import { BRANCH_TITLE_MAX, branchesOf, type RunBranch, useAppState, useAppStore } from '../../store';
+import { hasSameContents } from '../../store/branch-list';
 import { branchHere, type SavedBranch, savedBranches } from '../../store/saved-branches';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { BranchTree, type TreeRow } from './BranchTree';
-import { deleteListedBranch, type ListedBranch, openListedBranch, renameListedBranch } from './listed-branches';
+import {
+  deleteListedBranch,
+  type ListedBranch,
+  nameCurrentBranch,
+  openListedBranch,
+  renameListedBranch,
+} from './listed-branches';
 import { useBranchName } from './useBranchName';
 
 /** Shows the tree of branches, and lets the reader switch to, compare, rename, or delete one. */
 export function BranchesPanel() {
-  const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const words = useTexts(NOTICE_TEXTS).branches;
   const { language } = useTexts();
@@ -47,11 +53,13 @@ export function BranchesPanel() {
     ...(waiting.length > 0 ? [texts.queued(waiting.length)] : []),
     ...(other.bookmarks ? [texts.bookmarks(other.bookmarks.length)] : []),
   ];
+  const shown =
+    session.saved.findLast((branch) => branch.title !== null && hasSameContents(branch, session)) ?? current;
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
   const rows: readonly TreeRow[] = [
     {
       id: 0,
-      name: texts.current(current && nameOf(current)),
+      name: texts.current(shown && nameOf(shown)),
       until: Math.max(trace.horizon, lastActionTime(run)),
       fork: forks[0],
     },
@@ -65,9 +73,9 @@ export function BranchesPanel() {
   return (
     <div className="panel-stack branches-panel" ref={panel} tabIndex={-1}>
       {isImportedRecording(trace) ? null : (
-        <div className="wrap">
-          <Button onClick={onSingleClick(() => branchHere(store))}>{texts.keep}</Button>
-        </div>
+        <ul className="branches">
+          <CurrentItem name={rows[0].name} />
+        </ul>
       )}
       <ul className="branches" aria-label={texts.tree}>
         {branches
@@ -85,6 +93,31 @@ export function BranchesPanel() {
       {branches.length + elsewhere.length === 0 && <p>{texts.none}</p>}
       <p>{texts.intro}</p>
     </div>
+  );
+}
+
+/** The run on the stage, which the reader can save under a number or a name. */
+function CurrentItem({ name }: { readonly name: string }) {
+  const store = useAppStore();
+  const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
+  const [naming, setNaming] = useState(false);
+  const button = useRef<HTMLButtonElement>(null);
+  const endNaming = () => {
+    flushSync(() => setNaming(false));
+    button.current?.focus();
+  };
+  if (naming)
+    return <Renaming name={name} was={null} onSave={(title) => nameCurrentBranch(store, title)} onDone={endNaming} />;
+  return (
+    <li>
+      <strong>{name}</strong>
+      <span className="wrap">
+        <Button onClick={onSingleClick(() => branchHere(store))}>{texts.keep}</Button>
+        <Button ref={button} onClick={onSingleClick(() => setNaming(true))}>
+          {texts.nameCurrent}
+        </Button>
+      </span>
+    </li>
   );
 }
 
@@ -117,7 +150,15 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
     if (renameButton.current) renameButton.current.focus();
     else onRemoved();
   };
-  if (renaming) return <Renaming branch={branch} onDone={endRenaming} />;
+  if (renaming)
+    return (
+      <Renaming
+        name={name}
+        was={branch.title}
+        onSave={(title) => renameListedBranch(store, branch, title)}
+        onDone={endRenaming}
+      />
+    );
   return (
     <li>
       <span>
@@ -165,11 +206,17 @@ function keepFocus(event: MouseEvent): void {
   if (event.detail > 1 && event.target !== document.activeElement) event.preventDefault();
 }
 
-function Renaming({ branch, onDone }: { readonly branch: ListedBranch; readonly onDone: () => void }) {
-  const store = useAppStore();
+interface RenamingProps {
+  readonly name: string;
+  /** The branch's title so far. */
+  readonly was: string | null;
+  readonly onSave: (title: string) => void;
+  readonly onDone: () => void;
+}
+
+function Renaming({ name, was, onSave, onDone }: RenamingProps) {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
-  const [title, setTitle] = useState(branch.title ?? '');
-  const name = useBranchName()(branch);
+  const [title, setTitle] = useState(was ?? '');
   useLayoutEffect(() => {
     document.addEventListener('mousedown', keepFocus);
     return () => document.removeEventListener('mousedown', keepFocus);
@@ -180,7 +227,7 @@ function Renaming({ branch, onDone }: { readonly branch: ListedBranch; readonly 
         className="branches__name"
         onSubmit={(event) => {
           event.preventDefault();
-          renameListedBranch(store, branch, title);
+          onSave(title);
           onDone();
         }}
       >

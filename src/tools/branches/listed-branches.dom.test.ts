@@ -9,7 +9,7 @@ import { dismissSaveWarning, failedSaves, needsSaveWarning } from '../../store/f
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { branchHere, savedBranches } from '../../store/saved-branches';
 import { followSavedBranches } from './follow-saved-branches';
-import { deleteListedBranch, openListedBranch, renameListedBranch } from './listed-branches';
+import { deleteListedBranch, nameCurrentBranch, openListedBranch, renameListedBranch } from './listed-branches';
 
 const KEY = 'raftarium.saved-branches';
 const LINK = '#run=AQBAAP-4&t=600';
@@ -174,4 +174,24 @@ test('a damaged branch doesn’t affect the others', () => {
       expect(listOf(store).here.at(-1)).toMatchObject({ id: intact.id, title: 'Intact', run: sessionOf(store).run });
     }),
   );
+});
+
+test('a saved branch opens with the actions that come after the play head', async () => {
+  const store = open();
+  store.seek(5_000_000);
+  crash(store, 2);
+  store.seek(700_000);
+  saveAs(store, 'Rewound');
+  const later = open();
+  await openListedBranch(later, listOf(later).here[0]);
+  expect(later.time()).toBe(700_000);
+  expect(sessionOf(later).trace.horizon).toBeGreaterThanOrEqual(5_000_000);
+});
+
+test('naming the open run saves it once, however often it’s named', () => {
+  const store = open();
+  crash(store, 2);
+  nameCurrentBranch(store, 'First');
+  nameCurrentBranch(store, ' Second ');
+  expect(storedTitles()).toEqual(['Second']);
 });

@@ -1,9 +1,11 @@
 /** The tab's branches and the saved ones as a single list, and what the reader can do with each. */
 import { parseScenarioName } from '../../engine/protocols/scenario-name';
 import { formatLinkTime } from '../../engine/share/link-time-format';
+import { lastActionTime } from '../../engine/sim';
 import { type AppStore, BRANCH_TITLE_MAX, type RunBranch } from '../../store';
 import { linkCodec } from '../../store/address/link-codec';
 import { navigate, updateHistoryState } from '../../store/address/url-writer';
+import { hasSameContents, newBranchId } from '../../store/branch-list';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import {
   findSavedBranch,
@@ -27,7 +29,9 @@ function openInSandbox(sandbox: AppStore, branch: SavedBranch): void {
   const unsubscribe = sandbox.subscribe(({ session }, before) => {
     if (session.run === before.session.run) return;
     unsubscribe();
-    if (linkCodec.encodeRun(session.run) === branch.link) sandbox.restoreWaiting(restoreQueue(sandbox, branch.queue));
+    if (linkCodec.encodeRun(session.run) !== branch.link) return;
+    sandbox.restoreWaiting(restoreQueue(sandbox, branch.queue));
+    sandbox.restoreFuture(lastActionTime(session.run));
   });
   navigate(addressOf(branch));
   updateHistoryState({ scenario: branch.scenario });
@@ -41,9 +45,19 @@ export async function openListedBranch(store: AppStore, branch: ListedBranch, sa
   store.openBranch(branch);
 }
 
+const titleOf = (text: string): string | null => text.replaceAll(/\s+/g, ' ').trim().slice(0, BRANCH_TITLE_MAX) || null;
+
+/** Saves the open run under a title. If it's already saved as it is, that branch gets the title. */
+export function nameCurrentBranch(store: AppStore, text: string): void {
+  const { session } = store.getState();
+  const twin = session.saved.findLast((branch) => hasSameContents(branch, session));
+  if (twin !== undefined) renameListedBranch(store, twin, text);
+  else putSavedBranch({ ...toSavedBranch(session, store.time(), newBranchId()), title: titleOf(text) });
+}
+
 /** Sets a branch's title, which also saves a temporary branch. With an empty title, the branch goes by its number. */
 export function renameListedBranch(store: AppStore, branch: ListedBranch, text: string): void {
-  const title = text.replaceAll(/\s+/g, ' ').trim().slice(0, BRANCH_TITLE_MAX) || null;
+  const title = titleOf(text);
   const saved = findSavedBranch(branch.id) ?? ('run' in branch && toSavedBranch(branch, branch.leftAt, branch.id));
   if (saved) putSavedBranch({ ...saved, title, isAutomatic: undefined });
   // A notice about a branch may use the old name.

@@ -1,8 +1,7 @@
 /** Stores in sessionStorage what the URL can't hold: temporary branches, a comparison with a branch, and waiting actions. */
 
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { SECOND } from '../../engine/sim';
-import { extendTrace, isImportedRecording } from '../../engine/trace/trace-operations';
+import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { isRecord } from '../../engine/utils';
 import { type AppState, type AppStore, branchesOf, type RunSession } from '../../store';
 import { nameOf, newBranchId, temporaryBranchWith } from '../../store/branch-list';
@@ -25,8 +24,6 @@ const stored = storedJson(
 const AUTOMATIC_TREES_MAX = 20;
 /** Encoding the branches is slow, so the browser gets to paint the action first. */
 const SAVE_DELAY_MS = 100;
-/** How far ahead a restored run is simulated, which blocks the page. */
-const RESTORED_FUTURE_MAX = 60 * SECOND;
 
 const hasKept = ({ branches }: StoredTree): boolean => [branches].flat().some((one) => isRecord(one) && one.isKept);
 
@@ -44,11 +41,7 @@ function belongsWith(store: AppStore, session: RunSession): (tree: StoredTree) =
 function resume(store: AppStore, { open, comparison, ...branches }: Tree): void {
   store.restoreBranches(branches);
   const { session, view } = store.getState();
-  // The timeline only shows what has been simulated, so the actions after a rewind would look lost.
-  if (store.goal() === null && session.trace.horizon < open.seen) {
-    extendTrace(session.trace, Math.min(open.seen, store.time() + RESTORED_FUTURE_MAX));
-    store.seek(store.time());
-  }
+  store.restoreFuture(open.seen);
   if (session.waiting.length === 0 && open.waiting.length > 0) store.restoreWaiting(open.waiting);
   const hasBranch = branchesOf(session).some(({ id }) => id === comparison?.branch);
   if (hasBranch && view.comparison === null && view.sideView === null) store.restoreComparison(comparison);

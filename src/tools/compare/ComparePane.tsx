@@ -119,7 +119,7 @@ function Side({ runs, side }: SideProps) {
   return (
     <section className="compare__side" aria-label={title}>
       <header>
-        <h2>{title}</h2>
+        <h2 title={title}>{title}</h2>
         <Button
           variant="plain"
           {...(!isOwn && { 'aria-label': labeled(texts.keep, title), title: texts.keepHint })}

@@ -91,6 +91,7 @@ export const playbackToolTexts = {
     temporary: 'temporary',
     elsewhere: 'From other runs',
     keep: 'Branch here',
+    nameCurrent: 'Name this branch',
     rename: 'Rename',
     renameOf: (name: string): string => `Rename ${name}`,
     title: (name: string): string => `Name of ${name}`,

@@ -87,6 +87,7 @@ export const playbackToolTexts: typeof en = {
     temporary: '临时',
     elsewhere: '其他运行的分支',
     keep: '在此处分支',
+    nameCurrent: '为当前分支命名',
     rename: '重命名',
     renameOf: (name) => `重命名${name}`,
     title: (name) => `${name}的名称`,
