@@ -24,6 +24,7 @@ import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../..
 import { exitLectureInClass, usePhoneMirroring } from '../../presenting/phone-mirroring';
 import type { LecturePlan, SlideStep } from '../../presenting/plan/lecture-plan';
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
+import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppState, useAppStore } from '../../store';
 import { sandboxBeforeLecture } from '../../store/address/open-as-lecture';
@@ -227,12 +228,10 @@ function Lecture({ address, isEditing, onOutdated }: LectureProps) {
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a joining window is a reason to check.
   useEffect(() => {
     if (isAlone || address.source.type !== 'saved') return;
-    void import('../../presenting/saved-lectures').then(({ getSavedLectureStore }) => {
-      const latest = getSavedLectureStore()
-        .refresh()
-        .find(({ id }) => id === custom?.id);
-      if (latest && custom && !isSame(latest.lecture, custom.lecture)) onOutdated();
-    });
+    const latest = getSavedLectureStore()
+      .refresh()
+      .find(({ id }) => id === custom?.id);
+    if (latest && custom && !isSame(latest.lecture, custom.lecture)) onOutdated();
   }, [isAlone, session]);
   // Mount the warning as soon as a class starts, because its texts couldn't be fetched during an outage. The projector
   // shows it only if there's no presenter view to do so.

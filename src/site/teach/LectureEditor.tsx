@@ -1,4 +1,4 @@
-import { type ReactNode, useCallback, useEffect, useRef, useState } from 'react';
+import { memo, type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import {
@@ -36,7 +36,9 @@ import { getSavedLectureStore, savedLectureAddress } from '../../presenting/save
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
+import { shallowEqual } from '../../store/shallow-equal';
 import { Button, Icon, IconButton, onSingleClick, TextField, useStoreSelector } from '../../ui';
+import { useLatest } from '../../ui/useLatest';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { AddLectureSteps } from './AddLectureSteps';
@@ -169,6 +171,19 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     setOpen(step === open ? -1 : step);
     setPlace(step === open ? null : step + 1);
   };
+  const actions = useLatest<RowActions>({
+    open: show,
+    drag: (from) => setDragged(from === null ? null : { from, over: from }),
+    move,
+    setMinutes: (at, minutes) => change((one) => withEditedLectureStep(one, at, { minutes })),
+    remove: (at) => {
+      addUndo((latest) => restoreLectureStep(lecture, at, latest)?.lecture);
+      tools.say(texts.stepRemoved);
+      change((one) => withoutLectureStep(one, at));
+      setOpen(-1);
+      setPlace(null);
+    },
+  });
   return (
     <>
       <Name lecture={lecture} onChange={(name) => change((one) => ({ ...one, name }))} />
@@ -206,19 +221,9 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               count={lecture.steps.length}
               where={sourceOf(step)}
               slide={slides?.get(keyOf(step))}
-              address={`${address}&cue=${i + 1}`}
+              address={`${address.replace(/&changed=\d+/, '')}&cue=${i + 1}`}
               isOpen={i === open}
-              onOpen={() => show(i)}
-              onDrag={(isDragged) => setDragged(isDragged ? { from: i, over: i } : null)}
-              onMove={(by, isPointed) => move(i, by, isPointed)}
-              onMinutes={(minutes) => change((one) => withEditedLectureStep(one, i, { minutes }))}
-              onRemove={() => {
-                addUndo((latest) => restoreLectureStep(lecture, i, latest)?.lecture);
-                tools.say(texts.stepRemoved);
-                change((one) => withoutLectureStep(one, i));
-                setOpen(-1);
-                setPlace(null);
-              }}
+              actions={actions}
             />
             {i === open ? (
               <>
@@ -428,30 +433,41 @@ type Slides = ReadonlyMap<string, SlideStep | null>;
 /** Each step's first slide, or null if it's missing. Returns undefined until the first load finishes. */
 function useSteps(steps: readonly LectureStep[]): Slides | undefined {
   const texts = useTexts();
-  const [slides, setSteps] = useState<Slides>();
-  const loader = useRef<ReturnType<typeof createLectureStepLoader>>(undefined);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the loader keeps what it has read in this language.
-  useEffect(() => {
-    loader.current = undefined;
+  const [slides, setSlides] = useState<Slides>();
+  // An unchanged step keeps its slide, so that its row doesn't render again.
+  const load = useMemo(() => {
+    const known = new Map<string, SlideStep | null>();
+    let read: ReturnType<typeof createLectureStepLoader> | undefined;
+    return async (key: string) => {
+      const links = await importLinkCodec();
+      read ??= createLectureStepLoader({ texts, links });
+      if (!known.has(key)) known.set(key, (await read(JSON.parse(key), 0))[0] ?? null);
+      return [key, known.get(key) ?? null] as const;
+    };
   }, [texts]);
-  const load = useCallback(async () => {
-    loader.current ??= createLectureStepLoader({ texts, links: await importLinkCodec() });
-    const read = loader.current;
-    const slideOf = async (step: LectureStep, i: number) =>
-      [keyOf(step), (await read(step, i)).find(({ isMissing }) => !isMissing) ?? null] as const;
-    return new Map(await Promise.all(steps.map(slideOf)));
-  }, [steps, texts]);
+  const keys = steps.map(keyOf).join('\n');
   useEffect(() => {
     let isWanted = true;
-    const show = (steps: Slides) => {
-      if (isWanted) setSteps(steps);
-    };
-    load().then(show, () => undefined);
+    Promise.all((keys.match(/[^\n]+/g) ?? []).map(load)).then(
+      (loaded) => isWanted && setSlides(new Map(loaded)),
+      () => undefined,
+    );
     return () => {
       isWanted = false;
     };
-  }, [load]);
+  }, [keys, load]);
   return slides;
+}
+
+/** What a row's controls do. Each gets the row's index. */
+interface RowActions {
+  open(at: number): void;
+  /** Null when the drag ends. */
+  drag(at: number | null): void;
+  /** `isPointed` is true if the step was moved by mouse or touch instead of the keyboard. */
+  move(at: number, by: LectureStepMove['by'], isPointed: boolean): void;
+  setMinutes(at: number, minutes: number): void;
+  remove(at: number): void;
 }
 
 interface StepRowProps {
@@ -464,28 +480,14 @@ interface StepRowProps {
   /** The URL that presents the lecture starting at this step. */
   readonly address: string;
   readonly isOpen: boolean;
-  readonly onOpen: () => void;
-  readonly onDrag: (isDragged: boolean) => void;
-  /** `isPointed` is true if the step was moved by mouse or touch instead of the keyboard. */
-  readonly onMove: (by: LectureStepMove['by'], isPointed: boolean) => void;
-  readonly onMinutes: (minutes: number) => void;
-  readonly onRemove: () => void;
+  readonly actions: RefObject<RowActions>;
 }
 
-function StepRow({
-  step,
-  place,
-  count,
-  where,
-  slide,
-  address,
-  isOpen,
-  onOpen,
-  onDrag,
-  onMove,
-  onMinutes,
-  onRemove,
-}: StepRowProps) {
+/** A keystroke reads the whole lecture from storage again, so steps are compared by value. */
+const StepRow = memo(Row, ({ step: a, ...one }, { step: b, ...other }) => isSame(a, b) && shallowEqual(one, other));
+
+function Row({ step, place, count, where, slide, address, isOpen, actions }: StepRowProps) {
+  const onOpen = () => actions.current.open(place);
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { common } = useTexts();
   const number = place + 1;
@@ -503,9 +505,9 @@ function StepRow({
           // Firefox won't start a drag unless some data is set.
           dataTransfer.setData('text/plain', String(number));
           dataTransfer.setDragImage(currentTarget.parentElement as HTMLElement, 10, 20);
-          onDrag(true);
+          actions.current.drag(place);
         }}
-        onDragEnd={() => onDrag(false)}
+        onDragEnd={() => actions.current.drag(null)}
       />
       <a href={address} aria-label={texts.presentFrom(number)} className="quiet">
         {number}
@@ -533,7 +535,7 @@ function StepRow({
           value={typed ?? step.minutes ?? ''}
           onChange={({ target }) => {
             setTyped(target.value);
-            onMinutes(parseMinutes(target.value));
+            actions.current.setMinutes(place, parseMinutes(target.value));
           }}
           onBlur={() => setTyped(null)}
         />
@@ -544,7 +546,7 @@ function StepRow({
         className="is-earlier"
         icon={<Arrow up />}
         aria-disabled={place === 0}
-        onClick={({ detail }) => onMove(-1, detail > 0)}
+        onClick={({ detail }) => actions.current.move(place, -1, detail > 0)}
         tip="end"
       />
       <IconButton
@@ -552,14 +554,14 @@ function StepRow({
         className="is-later"
         icon={<Arrow />}
         aria-disabled={number === count}
-        onClick={({ detail }) => onMove(1, detail > 0)}
+        onClick={({ detail }) => actions.current.move(place, 1, detail > 0)}
         tip="end"
       />
       <IconButton label={texts.editStep(number)} icon={<Icon name="pen" />} onClick={onOpen} tip="end" />
       <IconButton
         label={texts.removeStep(number)}
         icon={<Icon name="close" />}
-        onClick={onSingleClick(onRemove)}
+        onClick={onSingleClick(() => actions.current.remove(place))}
         tip="end"
       />
     </div>
