@@ -49,7 +49,7 @@ import { type LectureFileActions, useLectureFileActions } from './useLectureFile
 import './lectures.css';
 import { STORY_CACHE } from '../../activities/chapter/load-story';
 import { isTour, readyLectureOf } from '../../content/tours/catalog';
-import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
+import { markdownOf, parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { editableNotesOf } from '../../presenting/plan/slide-edits';
 
 /** Edits a saved lecture: its steps in order, with times, captions and notes. */
@@ -425,8 +425,8 @@ function MoveTo({ place, count, onMove, children }: MoveToProps) {
   );
 }
 
-/** Identifies a step by what it shows, ignoring its duration and notes. */
-const keyOf = ({ minutes: _, notes: __, ...shown }: LectureStep) => JSON.stringify(shown);
+/** Identifies a step by what it shows, ignoring what the instructor types. */
+const keyOf = ({ minutes: _, notes: __, caption: ___, ...shown }: LectureStep) => JSON.stringify(shown);
 
 type Slides = ReadonlyMap<string, SlideStep | null>;
 
@@ -520,8 +520,8 @@ function Row({ step, place, count, where, slide, address, isOpen, actions }: Ste
             ? missing
             : (step.type === 'part' && slide?.part) ||
               slide?.heading ||
+              parseSentence(step.caption ?? '').text ||
               slide?.sentence.text ||
-              step.caption ||
               slide?.name}
         </span>
         {slide?.isQuestion && <em>{slide.asks ? common.labeled(texts.question, slide.asks.text) : texts.question}</em>}

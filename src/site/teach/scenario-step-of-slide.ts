@@ -17,7 +17,8 @@ export function scenarioStepOfSlide(saved: LectureStep, step: SlideStep): Lectur
   const [minutes, notes] = [saved.minutes, editableNotesOf(saved, step)];
   const table = showsStage(step) ? tableOfFrame(frameAt(traceOfStep(step), step.time)) : '';
   if (typeof table === 'string') return null;
-  const sentence = step.sentence.text === '' ? '' : `\n> ${markdownOf(step.sentence).replaceAll(/\s*\n\s*/g, ' ')}\n`;
+  const caption = saved.caption || markdownOf(step.sentence);
+  const sentence = caption === '' ? '' : `\n> ${caption.replaceAll(/\s*\n\s*/g, ' ')}\n`;
   return {
     type: 'scenario',
     text: `${printTable(withoutUsualTerms(table))}\n${sentence}`,
