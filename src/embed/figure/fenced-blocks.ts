@@ -2,7 +2,7 @@
  * Finds the HTML that Markdown tools generate for `raft` code blocks. The host page may change or remove a block at any
  * time, so we hide the block and add a figure after it instead of replacing it.
  */
-import { beginsAsScenario } from '../../engine/scenario-text';
+import { parseLesson } from '../../engine/scenario-text/parse/parse-lesson';
 import { slideOf } from '../../figure/slides';
 
 /** Markdown tools mark a block's language on the `code` element, the `pre`, or a wrapper. */
@@ -102,7 +102,7 @@ function scenarioIn(block: Element): string | null {
   if (block.parentElement?.closest('pre, raftarium-figure, [contenteditable="true"]')) return null;
   if (isLineNumbers(code) || block.querySelector('pre') !== null) return null;
   const text = textOf(code);
-  if (isNamed || MARKED.test(text) || (isLoose && beginsAsScenario(text))) return text;
+  if (isNamed || MARKED.test(text) || (isLoose && parseLesson(text).ok)) return text;
   if (isLoose && !warned.has(block) && text.includes('\n'))
     console.warn('Raftarium: This isn’t drawn as a figure. Put a scenario in <pre class="raft">.', block);
   warned.add(block);
