@@ -22,19 +22,27 @@ function lightnessOf(color: string): number {
   return channels[0] * 0.3 + channels[1] * 0.59 + channels[2] * 0.11;
 }
 
+const backgroundAt = (element: Element): string | undefined =>
+  [...outwardsFrom(element)]
+    .map((at) => getComputedStyle(at).backgroundColor)
+    .find((color) => channelsOf(color)[3] > 200);
+
 /**
  * The color scheme and background of the page around an element. Text that's lighter than its background means a dark
  * page, whether or not the page declares that.
  */
 export function pageColorsAt(element: Element) {
-  const backgrounds = [...outwardsFrom(element)].map((at) => getComputedStyle(at).backgroundColor);
-  const background = backgrounds.find((color) => channelsOf(color)[3] > 200);
+  const background = backgroundAt(element);
   const text = lightnessOf(getComputedStyle(element).color);
   // An image or a gradient may cover the background color, so trust the color only if it contrasts with the text.
   const isBehindText = background !== undefined && Math.abs(lightnessOf(background) - text) > 60;
   const isDark = text > (isBehindText ? lightnessOf(background) : 128);
   return { colorScheme: isDark ? 'dark' : 'light', background: isBehindText ? background : 'Canvas' } as const;
 }
+
+/** A frame doesn't use the page's text color, so a dark background is enough, as on a slide that has no text. */
+export const frameThemeAt = (element: Element): 'light' | 'dark' =>
+  lightnessOf(backgroundAt(element) ?? 'rgb(255,255,255)') < 128 ? 'dark' : pageColorsAt(element).colorScheme;
 
 /**
  * Calls the listener when the page's theme changes, however that happens. The element needs `transition: color 1ms`,

@@ -4,7 +4,7 @@
  */
 
 import { defaultEmbedSize } from '../../engine/share/embed-size';
-import { onPageColorsChange, pageColorsAt } from '../../figure/page-colors';
+import { frameThemeAt, onPageColorsChange } from '../../figure/page-colors';
 import { customElementTexts as english } from '../../i18n/en/embed/element';
 import { customElementTexts as chinese } from '../../i18n/zh/embed/element';
 import { suggestParameterName } from '../frame/content/misspelt-parameters';
@@ -189,7 +189,7 @@ class RaftariumEmbed extends Element {
   #theme(): string {
     const wanted = this.getAttribute('theme') ?? 'auto';
     if (wanted !== 'auto') return wanted;
-    return pageColorsAt(this).colorScheme;
+    return frameThemeAt(this);
   }
 
   #follow(): void {

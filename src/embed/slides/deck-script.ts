@@ -2,7 +2,7 @@
  * `embed-deck.js`, for slide decks. It forwards the keys of a presenter's remote to the visible embed, even if that
  * doesn't have the focus, and back to the deck when the story ends. It also gives embeds the deck's theme.
  */
-import { pageColorsAt } from '../../figure/page-colors';
+import { frameThemeAt } from '../../figure/page-colors';
 
 const PAGES = ['PageDown', 'PageUp'];
 const CODES: Readonly<Record<string, number>> = { PageDown: 34, PageUp: 33 };
@@ -32,7 +32,7 @@ const frames = (): HTMLIFrameElement[] =>
 /** Sets each frame's `color-scheme`, which the embed follows but which deck themes don't declare. */
 function light(): void {
   for (const frame of frames()) {
-    if (getComputedStyle(frame).colorScheme === 'normal') frame.style.colorScheme = pageColorsAt(frame).colorScheme;
+    if (getComputedStyle(frame).colorScheme === 'normal') frame.style.colorScheme = frameThemeAt(frame);
   }
 }
 window.addEventListener('load', light);
@@ -42,7 +42,7 @@ const isSafari = navigator.vendor.startsWith('Apple');
 
 function tellTheme(frame: HTMLIFrameElement): void {
   if (!isSafari || /[?#&]theme=/.test(frame.src)) return;
-  const theme = pageColorsAt(frame).colorScheme;
+  const theme = frameThemeAt(frame);
   frame.contentWindow?.postMessage({ raftarium: 1, id: 'theme', type: 'setTheme', theme }, '*');
 }
 
