@@ -107,7 +107,7 @@ test('a misconception is caught and retested with new cases until the student ge
   await beginDay(page, 2, '#learn');
   await expect(link(page, en.progress.next.goOn(titleOf('tour-2/on-majority')))).toBeInViewport();
   const second = await practise(page, longerLogWins);
-  expect(missesIn(second)).toBe(1);
+  expect(missesIn(second)).toBe(missesIn(first));
   await expect(page.getByRole('heading', { name: en.progress.practice.over })).toBeVisible();
   await expect(link(page, titleOf('tour-2/longest'))).toHaveAttribute('href', '#story=tour-2&cue=longest&from=lookup');
   expect(await accessibilityViolations(page)).toEqual([]);
@@ -182,7 +182,12 @@ test('Learn checks off a finished chapter about running a cluster', async ({ pag
   await emulateReducedMotion(page);
   await page.goto('./#story=slow-disks');
   await page.getByRole('slider').press('End');
-  await expect(page).toHaveURL(/cue=/);
+  // Jumping ahead doesn't count as reading, so step to the end once.
+  await expect(page).toHaveURL(/cue=quick/);
+  await page.getByRole('slider').press('ArrowLeft');
+  await expect(page).not.toHaveURL(/cue=quick/);
+  await page.getByRole('slider').press('ArrowRight');
+  await expect(page).toHaveURL(/cue=quick/);
   await page.goto('./#learn');
   await expect(page.locator('a[href="#story=slow-disks"] h3')).toContainText(en.progress.course.read);
   await expect(page.locator('.contents__chapter svg')).toHaveCount(1);
