@@ -108,7 +108,7 @@ test('a misconception is caught and retested with new cases until the student ge
   await expect(link(page, en.progress.next.goOn(titleOf('tour-2/on-majority')))).toBeInViewport();
   const second = await practise(page, longerLogWins);
   expect(missesIn(second)).toBe(missesIn(first));
-  await expect(page.getByRole('heading', { name: en.progress.practice.over })).toBeVisible();
+  await expect(page.getByRole('heading', { name: en.progress.practice.roundOver })).toBeVisible();
   await expect(link(page, titleOf('tour-2/longest'))).toHaveAttribute('href', '#story=tour-2&cue=longest&from=lookup');
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.goto('./#learn');
