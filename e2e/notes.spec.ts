@@ -14,7 +14,6 @@ import {
 import { en } from '../src/testing/wording';
 import { clipboardText, emulateReducedMotion, expect, runPaletteCommand, test } from './helpers.ts';
 
-test.use({ permissions: ['clipboard-read', 'clipboard-write'] });
 test.beforeEach(({ page }) => emulateReducedMotion(page));
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
@@ -60,7 +59,8 @@ async function openLectureFile(page: Page, lecture: Lecture) {
   await page.getByRole('link', { name: en.lectureEditor.present, exact: true }).click();
 }
 
-test('a bookmark’s notes', async ({ page }) => {
+test('a bookmark’s notes', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`./#run=${encodeAnyRun(BOOKMARKED_RUN)}&t=300`);
   await click(page, en.app.header.copy);
   expect(await clipboard(page)).toContain('Look.');
