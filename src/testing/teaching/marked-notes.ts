@@ -7,7 +7,7 @@ export const SECRET = 'xyzzy';
 
 export const BOOKMARKED_RUN: Run = {
   ...createRaftRun(7),
-  bookmarks: [{ at: 200_000, name: '', caption: 'Look.', notes: `${SECRET} bookmark` }],
+  bookmarks: [{ at: 200_000, name: 'Look.', caption: 'Look.', notes: `${SECRET} bookmark` }],
 };
 
 export const NOTED_LESSON = `## Elections
