@@ -2,6 +2,7 @@ import { useRef, useSyncExternalStore } from 'react';
 import type { Frame } from '../engine/trace/frame-types';
 import { minorityPartition } from '../engine/trace/minority-partition';
 import { leaderOrCandidate } from '../engine/trace/reach';
+import { crashOrRestartSite } from '../engine/trace/site-actions';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { clusterActionsAt } from '../steps/cluster-actions';
 import { type HeldSentence, holdSentence } from '../steps/narration/hold-sentence';
@@ -27,6 +28,7 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
   const toCrash = leaderOrCandidate(frame);
   const nameOf = (id: number) => frame.servers[id - 1].name;
   const { actions } = texts;
+  const { sites } = player.picture().trace.run.config;
   return (
     <div className="live">
       <Narration player={player} texts={texts} frame={frame} />
@@ -51,6 +53,18 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
           </Button>
         </div>
       </div>
+      {sites && (
+        <div className="live__sites">
+          {sites.map((site) => {
+            const change = crashOrRestartSite(frame, site);
+            return (
+              <Button key={site.name} onClick={() => change.forEach((action) => void player.perform(action))}>
+                {texts.stage.sites[change[0].type](site.name)}
+              </Button>
+            );
+          })}
+        </div>
+      )}
       <div className="live__playback">
         <Button isOff={crashed.length === 0} onClick={() => player.perform({ type: 'restart', server: crashed[0] })}>
           {crashed.length === 0 ? texts.restartAny : actions.restart(nameOf(crashed[0]))}

@@ -67,4 +67,4 @@ export const ROUNDING_FUNCTION_BY_BOUND_KIND = {
 
 /** Takes microseconds and returns, for example, "150–300 ms". */
 export const formatMillisecondRange = (min: number, max: number): string =>
-  `${formatNumber(min / 1000)}–${formatNumber(max / 1000)}\u00a0ms`;
+  `${min === max ? '' : `${formatNumber(min / 1000)}–`}${formatNumber(max / 1000)}\u00a0ms`;

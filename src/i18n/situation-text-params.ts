@@ -89,7 +89,12 @@ interface SituationFacts {
    * `isByRules` is true if a majority stores the write and Raft's guarantees still hold (see `followsRules`). `took` is
    * the time since a leader appended it, and `by` is the server whose acknowledgment made the majority.
    */
-  committed: OfWrite & { readonly isByRules: boolean; readonly took?: Microseconds; readonly by?: ServerId | null };
+  committed: OfWrite & {
+    readonly isByRules: boolean;
+    readonly took?: Microseconds;
+    readonly by?: ServerId | null;
+    readonly sites?: CommitAcrossSites;
+  };
   /**
    * `write` is null for a read. `remedy` resends the request to the leader, for a client that won't try another server
    * by itself.
@@ -281,3 +286,18 @@ export type ProposalTexts = Readonly<
   readonly rules: string;
   readonly puzzles: string;
 };
+
+/** Why a commit took as long as it did. */
+export interface CommitAcrossSites {
+  /** The leader's site, and the site of the copy that made a majority. */
+  readonly home: string;
+  readonly last: string;
+  readonly majority: number;
+  /** How many of the majority's copies are outside the leader's site. */
+  readonly outside: number;
+  /** Whether `last` is the nearest site to `home`. */
+  readonly isNearest: boolean;
+  /** The nearer sites that the leader had lost entirely. */
+  readonly lost: readonly string[];
+  readonly areLostDown: boolean;
+}

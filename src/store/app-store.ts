@@ -106,6 +106,7 @@ const COMMANDS = {
   },
 
   act: session.performAction,
+  actTogether: session.performTogether,
   undo: session.undo,
   actWhenReady: addWaitingAction,
   restoreWaiting: (core: StoreInternals, waiting: readonly WaitingAction[]) =>

@@ -3,7 +3,17 @@
 import { emptyRun } from '../engine/protocols/default-config';
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { protocolKitOf } from '../engine/protocols/kit-registry';
-import { type AnyRun, type ClientConfig, MILLISECOND, type RunConfig } from '../engine/sim';
+import {
+  type AnyRun,
+  type ClientConfig,
+  halfOf,
+  LOCAL_ROUND_TRIP,
+  MILLISECOND,
+  type Run,
+  type RunConfig,
+  runAcrossSites,
+  type Site,
+} from '../engine/sim';
 import { clamp } from '../engine/utils';
 
 export const SERVER_COUNT_RANGE = { min: 3, max: 9, usual: 5 } as const;
@@ -20,6 +30,8 @@ export type NewClusterOptions = Partial<Pick<RunConfig, 'voters' | 'options' | '
   readonly clients?: Partial<ClientConfig>;
   /** Whether to keep clients from writing automatically, regardless of the protocol. */
   readonly isQuiet?: boolean;
+  /** The sites to put the servers in, of which there are two or three. */
+  readonly sites?: readonly Site[];
   /** The code of a protocol that a reader wrote. */
   readonly code?: string | undefined;
 };
@@ -32,7 +44,7 @@ export function createNewClusterRun(
   servers: number,
   seed: number | null,
   randomSeed: () => number,
-  { protocol = DEFAULT_PROTOCOL, code, clients, isQuiet, ...setup }: NewClusterOptions = {},
+  { protocol = DEFAULT_PROTOCOL, code, clients, isQuiet, sites, ...setup }: NewClusterOptions = {},
 ): AnyRun {
   const { clientsWrite, hasCleanStart } = protocolKitOf({ protocol });
   const create = (from: number): AnyRun => {
@@ -48,12 +60,25 @@ export function createNewClusterRun(
       clients: withKnown(usual, clients),
       ...(code === undefined ? {} : { code }),
     };
-    return { ...run, config: own };
+    return sites === undefined ? { ...run, config: own } : acrossRegions({ ...run, config: own } as Run, sites);
   };
   if (seed !== null || hasCleanStart === undefined) return create(seed ?? 1);
   let run = create(randomSeed());
   for (let tries = 1; tries < SEEDS_TRIED && !hasCleanStart(run); tries++) run = create(randomSeed());
   return run;
+}
+
+/** Typical round trips between Amazon's regions in Virginia, Ohio, and Oregon, in milliseconds. */
+const ROUND_TRIPS = [
+  [0, 12, 70],
+  [12, 0, 50],
+];
+
+/** The disks are instant, so that a commit takes just the round trip that the picture shows. */
+function acrossRegions(run: Run, sites: readonly Site[]): Run {
+  const network = { ...run.config.network, latency: halfOf(LOCAL_ROUND_TRIP) };
+  const config = { ...run.config, network, disk: { min: 0, max: 0 } };
+  return runAcrossSites({ ...run, config }, sites, (one, other) => halfOf(ROUND_TRIPS[one][other] * MILLISECOND));
 }
 
 /** The defaults, overridden only in the keys that they already have. */

@@ -151,6 +151,16 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   return okResult(undefined);
 }
 
+/** Runs those of the actions that are possible, as one step that `undo` reverts. */
+export function performTogether(core: StoreInternals, actions: readonly AnyAction[]): void {
+  let isContinued = false;
+  for (const action of actions) {
+    if (refusalReasonAtPlayhead(core, action) !== null) continue;
+    performAction(core, action, isContinued);
+    isContinued = true;
+  }
+}
+
 /**
  * Plays up to the outcome of the reader's action, or to the deadline if it has none.
  *
@@ -195,7 +205,7 @@ export function undo(core: StoreInternals): void {
   const recorded = lastOwnAction(core, core.state.getState().session);
   if (last?.onUndo) core.past.pop()?.onUndo?.();
   else if (last !== undefined) restore(core, last);
-  else if (recorded !== null && recorded.at <= core.playhead.time) takeOut(core, recorded);
+  else if (recorded !== null && recorded.at <= core.playhead.time) takeOut(core);
   else showNotice(core, { type: 'nothingToUndo' });
 }
 
@@ -220,12 +230,17 @@ function restore(core: StoreInternals, last: UndoRecord): void {
   syncAfterSeek(core);
 }
 
-function takeOut(core: StoreInternals, recorded: AnyRun['actions'][number]): void {
+function takeOut(core: StoreInternals): void {
   const { session } = core.state.getState();
   const { actions, bookmarks = [] } = session.run;
+  // Actions of one type that are a microsecond apart were one step, such as the crash of a site.
+  const first = actions.findLastIndex(
+    ({ at, action }, i) => actions[i - 1]?.at !== at - 1 || actions[i - 1].action.type !== action.type,
+  );
+  const recorded = actions[first];
   // Later bookmarks describe what the action led to, so they stay with the original run.
   const earlier = bookmarks.filter(({ at }) => at < recorded.at);
-  const run = withBookmarks({ ...session.run, actions: actions.slice(0, -1) }, earlier);
+  const run = withBookmarks({ ...session.run, actions: actions.slice(0, first) }, earlier);
   // A run from a link cannot be reopened otherwise, so the original is saved as a branch.
   const losesNothing = branchesOf(session).some((branch) => isStartOf(session.run, branch.run));
   const kept = losesNothing ? { savedAs: null } : branchesAfterChange(core, run);

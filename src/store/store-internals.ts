@@ -1,6 +1,6 @@
 /** What the modules of the store share, and how they publish a change. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type AnyRun, earliestDivergenceTime, type Microseconds } from '../engine/sim';
+import { type AnyRun, earliestDivergenceTime, isSiteSetup, type Microseconds } from '../engine/sim';
 import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import type { TraceObserverFactory } from '../engine/trace/trace-observer';
@@ -287,7 +287,7 @@ export function lastOwnAction(
   { run, scenario, trace }: Pick<RunSession, 'run' | 'scenario' | 'trace'>,
 ) {
   const last = run.actions.at(-1);
-  if (last === undefined || isImportedRecording(trace)) return null;
+  if (last === undefined || isImportedRecording(trace) || isSiteSetup(run, last)) return null;
   if (scenario === null) return last;
   const scripted = environment.findScenario(scenario)?.run;
   return scripted && earliestDivergenceTime({ ...run, actions: scripted.actions }, run) <= last.at ? last : null;

@@ -48,7 +48,7 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'half-down': (at) => at.crashed.length === 3 && at.holders(open(at, 5), 2).length === 2,
   'minority-writes': (at) => at.log(2).join() === '2' && at.cluster.clients[1].pending.length === 1,
   'old-leader-stops': (at) => at.holders(open(at, 2), 1).length === 2 && at.majority === 3,
-  'two-sites': (at) => at.ids.filter((id) => !at.isPartitioned(id, 5)).length === 3 && at.isPartitioned(1, 3),
+  'two-sites': (at) => at.crashed.join() === '1,2,3' && at.leaders.length === 0 && at.candidates.length > 0,
   // Entry 3 is committed, and the witness is the only running server that has it.
   witness: (at) =>
     at.server(3).options.priorities[2] === 0 &&

@@ -48,7 +48,7 @@ export const majorityFaq: FaqTopic = {
     {
       id: 'two-sites',
       article: 'guarantees',
-      at: chapterStepRef('tour', 'apart'),
+      at: chapterStepRef('article', 'two-sites'),
       next: ['question=witness', 'question=timeouts-across-sites', 'lab=continents', 'question=half-down'],
     },
     {

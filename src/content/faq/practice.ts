@@ -99,7 +99,7 @@ export const operatorFaq: FaqTopic = {
     {
       id: 'timeouts-across-sites',
       article: 'timeouts',
-      at: chapterStepRef('tour-3', 'longer'),
+      at: chapterStepRef('article', 'far-sites'),
       next: ['story=tour-3/timeouts', 'lab=churn-latency', 'question=two-sites', 'challenge=go-worldwide'],
       sources: [ETCD_TUNING, CONSUL_PERFORMANCE, KAFKA_SETTINGS, ZOOKEEPER_ADMIN],
     },

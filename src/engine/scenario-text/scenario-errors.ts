@@ -52,7 +52,12 @@ export type ScenarioProblem =
   | { readonly type: 'limit'; readonly limit: ScenarioLimit; readonly most: number }
   /** With `isWrongLine`, the line tries to bring the servers back, but from a different state. */
   | (Absence & { readonly isWrongLine?: true })
-  | { readonly type: 'serverCount'; readonly count: number }
+  | { readonly type: 'serverCount' | 'siteCount'; readonly count: number }
+  | { readonly type: 'siteName' | 'siteIsServer' | 'siteTwice' | 'emptySite' | 'siteNotServer'; readonly site: string }
+  | { readonly type: 'twoSites'; readonly server: string; readonly site: string; readonly other: string }
+  | { readonly type: 'noSite'; readonly server: string }
+  | { readonly type: 'noRoundTrip'; readonly site: string; readonly other: string }
+  | { readonly type: 'unknownSites'; readonly text: string; readonly names: readonly string[] }
   | {
       readonly type: 'unknownLine' | 'unknownRule' | 'unknownOption';
       readonly text: string;

@@ -2,7 +2,7 @@
 import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { PropertyId } from '../invariants/safety-property';
 import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
-import type { DurationRange, Microseconds, ProbabilityPpm, Run } from '../sim';
+import type { DurationRange, Microseconds, ProbabilityPpm, Run, Site } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
 import type { ARRANGEMENTS, FigureOptions, ViewMark } from './parse/figure-options';
 import type { LessonLabel } from './syntax/lesson-words';
@@ -161,7 +161,8 @@ export type Instruction =
     }
   | { readonly type: 'cut'; readonly groups: readonly (readonly ServerRef[])[] }
   | LinkInstruction
-  | { readonly type: 'isolate' | 'rejoin'; readonly servers: readonly ServerRef[] }
+  /** The servers of an isolated site can still reach each other. */
+  | { readonly type: 'isolate' | 'rejoin'; readonly servers: readonly ServerRef[]; readonly sites?: readonly Site[] }
   | { readonly type: 'crashClient' | 'restartClient'; readonly client: number }
   | { readonly type: 'heal' }
   /** Overrides Raft's answer the next time that the server makes this decision. */
@@ -308,6 +309,7 @@ export interface ParsedScenario {
   readonly tableLines: readonly number[];
   /** The names of the table's servers, followed by those of servers that instructions add. */
   readonly names: readonly string[];
+  readonly sites?: readonly Site[];
   readonly options: RaftOptions;
   /** The timing instructions that come before the first action or step. */
   readonly timing: readonly NumberedInstruction[];

@@ -14,6 +14,7 @@ import type {
   LinkQuality,
   RunConfig,
   SingleGroupAction,
+  Site,
   TimerStop,
   Timing,
 } from '../sim';
@@ -222,6 +223,11 @@ export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(
     recordCodec<TimerStop>({ from: durationCodec, to: durationCodec }),
     smallNumberCodec(2),
     RUN_LIMITS.timerStops,
+  ),
+  sites: listCodec(
+    recordCodec<Site>({ name: textCodec(RUN_LIMITS.name), servers: numberSetCodec }),
+    smallNumberCodec(3),
+    RUN_LIMITS.sites,
   ),
 });
 

@@ -14,7 +14,7 @@ import { isObject, oneOfValidator } from './validator-combinators';
  * The versions of the file format for Raft runs, each of which only adds to the one before. Version 3 is used by the
  * other protocols.
  */
-const VERSIONS = [1, 2, 4, 5, 6, 7, 8, 9];
+const VERSIONS = [1, 2, 4, 5, 6, 7, 8, 9, 10];
 
 export const runToJson = (run: Run): string => JSON.stringify({ ...run, version: VERSIONS.at(-1) });
 

@@ -11,8 +11,9 @@ export const RUN_LIMITS = {
   text: 64,
   /** UTF-8 bytes in a scenario's source. A link stores its compressed length in two bytes. */
   scenario: 60_000,
-  /** Characters in a server's name. */
+  /** Characters in the name of a server or site. */
   name: 16,
+  sites: 5,
   timerStops: 500,
   /** The smallest cluster that the UI offers. A run may have as few servers as `hostsLeast`. */
   serversLeast: 3,

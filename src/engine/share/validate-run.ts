@@ -11,6 +11,7 @@ import {
   type Run,
   type RunConfig,
   SINGLE_GROUP_ACTION_TYPES,
+  type Site,
   type TimerStop,
   type Timing,
 } from '../sim';
@@ -160,6 +161,19 @@ const timerStops = refineValidator<TimerStop[]>(
     all.every(({ from, to }, i) => from <= to && from >= (all[i - 1]?.to ?? 0)) ? null : 'must be in order of time',
 );
 
+const sites = (servers: number): Validator =>
+  refineValidator<Site[]>(
+    listValidator(
+      objectValidator({ name: serverName, servers: voters(servers) } satisfies Checks<Site>),
+      RUN_LIMITS.sites,
+    ),
+    (all) => {
+      const members = all.flatMap((site) => site.servers);
+      const missing = members.length === servers ? null : 'must have each server in a site';
+      return unique(all.map(({ name }) => name)) ?? unique(members) ?? missing;
+    },
+  );
+
 function configChecks(servers: number, most: number): Checks<RunConfig> {
   return {
     servers: integerValidator(RUN_LIMITS.hostsLeast, RUN_LIMITS.serversMost),
@@ -184,6 +198,7 @@ function configChecks(servers: number, most: number): Checks<RunConfig> {
     names: optionalValidator(refineValidator<string[]>(listValidator(serverName, most), unique)),
     firstIndex: optionalValidator(integerValidator(1, RUN_LIMITS.index)),
     timerStops: optionalValidator(timerStops),
+    sites: optionalValidator(sites(servers)),
   };
 }
 

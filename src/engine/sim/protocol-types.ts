@@ -1,6 +1,6 @@
 /** The type parameters that make the simulator generic over protocols. */
 import type { ServerId } from '../cluster-model';
-import type { DurationRange, LinkQuality, Microseconds, TimerStop, WorldAction } from './run';
+import type { DurationRange, LinkQuality, Microseconds, Site, TimerStop, WorldAction } from './run';
 
 export type HostStatus = 'up' | 'paused' | 'crashed';
 
@@ -50,6 +50,7 @@ export interface WorldConfig {
   readonly network: LinkQuality;
   readonly disk: DurationRange;
   readonly names?: readonly string[];
+  readonly sites?: readonly Site[];
   readonly firstIndex?: number;
   readonly timerStops?: readonly TimerStop[];
   readonly clients: {

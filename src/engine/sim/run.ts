@@ -57,6 +57,14 @@ export interface RunConfig {
   readonly firstIndex?: LogIndex;
   /** The periods in which timers are stopped, in order of time; see timer-stops.ts. */
   readonly timerStops?: readonly TimerStop[];
+  /** The sites that the servers are in. They don't affect the simulation; see sites.ts. */
+  readonly sites?: readonly Site[];
+}
+
+export interface Site {
+  readonly name: string;
+  /** In ascending order. */
+  readonly servers: readonly ServerId[];
 }
 
 /** A period in which timers are stopped. It includes `from` but not `to`. */

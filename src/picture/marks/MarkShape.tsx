@@ -67,7 +67,13 @@ export function MarkShape({ mark }: Of<Mark>) {
     case 'box':
       return <rect className={`stage-box is-${mark.look}`} {...rectOf(mark, mark.r)} />;
     case 'path':
-      return <path className={`stage-line is-${mark.look}`} d={mark.d} />;
+      return (
+        <path
+          className={`stage-line is-${mark.look}`}
+          d={mark.d}
+          style={mark.thickness ? { strokeWidth: tenth(mark.thickness) } : undefined}
+        />
+      );
   }
 }
 

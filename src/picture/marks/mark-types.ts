@@ -172,7 +172,20 @@ export interface BoxMark extends MarkBase, Size {
 export interface PathMark extends MarkBase {
   readonly type: 'path';
   readonly d: string;
-  readonly look: 'way' | 'rule' | 'taken' | 'cut' | 'broken-link' | 'fault' | 'refused' | 'pointer' | 'filled-pointer';
+  readonly look:
+    | 'way'
+    | 'rule'
+    | 'taken'
+    | 'cut'
+    | 'broken-link'
+    | 'fault'
+    | 'refused'
+    | 'pointer'
+    | 'filled-pointer'
+    | 'site'
+    | 'distance';
+  /** The width of the line, if its look doesn't have one. */
+  readonly thickness?: number;
 }
 
 export type Mark =

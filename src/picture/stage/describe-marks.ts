@@ -93,6 +93,7 @@ function situationOf({ trace, time, view }: StageMoment, marks: readonly Mark[],
   const sentences = [
     isCounted ? spoken.leaders(leaders.length) : '',
     ...leads,
+    ...sentencesOf(marks, spoken, /^site \d/),
     ...partition,
     ...sentencesOf(marks, spoken, /^link \d+ \d+( \w+)?$/),
     down.length > 0 ? spoken.down(down) : '',

@@ -92,7 +92,7 @@ function widthOfMachine({ entries, strips, value }: LayoutNeeds, sizes: Sizes, r
 }
 
 export function rowsLayout(needs: LayoutNeeds): StageLayout {
-  const { seating, borders, entries, clients } = needs;
+  const { seating, borders, headings = [], entries, clients } = needs;
   const sizes = sizesFor(needs);
   // A lesson knows its longest log (`entries`) in advance, so it can spare a right margin to balance the message lane.
   const width = needs.width - (entries === null ? 0 : needs.width >= BESIDE.width ? sizes.lane / 2 : 2 * MARGIN);
@@ -101,8 +101,12 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const hasBand = clients.length > 0 && (width < WIDTH_FOR_CLIENTS || height < clients.length * 3 * line);
   const room = height - (hasBand ? 2 * line + 4 : 0);
   const { first, pitch, r, cellHeight, gap, head, hasTermsAbove, hasLineBelow, hasWordsBeside, above, below, lines } =
-    rowsIn(room - borders.length * sizes.cut, needs, sizes);
-  const yOf = (row: number) => first + row * pitch + sizes.cut * borders.filter((border) => border <= row).length;
+    rowsIn(room - borders.length * sizes.cut - headings.length * line, needs, sizes);
+  const countTo = (row: number, rows: readonly number[]) => rows.filter((one) => one <= row).length;
+  const yOf = (row: number) => first + row * pitch + sizes.cut * countTo(row, borders) + line * countTo(row, headings);
+  /** How far a row extends above its middle, with its heading. The first one's heading goes above the indexes. */
+  const topOf = (row: number) =>
+    headings.includes(row) ? line + Math.max(above, row === 0 ? head + line / 2 : 0) : above;
 
   // On a phone with two tallies, shrink the margins so that the entries' text still fits.
   const isTight = needs.width < PHONE_WIDTH && entries !== null && needs.strips > 1;
@@ -173,6 +177,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       x,
       y,
       log: { x: left, y, align: 0 },
+      ...(headings.includes(row) && { heading: { x: x - r, y: y - topOf(row) + line / 2 } }),
       values: widthOfValues === 0 ? null : atEnd,
       label: hasWordsBeside ? besideDisc : hasLineBelow ? belowDisc : captions === 0 ? null : atEnd,
     };
@@ -197,7 +202,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     : clientsBeside(needs, sizes, clientX, room, rowOf);
   // Leave room above a row for the index labels and a deleted entry.
   const reach = {
-    up: Math.max(above, head + line / 2 + cellHeight * 0.8),
+    up: Math.max(topOf(0), head + line / 2 + cellHeight * 0.8),
     down: Math.max(below, strips > 0 ? r + lines * line : 0),
   };
   const roomOfRow = (id: ServerId): Box => ({
@@ -244,7 +249,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     },
     cutsBetween: (sides) =>
       bordersIn(seating, sides, 'rows').map((row) => {
-        const y = (yOf(row - 1) + below + yOf(row) - above) / 2;
+        const y = (yOf(row - 1) + below + yOf(row) - topOf(row)) / 2;
         return straight({ x: Math.max(font / 2, x - r - lane), y }, { x: Math.min(width - font / 2, end + after), y });
       }),
   };

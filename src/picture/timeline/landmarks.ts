@@ -1,5 +1,6 @@
 /** Places the markers on a compact timeline, with the run's actions in one row and new leaders in another. */
 import { bisector, sort } from 'd3';
+import { isSiteSetup } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { type TimeAxis, timeToX } from './time-axis';
@@ -31,9 +32,9 @@ const keepsOrder = ({ at, action }: TimedAction, before?: TimedAction, after?: T
   (action.type === 'deliver' && before?.action.type === 'clientRequest' && before.at === at - 1);
 
 /** The markers for some of a run's actions, except for those that the reader didn't ask for. */
-export const actionMarkers = ({ marks }: Trace, actions: readonly TimedAction[]): TimelineMarker[] =>
+export const actionMarkers = ({ marks, run }: Trace, actions: readonly TimedAction[]): TimelineMarker[] =>
   actions
-    .filter((one, i) => !keepsOrder(one, actions[i - 1], actions[i + 1]))
+    .filter((one, i) => !isSiteSetup(run, one) && !keepsOrder(one, actions[i - 1], actions[i + 1]))
     .map(({ at, action }) => {
       const moment = marks[byTime.left(marks, at)];
       // In a recording, a server can start without having been seen to stop, which leaves no key moment.

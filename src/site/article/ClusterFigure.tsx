@@ -15,20 +15,34 @@ import type { ArticleFigureProps } from './figure-props';
 /** Leaves room for the title and the buttons on a phone's first screen. */
 const HEIGHT = 320;
 
+/** The lines that spread the servers over three sites, with typical round trips between Amazon's regions there. */
+const sitesIn = ([virginia, ohio, oregon]: readonly string[]) => `
+site ${virginia}: S1 S2
+site ${ohio}: S3 S4
+site ${oregon}: S5
+round trip ${virginia} ${ohio} 12 ms
+round trip ${ohio} ${oregon} 50 ms
+round trip ${virginia} ${oregon} 70 ms
+hide clock`;
+
 /** The cluster starts with a leader and a committed write, so that there's something to break right away. */
-function startCluster({ words, errors }: ScenarioFigureTexts): FigurePlayer {
+function startCluster({ words, errors, stage }: ScenarioFigureTexts, hasSites: boolean): FigurePlayer {
   const lesson = compileLesson(
-    `servers 5\nfigure live\nhide keys\nhide indexes\nelect S1\nwrite x←${words[0]}\nS1 sends heartbeats`,
+    `servers 5${hasSites ? sitesIn(stage.sites.examples) : ''}\nfigure live\nhide keys\nhide indexes\nelect S1\nwrite x←${words[0]}\nS1 sends heartbeats`,
   );
   if (!lesson.ok) throw new Error(errors.error(lesson.error));
   return playerOf(stepsOfFigure(lesson.value));
 }
 
-/** The live cluster at the top of the article. Its first frame is prerendered, so nothing jumps when it starts. */
-export function ClusterFigure({ caption, language }: ArticleFigureProps) {
+/** A live cluster. Its first frame is prerendered, so nothing jumps when it starts. */
+export function ClusterFigure({
+  caption,
+  language,
+  hasSites = false,
+}: ArticleFigureProps & { readonly hasSites?: boolean }) {
   const texts = figureTextsIn(language);
   const box = useRef<HTMLDivElement>(null);
-  const [player] = useState(() => startCluster(texts));
+  const [player] = useState(() => startCluster(texts, hasSites));
   useSyncExternalStore(player.subscribe, player.state, player.state);
   useEffect(() => playWhileVisible(player, box.current!), [player]);
   return (

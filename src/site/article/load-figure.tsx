@@ -21,6 +21,7 @@ export async function loadFigure(images: readonly FigureImage[], language: Langu
   if (source === 'experiment#timeouts') return <TimeoutFigure {...props} />;
   if (source === 'experiment#outage') return <OutageFigure {...props} />;
   if (source === 'experiment#cluster') return <ClusterFigure {...props} />;
+  if (source === 'experiment#sites') return <ClusterFigure {...props} hasSites />;
   if (source === 'experiment#logs') {
     const [answers, { table }] = await Promise.all([ANSWER_TEXTS.load(language), EXAMPLE_TEXTS.load(language)]);
     return <LogsFigure {...props} answerWords={answers} editWords={table} />;

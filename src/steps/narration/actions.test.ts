@@ -121,7 +121,7 @@ test.each([700, 720, 740])('after a heal at %i ms, a lost write is narrated at o
   const texts = loadAllTextsSync('en').stage;
   const { marks } = stagePicture({ trace, time, view }, null, { size: { width: 390, height: 424 }, texts });
   const lost = marks.flatMap((mark) => (mark.type === 'entry' && mark.look === 'deleted' ? mark.label : []));
-  // One copy has no room under its own index, so it goes after the log and names that index.
-  expect(lost.sort()).toEqual(['entry 2: x←3', 'x←3']);
+  // The rows are close together and the ring is right above them, so each copy goes after its log and names its index.
+  expect(lost).toEqual(['entry 2: x←3', 'entry 2: x←3']);
   expect(marks).toContainEqual(expect.objectContaining({ text: texts.verdicts.changes.stepsDown }));
 });

@@ -1,4 +1,5 @@
 /** Finds what to narrate about writes: the progress of the reader's requests, and entries that were lost. */
+
 import { type Entry, entriesBetween, type Log, type Operation, type ServerId } from '../../engine/cluster-model';
 import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
 import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
@@ -12,6 +13,7 @@ import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries, isContradicted } from '../../picture/logs/committed-entries';
 import { entryAtIndex, lastMatchingIndex } from '../../picture/logs/log-lookup';
 import { requestByHand } from '../requests-by-hand';
+import { commitAcrossSites } from './across-sites';
 import { type ActionKind, followsRules, frameBeforeSpan, perAction } from './per-action';
 
 export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
@@ -91,7 +93,15 @@ export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): 
       trace.writes.findLast((one) => one.index === index && one.term === entry?.term) ?? {};
     const timed = commit &&
       commit.at <= frame.time && { took: commit.at - appendedAt, by: commit.by, decidedAt: commit.at };
-    return { type: 'committed', write, server, isByRules: isByRules && isOnMajority, ...timed };
+    const sites = commit && timed && commitAcrossSites(trace as RaftTrace, server, index, commit);
+    return {
+      type: 'committed',
+      write,
+      server,
+      isByRules: isByRules && isOnMajority,
+      ...timed,
+      ...(sites && { sites }),
+    };
   }
   if (receiver === ableLeaderOf(frame)) return { type: 'copying', write, server };
   const isNews = isLastAction && request.at + frame.network.quality.latency.max >= since;

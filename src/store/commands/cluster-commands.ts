@@ -136,6 +136,15 @@ const selectMessage: UiCommand<'selectMessage'> = {
   },
 };
 
+/** Far slower than a healthy disk, and than a round trip between nearby sites. */
+const SLOW_DISK = { min: 100_000, max: 100_000 };
+
+function hasSlowDisk(context: UiCommandContext): 0 | 1 {
+  const { store } = context;
+  const disk = store.cluster().hosts[(commandTargetServer(context) ?? 0) - 1]?.disk;
+  return disk !== undefined && disk.max > store.getState().session.run.config.disk.max ? 1 : 0;
+}
+
 const hasServer = (context: UiCommandContext): boolean => commandTargetServer(context) !== null;
 
 export const serverUiCommands = [
@@ -152,6 +161,16 @@ export const serverUiCommands = [
     },
   }),
   server({ id: 'isolate', keys: ['i'], ...opposites(['isolate', 'rejoin'], isIsolated) }),
+  server({
+    id: 'slowDisk',
+    acts: ['setDisk'],
+    state: hasSlowDisk,
+    action: (context) => {
+      const id = commandTargetServer(context);
+      const latency = hasSlowDisk(context) ? context.store.getState().session.run.config.disk : SLOW_DISK;
+      return id === null ? null : { type: 'setDisk', server: id, latency };
+    },
+  }),
   {
     ...definePanelCommand('server', 'machine', 'machine', ['setClock', 'setDisk']),
     enabled: (context: UiCommandContext) =>
@@ -172,9 +191,7 @@ const restartAll: UiCommand<'restartAll'> = {
   keys: ['Shift+r'],
   acts: ['restart', 'resume'],
   enabled: (context) => returns(context).some((action) => context.store.refusal(action) === null),
-  run: (context) => {
-    for (const [i, action] of returns(context).entries()) context.store.act(action, i > 0);
-  },
+  run: (context) => context.store.actTogether(returns(context)),
 };
 
 export const networkUiCommands = [

@@ -1,7 +1,9 @@
+import { cumsum, range, sum } from 'd3';
 import { useState } from 'react';
+import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import type { RaftOptions } from '../../engine/raft';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
-import type { ClientConfig } from '../../engine/sim';
+import type { ClientConfig, Site } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import {
   type NewClusterOptions,
@@ -20,6 +22,8 @@ const COUNTS = Array.from(
   { length: SERVER_COUNT_RANGE.max - SERVER_COUNT_RANGE.min + 1 },
   (_, i) => SERVER_COUNT_RANGE.min + i,
 );
+/** How many servers each site has. */
+const LAYOUTS = ['3+2', '2+2+1', '1+1+1'];
 const SEED_MAX = 2 ** 32 - 1;
 
 /** Creates a cluster, optionally from a seed. */
@@ -27,9 +31,12 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const { header } = useTexts().app;
   const words = useTexts(DIALOG_TEXTS).app.newCluster;
+  const { examples } = useTexts().stage.sites;
   const { config } = useAppState((state) => state.session.run);
   const { id: protocol } = useAppState(({ session }) => session.trace.kit);
   const [servers, setServers] = useState(config.servers);
+  const present = config.sites?.map((site) => site.servers.length).join('+') ?? '';
+  const [layout, setLayout] = useState(LAYOUTS.includes(present) ? present : '');
   const [seed, setSeed] = useState('');
   const [setup, setSetup] = useState<Choices>({
     voters: config.voters ?? 0,
@@ -52,6 +59,7 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
           // With a seed or several clients, don't keep the clients quiet, so that the reader can watch them work.
           {
             ...setupOf(setup, servers, store.frame().options as RaftOptions),
+            ...(layout !== '' && { sites: sitesOf(layout, examples) }),
             isQuiet: seed.trim() === '' && setup.clients <= 1,
           },
         );
@@ -72,9 +80,26 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
           label={words.servers}
           value={servers}
           choices={COUNTS.map((value) => ({ value, label: String(value) }))}
-          onChange={setServers}
+          onChange={(count) => {
+            setServers(count);
+            if (count !== servers) setLayout('');
+          }}
         />
       </div>
+      {protocol === DEFAULT_PROTOCOL && (
+        <div className="field">
+          <span className="field__label">{words.sites}</span>
+          <SegmentedControl
+            label={words.sites}
+            value={layout}
+            choices={[{ value: '', label: words.oneSite }, ...LAYOUTS.map((value) => ({ value, label: value }))]}
+            onChange={(value) => {
+              setLayout(value);
+              if (value !== '') setServers(sum(value.split('+'), Number));
+            }}
+          />
+        </div>
+      )}
       <Fold label={words.more}>
         <SetupFields setup={setup} servers={servers} onChange={(part) => setSetup({ ...setup, ...part })} />
         <TextField label={words.seed} inputMode="numeric" value={seed} aria-invalid={isFaulty} onChange={setSeed} />
@@ -89,6 +114,11 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
       </div>
     </form>
   );
+}
+
+function sitesOf(layout: string, names: readonly string[]): Site[] {
+  const ends = cumsum(layout.split('+'), Number);
+  return [...ends].map((end, i) => ({ name: names[i], servers: range((ends[i - 1] ?? 0) + 1, end + 1) }));
 }
 
 interface Choices {

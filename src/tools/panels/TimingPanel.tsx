@@ -1,5 +1,7 @@
 import { range } from 'd3';
 import { useCallback, useMemo, useState } from 'react';
+import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
+import type { RaftOptions } from '../../engine/raft';
 import { type AnyAction, LATENCY_SHAPES, MILLISECOND, SECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf } from '../../engine/trace/reach';
@@ -14,13 +16,16 @@ import { NetworkLinkMatrix } from './NetworkLinkMatrix';
 import { NumberSetting, RangeSetting } from './NumberSetting';
 import { MILLISECONDS_INPUT_RANGE, PERCENT_INPUT_RANGE } from './number-input';
 import { OutageOutcomes } from './OutageOutcomes';
+import { RoundTrips } from './RoundTrips';
 import { Slider } from './Slider';
 import { useChosenLinks } from './useChosenLinks';
 
 /** The latency, timeout, and heartbeat sliders share one scale, so that any value can be dragged past another. */
-const TIMES = [3, 6, 15, 30, 50, 75, 100, 125, 150, 160, 175, 200, 225, 250, 300, 400, 600, 900, 1500, 3000].map(
-  (milliseconds) => milliseconds * MILLISECOND,
-);
+const TIMES = [
+  3, 6, 15, 30, 50, 75, 100, 125, 150, 160, 175, 200, 225, 250, 300, 400, 600, 900, 1000, 1500, 2000, 3000,
+].map((milliseconds) => milliseconds * MILLISECOND);
+/** The defaults in etcd's `server/embed/config.go`. Its Raft library draws each timeout between one and two times 1 s. */
+const ETCD_TIMING = { heartbeat: 100 * MILLISECOND, electionMin: SECOND, electionMax: 2 * SECOND };
 /** The message loss rates, in parts per million. */
 const LOSSES = [...range(0, 50, 5), ...range(50, 101, 10)].map((percent) => percent * 10_000);
 /** Requests per second. A client waits for each reply, so higher values make little difference. */
@@ -73,6 +78,8 @@ export function TimingPanel() {
   );
   const { field, quality, change } = useChosenLinks();
   const { network } = texts;
+  const sites = useAppState(({ session }) => session.run.config.sites);
+  const hasOptions = useAppState(({ session }) => session.trace.kit.id === DEFAULT_PROTOCOL);
   const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
   const sendsOnce = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'retryRequest'));
   // Silently skip actions that would be rejected, as when a slider is dragged back to its original value.
@@ -80,6 +87,13 @@ export function TimingPanel() {
   const setTiming = (changed: Partial<Frame['timing']>) => {
     const next = { ...timing, ...changed };
     act({ type: 'setTiming', timing: { ...next, ...timeoutsOf([next.electionMin, next.electionMax]) } });
+  };
+  const imitateEtcd = () => {
+    const options = { ...(store.frame().options as RaftOptions), preVote: true, checkQuorum: true };
+    store.actTogether([
+      { type: 'setOptions', options },
+      { type: 'setTiming', timing: ETCD_TIMING },
+    ]);
   };
   const mean = (latency.min + latency.max) / 2;
   const chosenMean = (quality.latency.min + quality.latency.max) / 2;
@@ -108,8 +122,15 @@ export function TimingPanel() {
             onCommit={([heartbeat]) => setTiming({ heartbeat })}
             onDraft={(values) => setDraft(values && { heartbeat: values[0] })}
           />
+          {hasOptions && (
+            <p className="wrap">
+              <Button onClick={imitateEtcd}>{words.etcd}</Button>
+              <span className="quiet">{words.etcdHint}</span>
+            </p>
+          )}
         </>
       )}
+      {sites && <RoundTrips sites={sites} />}
       <SelectField {...field} />
       <Slider
         label={words.loss}
@@ -118,13 +139,16 @@ export function TimingPanel() {
         format={([value]) => formatPercent(value)}
         onCommit={([loss]) => change({ loss })}
       />
-      <Slider
-        label={words.latency}
-        stops={TIMES}
-        values={[chosenMean]}
-        format={([value]) => formatMillisecondRange(latencyOf(value).min, latencyOf(value).max)}
-        onCommit={([value]) => change({ latency: latencyOf(value) })}
-      />
+      {/* One latency for all links would wipe out the distances between sites. */}
+      {!(sites && field.value === 'all') && (
+        <Slider
+          label={words.latency}
+          stops={TIMES}
+          values={[chosenMean]}
+          format={([value]) => formatMillisecondRange(latencyOf(value).min, latencyOf(value).max)}
+          onCommit={([value]) => change({ latency: latencyOf(value) })}
+        />
+      )}
       {interval !== undefined && (
         <Slider
           label={words.load}

@@ -36,7 +36,7 @@ export function useChosenLinks() {
       ([from, to]): Action => ({ type: 'setLink', from, to, quality: { ...(ownOf([from, to]) ?? usual), ...part } }),
     );
     if (chosen === all) actions.push({ type: 'setNetwork', quality: { ...usual, ...part } });
-    for (const [i, action] of actions.filter((one) => store.refusal(one) === null).entries()) store.act(action, i > 0);
+    store.actTogether(actions);
   };
   const quality = (chosen !== all && chosen.ways.map(ownOf).find(Boolean)) || usual;
   return { field: { label: words.scope, value: chosen.value, choices, onChange }, quality, change };

@@ -2,7 +2,15 @@
 import type { ServerId } from '../../cluster-model';
 import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
 import { actionsToSet, optionsWithout } from '../../protocols/raft/without-rule';
-import { MILLISECOND, type Microseconds, SECOND, type ServerHost, type Transition } from '../../sim';
+import {
+  groupsWithout,
+  groupsWithSiteApart,
+  MILLISECOND,
+  type Microseconds,
+  SECOND,
+  type ServerHost,
+  type Transition,
+} from '../../sim';
 import { refuse, SCENARIO_LIMITS } from '../scenario-errors';
 import type { Instruction, InstructionOf, ReadingNote, ScenarioView, ServerRef, Until } from '../scenario-types';
 import { ExchangeRunner } from './carry-out-exchange';
@@ -206,7 +214,14 @@ export class InstructionRunner {
     this.recorder.act({ type: 'partition', groups });
   }
 
-  private changeIsolation({ type, servers }: InstructionOf<'isolate' | 'rejoin'>): void {
+  private changeIsolation({ type, servers, sites = [] }: InstructionOf<'isolate' | 'rejoin'>): void {
+    for (const site of sites) {
+      const { groups } = this.recorder.cluster.network;
+      if (type === 'rejoin' && site.servers.every((id) => groups[id - 1] === 0))
+        this.servers.refuseReturn(site.servers, { type: 'notIsolated', server: site.name });
+      const regroup = type === 'isolate' ? groupsWithSiteApart : groupsWithout;
+      this.recorder.act({ type: 'partition', groups: regroup(groups, site.servers) });
+    }
     const ids = this.servers.ids(servers);
     for (const [i, server] of ids.entries()) {
       if (type === 'rejoin' && !this.recorder.cluster.network.isolated[server - 1])

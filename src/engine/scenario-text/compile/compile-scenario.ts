@@ -3,10 +3,20 @@ import { hasImpossibleStart } from '../../log-questions/impossible-start';
 import { diskWithout, optionsWithout, stateWithout } from '../../protocols/raft/without-rule';
 import type { RuleSwitch } from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
-import { type AnyRun, createRaftRun, defaultRunConfig, MILLISECOND, type Microseconds, type Run } from '../../sim';
+import {
+  type AnyRun,
+  createRaftRun,
+  defaultRunConfig,
+  halfOf,
+  LOCAL_ROUND_TRIP,
+  MILLISECOND,
+  type Microseconds,
+  type Run,
+} from '../../sim';
 import { isLuckyScene } from '../lesson-notes';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
 import { hasPuzzle, linesOf, readLesson } from '../parse/parse-lesson';
+import { refuseServersWithoutSite } from '../parse/parse-sites';
 import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
 import type {
   CompiledScenario,
@@ -18,6 +28,7 @@ import type {
 } from '../scenario-types';
 import { subjectOf } from '../syntax/sentences';
 import { normalize } from '../syntax/typography';
+import { withSites } from '../syntax/words';
 import { highestTermOf } from '../tables/assumed-terms';
 import { initialStatesOf } from '../tables/table';
 import { arithmeticNotesIn } from './arithmetic-notes';
@@ -270,8 +281,9 @@ export function continueRun(run: Run, time: Microseconds, line: string): Scenari
       text,
       recorder.cluster.hosts.map(({ id }) => run.config.names?.[id - 1] ?? `S${id}`),
     );
+    if (run.config.sites) refuseServersWithoutSite(run.config.sites, names);
     const runner = new InstructionRunner(recorder, names);
-    runner.carryOut(parseInstruction(text, names));
+    runner.carryOut(parseInstruction(text, withSites(names, run.config.sites)));
     runner.exchanges.goHalfWay();
     const end = recorder.now;
     const { config, ...rest } = recorder.finish();
@@ -282,7 +294,7 @@ export function continueRun(run: Run, time: Microseconds, line: string): Scenari
 const ownNames = (names: readonly string[]) => (names.some((name, i) => name !== `S${i + 1}`) ? { names } : {});
 
 function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
-  const { table, names, options: typed, timing } = scene;
+  const { table, names, sites, options: typed, timing } = scene;
   const options = version >= 7 ? optionsWithout(typed.off, { ...typed, off: [] }) : typed;
   const clients = linesOfScene(scene).map(({ instruction }) => ('client' in instruction && instruction.client) || 1);
   // The board sends reads from a second client.
@@ -306,11 +318,12 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
     voters: rows.length < servers ? rows.length : 0,
     options,
     timing: { ...usual.timing, heartbeat },
-    network: { ...usual.network, latency: LATENCY },
+    network: { ...usual.network, latency: sites ? halfOf(LOCAL_ROUND_TRIP) : LATENCY },
     clients: { ...usual.clients, count: Math.max(1, ...clients) },
     disk: diskWithout(options, { min: 0, max: 0 }),
     initial: Array.from({ length: servers }, (_, i) => states[i] ?? { currentTerm: 0, votedFor: null, log: [] }),
     ...ownNames(names),
+    ...(sites && { sites }),
     ...(firstIndex > 1 && { firstIndex }),
   });
 }

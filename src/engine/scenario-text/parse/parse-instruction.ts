@@ -11,8 +11,10 @@ import {
   meansAll,
   namesIn,
   parseCommand,
+  type ServerNames,
   serverRef,
   serverRefs,
+  siteNamed,
   splitOutsideQuotes,
   textOperation,
   unquote,
@@ -114,7 +116,7 @@ function linkOf(text: string, names: readonly string[]): LinkInstruction | null 
   return { type: 'link', change: found[1].toLowerCase() as 'cut', from, to, isBothWays: between !== null };
 }
 
-function commandOf(text: string, names: readonly string[]): Instruction | null {
+function commandOf(text: string, names: ServerNames): Instruction | null {
   const one = (name: string) => serverRef(names, name);
   const many = (list: string) => serverRefs(names, list);
 
@@ -132,7 +134,12 @@ function commandOf(text: string, names: readonly string[]): Instruction | null {
   }
   if (/^heal$/i.test(text)) return { type: 'heal' };
   const cable = /^(isolate|rejoin) (.+)$/i.exec(text);
-  if (cable) return { type: cable[1].toLowerCase() as 'isolate', servers: many(cable[2]) };
+  if (cable) {
+    const listed = meansAll(names, cable[2]) ? [...names] : namesIn(names, cable[2]);
+    const sites = listed.flatMap((name) => siteNamed(names.sites, name) ?? []);
+    const servers = [...new Set(listed.filter((name) => !siteNamed(names.sites, name)).map(one))];
+    return { type: cable[1].toLowerCase() as 'isolate', servers, ...(sites.length > 0 && { sites }) };
+  }
   const link = linkOf(text, names);
   if (link) return link;
   const cut = /^cut (?:off )?(.+)$/i.exec(text);

@@ -19,13 +19,14 @@ import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
 import { normalize, optionOf } from '../syntax/typography';
 import { beginsWithVerb, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
-import { mapOutsideQuotes, QUOTED, splitOutsideQuotes, unquote } from '../syntax/words';
+import { mapOutsideQuotes, QUOTED, splitOutsideQuotes, unquote, withSites } from '../syntax/words';
 import { leadersInNameOnly, withNamedLeader } from '../tables/named-leader';
 import { nameWithRoleIn } from '../tables/parse-row';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
 import { isInstruction, namesAfter, parseInstruction } from './parse-instruction';
+import { parseSites, refuseMissingRoundTrips, refuseServersWithoutSite, SITE_LINE } from './parse-sites';
 import { detailsOf, KEY_STEP_LINE, SKIP_LINE, teachingWith } from './parse-step';
 import { isTimingLine } from './parse-timing';
 import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
@@ -100,6 +101,7 @@ export class SceneReader {
   private readonly longNames: { readonly name: string; readonly words: string }[] = [];
   private readonly notes: ReadingNote[] = [];
   private readonly tableLines: number[] = [];
+  private readonly siteLines: SourceLine[] = [];
   private readonly timing: SourceLine[] = [];
   private readonly views: SourceLine[] = [];
   private readonly setup: SourceLine[] = [];
@@ -172,7 +174,13 @@ export class SceneReader {
   }
 
   private addStatement({ line, text: typed }: SourceLine): void {
-    const text = this.isRowThatIsDown(typed) ? typed : inEnglish(typed);
+    const english = inEnglish(typed);
+    if (this.isSiteLine(english)) {
+      if (this.hasBegun) refuse({ type: 'lateSetup' });
+      this.siteLines.push({ line, text: english });
+      return;
+    }
+    const text = this.isRowThatIsDown(typed) || SITE_LINE.test(english) ? typed : english;
     const button = BUTTON.exec(typed);
     const figure = FIGURE_LINE.exec(text);
     if (button !== null) {
@@ -200,11 +208,20 @@ export class SceneReader {
     }
   }
 
+  /** A server may be named “site A” too, and its row is followed by a log instead of servers. */
+  private isSiteLine(text: string): boolean {
+    const list = SITE_LINE.exec(text)?.[2];
+    if (list === undefined) return false;
+    const isRowOfOther = ({ text: row }: SourceLine) => !SITE_LINE.test(inEnglish(row));
+    const hasServers = this.count !== null || (this.rows.length > 0 && this.rows.every(isRowOfOther));
+    return /^S\d\b/i.test(list) || (hasServers && /^\p{L}/u.test(list)) || (list === '' && this.siteLines.length > 0);
+  }
+
   /** `丙 1 1 宕机` is a crashed server's row. So is `节点 3 宕机`, unless that server already has a row. */
   private isRowThatIsDown(text: string): boolean {
     if (this.hasBegun || !/(?:宕机|崩溃)$/.test(text) || text.includes('秒') || !isTableLine(text)) return false;
     const name = `${text.slice(0, -2).trim()}:`;
-    return !this.rows.some((row) => row.text.includes(name));
+    return ![...this.rows, ...this.siteLines].some((row) => row.text.includes(name));
   }
 
   private addSetting({ line, text }: SourceLine): void {
@@ -257,11 +274,16 @@ export class SceneReader {
     const headings = notes.filter(({ type }) => type === 'heading').map(({ line }) => line);
     const tableLines = this.tableLines.filter((line) => !headings.includes(line));
     let names: readonly string[] = table.rows.map(({ name }) => name);
+    const sites = parseSites(this.siteLines, names);
+    const known = () => withSites(names, sites);
     const read = ({ line, text }: SourceLine) =>
       atLine(line, () => {
         names = namesAfter(text, names);
+        if (sites) refuseServersWithoutSite(sites, names);
         const rule = RULE_OFF.exec(inEnglish(text))?.[1];
-        const instruction = rule ? { type: 'without' as const, rule: knownRule(rule) } : parseInstruction(text, names);
+        const instruction = rule
+          ? { type: 'without' as const, rule: knownRule(rule) }
+          : parseInstruction(text, known());
         if (instruction.type === 'link' && instruction.isBothWays && text.split(/ and |[和与]/i).length > 2) {
           const [from, to] = [instruction.from, instruction.to].map((side) =>
             side.map((ref) => (ref === 'leader' ? ref : names[ref - 1])).join(' '),
@@ -272,10 +294,11 @@ export class SceneReader {
       });
     let latest: ParsedScenario['view'] = PLAIN_VIEW;
     const viewAfter = (lines: readonly SourceLine[]) => {
-      for (const { line, text } of lines) latest = atLine(line, () => withViewLine(latest, text, names));
+      for (const { line, text } of lines) latest = atLine(line, () => withViewLine(latest, text, known()));
       return latest;
     };
     const timing = this.timing.map(read);
+    if (sites) atLine(this.siteLines[sites.length - 1].line, () => refuseMissingRoundTrips(sites, timing));
     const setup = this.setup.map(read);
     const view = viewAfter(this.views);
     const stepOf = ({ lines, views, details, turn, ...step }: DraftStep): ParsedStep => {
@@ -285,7 +308,7 @@ export class SceneReader {
       const said: StepDetails = {};
       const detailLines: Record<string, number> = {};
       for (const { line, text } of details) {
-        const detail = atLine(line, () => detailsOf(text, names));
+        const detail = atLine(line, () => detailsOf(text, known()));
         Object.assign(said, detail);
         for (const key of Object.keys(detail)) detailLines[key] = line;
       }
@@ -327,6 +350,7 @@ export class SceneReader {
       notes,
       tableLines,
       names: ofRun,
+      ...(sites && { sites }),
       options,
       timing,
       view,

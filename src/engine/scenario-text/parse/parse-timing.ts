@@ -4,10 +4,12 @@ import { type DurationRange, MILLISECOND, type Microseconds, SECOND } from '../.
 import { refuse, withinLimit } from '../scenario-errors';
 import type { Links, TimingInstruction } from '../scenario-types';
 import { serverRefs } from '../syntax/words';
+import { roundTripOf } from './parse-sites';
 
 /** Whether an English line is meant as a timing line, well-formed or not. */
 export const isTimingLine = (text: string): boolean =>
   /^(?:(?:delay|timeout|heartbeat|slow disk) (?!:|times? ?out|sends? )|priority [^\d:][^:]*$)/i.test(text) ||
+  /^round[ -]trip [^:]+$/i.test(text) ||
   /^(?:loss|duplication|clock) [^:]*(?:%|ahead|behind)\.?$/i.test(text);
 
 const NUMBER = String.raw`\d+(?:\.\d+)?`;
@@ -21,8 +23,11 @@ export function durationOf(number: string, unit: string): Microseconds {
 
 const millionthsOf = (percent: number) => Math.round((percent * RUN_LIMITS.million) / 100);
 
-export const timingOf = (text: string, names: readonly string[]): TimingInstruction | null =>
-  rateOf(text, names) ?? numberOfServer(text, names) ?? durationLineOf(text, names);
+export function timingOf(text: string, names: readonly string[]): TimingInstruction | null {
+  const trip = new RegExp(`^round[ -]trip (.+?) ${DURATION}$`, 'i').exec(text);
+  if (trip) return roundTripOf(trip[1], durationOf(trip[2], trip[3]), names);
+  return rateOf(text, names) ?? numberOfServer(text, names) ?? durationLineOf(text, names);
+}
 
 /**
  * Parses a phrase such as `S1 to S2`. Returns null, meaning all links, if there's no phrase, and undefined if it names

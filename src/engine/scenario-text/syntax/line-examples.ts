@@ -72,6 +72,8 @@ export const LINE_EXAMPLES = examples([
   ['as rows', '排成行'],
   ['as roles', '排成状态图'],
   ['servers 5', '5 个节点'],
+  ['site Ohio: S1 S2', '机房 北京：S1 S2'],
+  ['round trip Ohio Oregon 50 ms', '往返 北京 上海 30 毫秒'],
   ['first entry 11', '起始索引 11'],
   ['with no-op', '启用 no-op'],
   ['without election-restriction', '关闭 election-restriction'],

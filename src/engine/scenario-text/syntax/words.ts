@@ -1,5 +1,6 @@
 /** The syntax that tables and instructions share: punctuation, commands, and names. */
 import type { Operation, ServerId } from '../../cluster-model';
+import type { Site } from '../../sim';
 import { formatOperation, readOperation } from '../../sim/operation-text';
 import { excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { ServerRef } from '../scenario-types';
@@ -72,14 +73,33 @@ export function printCommand(operation: Operation): string {
   return formatOperation({ ...operation, value: quote(operation.value) });
 }
 
+/** The servers' names, with S1's first, and the sites whose names may stand for their servers. */
+export type ServerNames = readonly string[] & { readonly sites?: readonly Site[] };
+
+export const withSites = (names: readonly string[], sites: readonly Site[] | undefined): ServerNames =>
+  Object.assign([...names], { sites });
+
+export const siteNamed = (sites: readonly Site[] | undefined, name: string): Site | undefined =>
+  sites?.find((site) => site.name.toLowerCase() === name.toLowerCase());
+
 /** The server with this name, ignoring case, or null if there's none. */
 export function findServer(names: readonly string[], name: string): ServerId | null {
   const exact = names.indexOf(name);
   return (exact >= 0 ? exact : names.findIndex((other) => other.toLowerCase() === name.toLowerCase())) + 1 || null;
 }
 
-export const serverNamed = (names: readonly string[], name: string): ServerId =>
-  findServer(names, name) ?? refuse({ type: 'unknownServer', text: excerpt(name), names });
+export function serverNamed(names: ServerNames, name: string): ServerId {
+  const site = siteNamed(names.sites, name);
+  if (site) return site.servers.length === 1 ? site.servers[0] : refuse({ type: 'siteNotServer', site: site.name });
+  return (
+    findServer(names, name) ??
+    refuse({
+      type: 'unknownServer',
+      text: excerpt(name),
+      names: [...names, ...(names.sites ?? []).map((one) => one.name)],
+    })
+  );
+}
 
 export function serverRef(names: readonly string[], name: string): ServerRef {
   const bare = name.replace(/^the /i, '').replace(/^\((.+)\)$/, '$1');
@@ -90,8 +110,8 @@ export function serverRef(names: readonly string[], name: string): ServerRef {
  * Splits a list into names. A name may have two words, like "Server 1", and Chinese names may have no space between
  * them.
  */
-export function namesIn(names: readonly string[], list: string): string[] {
-  const isKnown = (name: string) => findServer(names, name) !== null;
+export function namesIn(names: ServerNames, list: string): string[] {
+  const isKnown = (name: string) => findServer(names, name) !== null || siteNamed(names.sites, name) !== undefined;
   const words = list
     .split(/[\s,]+/)
     .flatMap((word) => (isKnown(word) ? word : word.split(/[和与]/)))
@@ -115,6 +135,10 @@ export const meansAll = (names: readonly string[], list: string): boolean =>
     list,
   ) && findServer(names, list) === null;
 
-export const serverRefs = (names: readonly string[], list: string): ServerRef[] => [
-  ...new Set((meansAll(names, list) ? names : namesIn(names, list)).map((name) => serverRef(names, name))),
+export const serverRefs = (names: ServerNames, list: string): ServerRef[] => [
+  ...new Set(
+    (meansAll(names, list) ? names : namesIn(names, list)).flatMap<ServerRef>(
+      (name) => siteNamed(names.sites, name)?.servers ?? serverRef(names, name),
+    ),
+  ),
 ];

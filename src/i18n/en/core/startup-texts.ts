@@ -1,7 +1,9 @@
 /** The texts needed to show a cluster before anything happens. Embeds load these first and the rest later. */
+
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import type { AnyProtocolTypes } from '../../../engine/sim';
 import type { ServerStateLabel } from '../../../engine/trace/frame-types';
+import { formatMillisecondRange } from '../../format-numbers';
 import { serverName } from '../../server-display-names';
 import { type RuleName, ruleNames } from '../sandbox/option-names';
 import { commonPhrases } from './common-phrases';
@@ -73,8 +75,24 @@ const stage = {
   holds: (values: readonly string[]): string => `value: ${values.join(' and ') || 'none'}`,
   partition: (sides: readonly (readonly number[])[]): string =>
     `The network is partitioned: ${sides.map(commonPhrases.servers).join('; ')}.`,
-  /** A link that is cut in one direction or in both, or whose messages are held. */
+  sites: {
+    examples: ['Virginia', 'Ohio', 'Oregon'],
+    roundTrip: ({ min, max }: { readonly min: number; readonly max: number }): string =>
+      formatMillisecondRange(min, max),
+    /** @param trips each other site's name, and the round trip to it */
+    roundTrips: (trips: readonly (readonly [string, string])[]): string =>
+      trips.map(([site, time]) => `${time} to ${site}`).join(', '),
+    describe: (site: string, ids: readonly number[], trips: readonly (readonly [string, string])[]): string =>
+      `Site ${site} has ${commonPhrases.servers(ids)}.${trips.map(([other, time]) => ` A round trip to ${other} takes ${time}.`).join('')}`,
+    crash: (site: string): string => `Crash ${site}`,
+    restart: (site: string): string => `Restart ${site}`,
+    isolate: (site: string): string => `Isolate ${site}`,
+    rejoin: (site: string): string => `Reconnect ${site}`,
+    cut: (other: string): string => `Cut the link to ${other}`,
+    repair: (other: string): string => `Repair the link to ${other}`,
+  },
   poorLink: { slow: 'slow', lossy: 'lossy' },
+  /** A link that is cut in one direction or in both, or whose messages are held. */
   link: (fault: 'one' | 'both' | 'held' | 'slow' | 'lossy', from: number, to: number): string =>
     `${{ one: 'Cut in one direction', both: 'Cut in both directions', held: 'Held', slow: 'Slow', lossy: 'Lossy' }[fault]}: ${server(from)} to ${server(to)}.`,
   message: messageSymbolNames,

@@ -40,6 +40,7 @@ export const uiCommandTexts = words({
     label: 'Crash or restart',
     states: ['Crash', 'Restart'],
   },
+  slowDisk: { label: 'Slow disk or normal disk', states: ['Slow disk', 'Normal disk'] },
   freeze: {
     label: 'Pause or resume',
     states: ['Pause', 'Resume'],

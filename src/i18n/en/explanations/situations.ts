@@ -2,7 +2,7 @@
 
 import type { MessageSymbol } from '../../../engine/cluster-model';
 import { formatDuration } from '../../format-numbers';
-import type { SituationTexts } from '../../situation-text-params';
+import type { CommitAcrossSites, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../sandbox/option-names';
@@ -113,9 +113,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   sending: ({ write, server: id }) => `The client sends ${write} to ${server(id)}.`,
   copying: ({ write, server: id }) => `${server(id)} appends ${write} and replicates it to the followers.`,
   stuck: ({ write, server: id }) => `${write} stays uncommitted because ${server(id)} can’t reach a majority.`,
-  committed: ({ write, server: id, isByRules, took, by }) => {
+  committed: ({ write, server: id, isByRules, took, by, sites }) => {
     if (!isByRules) return `${server(id)} has committed ${write}.`;
     if (took === undefined) return `A majority stores ${write}, so it’s committed.`;
+    if (sites) return `${write} committed in ${formatDuration(took)}. ${acrossSites(id, sites)}`;
     const reason = by ? `, when ${server(by)}’s acknowledgment made a majority` : '';
     return `${write} committed in ${formatDuration(took)}${reason}.`;
   },
@@ -190,3 +191,14 @@ const details: SituationTexts['details'] = {
 };
 
 export const situationTexts: SituationTexts = { sentences: situationSentences, details };
+
+function acrossSites(
+  leader: number,
+  { home, last, majority, outside, isNearest, lost, areLostDown }: CommitAcrossSites,
+): string {
+  if (last === home) return outside === 0 ? `${home} has a majority by itself.` : `The last copy came from ${home}.`;
+  const copy = `${['second', 'third', 'fourth', 'fifth'][majority - 2]} copy had to come from ${last}.`;
+  if (lost.length > 0) return `With ${lost.join(' and ')} ${areLostDown ? 'down' : 'out of reach'}, the ${copy}`;
+  const needs = `${server(leader)} needs ${outside === 1 ? 'one copy' : `${commonPhrases.number(outside)} copies`} outside ${home}`;
+  return isNearest ? `${needs}, and ${last} is nearest.` : `${needs}, and the ${copy}`;
+}

@@ -52,7 +52,7 @@ export const faqTexts = {
     ask: 'Does Raft make sense with only two data centers?',
     answer:
       'At best, you can survive the loss of the smaller site. If the site with the majority goes down, the other can’t continue alone, and if the sites are the same size, neither can. With two equal sites plus one server in a third location, you can lose any one site.',
-    tryIt: 'Crash all servers on one side, then try it again with the other side.',
+    tryIt: 'Select a site’s name to restart it, and then crash the other site. Can you write now?',
     also: 'two datacenters, 2 dc, two regions, active active, third site, two availability zones, two racks, two zones, two rooms, site failure, stretched cluster, dr site',
   },
   witness: {

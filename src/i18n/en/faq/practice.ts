@@ -59,7 +59,7 @@ export const faqTexts = {
     ask: 'Which heartbeat and election timeouts should I use across data centers?',
     answer:
       'Measure the round-trip time between the two servers that are farthest apart. Set the heartbeat interval to about that, and make the election timeout at least ten times as long, using the same settings on every server. etcd’s defaults of 100 ms and 1 s are meant for a single data center, while Kafka’s controllers wait 2 s by default and Consul waits 5 s. In Consul, raise raft_multiplier, and for Kafka’s controllers, raise the quorum fetch timeout. In ZooKeeper, raise syncLimit and initLimit rather than tickTime, which also affects client session timeouts.',
-    tryIt: 'Open “Timing and loss” and shorten the election timeouts. At what point does the leader become unstable?',
+    tryIt: 'Open Timing and shorten the election timeouts. At what point does the leader become unstable?',
     also: 'heartbeat-interval, election-timeout, multi region etcd, wan, cross datacenter, latency, data centers, raft_multiplier, controller.quorum.fetch.timeout.ms, tickTime, syncLimit, geo distributed, several data centres',
   },
   'quorum-lost': {
@@ -72,7 +72,7 @@ export const faqTexts = {
   'replace-member': {
     ask: 'When replacing a dead server, should I remove it first or add the new one first?',
     answer:
-      'Remove a dead server first, then add. If you add first, three members become four, and the majority grows from two to three. If the new server then fails, only two of the four are up and all writes stop, as shown here. etcd guards against this by refusing to add a member while another is down, unless you turn off strict-reconfig-check. If the old server still works, add the new one as a learner and make it a voter before you remove the old one. That way, the cluster can tolerate a failure throughout.',
+      'Remove a dead server first, then add. If you add first, three members become four, and the majority grows from two to three. If the new server then fails, only two of the four are up and all writes stop, as shown here. etcd guards against this by refusing the new member here, unless you turn off strict-reconfig-check. Since 3.5.30 and 3.6.11, it refuses only if the enlarged cluster would lack a quorum. If the old server still works, add the new one as a learner and make it a voter before you remove the old one. That way, the cluster can tolerate a failure throughout.',
     tryIt:
       'Try removing S4. Under the paper’s rules, this works because a new configuration takes effect as soon as it’s appended.',
     also: 'add member before removing, etcd member add, member remove, replace failed node, unhealthy member, strict-reconfig-check, broken node, etcd membership change rejected, swap a machine, migrate a node, change the ip address, new hardware',

@@ -34,6 +34,7 @@ export const uiCommandHints: Record<keyof typeof uiCommandTexts, string> = {
   addToLecture: 'Add this moment, or all your bookmarks, to one of your lectures.',
   selectServer: 'Select a server by its number.',
   crash: 'A crash loses everything in memory. A restart reloads what’s on disk.',
+  slowDisk: 'Make each write to this server’s disk take 100 ms.',
   freeze: 'A paused server keeps its state but stops responding, as in a long GC pause.',
   expireTimer: 'Make this server’s timer run out immediately.',
   isolate: 'Cut this server off from the others. Clients can still reach it.',

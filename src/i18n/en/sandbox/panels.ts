@@ -48,8 +48,8 @@ export const toolPanelTexts = {
     scope: 'Loss and latency on',
     all: 'all links',
     one: (from: number, to: number) => `${server(from)} → ${server(to)}`,
-    latencyMin: 'Minimum latency',
-    latencyMax: 'Maximum latency',
+    latencyMin: 'Minimum one-way latency',
+    latencyMax: 'Maximum one-way latency',
     shape: 'Distribution',
     shapes: { uniform: 'uniform', triangular: 'triangular', tail: 'long tail' },
     loss: 'Lost',
@@ -77,7 +77,10 @@ export const toolPanelTexts = {
   },
 
   sliders: {
-    latency: 'Latency',
+    latency: 'One-way latency',
+    roundTrip: (one: string, other: string): string => `${one}–${other} round trip`,
+    etcd: 'Use etcd’s defaults',
+    etcdHint: '100 ms heartbeats, 1–2 s timeouts, PreVote, and CheckQuorum',
     loss: 'Message loss',
     load: 'Client load',
     requests: (perSecond: number) => (perSecond === 0 ? 'manual only' : `up to ${perSecond}/s`),
@@ -124,6 +127,8 @@ export const toolPanelTexts = {
   newCluster: {
     servers: 'Servers',
     seed: 'Seed (leave empty for a random one)',
+    sites: 'Sites (servers in each)',
+    oneSite: 'One site',
     seedFault: 'Enter a whole number from 0 to 4,294,967,295.',
     create: 'Create',
     more: 'More settings',

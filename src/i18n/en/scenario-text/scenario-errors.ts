@@ -230,6 +230,28 @@ function describeProblem(problem: ScenarioProblem): string {
       return 'The indexes in the header must be consecutive and start at the log’s first index.';
     case 'firstIndexZero':
       return 'Raft’s log indexes start at 1. Renumber the entries.';
+    case 'siteCount':
+      return `A cluster can have at most ${problem.count} sites.`;
+    case 'siteName':
+      return `“${problem.site}” can’t be a site’s name. Use one or two words that don’t mean anything else in a scenario.`;
+    case 'siteIsServer':
+      return `${problem.site} is already the name of a server. Give the site another name.`;
+    case 'siteTwice':
+      return `There’s already a site named ${problem.site}. List all of its servers on one line.`;
+    case 'emptySite':
+      return `${problem.site} has no servers. List them after the colon.`;
+    case 'siteNotServer':
+      return `${problem.site} is a site with several servers, and this line needs just one of them.`;
+    case 'twoSites':
+      return `${problem.server} is in both ${problem.site} and ${problem.other}. A server can be in only one site.`;
+    case 'noSite':
+      return `${problem.server} isn’t in any site. With sites, every server has to be there from the start and be listed in a “site” line.`;
+    case 'noRoundTrip':
+      return `The round trip between ${problem.site} and ${problem.other} is missing. Before anything happens, add a line like “round trip ${problem.site} ${problem.other} 20 ms”.`;
+    case 'unknownSites':
+      return problem.names.length === 0
+        ? 'A round trip is between sites, and there aren’t any yet. Add a line like “site Ohio: S1 S2” for each.'
+        : `“${problem.text}” isn’t a pair of sites. The sites are ${problem.names.join(', ')}.`;
     case 'namedTwice':
       return `${problem.server} appears twice. List each server only once.`;
     case 'hole':

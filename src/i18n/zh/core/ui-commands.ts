@@ -37,6 +37,7 @@ export const uiCommandTexts: typeof enActions = {
     label: '宕机或重启',
     states: ['使其宕机', '重启'],
   },
+  slowDisk: { label: '让磁盘变慢或恢复', states: ['磁盘变慢', '磁盘恢复正常'] },
   freeze: {
     label: '暂停或恢复',
     states: ['暂停', '恢复'],

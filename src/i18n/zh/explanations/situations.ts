@@ -1,5 +1,5 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
-import type { SituationTexts } from '../../situation-text-params';
+import type { CommitAcrossSites, SituationTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration } from '../core/format-times';
 import { startupTexts } from '../core/startup-texts';
@@ -105,9 +105,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   sending: ({ write, server: id }) => `客户端把 ${write} 发给 ${server(id)}。`,
   copying: ({ write, server: id }) => `${server(id)} 把 ${write} 追加到日志，再复制给跟随者。`,
   stuck: ({ write, server: id }) => `${server(id)} 联系不上多数派，所以 ${write} 一直无法提交。`,
-  committed: ({ write, server: id, isByRules, took, by }) => {
+  committed: ({ write, server: id, isByRules, took, by, sites }) => {
     if (!isByRules) return `${server(id)} 提交了 ${write}。`;
     if (took === undefined) return `${write} 已复制到多数派，因此已提交。`;
+    if (sites) return `${write} 已提交，用时 ${formatChineseDuration(took)}。${acrossSites(id, sites)}`;
     return `${by ? `${server(by)} 的确认凑够了多数派，` : ''}${write} 已提交，用时 ${formatChineseDuration(took)}。`;
   },
   unanswered: ({ write, server: id, status, isCommitted }) =>
@@ -171,3 +172,13 @@ const details: SituationTexts['details'] = {
 };
 
 export const situationTexts: SituationTexts = { sentences: situationSentences, details };
+
+function acrossSites(
+  leader: number,
+  { home, last, majority, outside, isNearest, lost, areLostDown }: CommitAcrossSites,
+): string {
+  if (last === home) return outside === 0 ? `${home}一个机房就够多数派。` : `最后一份副本来自${home}。`;
+  const copy = `第 ${majority} 份副本只能来自${last}。`;
+  if (lost.length > 0) return `${lost.join('、')}${areLostDown ? '宕机了' : '联系不上'}，${copy}`;
+  return `${server(leader)} 需要${home}之外的 ${outside} 份副本，${isNearest ? `而${last}最近。` : copy}`;
+}

@@ -32,6 +32,7 @@ const hints: typeof enHints = {
   addToLecture: '把此刻或全部书签放进自己的一堂课。',
   selectServer: '选择对应编号的节点。',
   crash: '宕机后只留下磁盘上的内容，重启时再读回来。',
+  slowDisk: '让它每次写磁盘都要 100 毫秒。',
   freeze: '暂停的节点保留状态但不处理任何事情，就像一次很长的 GC 停顿。',
   expireTimer: '它的定时器立刻到期，就像已经等够了时间。',
   isolate: '被隔离的节点和其他节点互相连不上；客户端仍能访问它。',

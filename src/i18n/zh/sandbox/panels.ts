@@ -47,8 +47,8 @@ export const toolPanelTexts: typeof en = {
     scope: '丢包与延迟用于',
     all: '所有链路',
     one: (from, to) => `${server(from)} → ${server(to)}`,
-    latencyMin: '最小延迟',
-    latencyMax: '最大延迟',
+    latencyMin: '最小单程延迟',
+    latencyMax: '最大单程延迟',
     shape: '分布',
     shapes: { uniform: '均匀', triangular: '集中在中间', tail: '少数很晚到达' },
     loss: '丢包率',
@@ -76,7 +76,10 @@ export const toolPanelTexts: typeof en = {
   },
 
   sliders: {
-    latency: '消息延迟',
+    latency: '单程延迟',
+    roundTrip: (one, other) => `${one}–${other}往返`,
+    etcd: '使用 etcd 的默认值',
+    etcdHint: '心跳 100 毫秒，超时 1–2 秒，启用 PreVote 和 CheckQuorum',
     loss: '丢包率',
     load: '客户端负载',
     requests: (perSecond) => (perSecond === 0 ? '只手动发送' : `≤ ${perSecond} 个/秒`),
@@ -120,6 +123,8 @@ export const toolPanelTexts: typeof en = {
   newCluster: {
     servers: '节点数量',
     seed: '种子（留空则随机）',
+    sites: '机房（各有几个节点）',
+    oneSite: '单机房',
     seedFault: '应为 0 到 4,294,967,295 的整数。',
     create: '开始',
     more: '更多设置',

@@ -217,6 +217,28 @@ function describeProblem(problem: ScenarioProblem): string {
       return '表头里的索引要从起始索引开始，逐个加一。';
     case 'firstIndexZero':
       return '索引从 1 开始。';
+    case 'siteCount':
+      return `一个集群最多有 ${problem.count} 个机房。`;
+    case 'siteName':
+      return `“${problem.site}”不能用作机房名。请用一两个在场景里没有其他含义的词。`;
+    case 'siteIsServer':
+      return `${problem.site} 已经是节点的名字了，请给机房换个名字。`;
+    case 'siteTwice':
+      return `已经有名为“${problem.site}”的机房了。请把它的节点写在同一行。`;
+    case 'emptySite':
+      return `机房“${problem.site}”里没有节点。请写在冒号后面。`;
+    case 'siteNotServer':
+      return `“${problem.site}”是有多个节点的机房，而这一行只能写一个节点。`;
+    case 'twoSites':
+      return `${problem.server} 同时属于“${problem.site}”和“${problem.other}”。一个节点只能在一个机房里。`;
+    case 'noSite':
+      return `${problem.server} 不属于任何机房。有机房时，每个节点都要一开始就存在，并写在某一行“机房”里。`;
+    case 'noRoundTrip':
+      return `缺少“${problem.site}”和“${problem.other}”之间的往返时间。请在第一个动作之前加一行，例如“往返 ${problem.site} ${problem.other} 20 毫秒”。`;
+    case 'unknownSites':
+      return problem.names.length === 0
+        ? '往返时间是机房之间的，但还没有机房。请为每个机房加一行，例如“机房 北京：S1 S2”。'
+        : `“${problem.text}”不是两个机房的名字。现有的机房是：${problem.names.join('、')}。`;
     case 'namedTwice':
       return `${problem.server} 出现了两次。`;
     case 'hole':

@@ -14,7 +14,9 @@ export const chapterCaptions: typeof en = {
     },
     added: { say: '假设先加入 {fresh}。坏掉的节点仍然算作成员，所以现在{count}个成员里要有{need}个才是多数派。' },
     fails: { say: '接着 {fresh} 也宕机了，{count}个成员只剩{left}个在运行。' },
-    stuck: { say: '新节点要是也坏了，就什么都提交不了。所以只要有成员宕机，etcd 默认就拒绝加入新节点。' },
+    stuck: {
+      say: '新节点要是也坏了，就什么都提交不了。所以，如果扩大后的集群凑不够多数派，etcd 默认会拒绝加入新节点。',
+    },
     removed: {
       say: '换个顺序，先移除 {dead}。这样还剩{count}个成员，而且都在运行。',
       ask: '问听众：有什么变了？只有顺序。',

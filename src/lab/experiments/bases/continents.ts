@@ -1,6 +1,5 @@
 /** A server on each of five continents. */
-import { createRaftCluster, createRaftRun, MILLISECOND, type RecordedAction } from '../../../engine/sim';
-import type { ExperimentSettings } from '../experiment-parameters';
+import { createRaftCluster, createRaftRun, LOCAL_ROUND_TRIP, MILLISECOND, runAcrossSites } from '../../../engine/sim';
 import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-setup';
 
 /** The regions of S1 to S5: Amazon's us-east-1, sa-east-1, eu-west-1, ap-northeast-1 and ap-southeast-2. */
@@ -19,47 +18,40 @@ const ROUND_TRIPS = [
   [230, 322.5, 309.6, 103.9, 0],
 ] as const;
 
-/** Round trip within a region, in milliseconds. */
-const LOCAL_TRIP = 1;
+const SITES = ['us-east-1', 'sa-east-1', 'eu-west-1', 'ap-northeast-1', 'ap-southeast-2'].map((name, i) => ({
+  name,
+  servers: [i + 1],
+}));
 
 /** How much longer than the mean a message may take, as a fraction. */
 const JITTER = 0.05;
 
 const WRITE_EVERY = 800 * MILLISECOND;
 
-/** Round trip between two regions in milliseconds. Regions are numbered from 1. */
-function regionRoundTripMs(one: number, other: number): number {
-  return one === other ? LOCAL_TRIP : ROUND_TRIPS[one - 1][other - 1];
-}
+const latencyOf = (roundTrip: number) => durationRangeOf(roundTrip / 2, (roundTrip / 2) * (1 + JITTER));
 
 export const continentsTrialSetup: TrialSetup = {
   parameters: ['leader', 'client', 'electionMin', 'electionMax', 'heartbeat', 'diskMin', 'diskMax', 'loss', 'length'],
   prepare(settings) {
     const config = trialConfig({ ...settings, servers: AWS_REGIONS.length });
     // Client messages use the default link quality, and each pair of servers has its own.
-    const network = qualityOf(settings, regionRoundTripMs(settings.client, settings.leader));
+    const network = {
+      latency: latencyOf(ROUND_TRIPS[settings.client - 1][settings.leader - 1] || LOCAL_ROUND_TRIP / MILLISECOND),
+      shape: 'uniform',
+      loss: Math.round(settings.loss * 10_000),
+      duplication: 0,
+    } as const;
     const clients = { ...config.clients, count: 1, interval: WRITE_EVERY, timeout: secondsToMicroseconds(5) };
-    const actions = actionsOf(settings);
     return (seed) => {
-      const run = { ...createRaftRun(seed, { ...config, network, clients }), actions };
+      const spread = runAcrossSites(createRaftRun(seed, { ...config, network, clients }), SITES, (one, other) =>
+        latencyOf(ROUND_TRIPS[one][other]),
+      );
+      const start = {
+        at: spread.actions.length + 1,
+        action: { type: 'expireTimer', server: settings.leader },
+      } as const;
+      const run = { ...spread, actions: [...spread.actions, start] };
       return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
     };
   },
 };
-
-function actionsOf(settings: ExperimentSettings): RecordedAction[] {
-  const actions: RecordedAction[] = [];
-  for (let from = 1; from <= AWS_REGIONS.length; from++) {
-    for (let to = 1; to <= AWS_REGIONS.length; to++) {
-      if (from === to) continue;
-      const quality = qualityOf(settings, regionRoundTripMs(from, to));
-      actions.push({ at: actions.length + 1, action: { type: 'setLink', from, to, quality } });
-    }
-  }
-  return [...actions, { at: actions.length + 1, action: { type: 'expireTimer', server: settings.leader } }];
-}
-
-function qualityOf({ loss }: ExperimentSettings, trip: number) {
-  const quality = { shape: 'uniform', loss: Math.round(loss * 10_000), duplication: 0 } as const;
-  return { ...quality, latency: durationRangeOf(trip / 2, (trip / 2) * (1 + JITTER)) };
-}

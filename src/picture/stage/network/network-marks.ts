@@ -1,13 +1,18 @@
-/** Draws network failures: partitions, and single links that are broken, held, slow, or lossy. */
+/** Draws the network: its sites, partitions, and single links that are broken, held, slow, or lossy. */
 
-import { cross, pairs, range } from 'd3';
-import { isLinkCut } from '../../../engine/sim';
+import { cross, least, pairs, range } from 'd3';
+import type { ServerId } from '../../../engine/cluster-model';
+import { isLinkCut, linksBetween, roundTripBetween, siteOf } from '../../../engine/sim';
 import { directedLinkIndex } from '../../../engine/sim/cluster-state';
+import { textMark } from '../../marks/label';
+import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark } from '../../marks/mark-types';
-import { type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../../primitives/geometry';
+import { placeLabel } from '../../marks/place-label';
+import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../../primitives/geometry';
 import { arrowHeadPath, barPath, curvePath } from '../../primitives/svg-paths';
 import { sidesAmong } from '../layout/sides';
 import type { StageScene } from '../scene/stage-scene';
+import { fixturesOf, siteMarks } from './site-marks';
 
 /** How far along a link's path to draw the mark that shows it's broken or held. */
 export const BLOCKED_AT = { broken: 0.5, held: 0.86 };
@@ -27,10 +32,10 @@ export function shareAtCut(way: QuadraticCurve, cuts: readonly QuadraticCurve[])
   return step < 0 ? null : step / SAMPLES;
 }
 
-/** A point beside the middle of a path, on the side toward which it bends, unless that's left of `minX`. */
-function labelPointOf(way: QuadraticCurve, minX: number): Point {
+/** A point beside a path, on the side toward which it bends, unless that's left of `minX`. */
+function labelPointOf(way: QuadraticCurve, share: number, minX: number): Point {
   const { a, b } = way;
-  const { x, y } = pointOnCurve(way, 0.5);
+  const { x, y } = pointOnCurve(way, share);
   const [across, down] = [a.y - b.y, b.x - a.x];
   const side = Math.sign((x - a.x) * across + (y - a.y) * down) || 1;
   const scale = (side * LABEL_FONT) / Math.hypot(across, down);
@@ -38,7 +43,24 @@ function labelPointOf(way: QuadraticCurve, minX: number): Point {
   return { x: x + 1.5 * toward * across, y: y + toward * down };
 }
 
-export function networkMarks({ layout, network, cuts, servers, subject, texts, view, viewBox }: StageScene): Mark[] {
+/** Whether a link is one of many between two sites that are all cut. Only the shortest is drawn, to stand for them. */
+function isCutWithSite({ trace, network, layout }: StageScene, from: ServerId, to: ServerId): boolean {
+  const [here, there] = [from, to].sort((a, b) => a - b).map((id) => siteOf(trace.run.config.sites, id));
+  if (here === undefined || there === undefined || here === there) return false;
+  const all = linksBetween(here, there);
+  if (!all.every((link) => network.cuts[directedLinkIndex(link.from, link.to)])) return false;
+  const { seats } = layout;
+  const drawn = all.filter((link) => link.from < link.to && seats[link.from - 1] && seats[link.to - 1]);
+  const shortest = least(drawn, (link) => Math.round(distance(seats[link.from - 1], seats[link.to - 1])));
+  return shortest?.from !== from || shortest.to !== to;
+}
+
+export function networkMarks(scene: StageScene): Mark[] {
+  const { layout, network, cuts, servers, subject, texts, view, viewBox } = scene;
+  const { sites } = scene.trace.run.config;
+  const taken = sites && layout.arrangement === 'ring' ? fixturesOf(scene) : [];
+  const ground = sites ? siteMarks(scene, taken) : [];
+  const labels = ground.flatMap((mark) => boxOfMark(mark) ?? []);
   const line = (key: string, look: 'cut' | 'broken-link' | 'fault', d: string, says?: string): Mark => ({
     type: 'path',
     key,
@@ -54,6 +76,7 @@ export function networkMarks({ layout, network, cuts, servers, subject, texts, v
   const sides = sidesAmong(ids, network);
   const linked = servers.flatMap(({ id, status }) => (view.hidesIdleLinks && status === 'crashed' ? [] : id));
   const links = cross(linked, linked).flatMap(([from, to]): Mark[] => {
+    if (!scene.options.isSpoken && isCutWithSite(scene, from, to)) return [];
     const [isBroken, isHeld] = [network.cuts, network.holds].map(
       (flags) => from !== to && flags[directedLinkIndex(from, to)],
     );
@@ -80,7 +103,11 @@ export function networkMarks({ layout, network, cuts, servers, subject, texts, v
   const faultOf = (from: number, to: number) => {
     const own = network.links[directedLinkIndex(from, to)];
     if (own === undefined || isLinkCut(network, from, to)) return null;
-    return own.latency.max > network.quality.latency.max ? 'slow' : own.loss > network.quality.loss ? 'lossy' : null;
+    // Distance isn't a fault, so a link between sites is slow only if it's slower than their round trip allows.
+    const [here, there] = [siteOf(sites, from), siteOf(sites, to)];
+    const usual =
+      here && there && here !== there ? roundTripBetween(network, here, there).max : network.quality.latency.max;
+    return own.latency.max > usual ? 'slow' : own.loss > network.quality.loss ? 'lossy' : null;
   };
   const poorLinks = (view.showsPoorLinks || subject.catchUp ? cross(ids, ids) : []).flatMap(([from, to]): Mark[] => {
     const fault = faultOf(from, to);
@@ -89,23 +116,24 @@ export function networkMarks({ layout, network, cuts, servers, subject, texts, v
     // In rows, the upward path is the one that misses the servers' labels.
     const way = isMutual && view.arrangement === 'rows' ? layout.wayBetween(to, from) : layout.wayBetween(from, to);
     const key = `link ${from} ${to} ${fault}`;
+    const text = texts.poorLink[fault];
+    const centers = [0.5, 0.35, 0.65].map((share) => labelPointOf(way, share, viewBox.x + 1.5 * LABEL_FONT));
+    const place = placeLabel({ text, font: LABEL_FONT }, centers, labels, viewBox);
     return [
       line(key, 'broken-link', curvePath(way), texts.link(fault, from, to)),
       ...(isMutual ? [] : [line(`${key} head`, 'fault', arrowHeadPath(way))]),
-      {
-        type: 'text',
-        key: `${key} label`,
-        text: texts.poorLink[fault],
-        look: 'fault',
-        font: LABEL_FONT,
-        anchor: 'middle',
-        layer: LAYER.ways,
-        opacity: 1,
-        ...labelPointOf(way, viewBox.x + 1.5 * LABEL_FONT),
-      },
+      ...(place === null
+        ? []
+        : [
+            {
+              ...textMark({ key: `${key} label`, text, look: 'fault' }, place.x, place.y, LABEL_FONT),
+              layer: LAYER.ways,
+            },
+          ]),
     ];
   });
   return [
+    ...ground,
     ...poorLinks,
     ...cuts.map((cut, i) =>
       line(`cut ${i} of ${sides.join('|')}`, 'cut', curvePath(cut), texts.verdicts.spoken.partition(sides)),

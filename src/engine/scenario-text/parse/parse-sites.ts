@@ -1,0 +1,68 @@
+/** Parses the lines that put servers in sites and give the round trips between them. */
+import { RUN_LIMITS } from '../../share/run-limits';
+import { halfOf, linksBetween, type Site } from '../../sim';
+import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
+import type { NumberedInstruction, TimingInstruction } from '../scenario-types';
+import { findServer, meansAll, namesIn, type ServerNames, serverNamed, siteNamed } from '../syntax/words';
+import type { SourceLine } from '../tables/table-layout';
+
+export const SITE_LINE = /^site ([^:]+?) ?: ?(.*)$/i;
+
+/** A name has one or two words, like a server's. */
+const SITE_NAME = /^[\p{L}\p{N}][\p{L}\p{N}_.-]*(?: [\p{L}\p{N}_.-]+)?$/u;
+
+export function parseSites(lines: readonly SourceLine[], names: readonly string[]): readonly Site[] | undefined {
+  if (lines.length === 0) return undefined;
+  const sites: Site[] = [];
+  for (const { line, text } of lines) {
+    atLine(line, () => {
+      const [, name, list] = SITE_LINE.exec(text) ?? [];
+      withinLimit('name', name.length);
+      if (!SITE_NAME.test(name) || meansAll([], name) || /^(?:leader|client|to|and|领导者|客户端)$/i.test(name))
+        refuse({ type: 'siteName', site: excerpt(name) });
+      if (findServer(names, name) !== null) refuse({ type: 'siteIsServer', site: name });
+      if (siteNamed(sites, name)) refuse({ type: 'siteTwice', site: name });
+      if (list === '') refuse({ type: 'emptySite', site: name });
+      const servers = [...new Set(namesIn(names, list).map((server) => serverNamed(names, server)))];
+      for (const id of servers) {
+        const other = sites.find((site) => site.servers.includes(id));
+        if (other) refuse({ type: 'twoSites', server: names[id - 1], site: other.name, other: name });
+      }
+      if (sites.push({ name, servers: servers.sort((a, b) => a - b) }) > RUN_LIMITS.sites)
+        refuse({ type: 'siteCount', count: RUN_LIMITS.sites });
+    });
+  }
+  atLine(lines[lines.length - 1].line, () => refuseServersWithoutSite(sites, names));
+  return sites;
+}
+
+export function refuseServersWithoutSite(sites: readonly Site[], names: readonly string[]): void {
+  const server = names.find((_, i) => !sites.some(({ servers }) => servers.includes(i + 1)));
+  if (server !== undefined) refuse({ type: 'noSite', server });
+}
+
+/** Refuses a scene that starts without the distance between two of its sites. A `delay` line also gives one. */
+export function refuseMissingRoundTrips(sites: readonly Site[], timing: readonly NumberedInstruction[]): void {
+  const delays = timing.flatMap(({ instruction }) => (instruction.type === 'delay' ? [instruction.links] : []));
+  const isGiven = ({ from, to }: { from: number; to: number }) =>
+    delays.some((links) => links?.some((link) => link[0] === from && link[1] === to) ?? true);
+  for (const [i, site] of sites.entries()) {
+    const other = sites.slice(i + 1).find((one) => !linksBetween(site, one).every(isGiven));
+    if (other) refuse({ type: 'noRoundTrip', site: site.name, other: other.name });
+  }
+}
+
+/** @param who one site's name or two, which in Chinese may have no space between them */
+export function roundTripOf(who: string, roundTrip: number, { sites = [] }: ServerNames): TimingInstruction {
+  const squeezed = (text: string) => text.toLowerCase().replace(/[\s,]/g, '');
+  const typed = squeezed(who);
+  for (const one of sites) {
+    for (const other of sites) {
+      const ways = ['', 'to', 'and', '到', '和', '与'].map((word) => one.name + word + other.name);
+      if (![...ways, ...(one === other ? [one.name] : [])].some((way) => squeezed(way) === typed)) continue;
+      const links = linksBetween(one, other).map(({ from, to }) => [from, to] as const);
+      return { type: 'delay', links, duration: halfOf(roundTrip) };
+    }
+  }
+  return refuse({ type: 'unknownSites', text: excerpt(who), names: sites.map(({ name }) => name) });
+}

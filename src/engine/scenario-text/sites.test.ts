@@ -1,0 +1,160 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { situationSentences as en } from '../../i18n/en/explanations/situations';
+import { describeInLines } from '../../picture/stage/describe-marks';
+import { commitAcrossSites } from '../../steps/narration/across-sites';
+import { runFromJson, runToJson } from '../share/run-json';
+import { decodeRun, encodeRun } from '../share/run-link';
+import { isLinkCut, type Run, simulateRaftRun } from '../sim';
+import { createTrace, extendTrace } from '../trace/trace-operations';
+import { compileScenario, continueRun } from '.';
+
+const LAYOUT = `servers 5
+site Virginia: S1 S2
+site Ohio: S3 S4
+site Oregon: S5
+round trip Virginia Ohio 12 ms
+round trip Ohio Oregon 50 ms
+round trip Virginia Oregon 70 ms
+`;
+
+function compiled(text: string) {
+  const result = compileScenario(text);
+  if (!result.ok) throw new Error(JSON.stringify(result.error));
+  return result.value;
+}
+
+/** The milliseconds from the leader's last append to its commit, read from the simulator's transitions. */
+function commitTime({ run, end }: { run: Run; end: number }): number | null {
+  let [appended, committed] = [0, 0];
+  simulateRaftRun(run, end + 2_000_000, ({ at, before, after }) => {
+    if (before?.role !== 'leader' || after?.role !== 'leader') return;
+    if (after.log.index > before.log.index) appended = at;
+    if (after.commitIndex > before.commitIndex) committed = at;
+  });
+  return committed > appended && appended > 0 ? Math.round((committed - appended) / 1000) : null;
+}
+
+function reasonOf({ run, end }: { run: Run; end: number }, server: number): string {
+  const trace = createTrace(run);
+  extendTrace(trace, end);
+  const { index, appendedAt, commit } = trace.writes.at(-1)!;
+  const sites = commitAcrossSites(trace, server, index, commit!) ?? undefined;
+  return en.committed({ write: 'x', server, isByRules: true, took: commit!.at - appendedAt, sites } as never);
+}
+
+test.each([
+  ['elect S1', 1, 12, 'S1 needs one copy outside Virginia, and Ohio is nearest.'],
+  ['elect S1\ncrash Ohio', 1, 70, 'With Ohio down, the third copy had to come from Oregon.'],
+  ['elect S1\ncut between Virginia and Ohio', 1, 70, 'With Ohio out of reach, the third copy had to come from Oregon.'],
+  ['crash Virginia\nelect S3', 3, 50, 'With Virginia down, the third copy had to come from Oregon.'],
+  ['elect S5', 5, 50, 'S5 needs two copies outside Oregon, and Ohio is nearest.'],
+])('after “%s”, a write at S%i commits in %i ms', (lines, leader, milliseconds, reason) => {
+  const scene = compiled(`${LAYOUT}${lines}\nwrite x=1 at S${leader}`);
+  expect(commitTime(scene)).toBe(milliseconds);
+  expect(reasonOf(scene, leader).replaceAll('\u00a0', ' ')).toBe(`x committed in ${milliseconds} ms. ${reason}`);
+});
+
+const TWO_SITES = 'servers 5\nsite East: S1 S2 S3\nsite West: S4 S5\nround trip East West 12 ms\n';
+
+test('of two sites, the smaller can’t commit without the larger', () => {
+  expect(commitTime(compiled(`${TWO_SITES}elect S4\ncrash East\nwrite x=1 at S4`))).toBeNull();
+  expect(commitTime(compiled(`${TWO_SITES}elect S1\nisolate East\nwrite x=1 at S1`))).toBe(1);
+  expect(commitTime(compiled(`${TWO_SITES}round trip East East 4 ms\nelect S1\nwrite x=1 at S1`))).toBe(4);
+});
+
+test('in any layout, and in either language, a commit takes the round trip to the nearest majority', () => {
+  const layouts = fc.record({
+    homes: fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 3, maxLength: 9 }),
+    trips: fc.array(fc.integer({ min: 2, max: 140 }), { minLength: 25, maxLength: 25 }),
+    leader: fc.nat(8),
+    isChinese: fc.boolean(),
+  });
+  fc.assert(
+    fc.property(layouts, ({ homes, trips, isChinese, ...drawn }) => {
+      const names = isChinese
+        ? ['北京', '上海', '呼和浩特', '广州', '机房5']
+        : ['Paris', 'New York', 'us-east-1', 'B', 'dc5'];
+      const used = [...new Set(homes)];
+      const leader = drawn.leader % homes.length;
+      const trip = (a: number, b: number) => (a === b ? 1 : trips[5 * Math.min(a, b) + Math.max(a, b)]);
+      const members = (site: number) => homes.flatMap((home, i) => (home === site ? `S${i + 1}` : [])).join(' ');
+      const lines = [
+        isChinese ? `${homes.length} 个节点` : `servers ${homes.length}`,
+        ...used.map((site) => (isChinese ? `机房 ${names[site]}：` : `site ${names[site]}: `) + members(site)),
+        ...used.flatMap((a) =>
+          used
+            .filter((b) => a < b)
+            .map(
+              (b) =>
+                `${isChinese ? '往返' : 'round trip'} ${names[a]} ${names[b]} ${trip(a, b)} ${isChinese ? '毫秒' : 'ms'}`,
+            ),
+        ),
+        `elect S${leader + 1}`,
+        'write x=1',
+      ];
+      const others = homes.filter((_, i) => i !== leader).map((home) => trip(home, homes[leader]));
+      expect(commitTime(compiled(lines.join('\n')))).toBe(
+        others.sort((a, b) => a - b)[Math.floor(homes.length / 2) - 1],
+      );
+    }),
+    { numRuns: 60 },
+  );
+});
+
+test('a site’s name stands for its servers in both languages', () => {
+  const actionsOf = (lines: string) => compiled(`${LAYOUT}elect S1\n${lines}`).run.actions;
+  const listed = actionsOf('crash S3 S4\nrestart S3 S4\ncut S1 S2 | S3 S4 S5\nheal\ncut between S1 S2 and S5');
+  expect(
+    actionsOf('crash Ohio\nrestart ohio\npartition Virginia | Ohio Oregon\nheal\ncut between Virginia and Oregon'),
+  ).toEqual(listed);
+  expect(
+    actionsOf('Ohio 宕机\nOhio 重启\n分区 Virginia | Ohio Oregon\n网络恢复\n切断 Virginia 和 Oregon 之间'),
+  ).toEqual(listed);
+});
+
+test('isolated sites stay connected inside, and rejoin one at a time', () => {
+  const { run, end } = compiled(
+    `${LAYOUT}isolate Ohio\nisolate Oregon\nisolate Virginia\nrejoin Oregon\nrejoin Virginia`,
+  );
+  const { network } = simulateRaftRun(run, end);
+  expect([isLinkCut(network, 3, 4), isLinkCut(network, 1, 3), isLinkCut(network, 1, 5)]).toEqual([false, true, false]);
+});
+
+test.each([
+  [LAYOUT.replace('S5', 'S5 S1'), { type: 'twoSites', line: 4, server: 'S1' }],
+  [LAYOUT.replace('S3 S4', 'S3'), { type: 'noSite', server: 'S4' }],
+  [`${LAYOUT}elect S1\nadd S6`, { type: 'noSite', line: 9, server: 'S6' }],
+  [LAYOUT.replace('round trip Ohio Oregon 50 ms\n', ''), { type: 'noRoundTrip', site: 'Ohio', other: 'Oregon' }],
+  [LAYOUT.replace('site Oregon', 'site S5'), { type: 'siteIsServer', line: 4 }],
+  [LAYOUT.replace('site Oregon', 'site ohio'), { type: 'siteTwice', line: 4 }],
+  [LAYOUT.replace('Ohio 12', 'Iowa 12'), { type: 'unknownSites', line: 5 }],
+  [`${LAYOUT}elect Ohio`, { type: 'siteNotServer', site: 'Ohio' }],
+])('a mistake in the sites is named: %#', (text, error) => {
+  expect(compileScenario(text)).toMatchObject({ ok: false, error });
+});
+
+test('servers that are named like sites are still rows', () => {
+  const { run } = compiled('site 1: 1 1\nsite 2: 1\nsite 3: 1');
+  expect([run.config.sites, run.config.servers]).toEqual([undefined, 3]);
+});
+
+test('links, files, buttons, and screen readers keep the sites', () => {
+  const { run, end } = compiled(`${LAYOUT}elect S1`);
+  expect(decodeRun(encodeRun(run))).toEqual({ ok: true, value: run });
+  expect(runFromJson(runToJson(run))).toEqual({ ok: true, value: run });
+  const continued = continueRun(run, end, 'crash Ohio');
+  expect(continued.ok && continued.value.run.actions.slice(-2).map(({ action }) => action)).toEqual([
+    { type: 'crash', server: 3 },
+    { type: 'crash', server: 4 },
+  ]);
+  const moment = { trace: createTrace(run), time: end, view: { arrangement: 'ring', showsPoorLinks: true } } as const;
+  const said = describeInLines(moment, { texts: loadAllTextsSync('en').stage })
+    .join(' ')
+    .replaceAll('\u00a0', ' ');
+  expect(said).toContain(
+    'Site Ohio has S3 and S4. A round trip to Virginia takes 12 ms. A round trip to Oregon takes 50 ms.',
+  );
+  expect(said).not.toContain('Slow');
+});
