@@ -190,6 +190,7 @@ export function refusalReasonAtPlayhead(
 ): ActionRefusalReason | null {
   const { trace, time } = playhead;
   if (isImportedRecording(trace)) return 'recorded';
+  if (action.type === 'addServer' && trace.run.config.sites) return 'fixedSites';
   let cluster = clusterAt(trace, time);
   if (preparations.length > 0) {
     const added = preparations.map((one, i) => ({ at: time + 1 + i, action: one }));

@@ -32,7 +32,11 @@ export function useSiteMenus() {
             tabIndex={0}
             aria-haspopup="menu"
             aria-label={site.name}
-            onClick={({ currentTarget }) => show(currentTarget)}
+            onPointerDown={(event) => event.stopPropagation()}
+            onClick={(event) => {
+              event.stopPropagation();
+              show(event.currentTarget);
+            }}
             onKeyDown={(event) => {
               if (event.key !== 'Enter' && event.key !== ' ') return;
               event.preventDefault();

@@ -41,7 +41,10 @@ function reasonOf({ run, end }: { run: Run; end: number }, server: number): stri
   extendTrace(trace, end);
   const { index, appendedAt, commit } = trace.writes.at(-1)!;
   const sites = commitAcrossSites(trace, server, index, commit!) ?? undefined;
-  return en.committed({ write: 'x', server, isByRules: true, took: commit!.at - appendedAt, sites } as never);
+  return en.committed(
+    { write: 'x', server, isByRules: true, took: commit!.at - appendedAt, sites } as never,
+    undefined as never,
+  );
 }
 
 test.each([

@@ -37,6 +37,7 @@ export const ACTION_REFUSAL_REASONS = [
   'leadsAlready',
   'nothingToCompact',
   'tooManyServers',
+  'fixedSites',
   'clientCrashed',
   'clientRuns',
   /** The protocol only supports setting a value. */

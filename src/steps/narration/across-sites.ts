@@ -20,7 +20,7 @@ export function commitAcrossSites(
   const { configuration, matchIndex } = cluster.hosts[leader - 1].server;
   if (configuration.next !== null) return null;
   const { voters } = configuration;
-  const hasCopy = (id: ServerId) => id === leader || matchIndex[id - 1] >= index;
+  const hasCopy = (id: ServerId) => id === leader || matchIndex[id] >= index;
   const isLost = (id: ServerId) => cluster.hosts[id - 1].status !== 'up' || !canExchange(cluster.network, leader, id);
   const tripTo = (site: typeof home) => (site === home ? 0 : roundTripBetween(cluster.network, home, site).max);
   const nearer = sites.filter((site) => tripTo(site) < tripTo(last));

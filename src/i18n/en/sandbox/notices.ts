@@ -63,6 +63,7 @@ export const actionRefusalTexts = {
   targetDown: sentence((facts) => `${target(facts)} is not running, so it cannot take over.`),
   leadsAlready: sentence((facts) => `${target(facts)} is already the leader.`),
   nothingToCompact: sentence((facts) => `${name(facts)} hasn’t applied anything since its last snapshot.`),
+  fixedSites: sentence(() => 'A cluster with sites can’t get more servers, because a new one would have no site.'),
   tooManyServers: sentence(() => 'A cluster can have at most nine servers.'),
   clientCrashed: sentence((facts) => `${client(facts)} has crashed. Restart it first.`),
   clientRuns: sentence((facts) => `${client(facts)} is already running.`),

@@ -54,6 +54,7 @@ export const actionRefusalTexts: typeof enRefusals = {
   targetDown: (facts) => `${target(facts)} 没有运行，不能接管领导权。`,
   leadsAlready: (facts) => `${target(facts)} 已经是领导者。`,
   nothingToCompact: (facts) => `${name(facts)} 已应用的内容都已在快照中。`,
+  fixedSites: () => '有机房的集群不能再添加节点，因为新节点不属于任何机房。',
   tooManyServers: () => '集群最多容纳九个节点。',
   clientCrashed: (facts) => `${client(facts)} 已经崩溃，请先重启它。`,
   clientRuns: (facts) => `${client(facts)} 正在运行，无需重启。`,

@@ -1,5 +1,5 @@
 /** Draws sites: a quiet shape behind each one's servers, its name, and the round trips between them. */
-import { cross, least, pairs } from 'd3';
+import { cross, least, pairs, range } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { roundTripBetween, type Site, siteOf } from '../../../engine/sim';
 import { firstThatFits } from '../../marks/fit-text';
@@ -7,7 +7,16 @@ import { textMark } from '../../marks/label';
 import { boxOfDisc, boxOfLabel } from '../../marks/mark-box';
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { placeLabel } from '../../marks/place-label';
-import { type Box, distance, estimateTextWidth, interpolatePoint, type Point, toward } from '../../primitives/geometry';
+import {
+  type Box,
+  boxAround,
+  distance,
+  estimateTextWidth,
+  interpolatePoint,
+  type Point,
+  pointOnCurve,
+  toward,
+} from '../../primitives/geometry';
 import { formatSvgPoint } from '../../primitives/svg-paths';
 import { roomOfClient } from '../layout/stage-layout';
 import type { StageScene } from '../scene/stage-scene';
@@ -67,7 +76,7 @@ function nameMark(scene: StageScene, site: Site, { x, y }: Point, anchor: 'start
 }
 
 /** The boxes of what's always in a ring, or may appear next to a server. */
-export function fixturesOf({ layout, servers, clients, viewBox }: StageScene): Box[] {
+export function fixturesOf({ layout, servers, clients, cuts, viewBox }: StageScene): Box[] {
   const { seats, r, sizes, logs } = layout;
   return [
     ...servers.flatMap(({ id }) => {
@@ -79,10 +88,17 @@ export function fixturesOf({ layout, servers, clients, viewBox }: StageScene): B
         width: logs.table ? viewBox.width : logs.width + 3 * sizes.note,
         height: logs.cellHeight + 1.5 * sizes.line,
       };
-      // Most labels are a single word, such as “Leader”.
-      const word = label && boxOfLabel({ ...label, lines: 1 }, { ...sizes, label: 4.2 * sizes.note });
+      // A label beside the ring is usually one word, such as “Leader”. One below it can be a long tally.
+      const isBelow = label !== null && label.y > seats[id - 1].y + r;
+      const word =
+        label &&
+        boxOfLabel(
+          { ...label, lines: isBelow ? label.lines : 1 },
+          { ...sizes, label: isBelow ? 2 * sizes.label : 4.2 * sizes.note },
+        );
       return [boxOfDisc(seats[id - 1], r), row ?? [], word ?? []].flat();
     }),
+    ...cuts.flatMap((cut) => range(0, 1.01, 0.04).map((share) => boxAround(pointOnCurve(cut, share), 6))),
     ...clients.flatMap((_, i) => roomOfClient(layout.clients[i], sizes)),
   ];
 }
@@ -96,9 +112,10 @@ function aroundRing(scene: StageScene, sites: readonly Site[], taken: Box[]): Ma
   const hub = layout.hub ?? interpolatePoint(seatsOf(sites[0])[0], seatsOf(sites[sites.length - 1])[0]);
   const names = sites.map((site) => {
     const groups = neighborsIn(scene, site).map((ids) => ids.map((id) => seats[id - 1]));
-    const anchors = groups.flatMap((group) => [...pairs(group, (a, b) => interpolatePoint(a, b)), ...group]);
+    const gaps = groups.flatMap((group) => pairs(group, (a, b) => interpolatePoint(a, b)));
+    const anchors = [...gaps, ...groups.flat()];
     const half = estimateTextWidth(site.name, font) / 2;
-    // Outside the ring comes first, where no message passes.
+    // The name goes on the site's shape if it fits between two servers, and otherwise outside the ring.
     const centers = [0, 0.5, -0.5, 1, -1, 1.5, -1.5, 2, -2, Math.PI].flatMap((turn) =>
       anchors.map((anchor) => {
         const angle = Math.atan2(anchor.y - hub.y, anchor.x - hub.x) + turn;
@@ -106,12 +123,7 @@ function aroundRing(scene: StageScene, sites: readonly Site[], taken: Box[]): Ma
         return { x: anchor.x + dx * (reach + half + 4), y: anchor.y + dy * (reach + font * 0.8) };
       }),
     );
-    const place = placeLabel(
-      { text: `${site.name} ▾`, font, isNeeded: true },
-      [...centers, ...anchors],
-      taken,
-      viewBox,
-    );
+    const place = placeLabel({ text: `${site.name} ▾`, font, isNeeded: true }, [...gaps, ...centers], taken, viewBox);
     return nameMark(scene, site, place ?? anchors[0], 'middle');
   });
   const ways = cross(sites, sites)
