@@ -5,7 +5,7 @@ import { expect, openPage, test } from './helpers.ts';
 test('a site goes down with one action, one mark, and one Undo', async ({ page }) => {
   await openPage(page, '#play');
   await page.locator('.few__more').click();
-  await page.getByRole('menuitem', { name: en.actions.newCluster.label }).click();
+  await page.getByRole('menuitem', { name: /^New cluster/ }).click();
   await page.getByRole('radio', { name: '2+2+1' }).click();
   await page.getByRole('button', { name: en.panels.newCluster.create }).click();
   await expect(page.locator('.stage-line.is-site')).toHaveCount(3);
@@ -22,7 +22,7 @@ test('a site goes down with one action, one mark, and one Undo', async ({ page }
   await page.keyboard.press('ArrowRight');
   await page.reload();
   await expect(page.locator('.server.is-crashed')).toHaveCount(2);
-  await page.getByRole('button', { name: en.actions.undo.label }).click();
+  await page.getByRole('button', { name: 'Undo' }).click();
   await expect(page.locator('.server.is-crashed')).toHaveCount(0);
   await expect(page.locator('.stage-line.is-site')).toHaveCount(3);
 });

@@ -197,7 +197,7 @@ function acrossSites(
   { home, last, majority, outside, isNearest, lost, areLostDown }: CommitAcrossSites,
 ): string {
   if (last === home) return outside === 0 ? `${home} has a majority by itself.` : `The last copy came from ${home}.`;
-  const copy = `${['second', 'third', 'fourth', 'fifth'][majority - 2]} copy had to come from ${last}.`;
+  const copy = `${['second', 'third', 'fourth', 'fifth'][majority - 2] ?? 'last'} copy had to come from ${last}.`;
   if (lost.length > 0) return `With ${lost.join(' and ')} ${areLostDown ? 'down' : 'out of reach'}, the ${copy}`;
   const needs = `${server(leader)} needs ${outside === 1 ? 'one copy' : `${commonPhrases.number(outside)} copies`} outside ${home}`;
   return isNearest ? `${needs}, and ${last} is nearest.` : `${needs}, and the ${copy}`;
