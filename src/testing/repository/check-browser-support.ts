@@ -72,6 +72,8 @@ const FEATURE_DETECTED = new Set([
   'moveBefore',
   // framer-motion
   'ScrollTimeline',
+  // @exodus/bytes, behind `'detached' in buffer`
+  'detached',
   // fflate
   'Error.captureStackTrace',
   // JSZip, inside pptxgenjs, defines both of these itself
