@@ -54,15 +54,17 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
         </div>
       </div>
       {sites && (
-        <div className="live__sites">
-          {sites.map((site) => {
-            const change = crashOrRestartSite(frame, site);
-            return (
-              <Button key={site.name} onClick={() => change.forEach((action) => void player.perform(action))}>
-                {texts.stage.sites[change[0].type](site.name)}
-              </Button>
-            );
-          })}
+        <div className="live__actions">
+          <div className="live__pair">
+            {sites.map((site) => {
+              const change = crashOrRestartSite(frame, site);
+              return (
+                <Button key={site.name} onClick={() => change.forEach((action) => void player.perform(action))}>
+                  {texts.stage.sites[change[0].type](site.name)}
+                </Button>
+              );
+            })}
+          </div>
         </div>
       )}
       <div className="live__playback">

@@ -94,6 +94,10 @@ export const exampleTexts = {
       ['…, term 5, voted for S2, down', 'A server’s current term, vote, and status'],
       ['servers 5\nfirst entry 11', 'Start with empty logs, or set the first index'],
       [
+        'site Ohio: S1 S2\nround trip Ohio Oregon 50 ms',
+        'Put the servers in data centers. A site’s name stands for its servers, as in “crash Ohio”',
+      ],
+      [
         'S1 times out\nS1 sends heartbeats\nwrite x=3 at S1\nread x at S1',
         'Run an action and deliver all the messages it causes',
       ],

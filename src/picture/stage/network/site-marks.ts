@@ -120,7 +120,10 @@ function aroundRing(scene: StageScene, sites: readonly Site[], taken: Box[]): Ma
       anchors.map((anchor) => {
         const angle = Math.atan2(anchor.y - hub.y, anchor.x - hub.x) + turn;
         const [dx, dy] = [Math.cos(angle), Math.sin(angle)];
-        return { x: anchor.x + dx * (reach + half + 4), y: anchor.y + dy * (reach + font * 0.8) };
+        return {
+          x: anchor.x + dx * (reach + half + (dx < 0 ? font * 1.3 : 4)),
+          y: anchor.y + dy * (reach + font * 0.8),
+        };
       }),
     );
     const place = placeLabel({ text: `${site.name} ▾`, font, isNeeded: true }, [...gaps, ...centers], taken, viewBox);
