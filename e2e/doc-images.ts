@@ -4,6 +4,8 @@ import { findBrowser, thisMachine } from './find-browser.ts';
 import { serveBuiltSite } from './server.ts';
 
 const IMAGES = {
+  sites:
+    '#run=AwJX_wDWdWsDyll7q8SE3mPkpkIbNVRparsG9DhXCG5NUO0mN3fvW5fIjPwAUVdmdozWtuWHkQzBv-ZhO0ijdE4cq4qw-u5s-yeTuaCpoRV7qbdyqwls6xXlsPpUb9E&t=1290',
   turn: '#story=tour-2&cue=turn-vote',
   sandbox: '#run=AQBQaG3Bq4wAACAhvkT4GMAe&compare=noElectionRestriction',
   algorithm: '#run=AfonxVpQqUCCk-MBRSfLfgmJnO_jAR0tp3-MBLTkg_BbYw&t=1071.533&view=algorithm',

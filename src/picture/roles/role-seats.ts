@@ -13,7 +13,7 @@ import { discsIn, floorOf } from './roles-layout';
 
 /** How far back the diagram looks for changes. */
 export const RECENT: Microseconds = 150 * MILLISECOND;
-/** How long a server takes to move along an arrow in free play. During a step, the clock stops for the move instead. */
+/** How long a server takes to move along an arrow in the sandbox. During a step, the clock stops for the move instead. */
 const WAY: Microseconds = 16 * MILLISECOND;
 /** When several servers take one arrow at the same time, the last one leaves after this share of the animation. */
 const STAGGER = 0.4;

@@ -1,4 +1,4 @@
-/** Tests the picture of a run in free play, as the sandbox draws it. */
+/** Tests the picture of a run as the sandbox draws it. */
 import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { compileScenario } from '../../engine/scenario-text';

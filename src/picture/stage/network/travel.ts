@@ -23,7 +23,7 @@ export interface Way {
   readonly end: number;
   /** Where a message at this share of its path is drawn at the end of a step. Never behind its true position. */
   restAt(share: number): number;
-  /** Where to draw a message while free play is paused, if it would hide something at its true position. */
+  /** Where to draw a message while the sandbox is paused, if it would hide something at its true position. */
   pauseAt?(share: number): number;
   /** Whether a message fades out at the end of the path, instead of moving into its receiver. */
   readonly staysOnArrival?: boolean;
@@ -55,7 +55,7 @@ const EMERGES = 0.1;
 const STAYS = LINGER * 0.7;
 
 /**
- * How long to keep drawing a lost or rejected message. In free play, no caption points out a random loss, so its cross
+ * How long to keep drawing a lost or rejected message. In the sandbox, no caption points out a random loss, so its cross
  * stays longer to make a lossy network look lossy.
  */
 export const staysOf = ({ view, frame }: StageScene, { flight }: Journey): Microseconds =>
@@ -92,7 +92,7 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
   const at = (time: Microseconds) =>
     mix(Math.min(way.start, goal), goal, last > sentAt ? clamp((time - sentAt) / (last - sentAt)) : 1);
   const now = at(end?.at ?? scene.time);
-  // Only steps move a message to a resting place. In free play, it's drawn at its true position, unless `pauseAt` moves
+  // Only steps move a message to a resting place. In the sandbox, it's drawn at its true position, unless `pauseAt` moves
   // it while the run is paused.
   const { since, until, settle } = scene.progress;
   if (scene.view.subject === undefined) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);

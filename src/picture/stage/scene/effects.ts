@@ -13,7 +13,7 @@ import type { Hold } from '../stage-view';
 const EFFECT: Microseconds = 5 * MILLISECOND;
 /** How long the explanation of a decision stays visible. Other durations, such as a lost message's, are based on it. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
-/** How long a new value is highlighted, and how long an overwritten entry stays visible in free play. */
+/** How long a new value is highlighted, and how long an overwritten entry stays visible in the sandbox. */
 export const CHANGE_STAYS: Microseconds = 2 * LINGER;
 
 /** The shortest effect and the shortest flight that a reader can follow, in real milliseconds. */

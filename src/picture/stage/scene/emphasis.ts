@@ -147,7 +147,7 @@ function coversDeletion(scene: AnimatedInstant, journey: Journey): boolean {
 /**
  * Whether an earlier message with the same label is in flight to the same receiver at the same time. If this one
  * outlasts the step, the earlier one must still be visible when the step ends. In Raft, this applies only to rejections
- * in free play.
+ * in the sandbox.
  */
 function echoes(
   scene: StageInstant,
@@ -160,7 +160,7 @@ function echoes(
         ? (scene.kit.labelOf(packet) ?? scene.kit.appearanceOf(packet).mark)
         : null,
     );
-  // In free play, the rejections sent to an old leader are all alike, so one label is enough.
+  // In the sandbox, the rejections sent to an old leader are all alike, so one label is enough.
   const isRefusal = scene.view.subject === undefined && origin?.answer === 'no' && origin.asker === flight.packet.to;
   if ((scene.kit.hasRoles && !isRefusal) || scene.selects(flight.key)) return false;
   const until = scene.progress.until ?? Infinity;
@@ -171,7 +171,7 @@ function echoes(
   });
 }
 
-/** In free play, whether a message closely follows another of the same type and sender, as with rapid writes. */
+/** In the sandbox, whether a message closely follows another of the same type and sender, as with rapid writes. */
 function follows({ view, history }: StageInstant, { flight: { packet, sentAt, arrivesAt } }: Journey): boolean {
   const isAhead = ({ flight: other }: Journey) =>
     other.packet.from === packet.from &&
