@@ -29,18 +29,23 @@ export function contradictionInLogs(table: LogTable, tree: LogTree): No | null {
   const { rows, firstIndex } = table;
   const firstHolder = (entry: LogNode) => holdersOf(tree, entry)[0];
   const entries = tree.entries.toSorted((a, b) => a.index - b.index);
-  const pairs = (passes: (a: LogNode, b: LogNode) => boolean) =>
-    entries.flatMap((a, i) => entries.slice(i + 1).flatMap((b) => (a.term === b.term && passes(a, b) ? [[a, b]] : [])));
+  const firstPair = (passes: (a: LogNode, b: LogNode) => boolean) => {
+    for (const [i, a] of entries.entries()) {
+      const second = entries.find((b, k) => k > i && a.term === b.term && passes(a, b));
+      if (second !== undefined) return [a, second];
+    }
+    return undefined;
+  };
   const namesOf = (pair: readonly LogNode[]) => pair.map((entry) => rows[firstHolder(entry) - 1].name);
 
-  const [twins] = pairs((a, b) => a.index === b.index);
+  const twins = firstPair((a, b) => a.index === b.index);
   if (twins !== undefined) {
     const [a, b] = twins.map((entry) => rows[firstHolder(entry) - 1].log);
     const from = firstIndex + a.findIndex(({ term }, i) => term !== b[i].term);
     const cells = [{ servers: twins.map(firstHolder), from, to: twins[0].index }];
     return no({ type: 'logMatching', servers: namesOf(twins), ...entryIdOf(twins[0]) }, cells);
   }
-  const [starts] = pairs((a, b) => a.parent?.term !== a.term && b.parent?.term !== b.term);
+  const starts = firstPair((a, b) => a.parent?.term !== a.term && b.parent?.term !== b.term);
   if (starts !== undefined) {
     const indexes = starts.map(({ index }) => index);
     return no(

@@ -31,8 +31,11 @@ const ELECTED = Number.POSITIVE_INFINITY;
 
 /** Finds the fate of every entry. The table's logs must not contradict each other. */
 export function* fatesOf(table: LogTable, tree = new LogTree(table)): Search<EntryFate[]> {
-  const { wins, isComplete } = yield* futureLeaders(table, tree);
   const settled = tree.entries.filter((entry) => isBeyondReach(entry, table, tree));
+  const inDoubt = tree.entries.filter(
+    (entry) => !settled.some((other) => contains(other, entry) || !contains(entry, other)),
+  );
+  const { wins, isComplete } = yield* futureLeaders(table, tree, inDoubt);
   const entries = tree.entries.toSorted((a, b) => a.index - b.index || a.term - b.term);
   const storyOf = ({ state, leader }: Win) => futureStory(table, movesTo(state), leader);
   return entries.map((entry): EntryFate => {
@@ -40,8 +43,7 @@ export function* fatesOf(table: LogTable, tree = new LogTree(table)): Search<Ent
     const winWith = (has: boolean) => wins.find(({ state, leader }) => contains(state.logs[leader], entry) === has);
     const [kept, lost] = [winWith(true), winWith(false)];
     if (kept && lost) return { ...facts, fate: 'open', kept: storyOf(kept), lost: storyOf(lost) };
-    const isCertain = isComplete || settled.some((other) => contains(other, entry) || !contains(entry, other));
-    if (!isCertain) return { ...facts, fate: 'unknown' };
+    if (!isComplete && inDoubt.includes(entry)) return { ...facts, fate: 'unknown' };
     return { ...facts, fate: kept ? 'safe' : 'doomed' };
   });
 }
@@ -55,12 +57,21 @@ function isBeyondReach(entry: LogNode, { rows }: LogTable, tree: LogTree): boole
   return isMajority && tree.logs.every((log, i) => contains(log, entry) || !(getsVote(log, entry) || rows[i].leader));
 }
 
-/** For each log that a later leader can have, the shortest sequence of moves that leads to it. */
-function* futureLeaders(table: LogTable, tree: LogTree): Search<{ wins: Win[]; isComplete: boolean }> {
+/**
+ * For each log that a later leader can have, the shortest sequence of moves that leads to it. The search ends early
+ * once every entry in doubt has one leader that has it and one that doesn't.
+ */
+function* futureLeaders(
+  table: LogTable,
+  tree: LogTree,
+  inDoubt: readonly LogNode[],
+): Search<{ wins: Win[]; isComplete: boolean }> {
   const wins = new Map<LogNode, Win>();
   const states: State[] = [{ logs: tree.logs, term: 0, before: null, move: null }];
   const seen = new Set<string>();
   const terms = termsOf(table);
+  const isOpen = (entry: LogNode) => new Set([...wins.keys()].map((log) => contains(log, entry))).size === 2;
+  const conflictOf = cached(firstConflict);
   // A leader that could not win another election can still send entries to servers that know of no later term.
   const stale = table.rows.flatMap(({ leader, down }, i) =>
     leader && !down && !isElectable(tree.logs[i], tree.logs) ? i : [],
@@ -69,35 +80,60 @@ function* futureLeaders(table: LogTable, tree: LogTree): Search<{ wins: Win[]; i
     if (count % REPORT_EVERY === 0) yield { question: 'entries', states: count };
     if (count === SEARCH_EFFORT) return { wins: [...wins.values()], isComplete: false };
     const { logs } = state;
+    const sorted = logs.map(({ id }) => id).sort((a, b) => a - b);
     const reach = (move: FutureMove) => {
-      const next = logs.with(move.server, move.log);
       const term = move.isElected ? ELECTED : terms[move.leader];
-      const ids = next.map(({ id }) => id);
-      const key = move.isElected ? String.fromCharCode(...ids.sort((a, b) => a - b)) : `${term} ${ids}`;
+      const key = move.isElected
+        ? keyAfter(sorted, logs[move.server].id, move.log.id)
+        : `${term} ${logs.with(move.server, move.log).map(({ id }) => id)}`;
       if (states.length > SEARCH_EFFORT || seen.has(key)) return;
       seen.add(key);
-      states.push({ logs: next, term, before: state, move });
+      states.push({ logs: logs.with(move.server, move.log), term, before: state, move });
+    };
+    const replace = (leader: number, isElected: boolean) => {
+      for (let server = 0; server < logs.length; server++) {
+        // After an election, servers with the same log are interchangeable.
+        if (isElected ? logs.indexOf(logs[server]) < server : terms[server] > terms[leader]) continue;
+        const log = conflictOf(logs[leader], logs[server]);
+        if (log !== null) reach({ leader, server, log, isElected });
+      }
     };
     for (const [leader, log] of logs.entries()) {
       if (logs.indexOf(log) < leader || !isElectable(log, logs)) continue;
-      if (!wins.has(log)) wins.set(log, { state, leader });
-      for (const move of replacements(logs, leader, true)) reach(move);
+      if (!wins.has(log)) {
+        wins.set(log, { state, leader });
+        if (inDoubt.every(isOpen)) return { wins: [...wins.values()], isComplete: true };
+      }
+      if (states.length <= SEARCH_EFFORT) replace(leader, true);
     }
     for (const leader of stale.filter((one) => terms[one] >= state.term)) {
       const own = logs[leader];
       if (own.term < terms[leader])
         reach({ leader, server: leader, log: tree.child(own, terms[leader]), isElected: false });
-      for (const move of replacements(logs, leader, false)) if (terms[move.server] <= terms[leader]) reach(move);
+      replace(leader, false);
     }
   }
   return { wins: [...wins.values()], isComplete: true };
 }
 
-function replacements(logs: readonly LogNode[], leader: number, isElected: boolean): FutureMove[] {
-  return logs.flatMap((own, server) => {
-    const log = firstConflict(logs[leader], own);
-    return log === null ? [] : { leader, server, log, isElected };
-  });
+/** The sorted IDs of the logs, as a string, after one of them has been replaced. */
+function keyAfter(sorted: readonly number[], removed: number, added: number): string {
+  const ids = sorted.slice();
+  let at = ids.indexOf(removed);
+  for (; at > 0 && ids[at - 1] > added; at--) ids[at] = ids[at - 1];
+  for (; at < ids.length - 1 && ids[at + 1] < added; at++) ids[at] = ids[at + 1];
+  ids[at] = added;
+  return String.fromCharCode(...ids);
+}
+
+function cached(find: typeof firstConflict): typeof firstConflict {
+  const known: (LogNode | null | undefined)[][] = [];
+  return (leader, follower) => {
+    known[leader.id] ??= [];
+    const row = known[leader.id];
+    if (row[follower.id] === undefined) row[follower.id] = find(leader, follower);
+    return row[follower.id] ?? null;
+  };
 }
 
 /** The leader's first entry that conflicts with the follower's log, or null. */
