@@ -36,6 +36,7 @@ import { type Microseconds, type Run, runOfRaftGroup } from './engine/sim';
 import { frameAt } from './engine/trace/frame-at';
 import type { Frame } from './engine/trace/frame-types';
 import { createTrace } from './engine/trace/trace-operations';
+import { checkBudget } from './engine/trace/within-budget';
 import { answerTexts as englishAnswers } from './i18n/en/scenario-text/answers';
 import { scenarioErrorTexts as englishErrors } from './i18n/en/scenario-text/scenario-errors';
 import { answerTexts as chineseAnswers } from './i18n/zh/scenario-text/answers';
@@ -171,6 +172,7 @@ function askRun(text: string, texts: Texts): AskReport {
   if (!read.ok) throw new RangeError(read.error);
   const run = runOfRaftGroup(read.value.run, 1) as Run;
   const time = read.value.time ?? 0;
+  checkBudget(run, time);
   const told = { about: texts.about.instant, notes: [], happened: happeningsOf(run, time) };
   return judgeRun(run, time, startingTableOf(run), told, texts);
 }

@@ -55,6 +55,7 @@ import {
   transitionsBetween,
 } from './engine/trace/trace-operations';
 import type { RaftTrace } from './engine/trace/trace-types';
+import { checkBudget, extendOrThrow } from './engine/trace/within-budget';
 import type { Result } from './engine/utils';
 import { scenarioErrorTexts } from './i18n/en/scenario-text/scenario-errors';
 
@@ -210,7 +211,9 @@ export function linkTo(run: Run, time: Microseconds = 0, page = ''): string {
  * without a line break.
  */
 export function writeTrace(run: Run, until: Microseconds, write: (line: string) => void): void {
-  exportTrace(runOfRaftGroup(run, 1), until, write);
+  const first = runOfRaftGroup(run, 1);
+  checkBudget(first, until);
+  exportTrace(first, until, write);
 }
 
 /**
@@ -257,19 +260,27 @@ class Player implements Simulation {
 
   seek(time: Microseconds): Cluster {
     if (!Number.isInteger(time) || time < 0) throw new RangeError(`${time} is not a time in whole microseconds`);
+    extendOrThrow(this.trace, time);
     this.time = Math.min(time, this.trace.source.end);
     this.seen = null;
     return this.now;
   }
 
   step(): readonly Transition[] {
-    return this.goTo(transitionAfter(this.trace, this.time));
+    return this.goTo(this.next());
   }
 
   stepBack(): readonly Transition[] {
     const before = transitionBefore(this.trace, this.time);
     if (before === null) this.seek(0);
     return this.goTo(before);
+  }
+
+  private next(): Transition | null {
+    const next = transitionAfter(this.trace, this.time);
+    // A run that has used up its budget must not look like one that has come to rest.
+    if (next === null) extendOrThrow(this.trace, this.time + 1);
+    return next;
   }
 
   private goTo(transition: Transition | null): readonly Transition[] {
@@ -284,7 +295,7 @@ class Player implements Simulation {
     for (;;) {
       const found = look(this.now);
       if (found) return found;
-      const next = transitionAfter(this.trace, this.time);
+      const next = this.next();
       if (next === null || next.at > latest) {
         throw new Error(`Nothing was found up to ${formatLinkTime(latest)} ms of virtual time.`);
       }
@@ -303,6 +314,7 @@ class Player implements Simulation {
   }
 
   transitions(from: Microseconds = 0, to: Microseconds = this.time): readonly Transition[] {
+    extendOrThrow(this.trace, to);
     return transitionsBetween(this.trace, from - 1, to);
   }
 

@@ -1,4 +1,5 @@
 /** Draws a link or a saved run for `raftarium draw`. */
+
 import { type DrawOptions, SEQUENCE_TEXTS } from '../draw';
 import { hasImpossibleStart } from '../engine/log-questions/impossible-start';
 import { loadAllProtocols, protocolKitOf } from '../engine/protocols/kit-registry';
@@ -7,7 +8,8 @@ import { timeInName } from '../engine/share/link-time-format';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
 import { type AnyRun, MILLISECOND, type Microseconds, type Run, runOfRaftGroup, SECOND } from '../engine/sim';
 import { rulesOffUntil } from '../engine/trace/rules-off';
-import { createTrace, extendTrace } from '../engine/trace/trace-operations';
+import { createTrace } from '../engine/trace/trace-operations';
+import { extendOrThrow } from '../engine/trace/within-budget';
 import { drawSequence } from '../figure/draw-sequence';
 import { drawStills } from '../figure/draw-stills';
 import { storyOfRun } from '../figure/lesson-sequence';
@@ -63,7 +65,7 @@ export async function drawRun(
   { format, language = 'en', theme = 'auto', width }: DrawOptions & { readonly format: 'cluster' | 'svg' | 'mermaid' },
 ): Promise<string> {
   const trace = createTrace(run, await protocolKitOf(run).loadMonitor());
-  extendTrace(trace, time);
+  extendOrThrow(trace, time);
   const violations = violationsOf(trace);
   const { rulesOff, switches } = language === 'zh' ? chineseDialogs : englishDialogs;
   const off = rulesOffUntil(run, time).map((id) => switches[id]?.name ?? id);

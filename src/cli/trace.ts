@@ -1,4 +1,5 @@
 /** `npm run --silent trace`: prints a run as JSON Lines, raft-trace/1 or protocol-trace/1. */
+
 import { existsSync } from 'node:fs';
 import { resolveScenarioByName, scenarioIdsOf } from '../content/scenario-registry';
 import { loadAllProtocols, protocolIdOf } from '../engine/protocols/kit-registry';
@@ -9,6 +10,7 @@ import type { RaftOptions } from '../engine/raft';
 import { runFromAnyText } from '../engine/scenario-text';
 import { linkFragmentOf, type ParsedRunText } from '../engine/share/parse-run-text';
 import { type AnyRun, MILLISECOND, type Microseconds, runOfRaftGroup } from '../engine/sim';
+import { checkBudget } from '../engine/trace/within-budget';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import { chaosProtocolRun, faultFreeProtocolRun } from '../lab/random-protocol-runs';
@@ -66,6 +68,12 @@ export async function main(argv: string[]): Promise<number> {
   const chosen = runFromArguments(argv);
   if (!chosen.ok) return printUsageError('trace', chosen.error);
   const { run, until } = chosen.value;
+  try {
+    checkBudget(run, until);
+  } catch (error) {
+    if (error instanceof RangeError) return printUsageError('trace', error.message);
+    throw error;
+  }
   createAnyTraceExporter(run, write)(until);
   output.flush();
   return 0;

@@ -242,6 +242,7 @@ group.each(languages)('%s', (language, texts) => {
       { type: 'noMoment', direction: -1 },
       { type: 'noMoment', direction: 1 },
       { type: 'noEvent' },
+      { type: 'overBudget', limit: 'events' },
       { type: 'noServer' },
       { type: 'noStep' },
       { type: 'bookmarkUndone' },

@@ -10,6 +10,7 @@ import {
   MILLISECOND,
   type Microseconds,
   type Packet,
+  PREVIEW_EVENTS,
   runOfRaftGroup,
 } from '../engine/sim';
 import { startedElection, wonElection } from '../engine/trace/explain/detect-server-changes';
@@ -90,6 +91,7 @@ function partsOf(
       last.to = at;
       parts.push({ activity, from: at, to, isWon: false });
     }
+    return transition.seq < PREVIEW_EVENTS;
   });
   return parts;
 }

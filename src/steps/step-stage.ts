@@ -2,7 +2,7 @@
 
 import type { Entry } from '../engine/cluster-model';
 import { protocolKitOf } from '../engine/protocols/kit-registry';
-import { type AnyRun, type Microseconds, runOfRaftGroup } from '../engine/sim';
+import { type AnyRun, type Microseconds, PREVIEW_EVENTS, runOfRaftGroup } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import { createTrace, simulateRun } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
@@ -14,14 +14,15 @@ import { type Step, type StepMotion, type StepPicture, showsStage } from './step
 const lengthWithoutNoops = ({ previous, command }: Entry): number =>
   previous === null ? 0 : lengthWithoutNoops(previous) + Number(command.type !== 'noop');
 
-/** The length of the longest log up to a given time, but at least 1. */
+/** The length of the longest log up to a given time, but at least 1. It's only read from the start of a long run. */
 export function longestLogUntil(run: AnyRun, until: Microseconds, lengthOf = (log: Entry) => log.index): number {
   const kit = protocolKitOf(run);
   const lengthsIn = (cluster: ReturnType<typeof kit.start>) =>
     cluster.hosts.map((host) => lengthOf(kit.viewOf(host, cluster, cluster.time).log));
   let longest = Math.max(1, ...lengthsIn(kit.start(run)));
-  const end = simulateRun(run, until, ({ after }) => {
+  const end = simulateRun(run, until, ({ after, seq }) => {
     if (after?.log) longest = Math.max(longest, lengthOf(after.log));
+    return seq < PREVIEW_EVENTS;
   });
   return Math.max(longest, ...lengthsIn(end));
 }

@@ -5,7 +5,7 @@ import type { RecordingParseError } from '../diagnose/recordings';
 import type { Operation, ServerId } from '../engine/cluster-model';
 import type { Violation } from '../engine/invariants/safety-property';
 import type { RunLinkError } from '../engine/share/link-errors';
-import type { AnyAction, AnyRun, Microseconds } from '../engine/sim';
+import type { AnyAction, AnyRun, BudgetLimit, Microseconds } from '../engine/sim';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
 import type { Breakpoint, BreakpointHit } from '../engine/trace/breakpoints';
 import type { Trace } from '../engine/trace/trace-types';
@@ -272,6 +272,8 @@ export type NoticeContent =
   | { readonly type: 'stopped'; readonly stop: BreakpointHit }
   /** The simulation has no more events. */
   | { readonly type: 'noEvent' }
+  /** Playback or a seek stopped, because going on would exceed the simulator's budget. */
+  | { readonly type: 'overBudget'; readonly limit: BudgetLimit }
   | { readonly type: 'badLink'; readonly part: InvalidLinkPart; readonly error: RunLinkError | null }
   /** A file or pasted text couldn't be opened. With no `part` or `error`, it couldn't be read at all. */
   | {

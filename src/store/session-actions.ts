@@ -11,6 +11,7 @@ import {
   type Bookmark,
   lastActionTime,
   type Microseconds,
+  PREVIEW_EVENTS,
   runOfRaftGroup,
   SECOND,
   toRaftGroupAction,
@@ -460,7 +461,7 @@ const RESTORED_FUTURE_MAX = 60 * SECOND;
 export function restoreFuture(core: StoreInternals, until: Microseconds): void {
   const { trace, time, goal } = core.playhead;
   if (goal !== null || trace.horizon >= until) return;
-  extendTrace(trace, Math.min(until, time + RESTORED_FUTURE_MAX));
+  extendTrace(trace, Math.min(until, time + RESTORED_FUTURE_MAX), PREVIEW_EVENTS);
   syncAfterSeek(core);
 }
 

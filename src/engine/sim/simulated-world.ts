@@ -2,8 +2,10 @@
  * Moves a cluster through virtual time. Transitions are totally ordered: the earliest due event happens next, at least
  * one microsecond after the previous one, so that each time identifies one state.
  */
+
 import { seededRandomBetween } from '../utils';
 import { applyAction } from './apply-action';
+import { limitReachedBy } from './budget';
 import {
   type ClientAnswer,
   type ClientRequest,
@@ -78,7 +80,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
 
   /**
    * Carries out all transitions up to and including `until`, but stops early after one that makes `enough` true.
-   * Returns whether it stopped for that reason.
+   * Returns whether it stopped for that reason. It also stops at the limits in `SIMULATOR_BUDGET`.
    */
   advance(until: Microseconds, enough: ((cluster: SimulatedCluster<P>) => boolean) | null): boolean {
     const { cluster } = this;
@@ -86,7 +88,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     this.updateDueTimes();
     for (;;) {
       const due = this.findNext();
-      if (due > until || this.stopped) return false;
+      if (due > until || this.stopped || limitReachedBy(cluster) !== null) return false;
       this.now = due;
       cluster.time = due;
       cluster.transitions++;

@@ -11,6 +11,7 @@ import {
   isServerToServerPacket,
   MILLISECOND,
   type Microseconds,
+  SLICE_EVENTS,
 } from '../sim';
 import { clamp } from '../utils';
 import { actionsOfType } from './actions-of-type';
@@ -357,7 +358,11 @@ export function createAutoSpeedLookahead(trace: Trace): AutoSpeedLookahead {
       ahead = { cluster: trace.kit.copy(trace.head), moments: [] };
     }
     const { cluster, moments } = ahead;
-    trace.source.advance(cluster, upTo, (transition) => note(trace, moments, transition));
+    const lastSeq = cluster.transitions + SLICE_EVENTS;
+    trace.source.advance(cluster, upTo, (transition) => {
+      note(trace, moments, transition);
+      return transition.seq < lastSeq;
+    });
     while (moments.length > 0 && moments[0].at <= trace.horizon) moments.shift();
     return moments;
   };

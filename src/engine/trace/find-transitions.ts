@@ -29,9 +29,9 @@ function searchBeyondHorizon<Found>(
   const until = Math.min(Math.max(time, trace.horizon) + SEARCH_HORIZON, probe.source.known);
   const most = probe.head.transitions + OUTLOOK_MOST;
   while (probe.horizon < until && probe.head.transitions < most) {
-    extendTrace(probe, probe.horizon + SLICE);
-    const found = look(probe);
-    if (found != null) return found;
+    const limit = extendTrace(probe, probe.horizon + SLICE, most - probe.head.transitions);
+    const found = look(probe) ?? null;
+    if (found !== null || limit !== null) return found;
   }
   return null;
 }

@@ -6,12 +6,15 @@ import {
   type AnyProtocolTypes,
   type AnyRun,
   type AnyTransition,
+  type BudgetLimit,
   earliestDivergenceTime,
+  limitReachedBy,
   type Microseconds,
   type ProtocolRunOf,
   type ProtocolTypes,
   type RaftTypes,
   type Run,
+  SIMULATOR_BUDGET,
   type SimulatedCluster,
   SimulatedWorld,
   type Transition,
@@ -37,6 +40,8 @@ const COPIES = 4;
 const FAR = 128;
 /** Maximum number of cached segments of past transitions. */
 const SEGMENTS_MAX = 6;
+/** The rate of events is measured over this many keyframes, to even out bursts such as a follower catching up. */
+const RATE_KEYFRAMES = 10;
 
 /**
  * A trace that has simulated nothing yet.
@@ -170,10 +175,23 @@ export function clearTraceCache<P extends ProtocolTypes>({ cache }: Trace<P>): v
   cache.companion = null;
 }
 
-/** Simulates up to a time, or as far as the source can go. Does nothing if that has been simulated already. */
-export function extendTrace<P extends ProtocolTypes>(trace: Trace<P>, upTo: Microseconds): void {
+/**
+ * Simulates up to a time, or as far as the source can go. Does nothing if that has been simulated already. Returns the
+ * limit of the simulator's budget that puts the time out of reach, or null.
+ *
+ * @param most stops after this many transitions, in which case the horizon shows how far it got
+ */
+export function extendTrace<P extends ProtocolTypes>(
+  trace: Trace<P>,
+  upTo: Microseconds,
+  most = Number.POSITIVE_INFINITY,
+): BudgetLimit | null {
   const until = Math.min(upTo, trace.source.end, trace.source.known);
-  if (until <= trace.horizon) return;
+  if (until <= trace.horizon) return null;
+  const limit = limitBefore(trace, until);
+  if (limit !== null) return limit;
+  const last = trace.head.transitions + most;
+  let goesOn = true;
   // Every kit's server summary has a role and a term, so the cast is safe.
   const known = trace as unknown as Trace;
   const timesWrites = hasAvailability(known);
@@ -189,9 +207,33 @@ export function extendTrace<P extends ProtocolTypes>(trace: Trace<P>, upTo: Micr
     recordKeyMoments(known, step);
     if (timesWrites) recordWrites(known, step as Transition);
     trace.companion?.observe(transition, cluster);
-    if (trace.tail.length >= trace.interval) addKeyframe(trace, cluster);
+    goesOn = cluster.transitions < last;
+    if (trace.tail.length >= trace.interval) {
+      addKeyframe(trace, cluster);
+      goesOn &&= limitBefore(trace, until) === null;
+    }
+    return goesOn;
   });
-  trace.horizon = until;
+  const isCutShort = !goesOn || (!isImportedRecording(trace) && limitReachedBy(trace.head) !== null);
+  trace.horizon = isCutShort ? trace.head.time : until;
+  return trace.horizon < until ? limitBefore(trace, until) : null;
+}
+
+/**
+ * The limit that the simulator has reached, or will reach before a time. Using up the events would take minutes, so
+ * their number is projected from the recent rate, as far as the next action or timer stop, which could change it.
+ */
+function limitBefore<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): BudgetLimit | null {
+  if (isImportedRecording(trace)) return null;
+  const { head, keyframes } = trace;
+  const reached = limitReachedBy(head);
+  const since = keyframes.at(-RATE_KEYFRAMES);
+  if (reached !== null || since?.actionsDone !== head.actionsDone) return reached;
+  const { actions, config } = trace.run as AnyRun;
+  const stop = config.timerStops?.find(({ to }) => to > head.time);
+  const steadyUntil = Math.min(time, actions[head.actionsDone]?.at ?? time, stop?.from ?? time);
+  const rate = (head.transitions - since.transitions) / (head.time - since.time);
+  return head.transitions + rate * (steadyUntil - head.time) > SIMULATOR_BUDGET.events ? 'events' : null;
 }
 
 /** The trace of another run. Reuses the part that both runs share. */

@@ -65,10 +65,11 @@ const PARENTS: Readonly<Partial<Record<string, SafetyRule>>> = {
 export function* findNeededRules({ run, group, seen, rules }: NeededRulesInput): Generator<null, NeededRules, void> {
   const start = createTrace(runOfRaftGroup(run, group), createSafetyMonitor) as Trace;
   const firstAction = run.actions[0]?.at ?? 0;
-  while (start.horizon < firstAction - 2) {
-    extendTrace(start, Math.min(firstAction - 2, start.horizon + SECOND));
+  while (
+    start.horizon < firstAction - 2 &&
+    extendTrace(start, Math.min(firstAction - 2, start.horizon + SECOND)) === null
+  )
     yield null;
-  }
   const own = forkTrace(start, start.run);
   const acted = lastActionTime(run);
   replay(own, firstAction, acted);

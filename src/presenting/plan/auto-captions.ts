@@ -1,4 +1,5 @@
 /** Generates captions for the moments in a run that have none. */
+
 import { findProtocolViolations } from '../../engine/protocols/find-violations';
 import { protocolIdOf, protocolKitOf } from '../../engine/protocols/kit-registry';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
@@ -6,6 +7,7 @@ import type { AnyRun, Microseconds } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { KeyMoment } from '../../engine/trace/trace-types';
+import { extendInSlices } from '../../engine/trace/within-budget';
 import {
   EMBED_TEXTS,
   formatInstant,
@@ -17,6 +19,7 @@ import {
   withProtocolTextOverrides,
 } from '../../i18n';
 import { protocolTextAdapterOf } from '../../picture/texts/protocol-text-adapter';
+import { nextTurn } from '../../store/next-turn';
 import { violationSentence } from '../../store/texts/violation-text';
 import { loadNarrator } from '../../views/explain/load-narrator';
 import { distinctNamedInstants, type NamedInstant } from './lecture-plan';
@@ -28,8 +31,9 @@ type DescribeInstant = (time: Microseconds) => string;
 export async function loadAutoCaptioner(run: AnyRun, language: Language): Promise<DescribeInstant> {
   const trace = createTrace(run);
   const [narrator, words] = await Promise.all([loadNarrator(trace, language), LECTURE_TEXTS.load(language)]);
+  for (const { at } of run.bookmarks ?? []) await extendInSlices(trace, at, nextTurn);
   return (time) => {
-    extendTrace(trace, time);
+    if (extendTrace(trace, time) !== null) return '';
     const found = narrator.headline(trace, time);
     if (found === null) return '';
     const { question, why } = narrator.explain(trace, found);

@@ -1,11 +1,14 @@
 /** Loads the plan that a URL refers to, which can be a built-in story, a custom lecture, or a run. */
+
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { Microseconds } from '../../engine/sim';
-import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { createTrace } from '../../engine/trace/trace-operations';
+import { extendInSlices } from '../../engine/trace/within-budget';
 import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 import { plainSentence } from '../../steps/step';
 import type { LinkCodec } from '../../store';
+import { nextTurn } from '../../store/next-turn';
 import type { LectureAddress } from '../lecture-address';
 import { loadAutoCaptioner, loadKeyMomentSteps } from './auto-captions';
 import {
@@ -76,9 +79,9 @@ async function findPlan(
     );
     return { plan: { ...plan, steps }, until: null };
   }
-  const end = until ?? automaticStepsEndTime(run.value, time);
+  const wanted = until ?? automaticStepsEndTime(run.value, time);
   const trace = createTrace(run.value);
-  extendTrace(trace, end);
+  const end = (await extendInSlices(trace, wanted, nextTurn)) === null ? wanted : trace.horizon;
   const scenario =
     source.of === undefined
       ? null

@@ -1,6 +1,6 @@
 /** Playing, pausing, seeking and stepping. */
 
-import { earliestDivergenceTime, MILLISECOND, type Microseconds } from '../../engine/sim';
+import { earliestDivergenceTime, limitReachedBy, MILLISECOND, type Microseconds } from '../../engine/sim';
 import { virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
 import { firstBreakpointHit } from '../../engine/trace/breakpoints';
 import { keyMomentAfter, keyMomentBefore } from '../../engine/trace/find-transitions';
@@ -46,9 +46,10 @@ export function onAnimationFrame(core: StoreInternals, elapsed: number): void {
   const { playhead, environment, state } = core;
   const { playing, rate } = state.getState().playback;
   if (playhead.goal !== null) {
-    simulateTowardSeekTarget(playhead, environment.now);
+    const limit = simulateTowardSeekTarget(playhead, environment.now);
+    if (limit !== null) stopAt(core, playhead.time, { type: 'overBudget', limit });
     // The seek waits here while user code has not been simulated that far; the worker's reply resumes it.
-    if (playhead.goal === null) syncAfterSeek(core);
+    else if (playhead.goal === null) syncAfterSeek(core);
     else if (playhead.trace.horizon < playhead.trace.source.known) core.clock.request();
   } else if (playing && core.startDelayMs > 0) {
     if (core.publisher.isWatched()) core.startDelayMs -= elapsed;
@@ -164,6 +165,7 @@ const OF_INSTANT: readonly NoticeContent['type'][] = [
   'stopped',
   'nothingToDrop',
   'noEvent',
+  'overBudget',
   'noMoment',
   'noStep',
   'noServer',
@@ -269,7 +271,9 @@ export function seekToAdjacentEvent(core: StoreInternals, direction: TimeDirecti
     return;
   }
   const next = transitionAfter(trace, notable === null ? time : notable - 1);
-  if (next === null) showNotice(core, { type: isImportedRecording(trace) ? 'recordingEnds' : 'noEvent' });
+  const limit = isImportedRecording(trace) ? null : limitReachedBy(trace.head);
+  if (next === null && limit !== null) showNotice(core, { type: 'overBudget', limit });
+  else if (next === null) showNotice(core, { type: isImportedRecording(trace) ? 'recordingEnds' : 'noEvent' });
   else {
     seek(core, next.at);
     const violation = violationBetween(trace, time, next.at);

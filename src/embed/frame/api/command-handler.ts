@@ -6,6 +6,7 @@ import { validateActionForRun } from '../../../engine/protocols/validate-action'
 import type { EmbedOptions } from '../../../engine/share/embed-options';
 import { embedSnippet } from '../../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../../engine/share/link-time-format';
+import { SLICE_EVENTS } from '../../../engine/sim';
 import { clusterHashAt, extendTrace } from '../../../engine/trace/trace-operations';
 import type { AppStore } from '../../../store';
 import { branchNumber } from '../../../store/branch-list';
@@ -327,10 +328,6 @@ function iframeCode(options: Partial<EmbedOptions>, link: string): string {
   });
 }
 
-/** The simulation advances `SLICE` virtual microseconds at a time, and yields after `BUDGET` real milliseconds. */
-const SLICE = 250_000;
-const BUDGET = 12;
-
 /**
  * Resolves when the play head has reached its target, which can take a while if that's far ahead. It simulates by
  * itself, because animation frames only move the play head while the embed is visible.
@@ -338,9 +335,11 @@ const BUDGET = 12;
 async function arrival(store: AppStore): Promise<void> {
   for (let goal = store.goal(); goal !== null; goal = store.goal()) {
     const { trace } = store.getState().session;
-    const until = store.now() + BUDGET;
-    while (trace.horizon < goal && store.now() < until) extendTrace(trace, Math.min(goal, trace.horizon + SLICE));
-    if (trace.horizon >= goal) store.seek(goal);
+    const limit = extendTrace(trace, goal, SLICE_EVENTS);
+    if (limit !== null) {
+      store.seek(trace.horizon);
+      store.notify({ type: 'overBudget', limit });
+    } else if (trace.horizon >= goal) store.seek(goal);
     else await nextTurn();
   }
 }

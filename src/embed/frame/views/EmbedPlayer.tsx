@@ -1,4 +1,5 @@
 import { type CSSProperties, Suspense } from 'react';
+import type { BudgetLimit } from '../../../engine/sim';
 import { BOARD_TEXTS, EMBED_TEXTS, PUZZLE_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
 import { useNarratedStep } from '../../../steps/usePlayer';
 import { useAppState, useLatestViolation } from '../../../store';
@@ -38,6 +39,9 @@ const BookmarkCaption = lazyComponent<EmbedBookmarkCaptionProps>(
 );
 const Broken = lazyComponent<EmbedViolationBannerProps>(
   async () => (await import('./EmbedViolationBanner')).EmbedViolationBanner,
+);
+const OverBudget = lazyComponent<{ readonly limit: BudgetLimit }>(
+  async () => (await import('./EmbedViolationBanner')).EmbedBudgetBanner,
 );
 const Challenge = lazyComponent<EmbedChallengeProps>(
   async () => (await import('../challenges/EmbedChallenge')).EmbedChallenge,
@@ -157,7 +161,7 @@ function PausedCluster() {
   );
 }
 
-/** Lists any problems with the embed's URL, and anything that failed to load. */
+/** Lists any problems with the embed's URL, anything that failed to load, and a run that can't go on. */
 function Faults() {
   const texts = useTexts(EMBED_TEXTS);
   const { content, missing, misspelt } = useEmbedState((state) => state);
@@ -166,13 +170,19 @@ function Faults() {
     ...misspelt.map((name) => texts.misspelt(name, suggestParameterName(name) ?? '')),
     missing && texts.missing,
   ];
-  return faults.map(
-    (fault) =>
-      fault && (
-        <p key={fault} className="embed__fault">
-          {fault}
-        </p>
-      ),
+  const limit = useAppState(({ view }) => (view.notice?.type === 'overBudget' ? view.notice.limit : null));
+  return (
+    <>
+      {faults.map(
+        (fault) =>
+          fault && (
+            <p key={fault} className="embed__fault">
+              {fault}
+            </p>
+          ),
+      )}
+      {limit && <OverBudget limit={limit} />}
+    </>
   );
 }
 

@@ -1,5 +1,5 @@
 /** The time range of the embed's slider, and the moments on it. */
-import { type AnyRun, MILLISECOND, type Microseconds, SECOND } from '../../../engine/sim';
+import { type AnyRun, MILLISECOND, type Microseconds, PREVIEW_EVENTS, SECOND, SLICE_EVENTS } from '../../../engine/sim';
 import { extendTrace, forkTrace } from '../../../engine/trace/trace-operations';
 import type { KeyMoment, KeyMomentType, Trace } from '../../../engine/trace/trace-types';
 import { type TimeAxis, timeToX } from '../../../picture/timeline/time-axis';
@@ -29,7 +29,7 @@ export function seekBarEndTime(
 export function keyMomentsUntil(trace: Trace, end: Microseconds): readonly KeyMoment[] {
   if (!isAhead(trace, end)) return trace.marks.filter(({ at }) => at <= end);
   const ahead = forkTrace(trace, trace.run);
-  extendTrace(ahead, end);
+  extendTrace(ahead, end, PREVIEW_EVENTS);
   return ahead.marks;
 }
 
@@ -43,11 +43,10 @@ const STRETCH: Microseconds = 200 * MILLISECOND;
 export function simulateAhead(trace: Trace, end: Microseconds, onFound: (ahead: Trace) => void): () => void {
   if (!isAhead(trace, end)) return () => undefined;
   const ahead = forkTrace(trace, trace.run);
-  let time = trace.horizon;
   const goOn = () => {
-    time = Math.min(end, time + STRETCH);
-    extendTrace(ahead, time);
-    if (time < end) timer = setTimeout(goOn);
+    const before = ahead.horizon;
+    extendTrace(ahead, Math.min(end, before + STRETCH), SLICE_EVENTS);
+    if (before < ahead.horizon && ahead.horizon < end) timer = setTimeout(goOn);
     else onFound(ahead);
   };
   let timer = setTimeout(goOn);

@@ -7,6 +7,7 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import {
   type Action,
   advanceCluster,
+  limitReachedBy,
   type Microseconds,
   messageLossTime,
   moveDeadlines,
@@ -210,6 +211,7 @@ export class RunRecorder {
       hasEnded ||= ends?.(transition) ?? false;
     });
     this.now = time;
+    if (limitReachedBy(this.cluster) !== null) this.refuseMore();
     withinLimit('events', this.cluster.transitions - this.transitionsBefore);
     return hasEnded;
   }

@@ -19,6 +19,6 @@ export function replay(trace: Trace, from: Microseconds, until: Microseconds): M
   const limit = clusterAt(trace, from).transitions + MAX_COMPARED_TRANSITIONS;
   const end = Math.min(until, trace.source.known);
   while (trace.horizon < end && trace.head.transitions < limit)
-    extendTrace(trace, Math.min(end, trace.horizon + SLICE));
+    if (extendTrace(trace, Math.min(end, trace.horizon + SLICE)) !== null) break;
   return Math.min(end, trace.horizon);
 }

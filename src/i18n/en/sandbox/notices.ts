@@ -1,4 +1,5 @@
 import type { RunLinkError } from '../../../engine/share/link-errors';
+import type { BudgetLimit } from '../../../engine/sim';
 import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
@@ -143,6 +144,10 @@ export const noticeTexts = {
       ? 'There is no earlier key moment.'
       : 'There is no key moment in the next ten simulated seconds.',
   noEvent: (): string => 'Nothing else will happen until you do something.',
+  overBudget: (facts: { readonly limit: BudgetLimit }): string =>
+    facts.limit === 'events'
+      ? 'That’s too far ahead to simulate, so the run stopped here. You can still replay it up to this point.'
+      : 'Too many messages have piled up to simulate, so the run stopped here. You can still replay it up to this point.',
   badLink: (facts: LinkFaultFacts): string => {
     const why = facts.error === null ? '' : `: ${RUN_FAULTS[facts.error.code](facts.error)}`;
     const what = PARTS[facts.part] + why;

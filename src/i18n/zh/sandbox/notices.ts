@@ -113,6 +113,10 @@ export const noticeTexts: typeof enNotices = {
   savedBranch: (name) => `原来的运行在分支 ${name}`,
   noMoment: (facts) => (facts.direction < 0 ? '此前没有更早的关键时刻。' : '接下来的十个虚拟秒内没有关键时刻。'),
   noEvent: () => '除非你进行操作，否则不会再发生任何事。',
+  overBudget: ({ limit }) =>
+    limit === 'events'
+      ? '目标时刻太远，无法模拟，运行已在此停止。此前的部分仍可回放。'
+      : '积压的消息太多，无法继续模拟，运行已在此停止。此前的部分仍可回放。',
   badLink: ({ part, error }) => {
     const what = PARTS[part] + (error === null ? '' : `：${RUN_FAULTS[error.code](error)}`);
     if (['compare', 'luck', 'beside'].includes(part)) return `${what}，因此只显示这次运行。`;

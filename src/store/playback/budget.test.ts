@@ -1,0 +1,121 @@
+/** Tests that no run, however busy or long, makes a page simulate more than a slice at a time. */
+import { afterEach, expect, test, vi } from 'vitest';
+import { ask } from '../../ask';
+import { RUN_LIMITS } from '../../engine/share/run-limits';
+import { type Run, SECOND, SimulatedWorld, SLICE_EVENTS } from '../../engine/sim';
+import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { seededRandom } from '../../engine/utils';
+import { linkTo, readRun, simulate, writeTrace } from '../../index';
+import { longestLogUntil } from '../../steps/step-stage';
+import { testRun } from '../../testing/runs/simulator-test-helpers';
+import { createFakeEnvironment } from '../fake-environment';
+import { advancePlayhead, movePlayheadTo, type Playhead, simulateTowardSeekTarget } from './playhead';
+
+const TEN_DAYS = 864_000 * SECOND;
+/** Nine servers time out every millisecond, and their messages take ten minutes to arrive. */
+const FLOOD = readRun('#run=AQB2-EDAwM__xKACAADC-A').run;
+const CALM = testRun();
+const PAST_THE_BUDGET = [
+  ['messages', FLOOD, 4 * SECOND, '10,000 messages in flight'],
+  ['events', CALM, TEN_DAYS, '50,000,000 events'],
+] as const;
+
+afterEach(() => vi.restoreAllMocks());
+
+/** Returns a function that counts the transitions that a piece of work simulates, on any copy of any cluster. */
+function countTransitions(): (work: () => unknown) => number {
+  const { advance } = SimulatedWorld.prototype;
+  let count = 0;
+  vi.spyOn(SimulatedWorld.prototype, 'advance').mockImplementation(function (
+    this: typeof SimulatedWorld.prototype,
+    ...given
+  ) {
+    const before = this.cluster.transitions;
+    const result = advance.apply(this, given);
+    count += this.cluster.transitions - before;
+    return result;
+  });
+  return (work) => {
+    count = 0;
+    work();
+    return count;
+  };
+}
+
+/** A run and a time anywhere within the limits of a link. Each order of magnitude is equally likely. */
+function anyLink(seed: number): { readonly run: Run; readonly time: number } {
+  let draws = 0;
+  const between = (low: number, high: number) =>
+    Math.round(low * (high / low) ** (seededRandom(seed, 1, draws++) / 2 ** 32));
+  const timer = () => between(RUN_LIMITS.timerLeast, seed % 2 === 0 ? 20_000 : RUN_LIMITS.timerMost);
+  const [electionMin, latency] = [timer(), between(1, RUN_LIMITS.span)];
+  const run = testRun({
+    seed,
+    servers: between(3, 9),
+    timing: { electionMin, electionMax: Math.min(2 * electionMin, RUN_LIMITS.timerMost), heartbeat: timer() },
+    network: { latency: { min: latency, max: latency }, duplication: between(1, RUN_LIMITS.million) },
+    clients: { count: between(1, RUN_LIMITS.clients), interval: timer() },
+    actions: [[between(1, 1000), { type: 'pause', server: 1 }]],
+  });
+  return readRun(linkTo(run, between(SECOND, RUN_LIMITS.time)));
+}
+
+test.each(Array.from({ length: 24 }, (_, seed) => seed))('no slice exceeds the budget (seed %i)', (seed) => {
+  const { run, time } = anyLink(seed);
+  const transitionsIn = countTransitions();
+  const playhead: Playhead = { trace: createTrace(run), time: 0, carry: 0, speed: 0, goal: null };
+  let now = 0;
+  const counts = [
+    () => movePlayheadTo(playhead, 4 * SECOND),
+    () => advancePlayhead(playhead, time, false),
+    () => movePlayheadTo(playhead, time),
+    () => simulateTowardSeekTarget(playhead, () => now++),
+  ].map(transitionsIn);
+  expect(Math.max(...counts)).toBeLessThanOrEqual(SLICE_EVENTS);
+  expect(playhead.time).toBeGreaterThan(0);
+  expect(playhead.time).toBeLessThanOrEqual(playhead.trace.horizon);
+});
+
+test('a run that is simulated in slices has the same history', () => {
+  const [whole, sliced] = [createTrace(CALM), createTrace(CALM)];
+  extendTrace(whole, 30 * SECOND);
+  while (sliced.horizon < 30 * SECOND) extendTrace(sliced, 30 * SECOND, 7);
+  expect([sliced.head, sliced.keyframes, sliced.marks]).toEqual([whole.head, whole.keyframes, whole.marks]);
+});
+
+test.each(PAST_THE_BUDGET)('a page stops early, says why, and keeps the run (%s)', (limit, run, time) => {
+  const { store, page } = createFakeEnvironment();
+  store.openRun(run, time);
+  for (let frame = 0; frame < 200 && store.goal() !== null; frame++) page.pass(16);
+  const { view, session, playback } = store.getState();
+  expect(view.notice).toMatchObject({ type: 'overBudget', limit });
+  expect(session.run).toBe(run);
+  expect(session.trace.head.transitions).toBeLessThan(25_000);
+  expect(playback).toMatchObject({ playing: false, time: session.trace.horizon });
+  store.seek(1000);
+  expect([store.time(), store.getState().view.notice]).toEqual([1000, null]);
+});
+
+test.each(PAST_THE_BUDGET)('the library throws before it writes anything (%s)', (_, run, time, message) => {
+  const write = vi.fn();
+  expect(() => simulate(run).seek(time)).toThrow(message);
+  expect(() => writeTrace(run, time, write)).toThrow(message);
+  expect(() => ask(linkTo(run, time))).toThrow(message);
+  expect(write).not.toHaveBeenCalled();
+});
+
+test('messages stop piling up at paused servers', () => {
+  const timing = { electionMin: 2000, electionMax: 2001, heartbeat: 1000 };
+  const actions = [2, 3, 4, 5, 6, 7, 8, 9].map((server) => [0, { type: 'pause', server }] as const);
+  expect(extendTrace(createTrace(testRun({ servers: 9, timing, actions })), 100 * SECOND)).toBe('waiting');
+});
+
+test('a day is within the budget, and so are ten if the cluster crashes early', () => {
+  const actions = [1, 2, 3, 4, 5].map((server) => [300_000, { type: 'crash', server }] as const);
+  expect(extendTrace(createTrace(CALM), TEN_DAYS / 10, 30_000)).toBeNull();
+  expect(extendTrace(createTrace(testRun({ actions })), TEN_DAYS)).toBeNull();
+});
+
+test('laying out a distant bookmark reads only the start of the run', () => {
+  expect(countTransitions()(() => longestLogUntil(CALM, TEN_DAYS))).toBe(50_000);
+});
