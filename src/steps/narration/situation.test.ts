@@ -52,6 +52,12 @@ const once = (at: number, value: string, to: number): ActionAt => [
   { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value }, to, once: true },
 ];
 
+test('a reader who jumps to the end of a partition’s election is told about both leaders', () => {
+  const trace = ledTrace(...CUT);
+  const frame = frameAt(trace, 340 * MILLISECOND);
+  expect([false, true].map((jumps) => situationAt(trace, frame, jumps).type)).toEqual(['recovered', 'twoLeaders']);
+});
+
 test('an election, a write and a crash are told as they go on', () => {
   const trace = ledTrace(write(300, 1), crash(600, 1), [700, { type: 'expireTimer', server: 2 }]);
   expect(typesOf(trace, 0, 1500).join(' ')).toBe(

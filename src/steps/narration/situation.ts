@@ -91,6 +91,8 @@ function contextOf<Event extends RecentEvent>(
   const isRecent = action !== undefined && action.at >= since;
   const standing = withoutOneLeader(trace, frame);
   const event = findEvent(trace, frame, notBefore(action, since), action);
+  const hasTwoLeaders = standing?.type === 'twoLeaders';
+  const sinceAction = Math.max(since, action?.at ?? 0);
   return {
     trace,
     frame,
@@ -104,9 +106,11 @@ function contextOf<Event extends RecentEvent>(
     beforeReturn: action && RETURNS.includes(action.action.type) ? frameBefore(trace, action) : null,
     violation: followsRules(trace, frame) ? null : violationIn(trace, frame),
     voting: election(trace, frame),
+    // A reader who jumps to an action's outcome gets only one sentence, which has to explain the second crown.
     leaderChange:
-      recovery(trace, frame, Math.max(since, action?.at ?? 0)) ??
-      (standing?.type === 'twoLeaders' ? null : newCrown(trace, frame, Math.max(since, action?.at ?? 0))),
+      hasTwoLeaders && jumps
+        ? null
+        : (recovery(trace, frame, sinceAction) ?? (hasTwoLeaders ? null : newCrown(trace, frame, sinceAction))),
     disruptor: frame.options.off.length === 0 && event === null ? troublemaker(trace, frame) : null,
   };
 }
