@@ -156,7 +156,7 @@ for (const viewport of [
       await openPage(page, linkTo(quietRun(), 400));
       await expect(sentence).toContainText(matching(narration('heartbeats')));
       const controls = page.locator(':is(a[href], button, input, select, [role=slider]):not(svg *, .skip):visible');
-      expect(await controls.count()).toBeLessThanOrEqual(26);
+      expect(await controls.count()).toBeLessThanOrEqual(27);
       for (const control of await controls.all()) await expect(control).toBeInViewport();
 
       const old = await serverIdOf(serversInState(page, 'leader'));

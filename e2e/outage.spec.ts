@@ -20,10 +20,13 @@ test('a gap says how long it lasted, and opens the outcomes that the timeouts re
   };
   expect(await splits()).toBeLessThan(50);
   await expect(page.locator('.spread__own')).toHaveText(en.dialogs.outages.yours(140 * MS));
+  // Axe mistakes a link for a skip link while it's scrolled out of view.
+  await page.getByRole('link', { name: en.panels.sliders.experiments }).scrollIntoViewIfNeeded();
   expect(await accessibilityViolations(page)).toEqual([]);
 
   // The dots change while the thumb is still held, before the run has a new action.
   const longest = page.getByRole('slider', { name: en.panels.timing.electionMax });
+  await longest.scrollIntoViewIfNeeded();
   const track = (await longest.boundingBox())!;
   const xOf = async (stop: number) =>
     track.x + 10 + ((track.width - 20) * stop) / Number(await longest.getAttribute('max'));

@@ -151,7 +151,7 @@ async function returningReader(page: Page): Promise<Reader> {
 
 test('settings, runs, answers, and drafts survive a walk through the site', async ({ page }) => {
   const reader = await returningReader(page);
-  await reader.visit('home', 'ownProtocol', 'learn', 'levels', 'paxos', 'lab');
+  await reader.visit('home', 'ownProtocol', 'learn', 'practice', 'paxos', 'lab');
   await reader.undo();
   const [kinds] = fc.sample(fc.shuffledSubarray(KINDS, { minLength: 6, maxLength: 6 }), {
     seed: TEST_SEED,
