@@ -1,4 +1,5 @@
 /** Formats a moment of a run as text to paste elsewhere. */
+import { linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
 import { iframeSnippet } from '../../engine/share/embed-snippet';
 
 export const CLIPBOARD_FORMATS = ['link', 'text', 'iframe', 'markdown'] as const;
@@ -38,7 +39,7 @@ function embedAddress(address: string): string {
   const all = new URLSearchParams(fields);
   const embed = `${page.replace(/[^/]*$/, '')}embed.html`;
   const [run, t] = [all.get('run'), all.get('t') ?? '0'];
-  if (run !== null) return `${embed}#t=${t}&run=${run}`;
+  if (run !== null) return `${embed}#t=${t}&run=${linkWithoutSpeakerNotes(run)}`;
   // The link has no `run` field, so it identifies a scenario by name.
   return `${embed}#protocol=${all.get('protocol')}&scenario=${all.get('scenario')}&t=${t}`;
 }
