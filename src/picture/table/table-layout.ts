@@ -90,6 +90,13 @@ export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
       ? sizes.column
       : Math.min(widthOfColumn(needs, sizes, sizes.column * 1.25), width / (needs.entries + 0.4));
   const spare = Math.min(column, needs.entries === null ? width / 8 : width - needs.entries * column);
-  const logs: LogsLayout = { width, column, spare, hasCommands: true, cellHeight, table };
+  const logs: LogsLayout = {
+    width,
+    column,
+    spare,
+    hasCommands: !(needs.hidesCommands && needs.variables),
+    cellHeight,
+    table,
+  };
   return { rows, logs };
 }

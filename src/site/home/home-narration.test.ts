@@ -279,7 +279,7 @@ test('within a minute, the demo explains terms, writes in each, and loses an unc
       "38 S2 is the leader. It adds “oats” to its log and sends it to the other servers.",
       "40 A majority has stored “oats”, so it’s committed and can’t be lost.",
       "43 The network heals, and the servers can reach each other again.",
-      "45 “jam” was never committed, so S5 deletes it and copies the log of term 3’s leader.",
+      "45 “jam” was never committed, and term 3’s leader has another entry in its place, so S5 deletes it.",
       "49 The leader, S2, crashes. Without its heartbeats, the other servers’ timers run down.",
       "51 S3 times out first, starts term 4, and asks the others to vote for it.",
     ]

@@ -1,23 +1,35 @@
+import { min } from 'd3';
 import { useCallback, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import { rejectedAppendCells } from '../../picture/stage/scene/decision-to-show';
-import { useFrameSelector } from '../../store';
+import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useHasVariables, useTools } from './tools';
 
-/** While a follower is rejecting entries, returns a link to Variables, unless the reader has already had them open. */
+/**
+ * While a follower is rejecting entries, returns a link to Variables, unless the reader has already had them open. With
+ * them open, the link selects that follower, so that stepping skips the other servers.
+ */
 export function useVariablesOffer() {
   const { variables } = useTexts(EXPLANATION_TEXTS);
+  const { common } = useTexts();
   const { open, toggle } = useTools();
   const [isKnown, setKnown] = useState(false);
   if (open.includes('variables') && !isKnown) setKnown(true);
   const isWanted = useHasVariables() && !isKnown;
-  const isDue = useFrameSelector(
-    useCallback((frame: Frame) => isWanted && rejectedAppendCells(frame).length > 0, [isWanted]),
+  const store = useAppStore();
+  const mayFollow = useAppState(({ view }) => view.selection === null) && open.includes('variables');
+  const rejecting = useFrameSelector(
+    useCallback(
+      (frame: Frame) => (isWanted || mayFollow ? min(rejectedAppendCells(frame), ({ server }) => server) : undefined),
+      [isWanted, mayFollow],
+    ),
   );
-  return isDue ? (
-    <button type="button" className="why__more is-kept" onClick={() => toggle('variables')}>
-      {variables.offer}
+  if (rejecting === undefined) return null;
+  const follow = () => store.select({ type: 'server', id: rejecting, isByKey: true });
+  return (
+    <button type="button" className="why__more is-kept" onClick={isWanted ? () => toggle('variables') : follow}>
+      {isWanted ? variables.offer : variables.follow(common.server(rejecting))}
     </button>
-  ) : null;
+  );
 }

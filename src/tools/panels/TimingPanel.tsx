@@ -114,6 +114,7 @@ export function TimingPanel() {
             onCommit={([electionMin, electionMax]) => setTiming({ electionMin, electionMax })}
             onDraft={(values) => setDraft(values && timeoutsOf(values))}
           />
+          {outage?.failure && <p className="quiet">{words.whyRandom}</p>}
           <Slider
             label={texts.timing.heartbeat}
             stops={TIMES}

@@ -34,6 +34,7 @@ function claimsAbout({ server, flight, before }: Transition, cluster: SimulatedC
     [/and prevLogTerm (\d+)/, [entryAt(log, next - 1)?.term]],
     [/matchIndex to (\d+)/, [matchIndex[from]]],
     [/nextIndex is now (\d+)/, [next]],
+    [/nextIndex stays (\d+)/, [next]],
     [/majority has entry (\d+), so commitIndex is now (\d+)/, [commitIndex, commitIndex]],
   ];
 }
@@ -57,7 +58,7 @@ test('every number in a sentence is the one in the trace', () => {
   for (const theme of ['lostWrites', 'overlapping', 'snapshots', 'members'] satisfies Theme[])
     for (const seed of seedsOfTest(runsOf(40)))
       expect(check(readerRun(theme, seed), used), `${theme} ${seed}`).toEqual([]);
-  expect(used.size).toBe(11);
+  expect(used.size).toBe(12);
 });
 
 test('the check notices an off-by-one', () => {

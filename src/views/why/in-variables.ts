@@ -38,11 +38,12 @@ export function inVariables(trace: RaftTrace, transition: Transition, texts: Exp
     );
     return words.join([backedUp, ...requests.map((sent) => words.request(sent.prevLogIndex, sent.prevLogTerm))]);
   }
+  const nextIndex = () => clusterAt(trace, at).hosts[server - 1].server.nextIndex[packet.from];
+  const isLate = !packet.success && after.role === 'leader' && packet.term === after.currentTerm;
+  if (isLate && packet.prevLogIndex >= nextIndex() && !clusterAt(trace, at).options.pipeline)
+    return words.late(serverName(packet.from), nextIndex());
   const advanced = after.role === 'leader' && why('advanceMatch');
   if (!advanced) return null;
-  const result =
-    after.commitIndex > before.commitIndex
-      ? words.commits(after.commitIndex)
-      : words.next(clusterAt(trace, at).hosts[server - 1].server.nextIndex[packet.from]);
+  const result = after.commitIndex > before.commitIndex ? words.commits(after.commitIndex) : words.next(nextIndex());
   return words.join([advanced, result]);
 }

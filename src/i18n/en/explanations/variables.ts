@@ -12,5 +12,8 @@ export const variableTexts = {
   next: (index: number) => `Its nextIndex is now ${index}.`,
   commits: (index: number) => `A majority has entry ${index}, so commitIndex is now ${index}.`,
   join: (sentences: readonly string[]) => sentences.join(' '),
+  late: (follower: string, index: number) =>
+    `This rejection from ${follower} answers an earlier request, so its nextIndex stays ${index}.`,
+  follow: (server: string) => `Follow ${server}`,
   offer: 'Show nextIndex',
 };

@@ -85,6 +85,7 @@ export const toolPanelTexts = {
     load: 'Client load',
     requests: (perSecond: number) => (perSecond === 0 ? 'manual only' : `up to ${perSecond}/s`),
     waitsForReplies: 'The client waits for each reply before it sends again, so latency limits the load.',
+    whyRandom: 'Each timeout is drawn at random from this range. Narrow it to see why.',
     needsElection: 'You’ll see the effect in the next election.',
     more: 'Exact values',
     experiments: 'Measure other settings in Experiments',

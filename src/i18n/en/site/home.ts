@@ -142,7 +142,7 @@ export const homePageTexts = {
     stranded: ({ server: id, word, term }: { server: number; word: string; term: number }): string =>
       `${server(id)}, still in term ${term}, adds ${said(word)} to its log. It can’t reach a majority, so it can’t commit it.`,
     replaced: ({ server: id, word, term }: { server: number; word: string; term: number }): string =>
-      `${said(word)} was never committed, so ${server(id)} deletes it and copies the log of term ${term}’s leader.`,
+      `${said(word)} was never committed, and term ${term}’s leader has another entry in its place, so ${server(id)} deletes it.`,
     healed: (strength: Strength): string =>
       isEnough(strength)
         ? 'The network heals, and the servers can reach each other again.'

@@ -12,5 +12,7 @@ export const variableTexts: typeof en = {
   next: (index) => `它的 nextIndex 现在是 ${index}。`,
   commits: (index) => `多数派已有条目 ${index}，于是 commitIndex 变为 ${index}。`,
   join: (sentences) => sentences.join(''),
+  late: (follower, index) => `${follower} 的这次拒绝回应的是较早的请求，所以它的 nextIndex 仍是 ${index}。`,
+  follow: (server) => `只看 ${server}`,
   offer: '显示 nextIndex',
 };

@@ -84,6 +84,7 @@ export const toolPanelTexts: typeof en = {
     load: '客户端负载',
     requests: (perSecond) => (perSecond === 0 ? '只手动发送' : `≤ ${perSecond} 个/秒`),
     waitsForReplies: '客户端收到答复才发下一个请求，所以实际负载受延迟限制。',
+    whyRandom: '每次超时都在这个范围内随机取值。把范围调窄，就知道为什么了。',
     needsElection: '下一次选举时才看得出效果。',
     more: '精确数值',
     experiments: '到“实验”里测量其他设置',

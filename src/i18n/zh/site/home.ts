@@ -98,7 +98,7 @@ export const homePageTexts: typeof en = {
     stranded: ({ server: id, word, term }) =>
       `${server(id)} 还停留在任期 ${term}。它记下了${said(word)}，但联系不上多数节点，提交不了。`,
     replaced: ({ server: id, word, term }) =>
-      `${said(word)}从未提交，所以 ${server(id)} 删掉它，改用任期 ${term} 领导者的日志。`,
+      `${said(word)}从未提交，任期 ${term} 的领导者在同一位置另有条目，所以 ${server(id)} 删掉了它。`,
     healed: (strength) =>
       isEnough(strength) ? '网络恢复了，节点之间又能通信了。' : '网络恢复了，但宕机的节点太多。重启一个吧。',
     stepsDown: ({ server: id, term }) => `${server(id)} 得知现在已是任期 ${term}，于是退位，成为跟随者。`,
