@@ -18,6 +18,17 @@ import { SILENCE } from '../steps/step';
  */
 export const LIVE_CLUSTER = 'servers 5\nelect S1\ntimeout S4 120 ms\nfigure live';
 
+/** Five servers in three sites, with typical round trips between Amazon's regions in Virginia, Ohio, and Oregon. */
+export const threeSites = ([virginia, ohio, oregon]: readonly string[]): string => `servers 5
+site ${virginia}: S1 S2
+site ${ohio}: S3 S4
+site ${oregon}: S5
+round trip ${virginia} ${ohio} 12 ms
+round trip ${ohio} ${oregon} 50 ms
+round trip ${virginia} ${oregon} 70 ms
+as ring
+hide clock`;
+
 /** The cluster continues from the author's last step, with a client for each side of a partition. */
 export function liveStepOf({ run, time, scene, voice, picture }: TextStep): TextStep {
   const clients = { ...run.config.clients, count: Math.max(2, run.config.clients.count) };

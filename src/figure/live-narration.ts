@@ -6,6 +6,7 @@ import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { withServerNames } from '../i18n/server-display-names';
 import { situationSentence } from '../i18n/situation-text-params';
 import type { StageMoment } from '../picture/stage/stage-view';
+import { namingSites } from '../steps/narration/across-sites';
 import { asWord, type NarratedSituation, withWord } from '../steps/narration/narrated-situation';
 import { situationWithoutEventsAt } from '../steps/narration/situation';
 import { holds } from '../steps/narration/writes';
@@ -23,7 +24,8 @@ export function narrate(
 ): NarratedSituation {
   const situation = situationWithoutEventsAt(trace, frame, jumps);
   const inWords = view.without?.includes('keys') === true;
-  const usual = () => situationSentence(texts.situations, inWords ? withWord(situation) : situation, true);
+  const usual = () =>
+    situationSentence(texts.situations, namingSites(trace, frame, inWords ? withWord(situation) : situation), true);
   // The tally can show either leader's count, so a sentence about only one write could seem to contradict it.
   const isOutcome = ['twoLeaders', 'recovered', 'committed', 'stuck'].includes(situation.type);
   const contrast = isOutcome ? contrastOfWrites(frame, texts, inWords) : null;

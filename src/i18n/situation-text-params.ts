@@ -32,7 +32,12 @@ interface Preventable {
 /** The facts for each type of situation that a cluster can be in. */
 interface SituationFacts {
   /** `fallen` is the last leader, if it has crashed or is paused. */
-  leaderless: { readonly fallen: ServerId | null; readonly isPaused: boolean; readonly hadLeader: boolean };
+  leaderless: {
+    readonly fallen: ServerId | null;
+    readonly isPaused: boolean;
+    readonly hadLeader: boolean;
+    readonly site?: string;
+  };
   /**
    * The leader can reach a majority, but only by counting servers that are already in a later term. `term` is the
    * highest term of any server.
@@ -72,7 +77,7 @@ interface SituationFacts {
   /** A follower is back from a partition with a higher term, which the leader hasn't heard about yet. */
   returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
   disrupted: { readonly server: ServerId; readonly leader: ServerId } & Preventable;
-  stopped: { readonly server: ServerId; readonly isPaused: boolean };
+  stopped: { readonly server: ServerId; readonly isPaused: boolean; readonly site?: string };
   back: { readonly servers: readonly ServerId[] };
   /** `servers` is the smallest side of the partition. */
   cutOff: { readonly servers: readonly ServerId[]; readonly sides: number };
@@ -139,6 +144,7 @@ interface SituationFacts {
     readonly to: ServerId;
     readonly isOneWay: boolean;
     readonly unled: ServerId | null;
+    readonly sites?: readonly [string, string];
   };
   staleCandidate: { readonly server: ServerId; readonly term: Term } & Deposing;
   splitVote: { readonly term: Term };

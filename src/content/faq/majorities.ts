@@ -47,7 +47,7 @@ export const majorityFaq: FaqTopic = {
     },
     {
       id: 'two-sites',
-      article: 'guarantees',
+      article: 'sites',
       at: chapterStepRef('article', 'two-sites'),
       next: ['question=witness', 'question=timeouts-across-sites', 'lab=continents', 'question=half-down'],
     },

@@ -40,7 +40,7 @@ function reasonOf({ run, end }: { run: Run; end: number }, server: number): stri
   const trace = createTrace(run);
   extendTrace(trace, end);
   const { index, appendedAt, commit } = trace.writes.at(-1)!;
-  const sites = commitAcrossSites(trace, server, index, commit!) ?? undefined;
+  const sites = commitAcrossSites(trace, server, index, appendedAt, commit!) ?? undefined;
   return en.committed(
     { write: 'x', server, isByRules: true, took: commit!.at - appendedAt, sites } as never,
     undefined as never,

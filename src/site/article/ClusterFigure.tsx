@@ -4,6 +4,7 @@ import { playerOf } from '../../figure/FigureView';
 import { stepsOfFigure } from '../../figure/figure-content';
 import type { FigurePlayer } from '../../figure/figure-player';
 import { LiveControls } from '../../figure/LiveControls';
+import { threeSites } from '../../figure/live-cluster';
 import { playWhileVisible } from '../../figure/useHostPage';
 import type { Language } from '../../i18n';
 import { figureTextsIn, type ScenarioFigureTexts } from '../../i18n/figure-texts';
@@ -15,20 +16,10 @@ import type { ArticleFigureProps } from './figure-props';
 /** Leaves room for the title and the buttons on a phone's first screen. */
 const HEIGHT = 320;
 
-/** The lines that spread the servers over three sites, with typical round trips between Amazon's regions there. */
-const sitesIn = ([virginia, ohio, oregon]: readonly string[]) => `
-site ${virginia}: S1 S2
-site ${ohio}: S3 S4
-site ${oregon}: S5
-round trip ${virginia} ${ohio} 12 ms
-round trip ${ohio} ${oregon} 50 ms
-round trip ${virginia} ${oregon} 70 ms
-hide clock`;
-
 /** The cluster starts with a leader and a committed write, so that there's something to break right away. */
 function startCluster({ words, errors, stage }: ScenarioFigureTexts, hasSites: boolean): FigurePlayer {
   const lesson = compileLesson(
-    `servers 5${hasSites ? sitesIn(stage.sites.examples) : ''}\nfigure live\nhide keys\nhide indexes\nelect S1\nwrite x←${words[0]}\nS1 sends heartbeats`,
+    `${hasSites ? threeSites(stage.sites.examples) : 'servers 5'}\nfigure live\nhide keys\nhide indexes\nelect S1\nwrite x←${words[0]}\nS1 sends heartbeats`,
   );
   if (!lesson.ok) throw new Error(errors.error(lesson.error));
   return playerOf(stepsOfFigure(lesson.value));

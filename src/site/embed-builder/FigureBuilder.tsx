@@ -8,7 +8,7 @@ import { useExampleText } from '../../activities/example/useExampleText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
-import { LIVE_CLUSTER } from '../../figure/live-cluster';
+import { LIVE_CLUSTER, threeSites } from '../../figure/live-cluster';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
@@ -31,10 +31,15 @@ import { InstallSteps } from './InstallSteps';
 import { OwnFigure } from './OwnFigure';
 import { useDraft } from './useDraft';
 
-const SOURCES = ['live', 'part', 'own'] as const;
+const SOURCES = ['live', 'sites', 'part', 'own'] as const;
 type Source = (typeof SOURCES)[number];
 
-const PLAYS = { live: ['live'], part: ['steps', 'loop'], own: ['steps', 'loop', 'still', 'live'] } as const;
+const PLAYS = {
+  live: ['live'],
+  sites: ['live'],
+  part: ['steps', 'loop'],
+  own: ['steps', 'loop', 'still', 'live'],
+} as const;
 
 /** The tour's section on partitions. It's the default part, and it stands in for a live cluster in image exports. */
 const PARTITION = { tour: 'tour', stepId: 'two-leaders' };
@@ -58,7 +63,8 @@ const isAllSelected = (field: HTMLTextAreaElement) => coversAll(field.value, fie
 export function FigureBuilder({ given, place }: { readonly given: string | null; readonly place: FilesPlace }) {
   const { figure: texts, files, part: partLabel } = useTexts(EMBED_BUILDER_TEXTS);
   const figureTexts = useTexts(FIGURE_TEXTS);
-  const { language } = useTexts();
+  const { language, stage } = useTexts();
+  const { examples } = stage.sites;
   const [draft, setDraft] = useDraft<FigureDraft>(`figure.${given ?? ''}`, () => ({
     source: given === null ? 'live' : 'own',
     kind: FIGURE_CODE_KINDS[0],
@@ -93,10 +99,11 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
     parts.find(({ key }) => key === partKey) ??
     parts.find(({ steps }) => steps.some(({ id }) => id === PARTITION.stepId));
   const builtIn = useMemo(() => {
-    const original = source === 'live' ? LIVE_CLUSTER : part ? textOfPart(part) : '';
+    const live = source === 'sites' ? `${threeSites(examples)}\nelect S1\nfigure live` : LIVE_CLUSTER;
+    const original = source === 'live' || source === 'sites' ? live : part ? textOfPart(part) : '';
     const options = chosen?.[source];
     return options && original ? withFigureLine(original, options) : original;
-  }, [source, part, chosen]);
+  }, [source, part, chosen, examples]);
   const text = source !== 'own' ? builtIn : isSample ? texts.first : own.text;
   const shown = useDeferredValue(text);
   const [cursorLine, setCursorLine] = useState(0);

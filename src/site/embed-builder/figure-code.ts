@@ -72,7 +72,7 @@ ${content}
 }
 
 /** Typical heights in a blog post, in pixels. They can be approximate because the picture resizes to fit. */
-const HEIGHTS = { liveControls: 180, buttons: 60, line: 26 };
+const HEIGHTS = { liveControls: 180, siteButtons: 46, buttons: 60, line: 26 };
 const CHARACTERS_PER_LINE = 45;
 
 /** The height that suits this scenario's figure, or 0 if the scenario has a mistake. */
@@ -81,7 +81,8 @@ export function estimateFigureHeight(text: string): number {
   if (!lesson.ok) return 0;
   const steps = stepsOfFigure(lesson.value);
   const stage = stageHeightOfSteps(steps);
-  if (steps[0].scene.figure.play === 'live') return stage + HEIGHTS.liveControls;
+  if (steps[0].scene.figure.play === 'live')
+    return stage + HEIGHTS.liveControls + (steps[0].run.config.sites ? HEIGHTS.siteButtons : 0);
   const linesIn = (words: string) =>
     words.split('\n').reduce((sum, line) => sum + Math.ceil(line.length / CHARACTERS_PER_LINE), 0);
   return stage + HEIGHTS.buttons + HEIGHTS.line * Math.max(...steps.map((step) => linesIn(wordsOf(step))));

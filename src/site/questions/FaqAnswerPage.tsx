@@ -71,7 +71,8 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
           {contents.again}
         </Button>
         {safeWay && <Button onClick={() => show(1 - shown)}>{shown === 1 ? contents.harm : contents.safeWay}</Button>}
-        {'chapter' in at ? <a href={lookupAddress(at)}>{contents.chapter}</a> : null}
+        {/* The article's scenes aren't a chapter that can be opened. */}
+        {'chapter' in at && at.chapter !== 'article' ? <a href={lookupAddress(at)}>{contents.chapter}</a> : null}
       </div>
       <ScreenReaderText announces />
     </FaqAnswer>

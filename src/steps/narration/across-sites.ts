@@ -1,16 +1,21 @@
-/** Why a commit took as long as it did, in a cluster with sites. */
+/** What the narration adds in a cluster with sites. */
 import { least } from 'd3';
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
-import { canExchange, type Microseconds, roundTripBetween, siteOf } from '../../engine/sim';
+import { canExchange, isLinkCut, linksBetween, type Microseconds, roundTripBetween, siteOf } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
 import { clusterAt } from '../../engine/trace/trace-operations';
-import type { RaftTrace } from '../../engine/trace/trace-types';
-import type { CommitAcrossSites } from '../../i18n/situation-text-params';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
+import type { CommitAcrossSites, Situation } from '../../i18n/situation-text-params';
 
-/** Null unless every server that the leader could reach sooner had acknowledged, so that distance is the reason. */
+/** A commit that took this much longer than its round trip also waited for something else, such as an earlier request. */
+const SLACK = { share: 1.2, microseconds: 3000 };
+
+/** Null unless distance is the reason: every nearer server had acknowledged or was lost, and the time fits the trip. */
 export function commitAcrossSites(
   trace: RaftTrace,
   leader: ServerId,
   index: LogIndex,
+  appendedAt: Microseconds,
   { at, by }: { readonly at: Microseconds; readonly by?: ServerId | null },
 ): CommitAcrossSites | null {
   const { sites = [] } = trace.run.config;
@@ -23,6 +28,7 @@ export function commitAcrossSites(
   const hasCopy = (id: ServerId) => id === leader || matchIndex[id] >= index;
   const isLost = (id: ServerId) => cluster.hosts[id - 1].status !== 'up' || !canExchange(cluster.network, leader, id);
   const tripTo = (site: typeof home) => (site === home ? 0 : roundTripBetween(cluster.network, home, site).max);
+  if (last !== home && at - appendedAt > tripTo(last) * SLACK.share + SLACK.microseconds) return null;
   const nearer = sites.filter((site) => tripTo(site) < tripTo(last));
   if (!nearer.every(({ servers }) => servers.every((id) => !voters.includes(id) || hasCopy(id) || isLost(id))))
     return null;
@@ -43,4 +49,21 @@ export function commitAcrossSites(
     lost: lost.map(({ name }) => name),
     areLostDown: lost.every(({ servers }) => servers.every((id) => cluster.hosts[id - 1].status === 'crashed')),
   };
+}
+
+/** Names the site instead of one of its servers, if the same has happened to all of them. */
+export function namingSites(trace: Trace, { servers, network }: Frame, situation: Situation): Situation {
+  const { sites } = trace.run.config;
+  const downWith = (id: ServerId | null) => {
+    const site = siteOf(sites, id ?? 0);
+    return site?.servers.every((one) => servers[one - 1].status === 'crashed') ? site.name : undefined;
+  };
+  if (sites === undefined) return situation;
+  if (situation.type === 'stopped') return { ...situation, site: downWith(situation.server) };
+  if (situation.type === 'leaderless') return { ...situation, site: downWith(situation.fallen) };
+  if (situation.type !== 'brokenLink') return situation;
+  const [one, other] = [siteOf(sites, situation.from), siteOf(sites, situation.to)];
+  const isWhole =
+    one && other && one !== other && linksBetween(one, other).every(({ from, to }) => isLinkCut(network, from, to));
+  return isWhole ? { ...situation, sites: [one.name, other.name] } : situation;
 }

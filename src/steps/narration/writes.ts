@@ -93,7 +93,7 @@ export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): 
       trace.writes.findLast((one) => one.index === index && one.term === entry?.term) ?? {};
     const timed = commit &&
       commit.at <= frame.time && { took: commit.at - appendedAt, by: commit.by, decidedAt: commit.at };
-    const sites = commit && timed && commitAcrossSites(trace as RaftTrace, server, index, commit);
+    const sites = commit && timed && commitAcrossSites(trace as RaftTrace, server, index, appendedAt, commit);
     return {
       type: 'committed',
       write,

@@ -1,3 +1,4 @@
+import { frameAt } from '../../engine/trace/frame-at';
 import './share.css';
 import { useCallback, useMemo, useState } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
@@ -6,7 +7,15 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type Drawing, drawStills } from '../../figure/draw-stills';
-import { formatInstant, formatPercent, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useScenarioName, useTexts } from '../../i18n';
+import {
+  EXPLANATION_TEXTS,
+  formatInstant,
+  formatPercent,
+  NOTICE_TEXTS,
+  PLAYBACK_TOOL_TEXTS,
+  useScenarioName,
+  useTexts,
+} from '../../i18n';
 import type { StageMoment } from '../../picture/stage/stage-view';
 import type { AppStore } from '../../store';
 import { isComparing, latestViolationOf, useAppState, useAppStore } from '../../store';
@@ -19,6 +28,7 @@ import { useNarrator } from '../../views/explain/load-narrator';
 import { describeStage } from '../../views/screen-reader/describe-stage';
 import { momentOf, useShownView } from '../../views/screen-reader/shown-view';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
+import { narrateSituation } from '../../views/why/narrate-situation';
 import { ComparisonExport } from '../compare/ComparisonExport';
 import { CopyableText } from './CopyableText';
 import {
@@ -62,18 +72,26 @@ function useTitle(): (time: number) => string {
   const { at } = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const name = useScenarioName(useAppState((state) => state.session.scenario));
   const seed = useAppState((state) => state.session.run.seed);
+  const sites = useAppState((state) => state.session.run.config.sites);
+  const layout = sites?.map((site) => `${site.name} (${site.servers.length})`).join(' + ');
   const isChanged = useIsScenarioModified();
   const run =
     isChanged && name !== null
       ? [protocolOverrides?.name, header.changed(name)].filter(Boolean).join(' · ')
-      : header.run(name, seed);
+      : (layout ?? header.run(name, seed));
   return (time) => at(run, formatInstant(time));
 }
 
-/** Returns a function that explains the latest notable event in a sentence, which is empty if there's none. */
+/**
+ * Returns a function that explains the latest notable event in a sentence, which is empty if there's none. With sites,
+ * it gives the sandbox's caption instead, because that has the times and the reasons that the picture is for.
+ */
 function useSentence(): (trace: Trace, time: number) => string {
   const narrator = useNarrator();
+  const texts = useTexts(EXPLANATION_TEXTS);
   return (trace, time) => {
+    if (trace.run.config.sites)
+      return narrateSituation(trace, frameAt(trace, time), { texts, narrator, isOwn: false }).says;
     const found = narrator.headline(trace, time);
     return found === null ? '' : narrator.explain(trace, found).why;
   };

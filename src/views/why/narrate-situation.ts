@@ -17,6 +17,7 @@ import {
   troubleText,
   WITHOUT_REASON,
 } from '../../i18n/situation-text-params';
+import { namingSites } from '../../steps/narration/across-sites';
 import { troubleOrSituationAt } from '../../steps/narration/lasting-trouble';
 import { type NarratedSituation, withWord } from '../../steps/narration/narrated-situation';
 import { followsRules } from '../../steps/narration/per-action';
@@ -58,7 +59,7 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
     const { says, button, link } =
       situation.type === 'trouble'
         ? troubleText(texts.troubles, situation)
-        : situationText(texts.situations, inWords ? withWord(situation) : situation, isOwn);
+        : situationText(texts.situations, namingSites(trace, one, inWords ? withWord(situation) : situation), isOwn);
     const rule = 'replayWith' in situation ? situation.replayWith : undefined;
     return {
       situation,

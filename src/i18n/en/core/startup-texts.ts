@@ -79,9 +79,10 @@ const stage = {
     examples: ['Virginia', 'Ohio', 'Oregon'],
     roundTrip: ({ min, max }: { readonly min: number; readonly max: number }): string =>
       formatMillisecondRange(min, max),
+    labeled: (time: string): string => `RTT ${time}`,
     /** @param trips each other site's name, and the round trip to it */
     roundTrips: (trips: readonly (readonly [string, string])[]): string =>
-      trips.map(([site, time]) => `${time} to ${site}`).join(', '),
+      trips.map(([site, time], i) => `${i === 0 ? 'RTT ' : ''}${time} to ${site}`).join(', '),
     describe: (site: string, ids: readonly number[], trips: readonly (readonly [string, string])[]): string =>
       `Site ${site} has ${commonPhrases.servers(ids)}.${trips.map(([other, time]) => ` A round trip to ${other} takes ${time}.`).join('')}`,
     crash: (site: string): string => `Crash ${site}`,

@@ -100,7 +100,7 @@ export const uiCommandTexts = words({
   close: { label: 'Close' },
 
   undo: { label: 'Undo' },
-  newCluster: { label: 'New cluster…', also: ['Protocol'] },
+  newCluster: { label: 'New cluster…', also: ['Protocol', 'Data centers', 'Sites'] },
   timing: { label: 'Timing and loss…', also: ['Latency', 'Client load', 'Network and links', 'Slow link'] },
   rules: { label: 'Rules…', also: ['Break Raft', 'Protocol options'] },
   scenarios: { label: 'Scenarios…' },

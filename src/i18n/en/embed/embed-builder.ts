@@ -3,7 +3,7 @@ export const embedBuilderTexts = {
   title: 'Put Raft in your blog post',
   figure: {
     source: 'Start with',
-    sources: { live: 'A live cluster', part: 'A part of the course', own: 'Your own scenario' },
+    sources: { live: 'A live cluster', sites: 'Data centers', part: 'A part of the course', own: 'Your own scenario' },
     retry: 'The course didn’t load. Try again',
     tool: 'Which tool builds your blog?',
     plainHtml: 'Plain HTML',

@@ -66,8 +66,9 @@ const unavailable = (length: number): string => `unavailable for ${formatDuratio
 
 /** The sentences are exported separately, because figures load only these. */
 export const situationSentences: SituationTexts['sentences'] = {
-  leaderless: ({ fallen, isPaused, hadLeader }) => {
+  leaderless: ({ fallen, isPaused, hadLeader, site }) => {
     if (fallen === null) return hadLeader ? 'There’s no leader right now.' : startupTexts.app.quiet;
+    if (site) return `${site} is down, and the leader, ${server(fallen)}, was there. The followers will time out.`;
     return `${server(fallen)} is ${isPaused ? 'paused' : 'down'}. Without its heartbeats, the followers will time out.`;
   },
   outdatedLeader: ({ leader, term }) =>
@@ -98,7 +99,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${server(id)} is back in term ${term}, which puts it ahead of the leader, ${server(leader)}.`,
   disrupted: ({ server: id, leader }) =>
     `${server(id)} came back with a higher term and forced the leader, ${server(leader)}, to step down.`,
-  stopped: ({ server: id, isPaused }) => `${server(id)} ${isPaused ? 'is paused' : 'has crashed'}.`,
+  stopped: ({ server: id, isPaused, site }) =>
+    site ? `${site} is down.` : `${server(id)} ${isPaused ? 'is paused' : 'has crashed'}.`,
   back: ({ servers: ids }) => `${few(ids, 'has', 'have')} restarted with only what was saved on disk.`,
   cutOff: ({ servers: ids, sides }) =>
     sides > 2 ? `The network is partitioned into ${number(sides)} groups.` : `${few(ids)} cut off from the rest.`,
@@ -153,8 +155,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   removed: ({ server: id, hasEntry, deposed }) =>
     `${server(id)} doesn’t know ${hasEntry ? 'that its removal is committed' : 'it was removed'}, so it starts elections.${deposed === undefined ? '' : ` It forced ${server(deposed)} to step down.`}`,
   deaf: ({ server: id }) => `${server(id)} can’t hear the other servers, so it asks for votes that it will never get.`,
-  brokenLink: ({ from, to, isOneWay, unled }) =>
-    `The link ${isOneWay ? `from ${server(from)} to` : `between ${server(from)} and`} ${server(to)} is broken.${unled === null ? '' : ` ${server(unled)} gets no heartbeats.`}`,
+  brokenLink: ({ from, to, isOneWay, unled, sites }) => {
+    const [one, other] = sites ?? [server(from), server(to)];
+    return `The link ${isOneWay ? `from ${one} to` : `between ${one} and`} ${other} is broken.${unled === null ? '' : ` ${server(unled)} gets no heartbeats.`}`;
+  },
   staleCandidate: ({ server: id, term, deposed }) =>
     `${deposed === undefined ? '' : `${server(deposed)} has stepped down, but `}${server(id)} can’t win term ${term} because its log is behind.`,
   splitVote: ({ term }) => `The vote is split, so no candidate gets a majority in term ${term}.`,

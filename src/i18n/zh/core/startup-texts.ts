@@ -51,7 +51,8 @@ const stage: Stage = {
   sites: {
     examples: ['弗吉尼亚', '俄亥俄', '俄勒冈'],
     roundTrip: ({ min, max }) => formatMillisecondRange(min, max),
-    roundTrips: (trips) => trips.map(([site, time]) => `到${site} ${time}`).join('，'),
+    labeled: (time) => `往返 ${time}`,
+    roundTrips: (trips) => trips.map(([site, time]) => `往返${site} ${time}`).join('，'),
     describe: (site, ids, trips) =>
       `机房“${site}”有 ${commonPhrases.servers(ids)}。${trips.map(([other, time]) => `到“${other}”往返需要 ${time}。`).join('')}`,
     crash: (site) => `让${site}宕机`,

@@ -95,7 +95,7 @@ export const uiCommandTexts: typeof enActions = {
   close: { label: '关闭' },
 
   undo: { label: '撤销' },
-  newCluster: { label: '新建集群…', also: ['协议'] },
+  newCluster: { label: '新建集群…', also: ['协议', '机房', '数据中心'] },
   timing: { label: '时间与丢包…', also: ['延迟', '客户端负载', '网络与链路', '慢链路'] },
   rules: { label: '规则…', also: ['破坏 Raft', '协议选项'] },
   scenarios: { label: '场景…' },

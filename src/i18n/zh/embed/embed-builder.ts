@@ -4,7 +4,7 @@ export const embedBuilderTexts: typeof english = {
   title: '把 Raft 放进你的博客',
   figure: {
     source: '从哪里开始',
-    sources: { live: '实时集群', part: '课程中的一节', own: '自己写场景' },
+    sources: { live: '实时集群', sites: '跨机房', part: '课程中的一节', own: '自己写场景' },
     retry: '内容没能加载，再试一次',
     tool: '你的博客用什么工具生成？',
     plainHtml: '纯 HTML',

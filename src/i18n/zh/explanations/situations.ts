@@ -62,7 +62,8 @@ const WAYS_TO_READ = {
 const answer = (key: string, value: string | null): string => (value === null ? `${key} 为空` : `${key} = ${value}`);
 
 export const situationSentences: SituationTexts['sentences'] = {
-  leaderless: ({ fallen, isPaused, hadLeader }) => {
+  leaderless: ({ fallen, isPaused, hadLeader, site }) => {
+    if (site && fallen !== null) return `${site}宕机了，领导者 ${server(fallen)} 就在那里。跟随者将会超时。`;
     if (fallen === null) return hadLeader ? '现在没有领导者。' : startupTexts.app.quiet;
     return `${server(fallen)} ${isPaused ? '暂停' : '宕机'}了。收不到它的心跳，跟随者就会超时。`;
   },
@@ -92,7 +93,8 @@ export const situationSentences: SituationTexts['sentences'] = {
   returning: ({ server: id, term, leader }) =>
     `${server(id)} 带着任期 ${term} 回来了，比领导者 ${server(leader)} 的还高。`,
   disrupted: ({ server: id, leader }) => `${server(id)} 带着更高的任期回来，迫使领导者 ${server(leader)} 退位。`,
-  stopped: ({ server: id, isPaused }) => `${server(id)} ${isPaused ? '暂停' : '宕机'}了。`,
+  stopped: ({ server: id, isPaused, site }) =>
+    site ? `${site}宕机了。` : `${server(id)} ${isPaused ? '暂停' : '宕机'}了。`,
   back: ({ servers: ids }) => `${few(ids)}重启了，只保留了存在磁盘上的内容。`,
   cutOff: ({ servers: ids, sides }) =>
     sides > 2 ? `网络被分成了${number(sides)}个分区。` : `${few(ids)}与其余节点断开了。`,
@@ -138,8 +140,8 @@ export const situationSentences: SituationTexts['sentences'] = {
   removed: ({ server: id, hasEntry, deposed }) =>
     `${server(id)} 不知道${hasEntry ? '移除自己的变更已经提交' : '自己已被移除'}，还在发起选举${deposed === undefined ? '' : `，迫使 ${server(deposed)} 退了位`}。`,
   deaf: ({ server: id }) => `${server(id)} 收不到其他节点的消息，请求投票也等不到回复。`,
-  brokenLink: ({ from, to, isOneWay, unled }) =>
-    `${server(from)} ${isOneWay ? '到' : '和'} ${server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
+  brokenLink: ({ from, to, isOneWay, unled, sites }) =>
+    `${sites?.[0] ?? server(from)} ${isOneWay ? '到' : '和'} ${sites?.[1] ?? server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
   staleCandidate: ({ server: id, term, deposed }) =>
     `${deposed === undefined ? '' : `${server(deposed)} 退位了，可 `}${server(id)} 的日志落后，所以无法在任期 ${term} 当选。`,
   splitVote: ({ term }) => `选票被瓜分了：任期 ${term} 没有候选人得票过半。`,

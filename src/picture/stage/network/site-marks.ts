@@ -24,6 +24,9 @@ import type { StageScene } from '../scene/stage-scene';
 /** How far a site's shape extends beyond its servers, as a share of their radius. */
 const MARGIN = 0.24;
 
+/** A stage whose notes are smaller than this has room for only the times. */
+const MIN_FONT_FOR_RTT = 14;
+
 /** @param taken the boxes that labels must avoid, to which the sites' labels are added */
 export function siteMarks(scene: StageScene, taken: Box[]): Mark[] {
   const all = scene.trace.run.config.sites ?? [];
@@ -138,7 +141,8 @@ function aroundRing(scene: StageScene, sites: readonly Site[], taken: Box[]): Ma
       ];
       return { key: `round trip ${one.servers[0]} ${other.servers[0]}`, text: tripText(scene, one, other), a, b };
     });
-  const trips = ways.flatMap(({ key, text, a, b }): Mark[] => {
+  const trips = ways.flatMap(({ key, text: time, a, b }): Mark[] => {
+    const text = sizes.note < MIN_FONT_FOR_RTT ? time : scene.texts.sites.labeled(time);
     const length = distance(a, b);
     const [dx, dy] = [(a.y - b.y) / length, (b.x - a.x) / length];
     const outward = Math.sign(dx * (a.x - hub.x) + dy * (a.y - hub.y)) || 1;
