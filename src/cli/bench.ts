@@ -26,6 +26,7 @@ import { chaosRun, faultFreeRun } from '../lab';
 import { parseCliFlags, printHelpIfAsked, printUsageError } from './arguments';
 import { slowestHintMs, twentiethMoveMs } from './board-benchmark';
 import { profileCpu } from './cpu-profile';
+import { featureTimes } from './feature-benchmark';
 import { benchmarkFrameRate } from './frame-rate-benchmark';
 import { isSourceCheckout } from './package-info';
 
@@ -78,6 +79,7 @@ export async function main(argv: string[]): Promise<number> {
     elections,
     history,
     board: { twentiethMoveMs: twentiethMoveMs(), slowestHintMs: slowestHintMs() },
+    features: featureTimes(),
     timeGoesTo: isSourceCheckout() ? await whereTimeGoes() : 'not measured: only the sources tell',
     frames: frames.ok ? frames.value : 'not measured',
   };

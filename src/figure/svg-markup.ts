@@ -13,6 +13,8 @@ interface Place {
   readonly tag: string;
   readonly classes: readonly string[];
   readonly parent: Place | null;
+  /** The tags and classes from the root down. Elements with the same path match the same rules. */
+  readonly path: string;
 }
 
 interface Rule {
@@ -108,6 +110,7 @@ export function svgMarkup(content: ReactNode, { classes, theme, css = '', hasFon
   parsedRules.set(css, rules);
   const colors = colorsOf(theme === 'dark' ? 'dark' : 'light');
   const dark = colorsOf('dark');
+  const rulesByPath = new Map<string, readonly Rule[]>();
   const darkRules = new Set<string>();
 
   const attributesOf = (style: Style, variables: Style) => {
@@ -135,8 +138,9 @@ export function svgMarkup(content: ReactNode, { classes, theme, css = '', hasFon
     if (typeof type === 'function') return write(type(node.props), parent, inherited);
     const { children, className = '', style: inline = {}, ...props } = node.props;
     if (typeof type !== 'string') return write(children, parent, inherited);
-    const place = { tag: type, classes: className.split(' '), parent };
-    const matching = rules.filter(({ parts }) => matches(parts, place));
+    const place = { tag: type, classes: className.split(' '), parent, path: `${parent.path}>${type} ${className}` };
+    const matching = rulesByPath.get(place.path) ?? rules.filter(({ parts }) => matches(parts, place));
+    rulesByPath.set(place.path, matching);
     const style: Style = Object.assign({}, ...matching.map((rule) => rule.style), kebab(inline));
     if (style.visibility === 'hidden' || place.classes.includes('hit')) return '';
     const only = (names: RegExp) => Object.fromEntries(Object.entries(style).filter(([name]) => names.test(name)));
@@ -148,7 +152,7 @@ export function svgMarkup(content: ReactNode, { classes, theme, css = '', hasFon
     return inside === '' ? `<${type}${attributes}/>` : `<${type}${attributes}>${inside}</${type}>`;
   };
 
-  const markup = write(content, { tag: 'svg', classes, parent: null }, {});
+  const markup = write(content, { tag: 'svg', classes, parent: null, path: '' }, {});
   return theme === 'auto'
     ? `<style>@media (prefers-color-scheme:dark){${[...darkRules].join('')}}</style>${markup}`
     : markup;
