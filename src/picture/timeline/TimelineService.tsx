@@ -1,5 +1,5 @@
 /** What the timeline shows of the service that the cluster gave: its availability, its latest outage, and write latency. */
-import { max, scaleLinear } from 'd3';
+import { max, nice } from 'd3';
 import { useCallback, useSyncExternalStore } from 'react';
 import { type Outage, outageAt } from '../../engine/trace/service-record';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -42,13 +42,15 @@ export function WriteLatencies({ trace, source, axis, layout, lane }: ServicePro
       ? { at: commit.at, latency: commit.at - appendedAt }
       : [],
   );
-  const y = scaleLinear([0, max(dots, ({ latency }) => latency) ?? 50_000], lane).nice(2);
+  // A d3 scale would add its formatting and color code, 10 kB, to the sandbox.
+  const domain = nice(0, max(dots, ({ latency }) => latency) || 50_000, 2);
+  const y = (latency: number) => lane[0] + ((lane[1] - lane[0]) * latency) / domain[1];
   const d = dots.map(({ at, latency }) => `M${timeToX(axis, at).toFixed(1)} ${y(latency).toFixed(1)}h0`).join('');
   const { width, height, left } = layout;
   return (
     <svg className="timeline-ticks timeline-latency" width={width} height={height} role="img">
       <title>{texts.latencies(dots.length, max(dots, ({ latency }) => latency) ?? 0)}</title>
-      {y.domain().map((latency) => (
+      {domain.map((latency) => (
         <g key={latency} transform={`translate(${left} ${y(latency)})`}>
           <line x2={axis.right - left} />
           <text x={-8} y={4}>

@@ -1,10 +1,9 @@
 import './drop-zone.css';
 import { useEffect, useState } from 'react';
 import { useTexts } from '../../i18n';
-import { useAppStore } from '../../store';
+import { type AppStore, useAppStore } from '../../store';
 import { navigate, updateHistoryState } from '../../store/address/url-writer';
 import { captureDropData, type DroppedData, takeBufferedDrop } from '../../tools/files/buffer-early-drops';
-import { droppedFiles, openFiles, openPastedText, openScenario } from '../../tools/files/open-file';
 import { useSandboxContext } from '../../views/useSandboxContext';
 
 interface DropZoneProps {
@@ -22,6 +21,13 @@ interface DropZoneProps {
 export function DropZone({ isSandbox }: DropZoneProps) {
   const texts = useTexts().app;
   return useDropping(isSandbox) ? <div className="drop-zone">{texts.drop}</div> : null;
+}
+
+/** Loads the code that opens files, which most visits never need, and calls `open` with it. */
+function withOpener(store: AppStore, open: (opener: typeof import('../../tools/files/open-file')) => unknown): void {
+  import('../../tools/files/open-file').then(open, () =>
+    store.notify({ type: 'notOpened', name: null, part: null, error: null }),
+  );
 }
 
 /** Handles drops on the page. Returns whether something that can be opened is being dragged over it. */
@@ -42,7 +48,7 @@ function useDropping(isSandbox: boolean): boolean {
     };
     const open = (dropped: DroppedData) => {
       const store = target();
-      void droppedFiles(dropped).then((files) => openFiles(store, files));
+      withOpener(store, async ({ droppedFiles, openFiles }) => openFiles(store, await droppedFiles(dropped)));
     };
     const onOver = (event: DragEvent) => {
       if (event.dataTransfer === null || !isForUs(event.dataTransfer)) return;
@@ -57,12 +63,14 @@ function useDropping(isSandbox: boolean): boolean {
       const data = event.dataTransfer;
       if (data === null || !isForUs(data)) return;
       event.preventDefault();
-      if (data.files.length === 0) void openPastedText(target(), data.getData('text/plain'));
-      else open(captureDropData(data));
+      if (data.files.length > 0) return open(captureDropData(data));
+      const [store, text] = [target(), data.getData('text/plain')];
+      withOpener(store, ({ openPastedText }) => openPastedText(store, text));
     };
     const onPaste = ({ clipboardData, target: field }: ClipboardEvent) => {
       if (field instanceof Element && field.closest('input, textarea, [contenteditable]') !== null) return;
-      void openScenario(clipboardData?.getData('text/plain') ?? '');
+      const text = clipboardData?.getData('text/plain') ?? '';
+      withOpener(own, ({ openScenario }) => openScenario(text));
     };
     const early = takeBufferedDrop();
     if (early !== null) open(early);
