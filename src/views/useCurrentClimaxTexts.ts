@@ -6,8 +6,6 @@ interface MomentWords {
   readonly sees: string | null;
   /** Suggests what the reader should try next. */
   readonly tries: string;
-  /** Whether the reader has acted, even if the action wasn't the suggested one. */
-  readonly isTried: boolean;
 }
 
 /** The texts about a scenario's key moment (its climax), or null if there are none or they don't apply now. */
@@ -18,9 +16,8 @@ export function useCurrentClimaxTexts(): MomentWords | null {
     if (climax === null || !isClimaxTaskPending(climax, time)) return 'nothing';
     // A bookmark has its own caption.
     if (run.bookmarks?.some(({ at, caption }) => caption !== '' && (at === climax.at || at === time))) return 'nothing';
-    if (climax.hasTriedSuggestion) return 'tried';
-    return time > climax.at ? 'question' : 'all';
+    return climax.hasTriedSuggestion || time > climax.at ? 'question' : 'all';
   });
   if (words === null || shown === 'nothing') return null;
-  return { sees: shown === 'all' ? words.sees : null, tries: words.tries, isTried: shown === 'tried' };
+  return { sees: shown === 'all' ? words.sees : null, tries: words.tries };
 }

@@ -37,7 +37,8 @@ const CLAIMS: Readonly<Record<string, (at: ClusterAtStep) => boolean>> = {
   'leader-completeness': (at) => at.leaders.join() === '4' && at.holders(2, 2).includes(4),
   'state-machine-safety': (at) => at.ids.every((id) => at.value(id, 'x') === 'tea'),
   'request-vote': (at) => at.flights('RequestVote', { from: 1 }).length > 0,
-  'append-entries': (at) => at.entryFlights().length === 2,
+  'append-entries': (at) =>
+    at.flights('AppendEntries').filter(({ packet }) => 'entries' in packet && packet.entries.length > 0).length === 2,
   liveness: (at) => at.leaders.length === 0 && at.term > 2 && at.crashed.length === 0,
   cap: (at) => running(at).length < at.majority && at.client.pending.length === 1,
 

@@ -24,11 +24,11 @@ const COUNT_WAITING_EVERY = 1024;
 
 /** The limit that the cluster has reached, or null. The simulator goes no further than such a state. */
 export function limitReachedBy<P extends ProtocolTypes>(cluster: SimulatedCluster<P>): BudgetLimit | null {
-  const { transitions, flights, held, hosts } = cluster;
+  const { transitions, flights } = cluster;
   if (transitions >= SIMULATOR_BUDGET.events) return 'events';
   if (flights.length > SIMULATOR_BUDGET.messages) return 'messages';
-  if (transitions % COUNT_WAITING_EVERY !== 0) return null;
-  let waiting = held.length;
-  for (const { inbox } of hosts) waiting += inbox.length;
-  return waiting > SIMULATOR_BUDGET.waiting ? 'waiting' : null;
+  return transitions % COUNT_WAITING_EVERY === 0 && countWaiting(cluster) > SIMULATOR_BUDGET.waiting ? 'waiting' : null;
 }
+
+const countWaiting = <P extends ProtocolTypes>({ held, hosts }: SimulatedCluster<P>): number =>
+  hosts.reduce((count, { inbox }) => count + inbox.length, held.length);

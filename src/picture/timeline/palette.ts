@@ -12,7 +12,6 @@ const NAMES = {
 
 export interface TermColors {
   readonly deep: string;
-  readonly onDeep: string;
   readonly fill: string;
   readonly line: string;
   readonly ink: string;
@@ -32,7 +31,6 @@ export function readCanvasPalette(element: Element): CanvasPalette {
   const named = Object.fromEntries(Object.entries(NAMES).map(([key, name]) => [key, read(name)]));
   const terms = Array.from({ length: 8 }, (_, i) => ({
     deep: read(`--term-${i + 1}-deep`),
-    onDeep: read(`--term-${i + 1}-on-deep`),
     fill: read(`--term-${i + 1}-fill`),
     line: read(`--term-${i + 1}-line`),
     ink: read(`--term-${i + 1}-ink`),
@@ -41,7 +39,7 @@ export function readCanvasPalette(element: Element): CanvasPalette {
     ...(named as Record<keyof typeof NAMES, string>),
     font: style.fontFamily,
     terms,
-    noTerm: { deep: named.soft, onDeep: named.surface, fill: read('--lane'), line: named.edge, ink: named.soft },
+    noTerm: { deep: named.soft, fill: read('--lane'), line: named.edge, ink: named.soft },
   };
 }
 

@@ -50,7 +50,6 @@ export const nonRaftProtocolTexts = {
     electionMin: 'Minimum timeout',
     electionMax: 'Maximum timeout',
     heartbeat: 'Resend interval',
-    risky: 'Messages are too far apart, so the other servers will keep timing out.',
   },
   /** The client's default target, for protocols in which not every server accepts requests. */
   receivers: { 'two-phase-commit': 'To the coordinator' } as Readonly<Record<string, string>>,

@@ -33,7 +33,6 @@ export const nonRaftProtocolTexts: typeof english = {
     electionMin: '最短等待',
     electionMax: '最长等待',
     heartbeat: '重发间隔',
-    risky: '重发间隔太长：其他节点会等不下去。',
   },
   receivers: { 'two-phase-commit': '发给协调者' },
   writing: { open: '写入…', title: '写入', more: '写入的更多选项' },
