@@ -11,6 +11,7 @@ import { useAppState } from '../store';
 import { lazyComponent } from '../store/loading/lazy-component';
 import { Button, Icon, IconButton, useSize } from '../ui';
 import { announceRef } from '../ui/announcer';
+import { BudgetNote } from '../views/BudgetNote';
 import { DisabledRulesNote } from '../views/DisabledRulesNote';
 import { LiveStage } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
@@ -248,6 +249,7 @@ function SlideStage() {
       {showsFaults ? (
         <div className="slide__faults">
           <DisabledRulesNote className="slide__off" step={step} />
+          <BudgetNote className="slide__off" />
           {voice?.isForeign ? null : <CurrentViolationBadge brief />}
         </div>
       ) : null}

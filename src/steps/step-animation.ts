@@ -16,7 +16,7 @@ import { revealsMachines, showsMachines } from '../picture/stage/servers/machine
 import type { Hold } from '../picture/stage/stage-view';
 import { AN_INSTANT, type PacingSegment, pacingSegmentsOf } from './pacing';
 import { type Step, type StepProgress, showsStage } from './step';
-import { isNewCluster, traceOfStep } from './step-stage';
+import { isLeap, isNewCluster, traceOfStep } from './step-stage';
 
 /** The default lengths of the lead and the settle, in real milliseconds. */
 const FORWARD = { leadMs: 400, settleMs: 300 };
@@ -144,7 +144,7 @@ export function planAnimation<S extends Step>(
   to: S,
   start = startOf(from, to) ?? to.playsFrom ?? null,
 ): StepAnimation<S> {
-  if (start === null || start >= to.time || hasFigure(from, to)) return planCut(from, to);
+  if (start === null || start >= to.time || isLeap(start, to.time) || hasFigure(from, to)) return planCut(from, to);
   const segments = pacingSegmentsOf(to.run, to.group ?? 1, start, to.time, to.about);
   const timing = from.run !== to.run && start === to.playsFrom ? TO_RETRY : timingOf(from, to);
   return animationOf(from, to, start, segments, timing, holdsOf(to, start));
@@ -153,7 +153,7 @@ export function planAnimation<S extends Step>(
 /** Quickly plays backward to a step, or cuts to it if the run can't be rewound to it. */
 export function planRewind<S extends Step>(from: S, to: S, start = startOf(from, to)): StepAnimation<S> {
   // A veiled picture shows what a server knew at one moment, so it can't be rewound.
-  if (start === null || start <= to.time || hasFigure(from, to) || to.picture?.isVeiled)
+  if (start === null || start <= to.time || isLeap(start, to.time) || hasFigure(from, to) || to.picture?.isVeiled)
     return animationOf(from, to, to.time, [], BACKWARD);
   return animationOf(from, to, start, [{ to: to.time, lasts: REWIND_MS }], BACKWARD);
 }

@@ -2,7 +2,7 @@
 
 import type { Entry } from '../engine/cluster-model';
 import { protocolKitOf } from '../engine/protocols/kit-registry';
-import { type AnyRun, type Microseconds, PREVIEW_EVENTS, runOfRaftGroup } from '../engine/sim';
+import { type AnyRun, type Microseconds, PREVIEW_EVENTS, runOfRaftGroup, SECOND } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import { createTrace, simulateRun } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
@@ -101,12 +101,17 @@ function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   return isFinale || step.isSequel ? undefined : 'newExample';
 }
 
+/** Steps that are further apart than this cut from one to the other, because there's too much in between to read. */
+const LONGEST_PLAY = 300 * SECOND;
+
+export const isLeap = (from: Microseconds, to: Microseconds): boolean => Math.abs(to - from) > LONGEST_PLAY;
+
 /** The time that a step plays from, which is the previous step's time if this step continues its run. */
 function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefined {
   if (step.playsFrom !== undefined) return step.playsFrom;
   const before = steps[steps.findIndex(({ id, run }) => id === step.id && run === step.run) - 1];
   const goesOn = before !== undefined && before.time < step.time && sharedUntil(before.run, step.run) >= before.time;
-  return goesOn ? before.time : undefined;
+  return goesOn && !isLeap(before.time, step.time) ? before.time : undefined;
 }
 
 const pictureOf = ({ picture, run }: Step): StepPicture => picture ?? pictureOfRun(run);

@@ -150,6 +150,15 @@ export class ClusterAtStep {
     return this.ids.filter((id) => this.log(id)[index - 1] === term);
   }
 
+  /** The servers that voted for this one in its current term, according to their own state. */
+  voters(id: ServerId): ServerId[] {
+    const { currentTerm } = this.server(id);
+    return this.ids.filter((other) => {
+      const { votedFor, currentTerm: term } = this.server(other);
+      return votedFor === id && term === currentTerm;
+    });
+  }
+
   /** Messages in transit between servers. */
   flights(type: AnyProtocolTypes['message']['type'], ends: { from?: ServerId; to?: ServerId } = {}): Flight[] {
     return allMessagesInFlight(this.cluster).filter(

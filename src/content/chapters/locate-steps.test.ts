@@ -83,6 +83,7 @@ describe('an instant', () => {
     const instant = at(chapterOf(defineStep('commit', on.commit(2, 1), '§5', anything)));
     expect([instant.leaders, instant.candidates, instant.crashed]).toEqual([[1], [], []]);
     expect([instant.term, instant.majority]).toEqual([1, 3]);
+    expect(instant.voters(1)).toEqual([1, 2, 3, 4, 5]);
     expect(instant.holders(2, 1)).toEqual([1, 2, 3, 4, 5]);
     expect(instant.holders(2, 2)).toEqual([]);
     expect([instant.value(1, 'x'), instant.value(2, 'x')]).toEqual(['1', null]);

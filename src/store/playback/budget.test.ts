@@ -1,12 +1,16 @@
 /** Tests that no run, however busy or long, makes a page simulate more than a slice at a time. */
+
 import { afterEach, expect, test, vi } from 'vitest';
 import { ask } from '../../ask';
+import { drawRun } from '../../cli/draw-run';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { type Run, SECOND, SimulatedWorld, SLICE_EVENTS } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { seededRandom } from '../../engine/utils';
 import { linkTo, readRun, simulate, writeTrace } from '../../index';
-import { longestLogUntil } from '../../steps/step-stage';
+import { plainSentence } from '../../steps/step';
+import { planAnimation } from '../../steps/step-animation';
+import { longestLogUntil, viewOfStep } from '../../steps/step-stage';
 import { testRun } from '../../testing/runs/simulator-test-helpers';
 import { createFakeEnvironment } from '../fake-environment';
 import { advancePlayhead, movePlayheadTo, type Playhead, simulateTowardSeekTarget } from './playhead';
@@ -118,4 +122,21 @@ test('a day is within the budget, and so are ten if the cluster crashes early', 
 
 test('laying out a distant bookmark reads only the start of the run', () => {
   expect(countTransitions()(() => longestLogUntil(CALM, TEN_DAYS))).toBe(50_000);
+});
+
+test('a step to a bookmark an hour later cuts to it', () => {
+  const [from, to] = [SECOND, 3600 * SECOND].map((time) => ({
+    id: `${time}`,
+    run: CALM,
+    time,
+    sentence: plainSentence(''),
+  }));
+  expect(planAnimation(from, to).segments).toEqual([]);
+  expect(viewOfStep(to, [from, to]).playedFrom).toBeUndefined();
+});
+
+test('five times as many messages in a flood make no larger a picture', async () => {
+  const sizeAt = async (time: number) =>
+    (await drawRun({ run: FLOOD, time, lesson: null }, { format: 'cluster' })).length;
+  expect(await sizeAt(100_000)).toBeLessThan(1.5 * (await sizeAt(20_000)));
 });

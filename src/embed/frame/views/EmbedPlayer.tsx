@@ -1,10 +1,10 @@
 import { type CSSProperties, Suspense } from 'react';
-import type { BudgetLimit } from '../../../engine/sim';
 import { BOARD_TEXTS, EMBED_TEXTS, PUZZLE_TEXTS, STEP_QUESTION_TEXTS, TOUR_TEXTS, useTexts } from '../../../i18n';
 import { useNarratedStep } from '../../../steps/usePlayer';
 import { useAppState, useLatestViolation } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { announceChangesRef } from '../../../ui/announcer';
+import { BudgetNote } from '../../../views/BudgetNote';
 import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
 import { LiveStage } from '../../../views/LiveStage';
 import { useDocumentSettings } from '../../../views/layout/document-hooks';
@@ -39,9 +39,6 @@ const BookmarkCaption = lazyComponent<EmbedBookmarkCaptionProps>(
 );
 const Broken = lazyComponent<EmbedViolationBannerProps>(
   async () => (await import('./EmbedViolationBanner')).EmbedViolationBanner,
-);
-const OverBudget = lazyComponent<{ readonly limit: BudgetLimit }>(
-  async () => (await import('./EmbedViolationBanner')).EmbedBudgetBanner,
 );
 const Challenge = lazyComponent<EmbedChallengeProps>(
   async () => (await import('../challenges/EmbedChallenge')).EmbedChallenge,
@@ -170,7 +167,6 @@ function Faults() {
     ...misspelt.map((name) => texts.misspelt(name, suggestParameterName(name) ?? '')),
     missing && texts.missing,
   ];
-  const limit = useAppState(({ view }) => (view.notice?.type === 'overBudget' ? view.notice.limit : null));
   return (
     <>
       {faults.map(
@@ -181,7 +177,7 @@ function Faults() {
             </p>
           ),
       )}
-      {limit && <OverBudget limit={limit} />}
+      <BudgetNote className="embed__fault" />
     </>
   );
 }

@@ -1,5 +1,4 @@
 import type { Violation } from '../../../engine/invariants/safety-property';
-import type { BudgetLimit } from '../../../engine/sim';
 import { NOTICE_TEXTS, useTexts } from '../../../i18n';
 import { violationSentence } from '../../../store/texts/violation-text';
 
@@ -14,9 +13,4 @@ export function EmbedViolationBanner({ violation }: EmbedViolationBannerProps) {
       <b>{violationSentence(violation, useTexts(NOTICE_TEXTS))}</b>
     </p>
   );
-}
-
-/** Says why playback stopped short of where the reader or the link wanted to go. */
-export function EmbedBudgetBanner({ limit }: { readonly limit: BudgetLimit }) {
-  return <p className="embed__fault">{useTexts(NOTICE_TEXTS).notices.overBudget({ limit })}</p>;
 }

@@ -9,6 +9,8 @@ import { type Parcel, wayAlong } from './travel';
 const CROWD = 60;
 /** While the run plays, a very crowded link is thinned out to about this many messages. */
 const MAX_PER_LINK = 2;
+/** More messages than this only cover each other, and take seconds to draw, so even a still picture is thinned out. */
+const MAX_DRAWN = 500;
 const SCALE = 0.75;
 
 /**
@@ -27,8 +29,11 @@ export function crowdingOf(scene: StageScene, { flight }: Journey): number {
  * Whether to hide a message to thin out a crowd. Multiples of the golden ratio pick messages evenly, whatever the size
  * of a broadcast.
  */
-export const isThinnedOut = ({ progress }: StageScene, { flight }: Journey, crowding: number): boolean =>
-  progress.until === null && crowding > 2 * MAX_PER_LINK && ((flight.key * 0.618034) % 1) * crowding > MAX_PER_LINK;
+export function isThinnedOut(scene: StageScene, { flight }: Journey, crowding: number): boolean {
+  const rank = (flight.key * 0.618034) % 1;
+  if (rank * scene.frame.messages.length > MAX_DRAWN) return !scene.selects(flight.key);
+  return scene.progress.until === null && crowding > 2 * MAX_PER_LINK && rank * crowding > MAX_PER_LINK;
+}
 
 export function smallParcel(scene: StageScene, { flight }: Journey, message: AnyProtocolTypes['message']): Parcel {
   const { layout, kit } = scene;
