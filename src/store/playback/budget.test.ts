@@ -14,6 +14,7 @@ import { longestLogUntil, viewOfStep } from '../../steps/step-stage';
 import { testRun } from '../../testing/runs/simulator-test-helpers';
 import { createFakeEnvironment } from '../fake-environment';
 import { advancePlayhead, movePlayheadTo, type Playhead, simulateTowardSeekTarget } from './playhead';
+import { seekSynchronously } from './seek-synchronously';
 
 const TEN_DAYS = 864_000 * SECOND;
 /** Nine servers time out every millisecond, and their messages take ten minutes to arrive. */
@@ -139,4 +140,11 @@ test('five times as many messages in a flood make no larger a picture', async ()
   const sizeAt = async (time: number) =>
     (await drawRun({ run: FLOOD, time, lesson: null }, { format: 'cluster' })).length;
   expect(await sizeAt(100_000)).toBeLessThan(1.5 * (await sizeAt(20_000)));
+});
+
+test('a step that is days ahead leaves the rest of its seek to later frames', () => {
+  const { store } = createFakeEnvironment();
+  store.openRun(CALM, 0);
+  expect(countTransitions()(() => seekSynchronously(store, TEN_DAYS / 10))).toBeLessThanOrEqual(50_000);
+  expect(store.goal()).toBe(TEN_DAYS / 10);
 });
