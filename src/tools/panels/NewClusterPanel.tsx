@@ -1,6 +1,5 @@
 import { cumsum, range, sum } from 'd3';
 import { useState } from 'react';
-import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import type { RaftOptions } from '../../engine/raft';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { ClientConfig, Site } from '../../engine/sim';
@@ -33,7 +32,7 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const words = useTexts(DIALOG_TEXTS).app.newCluster;
   const { examples } = useTexts().stage.sites;
   const { config } = useAppState((state) => state.session.run);
-  const { id: protocol } = useAppState(({ session }) => session.trace.kit);
+  const { id: protocol, availableLeader } = useAppState(({ session }) => session.trace.kit);
   const [servers, setServers] = useState(config.servers);
   const present = config.sites?.map((site) => site.servers.length).join('+') ?? '';
   const [layout, setLayout] = useState(LAYOUTS.includes(present) ? present : '');
@@ -86,7 +85,8 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
           }}
         />
       </div>
-      {protocol === DEFAULT_PROTOCOL && (
+      {/* Sites are there to show outages, which not every protocol defines. */}
+      {availableLeader !== undefined && (
         <div className="field">
           <span className="field__label">{words.sites}</span>
           <SegmentedControl

@@ -1,6 +1,5 @@
 import { range } from 'd3';
 import { useCallback, useMemo, useState } from 'react';
-import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import type { RaftOptions } from '../../engine/raft';
 import { type AnyAction, LATENCY_SHAPES, MILLISECOND, SECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -79,7 +78,7 @@ export function TimingPanel() {
   const { field, quality, change } = useChosenLinks();
   const { network } = texts;
   const sites = useAppState(({ session }) => session.run.config.sites);
-  const hasOptions = useAppState(({ session }) => session.trace.kit.id === DEFAULT_PROTOCOL);
+  const hasOptions = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setElectionMin'));
   const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
   const sendsOnce = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'retryRequest'));
   // Silently skip actions that would be rejected, as when a slider is dragged back to its original value.
