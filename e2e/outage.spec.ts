@@ -41,7 +41,7 @@ test('a gap says how long it lasted, and opens the outcomes that the timeouts re
 });
 
 test('under load, the timeline plots each write and exports as SVG @slow', async ({ page }) => {
-  await openAt(page, withRecordedAction(quietRun(3, 5, 40 * MS), 900 * MS, { type: 'crash', server: 1 }), 1200);
+  await openAt(page, withRecordedAction(quietRun(3, 5, 40), 900 * MS, { type: 'crash', server: 1 }), 1200);
   await toggleTool(page, en.app.tools.names.timeline);
   await expect(page.locator('.timeline-latency path').last()).toHaveAttribute('d', /(M[^M]+){3}/);
   await page.getByRole('button', { name: timeline.export.open }).click();
