@@ -122,13 +122,22 @@ export function TimingPanel() {
             onCommit={([heartbeat]) => setTiming({ heartbeat })}
             onDraft={(values) => setDraft(values && { heartbeat: values[0] })}
           />
-          {hasOptions && (
-            <p className="wrap">
-              <Button onClick={imitateEtcd}>{words.etcd}</Button>
-              <span className="quiet">{words.etcdHint}</span>
-            </p>
-          )}
         </>
+      )}
+      {interval !== undefined && (
+        <Slider
+          label={words.load}
+          stops={LOADS}
+          values={[interval && SECOND / interval]}
+          format={([value]) => words.requests(Number(value.toPrecision(2)))}
+          onCommit={([value]) =>
+            act({
+              type: 'setClients',
+              interval: value && Math.round(SECOND / value),
+              ...(value > 0 && sendsOnce && { steady: true }),
+            })
+          }
+        />
       )}
       {sites && <RoundTrips sites={sites} />}
       <SelectField {...field} />
@@ -149,20 +158,11 @@ export function TimingPanel() {
           onCommit={([value]) => change({ latency: latencyOf(value) })}
         />
       )}
-      {interval !== undefined && (
-        <Slider
-          label={words.load}
-          stops={LOADS}
-          values={[interval && SECOND / interval]}
-          format={([value]) => words.requests(Number(value.toPrecision(2)))}
-          onCommit={([value]) =>
-            act({
-              type: 'setClients',
-              interval: value && Math.round(SECOND / value),
-              ...(value > 0 && sendsOnce && { steady: true }),
-            })
-          }
-        />
+      {hasTimers && hasOptions && (
+        <p className="wrap">
+          <Button onClick={imitateEtcd}>{words.etcd}</Button>
+          <span className="quiet">{words.etcdHint}</span>
+        </p>
       )}
       <Fold label={words.more}>
         <div className="field-grid">
