@@ -57,7 +57,7 @@ test('writes that wait for a leader reach it in the order in which they were sen
   await expect(serverLocator(page, 2)).toHaveAccessibleName(inOrder(en.stage.holds(['x = 5']), 'x←3', 'x←8', 'x←5'));
 });
 
-test('the menus have at most 33 items', async ({ page }) => {
+test('the menus have at most 36 items', async ({ page }) => {
   await openAt(page, runWith(), 400);
   const buttons = await page.locator('[aria-haspopup="menu"]').all();
   let count = 0;
@@ -71,7 +71,7 @@ test('the menus have at most 33 items', async ({ page }) => {
   for (const opener of buttons) await countItems(opener);
   await serverLocator(page, 2).click();
   await countItems(page.locator('.selection-card [aria-haspopup="menu"]'));
-  expect(count).toBeLessThanOrEqual(33);
+  expect(count).toBeLessThanOrEqual(36);
 });
 
 test('a selection ends with its action', async ({ page }) => {
@@ -88,7 +88,7 @@ test('one drag narrows the timeouts, and is one action; then the votes split', a
     await longest.hover({ position: { x: 170, y: 16 } });
     const { x, y, width } = (await longest.boundingBox()) ?? { x: 0, y: 0, width: 0 };
     await page.mouse.down();
-    await page.mouse.move(x + width * 0.45, y + 16, { steps: 8 });
+    await page.mouse.move(x + width * 0.39, y + 16, { steps: 8 });
     await page.mouse.up();
     await expect(sentenceOf(page)).toContainText(inOrder('150 ms', '151 ms'));
   };

@@ -12,19 +12,19 @@ test('a site goes down with one action, one mark, and one Undo', async ({ page }
   await page.getByRole('button', { name: en.panels.newCluster.create }).click();
   await expect(page.locator('.stage-line.is-site')).toHaveCount(3);
   await expect(page.locator('.stage-text.is-fault, .stage-line.is-broken-link')).toHaveCount(0);
-  await expect(page.locator('.server.is-leader')).toHaveCount(1);
+  await expect(page.locator('[data-server].is-leader')).toHaveCount(1);
 
   await page.getByRole('button', { name: ohio, exact: true }).focus();
   await page.keyboard.press('Enter');
   await page.getByRole('menuitem', { name: en.stage.sites.crash(ohio) }).click();
-  await expect(page.locator('.server.is-crashed')).toHaveCount(2);
+  await expect(page.locator('[data-server].is-crashed')).toHaveCount(2);
   expect(await accessibilityViolations(page)).toEqual([]);
 
   // After a reload, Undo has only the link to go by.
   await page.keyboard.press('ArrowRight');
   await page.reload();
-  await expect(page.locator('.server.is-crashed')).toHaveCount(2);
+  await expect(page.locator('[data-server].is-crashed')).toHaveCount(2);
   await page.getByRole('button', { name: en.commands.undo.label }).click();
-  await expect(page.locator('.server.is-crashed')).toHaveCount(0);
+  await expect(page.locator('[data-server].is-crashed')).toHaveCount(0);
   await expect(page.locator('.stage-line.is-site')).toHaveCount(3);
 });
