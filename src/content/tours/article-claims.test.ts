@@ -68,7 +68,8 @@ test('both languages have the same runs and steps', () => {
   const outlineOf = ({ scenes }: typeof english) =>
     JSON.stringify(
       scenes.map(({ run, steps }) => [
-        run.config,
+        // The sites' names are translated.
+        { ...run.config, sites: run.config.sites?.map(({ servers }) => servers) },
         run.actions,
         steps.map(({ name, at, view, subject }) => [name, at, view, subject]),
       ]),

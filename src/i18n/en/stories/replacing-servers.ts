@@ -16,7 +16,7 @@ export const chapterCaptions = {
     },
     fails: { say: 'Then {fresh} crashes too. That leaves {left} of {count} members running.' },
     stuck: {
-      say: 'If the new server fails too, nothing can commit. That’s why etcd, by default, won’t add a server if the enlarged cluster would lack a quorum.',
+      say: 'If the new server fails too, nothing can commit. By default, etcd won’t add a server if the enlarged cluster would lack a quorum.',
     },
     removed: {
       say: 'Now try the other order and remove {dead} first. That leaves {count} members, and both are running.',
