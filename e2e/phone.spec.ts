@@ -265,7 +265,7 @@ test('two fingers zoom the timeline, and time stays where it is', async ({ page,
   await openAt(page, quietRun(3, 5, 100), 1500);
   const box = await page.getByRole('group', { name: en.tables.timeline.title }).boundingBox();
   if (box === null) throw new Error('There is no timeline.');
-  const ticks = page.locator('.timeline-ticks');
+  const ticks = page.locator('.timeline-ticks', { hasText: /\d/ });
   const before = await ticks.textContent();
   const touch = await context.newCDPSession(page);
   const tell = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...xs: number[]) => {
