@@ -3,7 +3,7 @@
  * glossary term stays, because it's a `span`.
  */
 const UNSPOKEN =
-  'button, select, textarea, svg, [hidden], [aria-hidden=true], [role=status], [role=alert], [data-unspoken]';
+  'button:not([data-in-sentence]), select, textarea, svg, [hidden], [aria-hidden=true], [role=status], [role=alert], [data-unspoken]';
 const BLOCKS = 'p, div, section, li, tr, br, h1, h2, h3, [data-lines] > *';
 
 const isElement = (node: Node): node is Element => node.nodeType === node.ELEMENT_NODE;

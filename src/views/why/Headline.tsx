@@ -51,6 +51,7 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
             <button
               type="button"
               className="why__link"
+              data-in-sentence=""
               title={otherOutcomes}
               onClick={() => showOutage(store, { to: null })}
             >
