@@ -125,9 +125,10 @@ for (const address of ['#scenario=replication&t=500', '#protocol=paxos&scenario=
     await openPage(page, '#run=AQBAAP-4&t=600');
     await page.keyboard.press('Shift+Y');
     await page.getByRole('button', { name: texts.openOf('Mine') }).click();
-    await expect(page).toHaveURL(saved);
+    // Unlike the first tab, this one has the Timeline open, which its URL says.
+    await expect(page).toHaveURL(`${saved}&show=timeline`);
     await page.goBack();
-    await expect(page).toHaveURL(/#run=AQBAAP-4&t=600$/);
+    await expect(page).toHaveURL(/#run=AQBAAP-4&t=600&show=timeline$/);
   });
 }
 

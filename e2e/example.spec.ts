@@ -94,6 +94,10 @@ test('a table is typed, clicked and asked about', async ({ page }) => {
 });
 
 test('a scenario asks, is saved as typed, and is taken over', async ({ page }) => {
+  // The warning about storage is only for browsers that refuse to keep it.
+  await page.addInitScript(() => {
+    navigator.storage.persist = navigator.storage.persisted = async () => false;
+  });
   await emulateReducedMotion(page);
   await openPage(page, exampleAddress(QUESTION));
   await expect(page.locator('.example__sentence')).toHaveText('Can A <b>win</b>?');

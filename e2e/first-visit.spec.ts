@@ -59,7 +59,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   const says = live.locator('.hero__say');
   await expect(says).toHaveText(en.home.say.kept(facts({ word: en.home.words[2], leader: 4, isFirst: true })));
   await live.focus();
-  await expect(live.getByText(`S1 ${en.home.stored(en.home.words)}`)).toBeAttached();
+  await expect(live.getByText(`S1 ${en.home.stored(en.home.words.slice(0, 3))}`)).toBeAttached();
   expect(await page.evaluate('layoutShift()')).toBeLessThan(0.005);
 
   await page.getByRole('textbox', { name: en.home.word }).fill('apples');

@@ -274,9 +274,10 @@ test('a lecturer collects steps, and takes them away as slides that live without
   for (const _ of [1, 2]) await page.getByRole('button', { name: en.lectureEditor.removeStep(2) }).press('Enter');
 
   // A colleague who only has the link can save the lecture, and doesn't end up with duplicates.
-  const link = await page
-    .getByRole('link', { name: en.lectureEditor.present, exact: true })
-    .evaluate((one) => (one as HTMLAnchorElement).href);
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.getByRole('button', { name: en.lectureEditor.link }).click();
+  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#lecture=');
+  const link = await page.evaluate(() => navigator.clipboard.readText());
   const colleague = await (await browser.newContext()).newPage();
   for (const _ of [1, 2]) {
     await colleague.goto('about:blank');

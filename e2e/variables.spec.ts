@@ -39,6 +39,7 @@ test('a reader finds Variables, and follows one serverâ€™s repair in the paperâ€
 });
 
 test('a link opens the same views and both branches, without changing the settings', async ({ page }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await openPage(page, REPAIR);
   await toggleTool(page, en.app.tools.names.timeline);
   await page.getByRole('button', { name: en.app.header.copy }).click();
