@@ -298,8 +298,10 @@ test('a long press opens the card of a server, as a tap does', async ({ page, co
 
 test('the end of a chapter is not covered by what is fixed below it, as high as that may be', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
-  await page.goto('./#story=terms-and-roles&cue=end');
-  const exercises = page.getByRole('button', { name: en.tour.exercises });
+  await page.goto('./#story=snapshots');
+  await expect(page.getByRole('slider')).toBeVisible();
+  await page.keyboard.press('End');
+  const exercises = page.getByRole('button', { name: en.tour.explore });
   await exercises.evaluate(() => window.scrollTo(0, document.documentElement.scrollHeight));
   const foot = await page.locator('.reader__bar').boundingBox();
   await expect

@@ -264,11 +264,11 @@ test.describe('on a screen of 1280 × 720', () => {
   test('on a projector, the offers at the end keep clear of the timeline', async ({ page }) => {
     await presetSettings(page, { theme: 'projector', language: 'zh-CN' });
     await page.setViewportSize({ width: 1280, height: 720 });
-    await openPage(page, '#story=consistency-check');
+    await openPage(page, '#story=snapshots');
     await page.keyboard.press('End');
-    await expect(page.getByRole('button', { name: zh.tour.exercises })).toBeVisible();
+    await expect(page.getByRole('button', { name: zh.tour.explore })).toBeVisible();
     const bottom = await page
-      .getByRole('button', { name: zh.tour.exercises })
+      .getByRole('button', { name: zh.tour.explore })
       .evaluate((ways) => ways.getBoundingClientRect().bottom);
     const top = await page.getByRole('slider').evaluate((line) => line.getBoundingClientRect().top);
     expect(top - bottom).toBeGreaterThanOrEqual(4);
