@@ -20,7 +20,7 @@ import {
   startingWith,
 } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
-import { displayedTime, expect, openAt, quietRun, test, timeInAddress, withWrites } from './helpers.ts';
+import { clipboardText, displayedTime, expect, openAt, quietRun, test, timeInAddress, withWrites } from './helpers.ts';
 
 const caption = (page: Page) => page.locator('.slide__caption p');
 const step = (page: Page) => page.locator('.slide__step strong');
@@ -276,8 +276,8 @@ test('a lecturer collects steps, and takes them away as slides that live without
   // A colleague who only has the link can save the lecture, and doesn't end up with duplicates.
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.getByRole('button', { name: en.lectureEditor.link }).click();
-  await expect.poll(() => page.evaluate(() => navigator.clipboard.readText())).toContain('#lecture=');
-  const link = await page.evaluate(() => navigator.clipboard.readText());
+  await expect.poll(() => clipboardText(page)).toContain('#lecture=');
+  const link = await clipboardText(page);
   const colleague = await (await browser.newContext()).newPage();
   for (const _ of [1, 2]) {
     await colleague.goto('about:blank');
