@@ -96,6 +96,21 @@ test('a class whose port is taken goes on at another, unless its address is give
   expect(await moved.answers()).toEqual(['healing.2,1,1,2,1']);
 });
 
+test('a class takes over the port of the plain command, where the instructor’s lectures are saved', async () => {
+  const home = newHome();
+  const plain = spawn(process.execPath, ['src/cli/run.mjs', 'serve', '--no-open', '--port', '0'], { env: envOf(home) });
+  onTestFinished(() => void plain.kill());
+  const exit = once(plain, 'exit');
+  const { port } = new URL(/http\S+/.exec(String((await once(plain.stdout, 'data'))[0]))?.[0] ?? '');
+  const first = await startClass(home, '--port', port);
+  expect(new URL(first.desk).port).toBe(port);
+  expect(await exit).toEqual([0, null]);
+  // A class never gives up its port, because students are using it.
+  const second = await startClass(home, '--new', '--port', port);
+  expect(new URL(second.desk).port).not.toBe(port);
+  expect(await first.answers()).toEqual([]);
+});
+
 test('an address keeps its path, and the port behind it is printed', async () => {
   const { address, output } = await startClass(newHome(), '--port', '0', '--address', 'https://class.test/raft');
   expect(output).toMatch(/Listening on port [1-9]\d+ of 127\.0\.0\.1/);

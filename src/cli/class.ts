@@ -12,7 +12,7 @@ import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag, readTextFile } from './arguments';
 import { chooseClassStorage } from './class-storage';
 import { DEFAULT_PORT } from './package-info';
-import { browserHostName, type ServeSiteHooks, serveSite } from './serve';
+import { type ServeSiteHooks, serveSite, siteUrl } from './serve';
 
 const HELP = `
 Serves the page on your local network so that students can answer questions on their phones. Press Ctrl+C to stop.
@@ -22,7 +22,7 @@ If you restart within 12 hours, the class resumes with the same URL and all its 
                   [--rehearse 300] [--redis redis://HOST:6379] [--address https://class.example.org/]
 
   FILE          a saved lecture or a .raft file to present
-  --port N      the port to listen on (uses the next free port if it is taken)
+  --port N      the port to listen on (uses the next free port if another program has it)
   --host H      the network address to listen on, if this computer has several
   --no-open     do not open a browser
   --new         start over with a new URL and a new file, instead of resuming
@@ -64,13 +64,13 @@ export async function main(argv: string[]): Promise<number> {
 
   const endings: (() => void)[] = [storage.value.close];
   const siteAt = (found: number): ServeSiteHooks => {
-    const own = `http://${browserHostName(host)}:${found}/`;
+    const own = siteUrl(host, found);
     const { log, notes } = storage.value.open(found, address ?? own);
     const { code, key } = log;
     const newNames = { ...NEW_NAMES, burst: NEW_NAMES.burst + phones.value };
     const room = createClassRequestHandler(log, { lecture: lecture.value, newNames });
     const invite = (addresses: readonly string[]): string => {
-      const forPhones = new URL(code, address ?? `http://${browserHostName(addresses[0] ?? host)}:${found}/`).href;
+      const forPhones = new URL(code, address ?? siteUrl(addresses[0] ?? host, found)).href;
       room.setAddress(forPhones);
       const warnings = addresses.filter((one) => !isPrivateAddress(one)).map(publicWarning);
       return [renderUnicodeCompact(forPhones, { border: 2 }), ...warnings, `For students: ${forPhones}`].join('\n');
@@ -101,7 +101,7 @@ export async function main(argv: string[]): Promise<number> {
   const ifPortInUse =
     address && `port ${firstPort} is in use, and ${address} depends on it; free the port or choose another with --port`;
   const exitCode = await serveSite(
-    { port: firstPort, host, opensBrowser: flags['no-open'] !== true, ifPortInUse },
+    { port: firstPort, host, opensBrowser: flags['no-open'] !== true, ifPortInUse, isClass: true },
     siteAt,
   );
   for (const end of endings) end();

@@ -3,8 +3,10 @@
 import { once } from 'node:events';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { homedir } from 'node:os';
 import { join } from 'node:path';
 import open from 'open';
+import { askLockHolder, isFileLocked, lockFile } from '../class-server/file-lock';
 import type { HttpRequestHandler } from '../class-server/request-handler';
 import { parseCliFlags, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
 import { createMoveHandler } from './move-work';
@@ -16,7 +18,7 @@ Serves the page and opens it in your browser. Press Ctrl+C to stop.
 
   raftarium [--port ${DEFAULT_PORT}] [--host 127.0.0.1] [--no-open]
 
-  --port N      the port to listen on (uses the next free port if it is taken)
+  --port N      the port to listen on (uses the next free port if another program has it)
   --host H      127.0.0.1 for this computer only, or 0.0.0.0 to allow other devices
   --no-open     do not open a browser
 `;
@@ -32,8 +34,22 @@ export async function main(argv: string[]): Promise<number> {
   const port = readIntegerFlag(read.value, 'port', 0, 65_535, DEFAULT_PORT);
   if (!port.ok) return printUsageError('raftarium', port.error);
   const host = typeof read.value.host === 'string' ? read.value.host : '127.0.0.1';
-  return serveSite({ port: port.value, host, opensBrowser: read.value['no-open'] !== true }, () => ({ hash: '' }));
+  const opensBrowser = read.value['no-open'] !== true;
+  const site = siteUrl(host, port.value);
+  if (read.value.port !== undefined || read.value.host !== undefined || !(await isFileLocked(lockOf(site))))
+    return serveSite({ port: port.value, host, opensBrowser }, () => ({ hash: '' }));
+  process.stdout.write(`Raftarium is at ${site}\nAnother command is already serving it.\n`);
+  if (opensBrowser) openBrowser(site);
+  return 0;
 }
+
+export const siteUrl = (host: string, port: number): string => `http://${browserHostName(host)}:${port}/`;
+
+/**
+ * The lock that a command holds while it serves a site. A browser saves work separately for each port, so our commands
+ * find each other through this lock and share the port, instead of moving on to the next one.
+ */
+const lockOf = (site: string): string => join(homedir(), '.raftarium', encodeURIComponent(site));
 
 interface ServeOptions {
   readonly port: number;
@@ -41,6 +57,8 @@ interface ServeOptions {
   readonly opensBrowser: boolean;
   /** The error to report if the port is in use. If it's omitted, the next free port is used instead. */
   readonly ifPortInUse?: string;
+  /** A class takes over the port from any other command, since it serves the same site, and never gives it up. */
+  readonly isClass?: boolean;
 }
 
 /** What a subcommand adds to the static server. */
@@ -60,10 +78,11 @@ export interface ServeSiteHooks {
  * @param siteAt is called once the port is known
  */
 export async function serveSite(
-  { port, host, opensBrowser, ifPortInUse }: ServeOptions,
+  { port, host, opensBrowser, ifPortInUse, isClass }: ServeOptions,
   siteAt: (port: number) => ServeSiteHooks,
 ): Promise<number> {
   const server = createServer();
+  if (isClass) await askLockHolder(lockOf(siteUrl(host, port)), true);
   try {
     await listen(server, port, host, ifPortInUse);
   } catch (error) {
@@ -84,13 +103,19 @@ export async function serveSite(
     const isHandled = path !== null && (handler?.(path, request, response) || move?.(path, request, response));
     if (!isHandled) sendFile(request, response);
   });
-  const site = `http://${browserHostName(host)}:${found}/`;
-  const ended = interruption(exitWarning);
+  const site = siteUrl(host, found);
+  const stop = () => server.close().closeAllConnections();
+  const handOver = () => {
+    process.stdout.write('"raftarium class" is now serving this site, so your open pages keep working.\n');
+    stop();
+  };
+  interruption(exitWarning).then(stop);
+  const ended = once(server, 'close');
+  const lock = await lockFile(lockOf(site), isClass ? undefined : handOver);
   process.stdout.write(`${announcement ?? `Raftarium is at ${site}${hash}`}\nPress Ctrl+C to stop.\n`);
   if (opensBrowser) openBrowser(`${site}${isHome ? 'move' : ''}${hash}`);
   await ended;
-  server.close();
-  server.closeAllConnections();
+  if ('release' in lock) lock.release();
   return 0;
 }
 
