@@ -148,6 +148,16 @@ export function serversOf(harm: RunHarm): readonly ServerId[] {
   return harm.type === 'violation' ? harm.violation.servers : [];
 }
 
+/** Of two servers that applied different entries, those whose logs have since had that entry overwritten. */
+export function serversThatOverwrote(harm: RunHarm, { servers }: Frame): readonly ServerId[] {
+  if (harm.type !== 'differentCommands' || harm.other === null) return [];
+  const terms = [harm.term, harm.otherTerm];
+  return serversOf(harm).filter((id, i) => {
+    const { log, base } = servers[id - 1];
+    return base < harm.index && log.index >= harm.index && entryAt(log, harm.index)?.term !== terms[i];
+  });
+}
+
 /** Where the harm is still visible. It has no servers once the damage is gone, and is null if a frame can't tell. */
 export function placeOf(harm: RunHarm, { servers }: Frame): HarmPlace | null {
   const isLeader = (server?: ServerView) => server?.role === 'leader' && server.status !== 'crashed';

@@ -297,6 +297,11 @@ const CHECKS: readonly (readonly [string, Check])[] = [
         applied.filter((one) => [+a, +b].includes(one.server ?? 0) && one.index === +index).map((one) => one.request),
       ).size > 1,
   ],
+  ['SERVER later overwrote the entry that it had applied', hasOverwrittenApplied],
+  [
+    'SERVER and SERVER later overwrote the entries that they had applied',
+    (record, ...ids) => ids.every((id) => hasOverwrittenApplied(record, id)),
+  ],
   [
     'SERVER applie[sd] a different command at index (\\d+) than was applied there before',
     ({ applied }, id, index) => {
@@ -560,6 +565,11 @@ const CHECKS: readonly (readonly [string, Check])[] = [
       handled(record, 'RequestVote', +id, +by).some(({ packet, after }) => packet.term > after.currentTerm),
   ],
 ];
+
+function hasOverwrittenApplied({ applied, servers }: RunRecord, id: string): boolean {
+  const { cells } = servers[+id - 1];
+  return applied.some((one) => one.server === +id && one.index <= cells.length && !isSame(cells[one.index - 1], one));
+}
 
 /** Whether some request that writes this key was applied at two indexes. */
 const hasReapplied = ({ applied }: RunRecord, key: string): boolean =>

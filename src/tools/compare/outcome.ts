@@ -6,7 +6,7 @@ import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import { protectsLeader } from '../../engine/trace/compare/contrast';
 import { hasWrite, isByHand } from '../../engine/trace/compare/find-harm';
 import type { Frame } from '../../engine/trace/frame-types';
-import type { RunHarm } from '../../engine/trace/harm';
+import { type RunHarm, serversThatOverwrote } from '../../engine/trace/harm';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import { violationsOf } from '../../engine/trace/trace-violations';
@@ -36,9 +36,12 @@ export function outcomeOf(runs: ComparedRuns, side: number, frame: Frame, texts:
   if (decision !== null && frame.time >= decision.at && !protectsLeader(decision.rule))
     sentences.push(comparison.decision(decision));
   const [own, avoided] = [harms[side], harms[1 - side]];
-  if (own !== null && frame.time >= own.at)
+  if (own !== null && frame.time >= own.at) {
     sentences.push(own.type === 'violation' ? whatBroke(own.violation, texts) : comparison.harm(own));
-  else if (avoided !== null && frame.time >= avoided.at) sentences.push(spared(avoided, runs, side, frame, texts));
+    // Without this sentence, the logs would seem to contradict the previous one.
+    const overwrote = serversThatOverwrote(own, frame);
+    if (overwrote.length > 0) sentences.push(comparison.overwritten(overwrote));
+  } else if (avoided !== null && frame.time >= avoided.at) sentences.push(spared(avoided, runs, side, frame, texts));
   // Without any harm, the decision is old news once the scene is over.
   else if (scene === null || frame.time > scene.end) return '';
   return comparison.sentences(sentences.filter(Boolean));

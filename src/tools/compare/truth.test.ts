@@ -11,7 +11,7 @@ import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { stagePicture } from '../../picture/stage/stage-picture';
 import { checkRulesPanel, phoneMarksOf, rulesOf, sidesOf } from '../../testing/comparison/check-rules-panel';
-import { falseSentences } from '../../testing/comparison/false-sentences';
+import { falseSentences, recordOf } from '../../testing/comparison/false-sentences';
 import { messyRun } from '../../testing/comparison/messy-run';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
@@ -203,12 +203,19 @@ test('a follower that both leaders counted is labeled as having voted twice', ()
 describe('when two servers have overwritten the entries that they applied', () => {
   const run = runOf('AdsPPXbQiT7dzgjR3-f4wA29sZJUcl_GAG3MrvCxu_BhUA');
   const { runs } = sidesOf(run, 'acceptStaleLeader');
-  const { caption, moment } = sidesOf(run, 'acceptStaleLeader', { later: 1_050_000 - runs.contrast.scene!.end })
+  const { caption, moment, record } = sidesOf(run, 'acceptStaleLeader', { later: 1_050_000 - runs.contrast.scene!.end })
     .sides[1];
 
   test('the servers are marked, because their entries would show the reverse of the caption', () => {
     expect(caption).toContain('S2 applied x←old at index 2');
     expect([moment.view.wrongServers, moment.view.wrongEntries]).toEqual([[2, 1], undefined]);
+  });
+
+  test('the caption says so, which is true only of this side', () => {
+    const sentence = en.dialogs.comparison.overwritten([2, 1]);
+    expect(caption).toContain(sentence);
+    expect(falseSentences(caption, record)).toEqual([]);
+    expect(falseSentences(sentence, recordOf(run, 1_050_000))).toHaveLength(1);
   });
 
   test('an entry that other servers still have isn’t called lost', () => {

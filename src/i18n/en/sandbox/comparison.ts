@@ -265,6 +265,8 @@ export const comparisonTexts = {
     // A server's custom name keeps its spelling.
     return `${/^(your|the|two|a) /.test(text) ? capital(text) : text}.`;
   },
+  overwritten: (ids: readonly number[]): string =>
+    `${servers(ids)} later overwrote the ${ids.length > 1 ? 'entries that they' : 'entry that it'} had applied.`,
   /** The outcome in the run that avoids the other one's harm. */
   spared: {
     writeCommitted: (write: string): string => `${write} is committed and safe.`,

@@ -204,6 +204,7 @@ export const comparisonTexts: typeof en = {
 
   decision: ({ rule, isOn, server: id, sender }) => decisions[rule](server(id), server(sender))[isOn ? 0 : 1] ?? '',
   harm: (harm) => `${clause(harm)}。`,
+  overwritten: (ids) => `后来，${servers(ids)} 日志里这个已应用的条目又被覆盖了。`,
   spared: {
     writeCommitted: (write) => `${write} 已提交，安然无恙。`,
     writeUncommitted: (write) => `${write} 从未提交，客户端也就从未收到写入成功的回复。`,
