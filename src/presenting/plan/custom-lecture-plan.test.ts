@@ -16,6 +16,7 @@ import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
 import { EXAMPLE_LECTURE } from '../../testing/teaching/saved-lecture';
 import { ANY, en, facts, matching, startingWith, zh } from '../../testing/wording';
 import { USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
+import { parseLectureAddress } from '../lecture-address';
 import {
   lectureStepToMove,
   moveLectureStep,
@@ -78,10 +79,20 @@ describe('a lecture with a name', () => {
     const slides = withoutSolutions(all);
     const answers = all.filter(({ isQuestion }, i) => !isQuestion && all[i - 1]?.isQuestion);
     expect(answers.some(({ asks, continues }) => asks && !continues)).toBe(true);
-    expect(slides.map(({ id }) => id)).toEqual(all.filter((slide) => !answers.includes(slide)).map(({ id }) => id));
+    const idsOf = (some: typeof all) => some.map(({ id }) => id);
+    expect(idsOf(slides).filter((id) => idsOf(answers).includes(id))).toEqual([]);
+    expect(idsOf(slides)).toEqual(expect.arrayContaining(idsOf(all.filter(({ isQuestion }) => isQuestion))));
     // The handout numbers its slides as the projector does.
     expect(slideNumberOf(slides[slides.length - 1], all)).toBe(steps.length);
     expect(new Set(slides.filter(({ isQuestion }) => isQuestion).map(({ notes }) => notes))).toEqual(new Set(['']));
+  });
+
+  test('without solutions, leaves out how a question’s example ends, and resumes at the next example', async () => {
+    const place = parseLectureAddress('#lecture=45-minutes')!;
+    const all = (await loadLecturePlan(place, loadAllTextsSync('en'), { decodeRun: decodeAnyRun }))!.plan.steps;
+    const kept = withoutSolutions(all).map((slide) => slideNumberOf(slide, all));
+    const omitted = all.map((_, i) => i + 1).filter((number) => !kept.includes(number));
+    expect(omitted).toEqual([10, 11, 25, 26, 50, 56, 57, 58]);
   });
 
   test('can end with a section’s opening slide when its solutions are hidden', async () => {

@@ -6,6 +6,7 @@ import type { Lecture } from '../../engine/share/lecture-file';
 import { type AnyRun, createRaftRun, defaultRunConfig, type Microseconds, SECOND } from '../../engine/sim';
 import { formatInstant } from '../../i18n';
 import { plainSentence, type Step, showsStage } from '../../steps/step';
+import { isNewCluster } from '../../steps/step-stage';
 import { mentionsInCaption } from '../../store/texts/caption-mentions';
 import type { ClassPollQuestion } from '../poll';
 
@@ -88,12 +89,24 @@ export const countLectureSteps = (steps: readonly SlideStep[]): number =>
 export const slideNumberOf = (step: SlideStep, steps: readonly SlideStep[]): number =>
   countLectureSteps(steps.slice(0, steps.findIndex(({ id }) => id === step.id) + 1));
 
-/** Removes the slides that answer a question, along with the notes that could give the answers away. */
-export const withoutSolutions = (steps: readonly SlideStep[]): readonly SlideStep[] =>
-  steps.flatMap((step, i) => {
+/**
+ * Removes each question's answer, the rest of its example, which shows how it turned out, and the notes that could give
+ * it away.
+ */
+export function withoutSolutions(steps: readonly SlideStep[]): readonly SlideStep[] {
+  let isOutcome = false;
+  return steps.flatMap((step, i) => {
+    const before = steps[i - 1];
     if (step.isQuestion || (opensPart(step) && steps[i + 1]?.isQuestion)) return { ...step, notes: '' };
-    return steps[i - 1]?.isQuestion ? [] : step;
+    if (before?.isQuestion) {
+      // An opinion poll has no outcome to give away.
+      isOutcome = step.poll?.parts.some(({ answer }) => answer.length > 0) !== false;
+      return [];
+    }
+    isOutcome &&= showsStage(step) && step.inPart?.title === before.inPart?.title && !isNewCluster(before, step);
+    return isOutcome ? [] : step;
   });
+}
 
 /** Whether the step is a part's title slide. */
 export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== undefined && part !== undefined;
