@@ -24,6 +24,8 @@ interface QuestionOptionsProps {
   readonly chosen: readonly number[];
   /** Whether several options can be chosen, in which case a button confirms them. */
   readonly isMultiple: boolean;
+  /** That button's label, if it does something other than check the answer. */
+  readonly confirmLabel?: string;
   /** Whether to show which options are correct. */
   readonly isRevealed: boolean;
   /** The wrong options already tried, for a question that allows another attempt. */
@@ -46,7 +48,13 @@ const SIGNS = {
 
 export function QuestionOptions(props: QuestionOptionsProps) {
   const { label, voice, repeatsLabel = false, options, chosen, isMultiple, isRevealed, missed, onChoose } = props;
-  const words = { ...useTexts(STEP_QUESTION_TEXTS), ...(voice?.isForeign && SIGNS), ...voice?.labels };
+  const texts = useTexts(STEP_QUESTION_TEXTS);
+  const words = {
+    ...texts,
+    confirm: props.confirmLabel ?? texts.confirm,
+    ...(voice?.isForeign && SIGNS),
+    ...voice?.labels,
+  };
   const [draft, setDraft] = useState<readonly number[] | null>(null);
   const marked = (onChoose && draft) ?? chosen;
   const right = isRevealed ? rightChoicesOf(options) : [];

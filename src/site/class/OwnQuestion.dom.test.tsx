@@ -26,5 +26,6 @@ test('a changed selection isn’t reported as sent', async () => {
   act(() => box.querySelectorAll('button')[1].click());
   expect(box.textContent).not.toContain(en.classPoll.sent);
   expect(box.textContent).toContain(en.classPoll.unconfirmed);
+  expect(box.querySelectorAll('button')[3].textContent).toBe(en.classPoll.send);
   act(() => root.unmount());
 });

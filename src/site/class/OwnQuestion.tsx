@@ -26,7 +26,7 @@ export function OwnQuestion({
   onAnswer,
   children,
 }: OwnQuestionProps) {
-  const { unconfirmed } = useTexts(CLASS_POLL_TEXTS);
+  const { send, unconfirmed } = useTexts(CLASS_POLL_TEXTS);
   const status = answer !== undefined || (isOpen && given === null) ? null : message;
   const options = choices.map((choice, i) => ({
     ...plainSentence(choice),
@@ -39,6 +39,7 @@ export function OwnQuestion({
       <QuestionOptions
         options={options}
         isMultiple={isMultiple}
+        confirmLabel={send}
         voice={voice}
         label={plainSentence(text)}
         chosen={given?.[0] ?? []}

@@ -92,7 +92,7 @@ export const exampleTexts = {
       ['S1: 1 1 2', 'A server and the terms of its entries. List three to nine servers, with any short names'],
       ['S2: 1:x=3 | 2, leader', 'An entry with a command. Entries to the left of the bar are committed'],
       ['…, term 5, voted for S2, down', 'A server’s current term, vote, and status'],
-      ['servers 5\nfirst entry 11', 'Start with empty logs, or set the first index'],
+      ['servers 5\nfirst entry 11', 'Start with one to nine empty logs, or set the first index'],
       [
         'site Ohio: S1 S2\nround trip Ohio Oregon 50 ms',
         'Put the servers in data centers. A site’s name stands for its servers, as in “crash Ohio”',

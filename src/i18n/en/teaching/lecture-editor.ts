@@ -50,7 +50,7 @@ export const lectureEditorTexts = {
     notALecture: 'This file isn’t a Raftarium lecture or run.',
     newer: 'This lecture was made by a newer version of Raftarium.',
     damaged: 'This link is damaged. Part of it is missing or has been changed.',
-    tooLong: 'This is too large to open as a lecture.',
+    tooLong: 'This is too large to open as a lecture. A file can hold 8 million characters, and a link 200,000.',
     invalid: (detail: string) => `This lecture can’t be read: ${detail}.`,
     nothing: 'This isn’t a link to a step, challenge, or run.',
     unknown: 'This link points to a chapter, challenge, or scenario that doesn’t exist.',

@@ -47,7 +47,7 @@ export const lectureEditorTexts: typeof english = {
     notALecture: '这个文件不是 Raftarium 的课，也不是运行记录。',
     newer: '这堂课是用更高版本的 Raftarium 做的。',
     damaged: '链接已损坏：缺了一部分，或者被改动过。',
-    tooLong: '内容太长，不可能是一堂课。',
+    tooLong: '内容太长，无法作为一堂课打开。文件最多 800 万个字符，链接最多 20 万个。',
     invalid: (detail: string) => `这堂课读不出来：${detail}。`,
     nothing: '这个链接里没有步骤、挑战或运行记录。',
     unknown: '链接里的章节、挑战或场景不存在。',
