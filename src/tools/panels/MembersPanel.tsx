@@ -34,7 +34,7 @@ export function MembersPanel() {
   const why = useFrameSelector(() => (leader === 0 || changes === 0 ? null : store.refusal(action, starts)));
   const submit = () => {
     // Start no servers for a change that will be refused.
-    if (store.refusal(action, starts) === null) for (const [i, start] of starts.entries()) store.act(start, i > 0);
+    if (store.refusal(action, starts) === null) store.actTogether(starts);
     if (!store.act(action, starts.length > 0).ok) return;
     setEdits({});
     setMethod(null);

@@ -1,6 +1,5 @@
 /** Carries out the lines that set a duration or another number, such as a link's delay or a server's clock rate. */
-import { DIRECTED_LINK_INDEX_STRIDE } from '../../sim';
-import { directedLinkIndex } from '../../sim/cluster-state';
+import { DIRECTED_LINK_INDEX_STRIDE, qualityOfLink } from '../../sim';
 import type { TimingInstruction } from '../scenario-types';
 import type { RunRecorder } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
@@ -17,7 +16,7 @@ export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, s
     if (line.links === null) recorder.act({ type: 'setNetwork', quality: { ...network.quality, ...change } });
     for (const link of line.links ?? given) {
       const [from, to] = link.map((ref) => servers.id(ref));
-      const quality = { ...(network.links[directedLinkIndex(from, to)] ?? network.quality), ...change };
+      const quality = { ...qualityOfLink(network, from, to), ...change };
       recorder.act({ type: 'setLink', from, to, quality });
     }
   } else if ('value' in line) {

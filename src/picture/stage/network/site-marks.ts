@@ -1,7 +1,7 @@
 /** Draws sites: a quiet shape behind each one's servers, its name, and the round trips between them. */
 import { cross, least, pairs, range } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
-import { roundTripBetween, type Site, siteOf } from '../../../engine/sim';
+import { roundTripBetween, type Site } from '../../../engine/sim';
 import { firstThatFits } from '../../marks/fit-text';
 import { textMark } from '../../marks/label';
 import { boxOfDisc, boxOfLabel } from '../../marks/mark-box';
@@ -171,7 +171,7 @@ function aboveRows(scene: StageScene, sites: readonly Site[]): Mark[] {
   return sites.flatMap((site) =>
     neighborsIn(scene, site).flatMap(([first], i) => {
       const { heading } = layout.seats[first - 1];
-      if (heading === undefined || siteOf(sites, first) !== site) return [];
+      if (heading === undefined) return [];
       const name = nameMark(scene, site, heading, 'start');
       if (i > 0) return { ...name, key: `more of site ${first}`, says: '' };
       const x = heading.x + estimateTextWidth(site.name, font) * 1.08 + 1.6 * font;
