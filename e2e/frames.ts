@@ -11,8 +11,10 @@ import { build } from 'vite';
 import { encodeRun } from '../src/engine/share/run-link';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run, SECOND } from '../src/engine/sim';
 import { en, startingWith } from '../src/testing/wording';
+import { outermost, type TraceEvent, traceDuring } from './browser-trace.ts';
 import { measureEmbed } from './embed-speed.ts';
 import { findBrowser, thisMachine } from './find-browser.ts';
+import { measureFigures, measureInteractions } from './interaction-speed.ts';
 import { serveBuiltSite } from './server.ts';
 
 const SIZE = { width: 1280, height: 800 };
@@ -55,6 +57,8 @@ async function measureAll(browser: Browser, url: string, only: readonly string[]
     messages200Throttled: () => measure(browser, crowd, { seconds: 10, speed: '1/20', throttle: 4 }),
     diagram: () => measure(browser, `${linkTo(url, loadRun(), 60_000)}&view=diagram`, { seconds: 10, speed: '1×' }),
     embedThrottled: () => measureEmbed(browser, url),
+    interactions: () => measureInteractions(browser, url),
+    figures: () => measureFigures(browser, url),
     atRest: () => measure(browser, load, { seconds: 5 }),
     twoMinutes: () => heapGrowth(browser, load, 120),
     hour: () => hourOfHistory(browser, (milliseconds) => linkTo(url, loadRun(), milliseconds)),
@@ -136,7 +140,8 @@ async function measure(browser: Browser, url: string, wish: Wish) {
   const seconds = after.Timestamp - before.Timestamp;
   const perSecond = (name: string) => round(((after[name] - before[name]) * 1000) / seconds);
   if (wish.speed !== undefined && work.frames === 0) throw new Error(`The page did not play: ${url}`);
-  const frames = work.frames < seconds ? null : await traceFrames(session);
+  const frames =
+    work.frames < seconds ? null : workOfFrames(await traceDuring(session, () => page.waitForTimeout(TRACED * 1000)));
   await page.close();
   return {
     cpuMsPerSecond: perSecond('ThreadTime'),
@@ -154,35 +159,8 @@ async function measure(browser: Browser, url: string, wish: Wish) {
   };
 }
 
-interface TraceEvent {
-  readonly name: string;
-  readonly ph: string;
-  readonly pid: number;
-  readonly tid: number;
-  /** The event's start time, duration, and thread CPU time, in microseconds. */
-  readonly ts: number;
-  readonly dur?: number;
-  readonly tdur?: number;
-}
-
-/** All main-thread work for each frame, from the browser's trace. */
-async function traceFrames(session: CDPSession) {
-  const events: TraceEvent[] = [];
-  session.on('Tracing.dataCollected', ({ value }) => events.push(...(value as unknown as TraceEvent[])));
-  const complete = new Promise((done) => session.once('Tracing.tracingComplete', done));
-  const includedCategories = ['toplevel', 'devtools.timeline'];
-  await session.send('Tracing.start', {
-    transferMode: 'ReportEvents',
-    traceConfig: { includedCategories, excludedCategories: ['*'] },
-  });
-  await new Promise((done) => setTimeout(done, TRACED * 1000));
-  await session.send('Tracing.end');
-  await complete;
-  return workOfFrames(events);
-}
-
-function workOfFrames(events: readonly TraceEvent[]) {
-  const spans = events.filter(({ ph }) => ph === 'X').sort((a, b) => a.ts - b.ts);
+/** All main-thread work for each frame. */
+function workOfFrames(spans: readonly TraceEvent[]) {
   const asked = spans.filter(({ name }) => name === 'FireAnimationFrame');
   const { pid, tid } = mostCommon(asked);
   const own = spans.filter((event) => event.pid === pid && event.tid === tid);
@@ -202,15 +180,6 @@ function workOfFrames(events: readonly TraceEvent[]) {
   const interval = callbacks.slice(1).map(({ ts }, i) => (ts - callbacks[i].ts) / 1000);
   // Leave out the last frame, which may be incomplete.
   return { cpu: quantiles(cpu.slice(0, -1)), wall: quantiles(wall.slice(0, -1)), interval: quantiles(interval) };
-}
-
-function outermost(sorted: readonly TraceEvent[]): TraceEvent[] {
-  let end = Number.NEGATIVE_INFINITY;
-  return sorted.filter(({ ts, dur = 0 }) => {
-    if (ts < end) return false;
-    end = ts + dur;
-    return true;
-  });
 }
 
 /** The thread of the measured page: the one with the most animation frames. */
