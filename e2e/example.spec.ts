@@ -31,7 +31,7 @@ C: 1 2
 A times out
 `;
 
-/** A table with nine servers, 29 terms, and four copies of each entry, which takes many seconds to search. */
+/** A table with nine servers, 29 terms, and four copies of each entry, whose search has hundreds of stages. */
 const HARD = `S1: 5 5 9 9 14 14
 S2: 2 2 2 4 10 10 10 11
 S3: 5 12 19 19 19 24 24 26 26
@@ -254,6 +254,13 @@ test('a lecture gets a title, a question and a changed cluster', async ({ page }
 });
 
 test('a long search shows its progress, and can be stopped', async ({ page }) => {
+  // Stands in for a slow device, so that the search is long on any machine: the worker gets one stage at a time.
+  await page.addInitScript(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message: object) {
+      setTimeout(() => postMessage.call(this, { ...message, milliseconds: 0 }), 200);
+    };
+  });
   await openPage(page, exampleAddress(HARD));
   await expect(page.getByRole('progressbar')).toBeVisible();
   await button(page, en.example.answers.stop).click();
