@@ -37,7 +37,9 @@ export function pictureOfRun(run: AnyRun, hasLogs = true): StepPicture {
   return { arrangement: protocolKitOf(run).summarizeRequest === undefined ? 'ring' : 'rows' };
 }
 
-const groupOf = ({ run, group = 1 }: Step) => runOfRaftGroup(run, group);
+type RunOfStep = Pick<Step, 'run' | 'group'>;
+
+const groupOf = ({ run, group = 1 }: RunOfStep) => runOfRaftGroup(run, group);
 
 const lengths = new WeakMap<Step, number>();
 
@@ -165,14 +167,14 @@ export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
 const traces = new WeakMap<AnyRun, Map<number, Trace>>();
 
 /** A cached trace of a step's run, which is separate from the trace that's being played. */
-export function traceOfStep(step: Step): Trace {
+export function traceOfStep(step: RunOfStep): Trace {
   const groups = traces.get(step.run) ?? new Map<number, Trace>();
   const trace = groups.get(step.group ?? 1) ?? createTrace(groupOf(step));
   traces.set(step.run, groups.set(step.group ?? 1, trace));
   return trace;
 }
 
-const groupTracesOf = (step: Step): readonly Trace[] =>
+export const groupTracesOf = (step: Step): readonly Trace[] =>
   Array.from({ length: step.run.config.groups ?? 1 }, (_, i) => traceOfStep({ ...step, group: i + 1 }));
 
 export const stillOfStep = (step: Step, steps: readonly Step[]): StageMoment => ({

@@ -27,15 +27,19 @@ export function extendOrThrow<P extends ProtocolTypes>(trace: Trace<P>, time: Mi
 /** Throws a RangeError if the time is beyond the budget. Call it before writing output that mustn't be cut short. */
 export const checkBudget = (run: AnyRun, time: Microseconds): void => extendOrThrow(createTrace(run), time);
 
-/** Like `extendTrace`, but awaits `pause` between slices, so that the page stays responsive. */
+/** Like `extendTrace`, but awaits `pause` before each slice, so that the page stays responsive. */
 export async function extendInSlices(
   trace: Trace,
   time: Microseconds,
   pause: () => Promise<unknown>,
 ): Promise<BudgetLimit | null> {
-  for (;;) {
-    const limit = extendTrace(trace, time, SLICE_EVENTS);
-    if (limit !== null || trace.horizon >= Math.min(time, trace.source.end, trace.source.known)) return limit;
+  let limit: BudgetLimit | null = null;
+  while (limit === null && !isSimulated(trace, time)) {
     await pause();
+    limit = extendTrace(trace, time, SLICE_EVENTS);
   }
+  return limit;
 }
+
+export const isSimulated = ({ horizon, source }: Trace, time: Microseconds): boolean =>
+  horizon >= Math.min(time, source.end, source.known);

@@ -5,6 +5,7 @@ import { loadPageLinks } from '../../store/loading/preload-for-address';
 import { parseLectureAddress } from '../lecture-address';
 import type { LecturePlan } from '../plan/lecture-plan';
 import { loadLecturePlan } from '../plan/load-plan';
+import { printablePlanOf } from '../plan/printable-plan';
 import { type PostPart, postPartsOf } from '../post/post-steps';
 
 export interface DownloadPlans {
@@ -22,7 +23,7 @@ export async function loadDownloadPlans(language: Language, address: string): Pr
   const [texts, links] = await Promise.all([loadTexts(language), loadPageLinks()]);
   const loaded = place && (await loadLecturePlan(place, texts, links));
   if (place === null || loaded === null) throw new Error('There is no such lecture.');
-  const { plan } = loaded;
+  const plan = await printablePlanOf(loaded.plan, language);
   const text = place.source.type === 'own' ? plan.steps.find(({ run }) => run.text !== undefined)?.run.text : undefined;
   const compiled = text === undefined ? null : compileLesson(text);
   const lesson = compiled?.ok ? compiled.value : null;

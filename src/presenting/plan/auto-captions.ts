@@ -5,7 +5,6 @@ import { protocolIdOf, protocolKitOf } from '../../engine/protocols/kit-registry
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { AnyRun, Microseconds } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
-import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { KeyMoment } from '../../engine/trace/trace-types';
 import { extendInSlices } from '../../engine/trace/within-budget';
 import {
@@ -19,39 +18,45 @@ import {
   withProtocolTextOverrides,
 } from '../../i18n';
 import { protocolTextAdapterOf } from '../../picture/texts/protocol-text-adapter';
+import { traceOfStep } from '../../steps/step-stage';
 import { nextTurn } from '../../store/next-turn';
 import { violationSentence } from '../../store/texts/violation-text';
 import { loadNarrator } from '../../views/explain/load-narrator';
 import { distinctNamedInstants, type NamedInstant } from './lecture-plan';
 
-/** Returns a caption for a time in a run, such as why an entry is committed. Empty if nothing notable has happened. */
-type DescribeInstant = (time: Microseconds) => string;
-
-/** Rejects when loading the texts fails. */
-export async function loadAutoCaptioner(run: AnyRun, language: Language): Promise<DescribeInstant> {
-  const trace = createTrace(run);
+/**
+ * The captions for some times in a run, such as why an entry is committed. One is empty if nothing notable has
+ * happened. Rejects when loading the texts fails.
+ */
+export async function loadAutoCaptions(
+  run: AnyRun,
+  times: readonly Microseconds[],
+  language: Language,
+): Promise<readonly string[]> {
+  const trace = traceOfStep({ run });
   const [narrator, words] = await Promise.all([loadNarrator(trace, language), LECTURE_TEXTS.load(language)]);
-  for (const { at } of run.bookmarks ?? []) await extendInSlices(trace, at, nextTurn);
-  return (time) => {
-    if (extendTrace(trace, time) !== null) return '';
+  const captionAt = (time: Microseconds) => {
     const found = narrator.headline(trace, time);
     if (found === null) return '';
     const { question, why } = narrator.explain(trace, found);
-    if (isNarratedInRounds(trace.kit)) return why;
     // An answer makes sense only after its question, so both are used.
-    return words.happened(question, why);
+    return isNarratedInRounds(trace.kit) ? why : words.happened(question, why);
   };
+  const captions: string[] = [];
+  for (const time of times)
+    captions.push((await extendInSlices(trace, time, nextTurn)) === null ? captionAt(time) : '');
+  return captions;
 }
 
 /**
  * Names a run's key moments by their kind, such as "election". A protocol that's narrated round by round uses each
  * moment's caption instead.
  */
-async function loadMomentNames(run: AnyRun, language: Language): Promise<(mark: KeyMoment) => string | undefined> {
-  const { marks } = await EMBED_TEXTS.load(language);
-  if (!isNarratedInRounds(protocolKitOf(run))) return ({ type }) => marks[type];
-  const happened = await loadAutoCaptioner(run, language);
-  return ({ at }) => happened(at).slice(0, RUN_LIMITS.bookmarkName);
+async function loadMomentNames(run: AnyRun, marks: readonly KeyMoment[], language: Language) {
+  const texts = await EMBED_TEXTS.load(language);
+  if (!isNarratedInRounds(protocolKitOf(run))) return marks.map(({ type }): string | undefined => texts.marks[type]);
+  const times = marks.map(({ at }) => at);
+  return (await loadAutoCaptions(run, times, language)).map((caption) => caption.slice(0, RUN_LIMITS.bookmarkName));
 }
 
 /** The steps of a run without bookmarks: its start, its key moments, its violations, and any scenario highlights. */
@@ -62,8 +67,8 @@ export async function loadKeyMomentSteps(
   language: Language,
   { about = [], firsts = [] }: Partial<LectureScenarioHighlights> = {},
 ): Promise<readonly NamedInstant[]> {
-  const [nameOf, broken] = await Promise.all([loadMomentNames(run, language), loadBroken(run, to, language)]);
-  const named = marks.map((mark) => ({ at: mark.at, name: nameOf(mark) ?? formatInstant(mark.at) }));
+  const [names, broken] = await Promise.all([loadMomentNames(run, marks, language), loadBroken(run, to, language)]);
+  const named = marks.map(({ at }, i) => ({ at, name: names[i] ?? formatInstant(at) }));
   return distinctNamedInstants(
     [...about, ...broken, ...firsts, ...named].sort((a, b) => a.at - b.at),
     from,
@@ -71,7 +76,7 @@ export async function loadKeyMomentSteps(
 }
 
 async function loadBroken(run: AnyRun, to: Microseconds, language: Language): Promise<readonly NamedInstant[]> {
-  const violations = await findProtocolViolations(run, to);
+  const violations = await findProtocolViolations(run, to, nextTurn);
   if (violations.length === 0) return [];
   const words = await loadTextsForProtocol(NOTICE_TEXTS, run, language);
   return violations.map((violation) => instantWithCaption(violation.at, violationSentence(violation, words)));

@@ -30,7 +30,7 @@ import { upgradeLectureStep } from '../../upgrade/lectures';
 import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
 import type { LectureAddress } from '../lecture-address';
 import { getSavedLectureStore, savedIdOf } from '../saved-lectures';
-import { loadAutoCaptioner } from './auto-captions';
+import { loadAutoCaptions } from './auto-captions';
 import { challengeStepTexts } from './challenge-step-texts';
 import { countLectureSteps, createSlideStep, type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 import { withFrameSlides, withOpeningsAndRules } from './part-slides';
@@ -153,7 +153,7 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     const found = await known;
     if (!found.ok) return [];
     const run = found.value;
-    const said = (await loadAutoCaptioner(run, context.texts.language))(at);
+    const [said] = await loadAutoCaptions(run, [at], context.texts.language);
     return [{ ...createSlideStep(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
   }
 }

@@ -10,7 +10,7 @@ import { plainSentence } from '../../steps/step';
 import type { LinkCodec } from '../../store';
 import { nextTurn } from '../../store/next-turn';
 import type { LectureAddress } from '../lecture-address';
-import { loadAutoCaptioner, loadKeyMomentSteps } from './auto-captions';
+import { loadAutoCaptions, loadKeyMomentSteps } from './auto-captions';
 import {
   automaticStepsEndTime,
   type LecturePlan,
@@ -72,10 +72,11 @@ async function findPlan(
   const { name } = await BOOKMARK_TEXTS.load(texts.language);
   if ((run.value.bookmarks ?? []).length > 0) {
     const plan = lecturePlanOfBookmarks(run.value, words.own, name);
-    const happened = await loadAutoCaptioner(run.value, texts.language);
     // Slides generate missing captions live, but a handout needs them in advance.
-    const steps = plan.steps.map((step) =>
-      step.explains ? { ...step, sentence: plainSentence(happened(step.time)) } : step,
+    const times = plan.steps.map(({ time }) => time);
+    const captions = await loadAutoCaptions(run.value, times, texts.language);
+    const steps = plan.steps.map((step, i) =>
+      step.explains ? { ...step, sentence: plainSentence(captions[i]) } : step,
     );
     return { plan: { ...plan, steps }, until: null };
   }

@@ -27,6 +27,7 @@ import {
   withSpeechInCaption,
 } from '../../presenting/plan/lecture-plan';
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
+import { printablePlanOf } from '../../presenting/plan/printable-plan';
 import { SlideWords } from '../../presenting/SlideWords';
 import { endsWithListing, listingSlidesOf } from '../../presenting/slides/listing-slides';
 import { SlidePicture } from '../../presenting/slides/SlidePicture';
@@ -59,7 +60,8 @@ async function loadContent(language: Language, address: string): Promise<Handout
     importLinkCodec(),
   ]);
   const loaded = found === null ? null : await loadLecturePlan(found, all, links);
-  return { texts, lecture, listing, source: found?.source ?? null, plan: loaded?.plan ?? null };
+  const plan = loaded && (await printablePlanOf(loaded.plan, language));
+  return { texts, lecture, listing, source: found?.source ?? null, plan };
 }
 
 interface HandoutPageProps {

@@ -1,17 +1,20 @@
 /** Tests that no run, however busy or long, makes a page simulate more than a slice at a time. */
 
-import { afterEach, expect, test, vi } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { ask } from '../../ask';
 import { drawRun } from '../../cli/draw-run';
+import { compileLesson } from '../../engine/scenario-text';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
-import { type Run, SECOND, SimulatedWorld, SLICE_EVENTS } from '../../engine/sim';
+import { PREVIEW_EVENTS, type Run, SECOND, SLICE_EVENTS } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { seededRandom } from '../../engine/utils';
 import { linkTo, readRun, simulate, writeTrace } from '../../index';
 import { plainSentence } from '../../steps/step';
 import { planAnimation } from '../../steps/step-animation';
 import { longestLogUntil, viewOfStep } from '../../steps/step-stage';
+import { countTransitions } from '../../testing/runs/count-transitions';
 import { testRun } from '../../testing/runs/simulator-test-helpers';
+import { runsOf } from '../../testing/seeded-sample';
 import { createFakeEnvironment } from '../fake-environment';
 import { advancePlayhead, movePlayheadTo, type Playhead, simulateTowardSeekTarget } from './playhead';
 import { seekSynchronously } from './seek-synchronously';
@@ -25,33 +28,15 @@ const PAST_THE_BUDGET = [
   ['events', CALM, TEN_DAYS, '50,000,000 events'],
 ] as const;
 
-afterEach(() => vi.restoreAllMocks());
-
-/** Returns a function that counts the transitions that a piece of work simulates, on any copy of any cluster. */
-function countTransitions(): (work: () => unknown) => number {
-  const { advance } = SimulatedWorld.prototype;
-  let count = 0;
-  vi.spyOn(SimulatedWorld.prototype, 'advance').mockImplementation(function (
-    this: typeof SimulatedWorld.prototype,
-    ...given
-  ) {
-    const before = this.cluster.transitions;
-    const result = advance.apply(this, given);
-    count += this.cluster.transitions - before;
-    return result;
-  });
-  return (work) => {
-    count = 0;
-    work();
-    return count;
-  };
+/** Returns a function that draws a number from a range, in which each order of magnitude is equally likely. */
+function spreadOf(seed: number): (low: number, high: number) => number {
+  let draws = 0;
+  return (low, high) => Math.round(low * (high / low) ** (seededRandom(seed, 1, draws++) / 2 ** 32));
 }
 
-/** A run and a time anywhere within the limits of a link. Each order of magnitude is equally likely. */
+/** A run and a time anywhere within the limits of a link. */
 function anyLink(seed: number): { readonly run: Run; readonly time: number } {
-  let draws = 0;
-  const between = (low: number, high: number) =>
-    Math.round(low * (high / low) ** (seededRandom(seed, 1, draws++) / 2 ** 32));
+  const between = spreadOf(seed);
   const timer = () => between(RUN_LIMITS.timerLeast, seed % 2 === 0 ? 20_000 : RUN_LIMITS.timerMost);
   const [electionMin, latency] = [timer(), between(1, RUN_LIMITS.span)];
   const run = testRun({
@@ -79,6 +64,38 @@ test.each(Array.from({ length: 24 }, (_, seed) => seed))('no slice exceeds the b
   expect(Math.max(...counts)).toBeLessThanOrEqual(SLICE_EVENTS);
   expect(playhead.time).toBeGreaterThan(0);
   expect(playhead.time).toBeLessThanOrEqual(playhead.trace.horizon);
+});
+
+/** A scenario anywhere within the limits of a text, whose timers and messages are as fast or as slow as they can be. */
+function anyScenario(seed: number): string {
+  const between = spreadOf(seed);
+  const duration = () => `${between(1, 60_000)} ms`;
+  const server = () => `S${between(1, 3)}`;
+  const lines = [
+    () => `wait ${duration()}`,
+    () => `> Next.\nwait ${between(1, 60)} s`,
+    () => `delay ${duration()}`,
+    () => `heartbeat ${between(1, 100)} ms`,
+    () => `timeout ${server()} ${between(1, 1000)} ms`,
+    () => `duplication ${between(1, 100)}%`,
+    () => `clock ${server()} ${between(50, 200)}%`,
+  ];
+  const story = Array.from({ length: between(2, 100) }, (_, i) => lines[seededRandom(seed, 2, i) % lines.length]());
+  return [`servers ${between(3, 9)}`, 'elect S1', `write ${between(2, 100)} entries at S1`, ...story].join('\n');
+}
+
+test('compiling a scenario stays within its limit, or ends with an error that names it', () => {
+  const transitionsIn = countTransitions();
+  const outcomes = Array.from({ length: runsOf(24) }, (_, seed) => {
+    let outcome = '';
+    const count = transitionsIn(() => {
+      const compiled = compileLesson(anyScenario(seed));
+      outcome = compiled.ok ? 'ok' : compiled.error.type;
+    });
+    expect(count, `seed ${seed}`).toBeLessThanOrEqual(PREVIEW_EVENTS + 1);
+    return outcome;
+  });
+  expect(new Set(outcomes)).toEqual(new Set(['ok', 'limit']));
 });
 
 test('a run that is simulated in slices has the same history', () => {

@@ -1,10 +1,14 @@
 /** Reads the comparison from the store. */
-import { useMemo } from 'react';
+import { useEffect, useMemo, useReducer } from 'react';
 import { isRuleOn } from '../../engine/protocols/rule-state';
+import { lastActionTime, type Microseconds, SLICE_EVENTS } from '../../engine/sim';
 import { type ComparedRuns, compareNearMiss, compareRuns } from '../../engine/trace/compare/compared-runs';
+import { extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
+import { isSimulated } from '../../engine/trace/within-budget';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { type AppState, comparedBranch, useAppState, useAppStore } from '../../store';
+import { nextTurn } from '../../store/next-turn';
 import { shallowEqual } from '../../store/shallow-equal';
 import { useBranchName } from '../branches/useBranchName';
 import { useRuleName } from './useRuleName';
@@ -32,12 +36,27 @@ export function comparedRunsOf(state: AppState): ComparedRuns | null {
   return runs;
 }
 
-/** Undefined until the safety monitor has loaded and a link's time has been simulated. */
+/** Undefined until the safety monitor has loaded and both runs have been simulated far enough. */
 export function useComparedRuns(): ComparedRuns | null | undefined {
   const store = useAppStore();
-  return useAppState((state) =>
-    state.session.trace.companion === null || store.goal() !== null ? undefined : comparedRunsOf(state),
+  const own = useAppState(({ session: { trace } }) =>
+    trace.companion !== null && store.goal() === null ? trace : null,
   );
+  const hasOwn = useAreSimulated(own && [own], own === null ? 0 : lastActionTime(own.run));
+  const runs = useAppState((state) => (hasOwn && state.session.trace === own ? comparedRunsOf(state) : undefined));
+  // The reader can move the play head anywhere that their own run has reached.
+  const hasBoth = useAreSimulated(runs?.traces ?? null, own?.horizon ?? 0);
+  return runs === null || hasBoth ? runs : undefined;
+}
+
+/** Whether traces have been simulated up to a time, or as far as they can be. Each render takes them a slice further. */
+function useAreSimulated(traces: readonly Trace[] | null, time: Microseconds): boolean {
+  const [, renderAgain] = useReducer((count: number) => count + 1, 0);
+  const isBehind = traces?.some((one) => extendTrace(one, time, SLICE_EVENTS) === null && !isSimulated(one, time));
+  useEffect(() => {
+    if (isBehind) nextTurn().then(renderAgain);
+  });
+  return isBehind === false;
 }
 
 /** The titles of the two sides, the reader's first. */

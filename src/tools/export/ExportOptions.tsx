@@ -1,4 +1,5 @@
 import { frameAt } from '../../engine/trace/frame-at';
+import { nextTurn } from '../../store/next-turn';
 import './share.css';
 import { useCallback, useMemo, useState } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
@@ -155,7 +156,7 @@ function Pictures() {
     off: rulesOff(trace, time),
   });
   const prepare: FilmingProps['prepare'] = async (trace, until) => {
-    const violations = await findProtocolViolations(trace.run, until);
+    const violations = await findProtocolViolations(trace.run, until, nextTurn);
     const options = { ...(await lookOfPage()), texts: stage };
     const { view, groups } = exportedMomentOf(store);
     return (time, since) => {
@@ -176,7 +177,7 @@ function Pictures() {
       const moment = exportedMomentOf(store);
       const { trace, time } = moment;
       if (isCaptioned) return (await prepare(trace, time))(time);
-      const broken = latestViolationOf(await findProtocolViolations(trace.run, time), time);
+      const broken = latestViolationOf(await findProtocolViolations(trace.run, time, nextTurn), time);
       const warnings = Object.values(warningsAt(trace, time, broken))
         .join(' ')
         .trim();

@@ -11,6 +11,7 @@ export const lectureTexts = {
     challenge: (id: string) => `This version of Raftarium has no exercise “${id}”`,
     scenario: 'This slide’s scenario has an error',
     run: 'This slide’s run can’t be read',
+    overBudget: 'This slide’s run is too long or too busy to simulate',
   },
   step: (n: number, count: number): string => `${n} of ${count}`,
   /** What each keyboard shortcut does, shown below the picture. */

@@ -10,6 +10,7 @@ export const lectureTexts: typeof en = {
     challenge: (id) => `这个版本的 Raftarium 没有练习“${id}”`,
     scenario: '这一页的场景有错误',
     run: '无法读取这一页的运行记录',
+    overBudget: '这一页的运行太长或消息太多，无法模拟',
   },
   step: (n, count) => `${n} / ${count}`,
   keys: {
