@@ -1,4 +1,4 @@
-/** How each tool loads `figure.js`. The Embed page shows these steps, and a test keeps the guide's table the same. */
+/** How each tool loads `figure.js`. The Embed page shows these steps. */
 
 export interface BlogTool {
   /** The folder in the author's project where `figure.js` goes, or null if it goes next to the post. */

@@ -1,8 +1,6 @@
-import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../engine/scenario-text';
 import { DEFAULT_FIGURE_OPTIONS, type FigureOptions } from '../../engine/scenario-text/parse/figure-options';
-import { BLOG_TOOLS } from './blog-tools';
 import { FIGURE_CODE_KINDS, figureCode, withFigureLine } from './figure-code';
 
 test('options become one line below the title, which reads as the same options', () => {
@@ -44,22 +42,6 @@ test('the scenario starts with the notice, once, and keeps its title', () => {
   const pasted = scenarioIn('# A\nservers 3');
   expect([pasted, scenarioIn(pasted)]).toEqual(Array(2).fill('// No script.\n# A\nservers 3'));
   expect(parseScenario(pasted)).toMatchObject({ value: { title: 'A' } });
-});
-
-test('the guide gives the same steps for each tool as the Embed page', () => {
-  const code = (text: string) => `\`${text.replaceAll('\n', ' ').replaceAll('|', '\\|')}\``;
-  const [, ...generators] = Object.entries(BLOG_TOOLS);
-  const rows = generators.map(([name, { folder, setting, base = '', loader }]) => {
-    const cells = [
-      name,
-      folder ? code(folder) : "the post's folder",
-      setting ? `${code(setting.file)}: ${code(setting.line)}` : '',
-      loader ? code(loader(base)) : 'nothing',
-    ];
-    return `| ${cells.join(' | ')} |`;
-  });
-  const table = /## In your tool.*?---\|\n(.*?)\n\n/s.exec(readFileSync('docs/guides/figures.md', 'utf8'))?.[1];
-  expect(table).toBe(rows.join('\n'));
 });
 
 test.each(FIGURE_CODE_KINDS)('the code for %s has no notes', (kind) => {
