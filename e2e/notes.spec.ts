@@ -41,6 +41,8 @@ async function expectPrivateLecture(page: Page): Promise<Page> {
   await expectNoNotes(page);
   await page.getByLabel(en.teach.withNotes).click();
   await expect(page.locator('.handout')).toContainText(SECRET);
+  // The handout isn't loaded again, which would take the focus away.
+  await expect(page.getByLabel(en.teach.withNotes)).toBeFocused();
   await expectCleanUrl(page);
   await page.goBack();
   await expect(page.locator('.slide')).toBeVisible();

@@ -1,6 +1,6 @@
 import '../../activities/chapter/chapter.css';
 import '../../presenting/handout.css';
-import { Suspense, useEffect, useMemo } from 'react';
+import { memo, Suspense, useEffect, useMemo } from 'react';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import {
   type Language,
@@ -74,7 +74,9 @@ interface HandoutPageProps {
 
 /** A chapter or a lecture on paper: its steps, each with its picture and its caption. */
 export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
-  const { data: loaded, failed, retry } = useLocalizedResource(loadContent, lecture);
+  // The handout's own options don't change the lecture, so choosing one doesn't load it again.
+  const address = lecture.replaceAll(/&(?:notes|slides|all|solutions|small)=[01]/g, '');
+  const { data: loaded, failed, retry } = useLocalizedResource(loadContent, address);
   const fields = new URLSearchParams(lecture);
   const options = {
     notes,
@@ -134,11 +136,7 @@ function Handout(props: HandoutProps) {
     );
   const stepOf = (step: SlideStep, i: number) => (
     <li key={step.id} className={classOf(step, steps[i - 1], isSmall)} lang={step.voice?.language}>
-      <PrintedStepPicture
-        step={step}
-        still={withoutReservedRoom(stills[i])}
-        {...(isSmall ? { width: 216, height: 140 } : { width: 334, height: 208 })}
-      />
+      <Picture step={step} still={stills[i]} isSmall={isSmall} />
       <SlideWords
         step={withSpeechInCaption(step)}
         number={!step.continues && !step.heading && <b>{slideNumberOf(step, plan?.steps ?? [])} </b>}
@@ -223,7 +221,13 @@ function Handout(props: HandoutProps) {
 }
 
 /** Nothing moves on paper, so a small picture doesn't need to leave room for what other steps show. */
-const withoutReservedRoom = (still: StepStill): StepStill => ({ ...still, view: { ...still.view, room: undefined } });
+const Picture = memo(({ step, still, isSmall }: { step: SlideStep; still: StepStill; isSmall: boolean }) => (
+  <PrintedStepPicture
+    step={step}
+    still={{ ...still, view: { ...still.view, room: undefined } }}
+    {...(isSmall ? { width: 216, height: 140 } : { width: 334, height: 208 })}
+  />
+));
 
 function classOf(step: SlideStep, before: SlideStep | undefined, isSmall: boolean): string | undefined {
   if (step.isList) return `is-wide is-list${before?.heading === step.heading ? ' is-continued' : ''}`;
