@@ -38,20 +38,27 @@ export interface FigureViewProps extends SiteProps {
   readonly texts: ScenarioFigureTexts;
 }
 
-/** Keeps a scenario's player alive after its view unmounts. */
+/** Keeps a compiled scenario and its player alive while its view isn't mounted. */
 export interface CachedPlayer {
   text?: string;
+  compiled?: ReturnType<typeof compileLesson>;
   player?: FigurePlayer;
 }
 
 export const playerOf = (steps: readonly TextStep[]) =>
   new FigurePlayer(steps, { ...browserAnimationFrames(), prefersReducedMotion });
 
+/** Compiles a scenario into the cache, unless it's already there. */
+export function compileInto(kept: CachedPlayer, text: string): ReturnType<typeof compileLesson> {
+  if (kept.compiled !== undefined && kept.text === text) return kept.compiled;
+  const compiled = compileLesson(text);
+  Object.assign(kept, { text, compiled, player: compiled.ok ? playerOf(stepsOfFigure(compiled.value)) : undefined });
+  return compiled;
+}
+
 export function FigureView({ text, kept, ...props }: FigureViewProps & { readonly kept?: CachedPlayer }) {
-  const compiled = useMemo(() => compileLesson(text), [text]);
+  const compiled = useMemo(() => (kept ? compileInto(kept, text) : compileLesson(text)), [kept, text]);
   if (!compiled.ok) return <FaultyFigure text={text} error={compiled.error} {...props} />;
-  if (kept !== undefined && kept.text !== text)
-    Object.assign(kept, { text, player: playerOf(stepsOfFigure(compiled.value)) });
   return <LessonFigure key={text} lesson={compiled.value} player={kept?.player} {...props} />;
 }
 

@@ -1,6 +1,6 @@
 /** The custom element `<raftarium-figure>`, which takes its scenario from its content or its `text` attribute. */
 import { createRoot, type Root } from 'react-dom/client';
-import { type CachedPlayer, FigureBoundary, FigureView } from '../../figure/FigureView';
+import { type CachedPlayer, compileInto, FigureBoundary, FigureView } from '../../figure/FigureView';
 import { figureRootOf } from '../../figure/figure-styles';
 import type { SiteProps } from '../../figure/SandboxLink';
 import { figureTextsIn } from '../../i18n/figure-texts';
@@ -26,7 +26,8 @@ export function defineFigureElement({ base, likelyBase }: SiteProps): void {
 
       connectedCallback(): void {
         this.toggleAttribute('data-raft-waiting', true);
-        this.#cancelStart = startInTurn(this, () => {
+        const prepare = () => compileInto(this.#kept, sourceTextOf(this));
+        this.#cancelStart = startInTurn(this, prepare, () => {
           this.removeAttribute('data-raft-waiting');
           this.#root ??= createRoot(figureRootOf(this));
           this.#changes.observe(this, { childList: true, characterData: true, subtree: true });

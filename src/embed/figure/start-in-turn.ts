@@ -2,11 +2,15 @@
 import { letProseDrive } from '../../figure/prose';
 import { slideOf } from '../../figure/slides';
 
-/** The function that starts each waiting figure. */
+/** For each waiting figure, the function that takes its next step. */
 const waiting = new Set<() => void>();
 
-/** Starts a figure now if it can't wait, and otherwise soon. Returns a function that cancels that. */
-export function startInTurn(host: HTMLElement, start: () => void): () => void {
+/**
+ * Starts a figure now if it can't wait, and otherwise soon. Returns a function that cancels that.
+ *
+ * @param prepare does part of the work ahead of `start`, in a task of its own
+ */
+export function startInTurn(host: HTMLElement, prepare: () => void, start: () => void): () => void {
   const { top, bottom, width } = host.getBoundingClientRect();
   const isInView = width > 0 && bottom >= 0 && top <= innerHeight;
   // A deck counts a slide's steps when it loads. A figure without reserved room would move the text as it appears.
@@ -15,7 +19,7 @@ export function startInTurn(host: HTMLElement, start: () => void): () => void {
     return () => {};
   }
   const cancel = () => {
-    waiting.delete(startNow);
+    waiting.delete(advance);
     removeEventListener('beforeprint', startNow, true);
     leaveProse();
   };
@@ -23,18 +27,21 @@ export function startInTurn(host: HTMLElement, start: () => void): () => void {
     cancel();
     start();
   };
+  const steps = [prepare, startNow];
+  const advance = () => waiting.has(advance) && steps.shift()?.();
   // Without this stand-in, the text after a waiting figure would drive the figure before it.
   const leaveProse = letProseDrive({ host, title: null, play: (_, isPressed) => isPressed && startNow() });
   // Capturing runs this first, in time for the figure to add its own listener for the same event.
   addEventListener('beforeprint', startNow, true);
-  waiting.add(startNow);
+  waiting.add(advance);
   if (waiting.size === 1) setTimeout(drain);
-  if (isInView) setTimeout(() => waiting.has(startNow) && startNow());
+  if (isInView) for (const _ of steps) setTimeout(advance);
   return cancel;
 }
 
 function drain(): void {
-  if (waiting.size > 1) setTimeout(drain);
-  const [start] = waiting;
-  start?.();
+  const [advance] = waiting;
+  if (advance === undefined) return;
+  setTimeout(drain);
+  advance();
 }
