@@ -97,7 +97,7 @@ function visibleStateAfter({ server, client, after, events }: AnyTransition): re
   if (answer !== undefined) return [`client ${client}`, String([answer.serial, answer.status, answer.value])];
   if (server === null || after === null) return null;
   const { status, role, currentTerm, votedFor, commitIndex, log } = after;
-  return [`server ${server}`, String([status, role, currentTerm, votedFor, commitIndex, log?.index, log?.term])];
+  return [`server ${server}`, `${status} ${role} ${currentTerm} ${votedFor} ${commitIndex} ${log?.index} ${log?.term}`];
 }
 
 /**
@@ -110,17 +110,22 @@ function partingsOf(traces: readonly Trace[], from: Microseconds, until: Microse
     .sort((a, b) => a.transition.at - b.transition.at);
   const states = new Map<string, (string | undefined)[]>();
   const partings: Microseconds[] = [];
+  let differences = 0;
   let wasSame = true;
   for (const [i, { side, transition }] of events.entries()) {
     const [name, state] = visibleStateAfter(transition) ?? [];
     if (name !== undefined) {
-      const [, before] = visibleStateAfter({ ...transition, after: transition.before, events: [] }) ?? [];
-      states.set(name, (states.get(name) ?? [before, before]).with(side, state));
+      const pair =
+        states.get(name) ??
+        Array(2).fill(visibleStateAfter({ ...transition, after: transition.before, events: [] })?.[1]);
+      differences -= Number(pair[0] !== pair[1]);
+      pair[side] = state;
+      differences += Number(pair[0] !== pair[1]);
+      states.set(name, pair);
     }
     if (events[i + 1]?.transition.at === transition.at) continue;
-    const isSame = [...states.values()].every(([one, other]) => one === other);
-    if (wasSame && !isSame) partings.push(transition.at);
-    wasSame = isSame;
+    if (wasSame && differences > 0) partings.push(transition.at);
+    wasSame = differences === 0;
   }
   return partings;
 }
