@@ -52,6 +52,24 @@ test('the class’s wrong answer is named, played once, and undone, and phones f
   await context.close();
 });
 
+test('Next says so when it closes a poll that nobody answered', async ({
+  browser,
+  classServer: { forPhones, forYou },
+}) => {
+  const context = await browser.newContext({ serviceWorkers: 'block', reducedMotion: 'reduce' });
+  const [projector, phone] = [await context.newPage(), await browser.newPage({ serviceWorkers: 'block' })];
+  await projector.goto(forYou);
+  await phone.goto(forPhones);
+  await expect(projector.getByText(en.classPoll.desk.phones(1))).toBeVisible();
+  await projector.goto(new URL('#lecture=45-minutes&cue=tour-lacks', forYou).href);
+  await projector.getByRole('button', { name: en.classPoll.ask }).click();
+  await expect(projector.getByText(en.classPoll.answered(0, 1))).toBeVisible();
+  await projector.keyboard.press('PageDown');
+  await expect(projector.getByText(en.classPoll.noAnswers)).toBeVisible();
+  await phone.close();
+  await context.close();
+});
+
 test('a second section gets its own vote, with a student who wanders off and an outage', async ({
   browser,
   classServer: { forPhones, forYou, stop },

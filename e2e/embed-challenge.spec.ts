@@ -150,11 +150,11 @@ test('the host is told about unreadable input, failed requests and exceptions', 
   await expect(embed.getByRole('button', { name: /^S1, / })).toBeVisible();
   await page.unrouteAll();
   // The content fails to load.
-  await page.route(chunkNamed('split-votes'), (route) => route.abort());
-  await open(page, { story: 'split-votes', views: ['cluster'] });
+  await page.route(chunkNamed('slow-disks'), (route) => route.abort());
+  await open(page, { story: 'slow-disks', views: ['cluster'] });
   await expect(embed.getByText(en.embed.missing)).toBeVisible();
   // The chapter's script and its captions each report one error.
-  await expect.poll(errors).toEqual(Array(2).fill(expect.stringContaining('/split-votes-')));
+  await expect.poll(errors).toEqual(Array(2).fill(expect.stringContaining('/slow-disks-')));
   // If even the startup texts fail to load, the fallback figure stays.
   await page.route(chunkNamed('en-startup-texts'), (route) => route.abort());
   await open(page, {});

@@ -39,6 +39,7 @@ const JOURNEYS: Readonly<Record<string, (tab: BrowserTab) => Promise<void>>> = {
   },
   'article.html': async (tab) => {
     const figure = `document.querySelectorAll('raftarium-figure')[2].shadowRoot`;
+    await expect.poll(() => tab.evaluate(`Boolean(${figure}?.querySelector('button'))`)).toBe(true);
     await tab.evaluate(`[${figure}.host.scrollIntoView(), ${figure}.querySelector('button').click()].length`);
     const leader = `${figure}.querySelector('${LEADER}')?.getAttribute('aria-label') ?? ''`;
     await expect.poll(() => tab.evaluate(leader)).toMatch(/^S[2-5], /);

@@ -3,6 +3,7 @@ import type { Browser, Locator, Page } from '@playwright/test';
 import { max, median, range, sum } from 'd3';
 import { encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
 import { halfOf, MILLISECOND, type Run, runAcrossSites, SECOND, withRecordedAction } from '../src/engine/sim';
+import { simulate } from '../src/index';
 import { exampleAddress } from '../src/store/route';
 import { en, startingWith } from '../src/testing/wording';
 import { outermost, type TraceEvent, traceDuring } from './browser-trace.ts';
@@ -46,15 +47,12 @@ const showView = (name: string): Input =>
     click((page) => page.getByRole('menuitemcheckbox', { name: startingWith(name) })),
   );
 
-/** A minute of a client that writes ten times a second, which ends with a second after two servers crash. */
+/** A minute of a client that writes ten times a second. The leader then crashes, and the link opens a second later. */
 function busyLink(size: number, change = (run: Run) => run): string {
   const end = 60 * size * SECOND;
-  const start = change(quietRun(3, 5, 100));
-  const crashed = [1, 2].reduce(
-    (run, server) => withRecordedAction(run, end + server, { type: 'crash', server }),
-    start,
-  );
-  return linkTo(crashed, (end + SECOND) / MILLISECOND);
+  const run = change(quietRun(3, 5, 100));
+  const server = simulate(run).seek(end).leader?.id ?? 1;
+  return linkTo(withRecordedAction(run, end, { type: 'crash', server }), (end + SECOND) / MILLISECOND);
 }
 
 const SITES = en.stage.sites.examples.slice(0, 3).map((name, i) => ({ name, servers: [[1, 2], [3, 4], [5]][i] }));
@@ -64,7 +62,7 @@ const scenarioOf = (steps: number): string =>
   ['servers 5', 'elect S1', ...range(steps).flatMap((i) => [`> Write ${i}.`, `write x=${i} at S1`])].join('\n');
 
 const lectureOf = (size: number): Lecture => ({
-  name: 'Speed',
+  name: '',
   steps: range(20 * size).map((i) => ({
     type: 'chapter',
     chapter: 'tour',
@@ -87,11 +85,11 @@ const VISITS: readonly (readonly [(size: number) => string, Record<string, Input
     busyLink,
     {
       stepBack: press('ArrowLeft', '#stage'),
+      write: click(button(en.app.few.write)),
+      undo: click(button(en.commands.undo.label)),
       showVariables: showView(en.app.tools.names.variables),
       followServer: after((page) => serverLocator(page, 3).click(), press('ArrowLeft')),
       showTimeline: showView(en.app.tools.names.timeline),
-      write: click(button(en.app.few.write)),
-      undo: click(button(en.commands.undo.label)),
     },
   ],
   [

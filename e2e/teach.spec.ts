@@ -171,7 +171,8 @@ test('a PowerPoint file is well formed, and each slide links to the step that it
 });
 
 test('a Moodle quiz describes every picture, has no blank one, and asks with question marks', async ({ page }) => {
-  await page.goto('./#sheet');
+  // The first of these questions has no cluster to draw.
+  await page.goto('./#sheet=legal-logs,first-candidate,healing,figure-8');
   const [download] = await Promise.all([
     page.waitForEvent('download'),
     page.getByRole('button', { name: en.worksheet.files.forMoodle }).click(),
@@ -186,5 +187,6 @@ test('a Moodle quiz describes every picture, has no blank one, and asks with que
   }, xml);
   expect(questions.filter(({ prompt }) => !prompt?.endsWith('?'))).toEqual([]);
   expect(questions.filter(({ alt }) => alt !== undefined && !/S1.*S2/.test(alt))).toEqual([]);
+  expect(questions[0].alt).toBeUndefined();
   expect(questions.filter(({ alt }) => alt).length).toBeGreaterThan(0);
 });
