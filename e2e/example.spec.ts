@@ -31,7 +31,7 @@ C: 1 2
 A times out
 `;
 
-/** A table with nine servers, 29 terms, and four copies of each entry, whose search has hundreds of stages. */
+/** A table with nine servers, 29 terms, and four copies of each entry, which is slow to search. */
 const HARD = `S1: 5 5 9 9 14 14
 S2: 2 2 2 4 10 10 10 11
 S3: 5 12 19 19 19 24 24 26 26
@@ -254,17 +254,21 @@ test('a lecture gets a title, a question and a changed cluster', async ({ page }
 });
 
 test('a long search shows its progress, and can be stopped', async ({ page }) => {
-  // Stands in for a slow device, so that the search is long on any machine: the worker gets one stage at a time.
+  // The search has to be long on any machine, so the worker gets to do only its first stage.
   await page.addInitScript(() => {
     const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = function (message: object) {
-      setTimeout(() => postMessage.call(this, { ...message, milliseconds: 0 }), 200);
+    let stages = 0;
+    Worker.prototype.postMessage = function (message: { type: string }) {
+      if (!('isHeld' in window) || message.type !== 'go') postMessage.call(this, message);
+      else if (stages++ === 0) postMessage.call(this, { ...message, milliseconds: 0 });
     };
+    Object.assign(window, { isHeld: true });
   });
   await openPage(page, exampleAddress(HARD));
   await expect(page.getByRole('progressbar')).toBeVisible();
   await button(page, en.example.answers.stop).click();
   await expect(page.getByText(en.example.answers.stopped)).toBeVisible();
+  await page.evaluate('delete window.isHeld');
   await editorOf(page).fill('S1: 1 / S2: 1 / S3: 1');
   await expect(page.getByText(possibleAfter(1))).toBeVisible();
 });
