@@ -114,7 +114,8 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   const copied = await clipboardText(page);
   const caption = matching(en.playback.share.at('', '700 ms'));
   const title = /^<iframe src="http[^"]*\/embed\.html#t=700&amp;run=[\w-]+" title="([^"]+)"/.exec(copied)?.[1];
-  expect(title, copied).toMatch(exactly(en.playback.share.at(ANY_TEXT, '700 ms')));
+  // The code spells out its no-break space, which a page in another encoding would garble.
+  expect(title?.replace('&#160;', ' '), copied).toMatch(exactly(en.playback.share.at(ANY_TEXT, '700 ms')));
 
   const saved = async (name: string) => {
     const download = page.waitForEvent('download');
