@@ -57,11 +57,12 @@ export const chapter: Chapter = {
           about: { servers: [1] },
           holds: (at) => at.leaders.length === 0 && at.server(1).currentTerm === 6 && at.server(1).role === 'follower',
         }),
-        defineStep('again', on.rule('yieldToLeader', 4), '§5.2; D§9.6', {
+        defineStep('again', on.elected(3), '§5.2; D§9.6', {
           aside: true,
           tryAt: 'cut',
-          about: { servers: [3] },
-          holds: (at) => at.leaders.join() === '3' && at.server(3).currentTerm === 7,
+          facts: () => ({ rival: fact.servers(4) }),
+          about: { servers: [3, 4] },
+          holds: (at) => at.leaders.join() === '3' && at.candidates.join() === '4' && at.server(4).currentTerm === 7,
         }),
       ],
     },

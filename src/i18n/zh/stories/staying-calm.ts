@@ -22,7 +22,7 @@ export const chapterCaptions: typeof en = {
       ask: '问听众：这里谁做错了？谁也没错，每个节点都守规则。',
     },
     again: {
-      say: '{leader} 在任期 {leaderTerm} 当选，写入得以继续。白白重新选举，只因为一个根本选不上的节点。',
+      say: '{leader} 在任期 {leaderTerm} 胜过 {rival} 当选，写入得以继续。白白重新选举，只因为一个根本选不上的节点。',
       tryIt: '在“规则”中打开 PreVote，往下运行，过一阵再恢复网络。有什么不同？',
     },
     ask: {
