@@ -121,3 +121,24 @@ test('the Embed page offers no code for a mistake, and no layout that the steps 
   await expect(page.getByText(texts.fixFirst)).toBeVisible();
   await expect(page.getByRole('button', { name: copy, exact: true })).toBeHidden();
 });
+
+for (const name of ['far', 'Far away'])
+  test(`a link plays a step of a figure that hasn’t started yet (${name})`, async ({ page }) => {
+    await page.addInitScript(() => void Reflect.set(window, 'setTimeout', () => 0));
+    await page.emulateMedia({ reducedMotion: 'reduce' });
+    const link = `<a href="#" data-raft-step="2" data-raft-figure="${name}">Go</a><div style="height:200vh"></div>`;
+    await openHost(page, `${SCRIPT}${link}<pre class="raft" id="far"># Far away\n${STEPS}</pre>`);
+    await page.locator('[data-raft-step]').click();
+    await expect(page.locator('.figure__caption')).toHaveText('It writes.');
+  });
+
+test('a custom element without an image prints its frame', async ({ page }) => {
+  await openHost(
+    page,
+    '<raftarium-embed scenario="split-vote">A vote</raftarium-embed><script src="embed.js"></script>',
+  );
+  await expect(page.getByText('A vote')).toBeHidden();
+  await page.emulateMedia({ media: 'print' });
+  await expect(page.frameLocator('iframe').locator('[data-server="1"]')).toBeVisible();
+  await expect(page.locator('iframe')).toBeVisible();
+});

@@ -9,7 +9,9 @@ export interface DrivenFigure {
   /**
    * @param isPressed whether the reader clicked, which scrolls to the figure and replays the step even if it's current
    */
-  play(step: string, isPressed: boolean): void;
+  play?(step: string, isPressed: boolean): void;
+  /** Starts a figure that's waiting its turn, which then registers again with its `title` and `play`. */
+  start?(): void;
 }
 
 const figures = new Set<DrivenFigure>();
@@ -48,10 +50,13 @@ function figureOf(text: Element): DrivenFigure | undefined {
 function press(event: MouseEvent | KeyboardEvent): void {
   const word = (event.target as Partial<Element>).closest?.('[data-raft-step]');
   if (!word || ('key' in event && event.key !== 'Enter' && event.key !== ' ')) return;
+  // If no figure matches, the text may name one by a title that's unknown until it starts.
+  const known = figureOf(word);
+  for (const one of known ? [known] : figuresIn(word.ownerDocument)) one.start?.();
   const figure = figureOf(word);
   if (figure === undefined) return;
   event.preventDefault();
-  figure.play(word.getAttribute('data-raft-step') ?? '', true);
+  figure.play?.(word.getAttribute('data-raft-step') ?? '', true);
   const { top, bottom, height } = figure.host.getBoundingClientRect();
   if (top < -height / 3 || bottom > heightOf(word.ownerDocument) + height / 2)
     figure.host.scrollIntoView({ block: 'nearest' });
@@ -72,7 +77,7 @@ function scroll(page: Document, entries: readonly IntersectionObserverEntry[]): 
   );
   for (const figure of new Set(entries.map(({ target }) => figureOf(target)))) {
     const last = reached.findLast((paragraph) => figureOf(paragraph) === figure);
-    figure?.play(last?.getAttribute('data-raft-scroll') ?? '0', false);
+    figure?.play?.(last?.getAttribute('data-raft-scroll') ?? '0', false);
   }
 }
 

@@ -34,9 +34,10 @@ const STYLE = [
   'p{position:absolute;z-index:1;inset:auto 0 0;margin:0;padding:8px 12px;background:#171b21;color:#fff;',
   'font:14px/1.4 system-ui;overflow-wrap:anywhere}',
   '.ready p,.ready .poster,.ready button{visibility:hidden}',
+  // A poster is printed instead of the frame, unless the frame has the only picture.
   '@media print{:host{aspect-ratio:auto;height:auto!important}',
-  ':host>div{aspect-ratio:auto;min-height:0}iframe,button,p{display:none}',
-  '.poster,.ready .poster{position:static;display:block;height:auto;visibility:visible}}',
+  ':host>div:not(.only){aspect-ratio:auto;min-height:0}:not(.only)>iframe,button,p{display:none}',
+  ':not(.only)>.poster{position:static;display:block;height:auto;visibility:visible}}',
 ].join('');
 
 /** The folder that contains `embed.html`, used unless the element has a `base` attribute. */
@@ -113,7 +114,7 @@ class RaftariumEmbed extends Element {
 
   #dispatch(data: EmbedClientMessage): void {
     const { type } = data;
-    if (type === 'ready') this.#box.className = 'ready';
+    if (type === 'ready') this.#box.className = this.querySelector('img, svg') ? 'ready' : 'ready only';
     if (type === 'resize' && this.getAttribute('height') === 'auto') {
       this.#size(`aspect-ratio:auto;height:${Number(data.height)}px`);
     }

@@ -30,7 +30,7 @@ export function startInTurn(host: HTMLElement, prepare: () => void, start: () =>
   const steps = [prepare, startNow];
   const advance = () => waiting.has(advance) && steps.shift()?.();
   // Without this stand-in, the text after a waiting figure would drive the figure before it.
-  const leaveProse = letProseDrive({ host, title: null, play: (_, isPressed) => isPressed && startNow() });
+  const leaveProse = letProseDrive({ host, title: null, start: startNow });
   // Capturing runs this first, in time for the figure to add its own listener for the same event.
   addEventListener('beforeprint', startNow, true);
   waiting.add(advance);

@@ -241,6 +241,7 @@ test('a typed lesson has the height of the reader, and links to its step there w
 test.each([
   ['blog.example/raftarium', 'https://blog.example/raftarium/'],
   [' https://blog.example/r/embed.html ', 'https://blog.example/r/'],
+  ['/blog/figure.js', '/blog/'],
   ['localhost:8000/r', 'http://localhost:8000/r/'],
   ['127.0.0.1:8000', 'http://127.0.0.1:8000/'],
   ['/raftarium', '/raftarium/'],
