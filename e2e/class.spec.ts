@@ -129,8 +129,10 @@ test('a role-play keeps its votes and its run across reloads and Back', { tag: '
   const vote = (i: number) => phones[i].getByRole('button', { name: en.levels.answers.standForElection[0] }).click();
   await vote(0);
   await expect(page.getByText(answered(1, 2))).toBeVisible();
+  const clock = await page.locator('.time__now').innerText();
   await page.reload();
   await expect(page.getByText(answered(1, 2))).toBeVisible();
+  await expect(page.locator('.time__now')).toHaveText(clock, { useInnerText: true });
   await phones[1].reload();
   await vote(1);
   await expect(page.getByText(groups.earlier(4, true))).toBeVisible();

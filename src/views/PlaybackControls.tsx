@@ -1,7 +1,8 @@
-import { type ComponentProps, type ReactNode, useEffect, useRef } from 'react';
+import { type ComponentProps, type ReactNode, useRef } from 'react';
 import { formatInstant, formatPlaybackRate, useTexts } from '../i18n';
 import { followedServer, type TimeDirection, useAppState, useAppStore } from '../store';
 import { Icon, IconButton, MenuButton, type MenuItem } from '../ui';
+import { useBrowserLayoutEffect } from '../ui/useBrowserLayoutEffect';
 
 /** The speeds in the menu, where 0 means automatic. The [ and ] keys step through a longer list. */
 const SPEEDS: readonly number[] = [0, 1 / 100, 1 / 20, 1 / 5, 1];
@@ -104,7 +105,8 @@ function TimeReadout() {
   const store = useAppStore();
   const texts = useTexts().app.transport;
   const ref = useRef<HTMLSpanElement>(null);
-  useEffect(() => {
+  // While a page is suspended, the element is out of reach. Unlike other effects, this one then runs again.
+  useBrowserLayoutEffect(() => {
     let length = 0;
     let shownAt = 0;
     const show = (time: number) => {
