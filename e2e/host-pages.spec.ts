@@ -124,7 +124,12 @@ test('the Embed page offers no code for a mistake, and no layout that the steps 
 
 for (const name of ['far', 'Far away'])
   test(`a link plays a step of a figure that hasn’t started yet (${name})`, async ({ page }) => {
-    await page.addInitScript(() => void Reflect.set(window, 'setTimeout', () => 0));
+    // Without timers, the figure waits until the click.
+    await page.addInitScript(() => {
+      const { setTimeout } = window;
+      Reflect.set(window, 'setTimeout', () => 0);
+      addEventListener('click', () => Object.assign(window, { setTimeout }), true);
+    });
     await page.emulateMedia({ reducedMotion: 'reduce' });
     const link = `<a href="#" data-raft-step="2" data-raft-figure="${name}">Go</a><div style="height:200vh"></div>`;
     await openHost(page, `${SCRIPT}${link}<pre class="raft" id="far"># Far away\n${STEPS}</pre>`);
@@ -135,7 +140,7 @@ for (const name of ['far', 'Far away'])
 test('a custom element without an image prints its frame', async ({ page }) => {
   await openHost(
     page,
-    '<raftarium-embed scenario="split-vote">A vote</raftarium-embed><script src="embed.js"></script>',
+    '<raftarium-embed scenario="split-vote"><p>A vote</p></raftarium-embed><script src="embed.js"></script>',
   );
   await expect(page.getByText('A vote')).toBeHidden();
   await page.emulateMedia({ media: 'print' });

@@ -15,7 +15,12 @@ const { columns } = en.classPoll;
 const { ask, parts } = en.electionsChallenges['first-candidate'];
 
 test('answers are saved with their words, and whether they are right', async () => {
-  const rows = ['question,round,phone,answer,class', 'first-candidate.1,1,7,3|1,1', 's4-grantvote-158.1,1,2,1,2', ''];
+  const rows = [
+    'question,round,phone,answer,class',
+    'first-candidate.1,1,7,3|1,1',
+    's4-grantvote-158000-17.1,1,2,1,2',
+    '',
+  ];
   const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en') };
   const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
   const question = csvFormatValue(ask.ask.replace('{leader}', 'S3'));
@@ -31,7 +36,7 @@ test('answers are saved with their words, and whether they are right', async () 
     ].join(),
     `${question},1,7,${parts.first},S4,${columns.no},1`,
     `${question},1,7,${parts.wins},${en.challenges.choices.yes},${columns.yes},1`,
-    `${en.classPoll.groups.title},1,2,S4,${en.levels.answers.grantVote[0]},,2`,
+    `${en.classPoll.groups.title}: 158 ms,1,2,S4,${en.levels.answers.grantVote[0]},,2`,
     '',
   ]);
 });
@@ -77,14 +82,14 @@ test('two questions of the same words are told apart', async () => {
   ]);
 });
 
-test('a group’s decision to commit is saved as its words', async () => {
-  const id = `${pollPrefixOf({ by: 3, decision: 'commitEntries', at: 9, choices: [0, 1, 4] } as unknown as PendingLevelDecision)}17.1`;
+test('a group’s decision to commit is saved as its words, and graded', async () => {
+  const id = `${pollPrefixOf({ by: 3, decision: 'commitEntries', at: 9, choices: [0, 1, 4], raftAnswer: { answer: 1 } } as unknown as PendingLevelDecision)}17.1`;
   const rows = ['question,round,phone,answer,class', ...[1, 2, 3].map((place) => `${id},1,1,${place},1`), ''];
   const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en') };
   const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
   const answers = table
     .split('\r\n')
     .slice(1, -1)
-    .map((row) => row.split(',')[4]);
-  expect(answers).toEqual(['Nothing new yet', 'Commit up to entry 1', 'Commit up to entry 4']);
+    .map((row) => row.split(',').slice(4, 6).join());
+  expect(answers).toEqual(['Nothing new yet,no', 'Commit up to entry 1,yes', 'Commit up to entry 4,no']);
 });

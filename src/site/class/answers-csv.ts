@@ -1,6 +1,6 @@
 /** Turns a class's answers into a readable table, because the server only knows the indexes of the chosen options. */
 import { csvFormatRow, csvParseRows } from 'd3';
-import { type ClassPollTexts, LEVEL_TEXTS, type LevelTexts, type Texts } from '../../i18n';
+import { type ClassPollTexts, formatInstant, LEVEL_TEXTS, type LevelTexts, type Texts } from '../../i18n';
 import { createLectureStepLoader } from '../../presenting/plan/custom-lecture-plan';
 import type { PollCounts } from '../../presenting/sync/class-messages';
 import { loadClassAnswers } from '../../presenting/sync/lecturer-client';
@@ -35,16 +35,23 @@ interface AnswerTexts {
 /** The yes-or-no decisions that groups make as servers. */
 const DECISIONS = ['standForElection', 'grantVote', 'countVotes', 'acceptEntries'] as const;
 
-/** The server that a group played, and its answer. `name` is a poll ID that starts with `pollPrefixOf`. */
-function groupRow(name: string, chosen: string, { levels, texts }: AnswerTexts): readonly [string, string] {
-  const [server, asked, , indexes = ''] = name.split('-');
+/** The Question, Part, Answer, and Right columns of a group's decision. `name` is a poll ID that starts with `pollPrefixOf`. */
+function groupRow(name: string, chosen: string, { words, levels, texts }: AnswerTexts): readonly string[] {
+  const [server, asked, at, indexes = ''] = name.split('-');
   const place = Number(chosen) - 1;
   const decision = DECISIONS.find((id) => id.toLowerCase() === asked);
   // The first option is always the current commit index. Older class files don't record the others.
   const index = indexes.split('i').at(place + 1);
   const commit = index === undefined && place > 0 ? '?' : levels.answers.commitEntries(Number(index), place > 0);
   const answer = decision ? levels.answers[decision][place] : commit;
-  return [texts.common.server(Number(server.slice(1))), answer];
+  // Older class files don't record Raft's answer.
+  const right = /-r(\d+)-/.exec(name)?.[1];
+  return [
+    texts.common.labeled(words.groups.title, formatInstant(Number(at))),
+    texts.common.server(Number(server.slice(1))),
+    answer,
+    right === undefined ? '' : right === chosen ? words.columns.yes : words.columns.no,
+  ];
 }
 
 /** @param csv the output of `ClassRoomModel.csv` on the server */
@@ -73,8 +80,10 @@ export async function readableAnswersCsv(csv: string, all: AnswerTexts, links: L
     const step = steps[names.indexOf(name)];
     return answer.split('|').map((chosen, i) => {
       const part = step?.poll?.parts[i];
-      if (step === undefined || part === undefined)
-        return [words.groups.title, round, phone, ...groupRow(name, chosen, all), '', sitting];
+      if (step === undefined || part === undefined) {
+        const [title, ...rest] = groupRow(name, chosen, all);
+        return [title, round, phone, ...rest, sitting];
+      }
       const places = chosen === '' ? [] : chosen.split(' ').map((place) => Number(place) - 1);
       const isRight = places.length === part.answer.length && places.every((place) => part.answer.includes(place));
       const said = places.map((place) => part.choices[place]).join(' · ');

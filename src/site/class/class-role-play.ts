@@ -127,6 +127,11 @@ export function createClassRolePlay(
   };
 }
 
-/** The start of a decision's poll ID. The server records only an option's place, so the ID lists any log indexes. */
-export const pollPrefixOf = ({ by, decision, at, choices }: PendingLevelDecision): string =>
-  `s${by}-${decision.toLowerCase()}-${at}-${decision === 'commitEntries' ? `${choices.map((index) => `i${index}`).join('')}-` : ''}`;
+/**
+ * The start of a decision's poll ID. The server records only an option's place, so the ID also lists any log indexes and
+ * the place of Raft's answer.
+ */
+export function pollPrefixOf({ by, decision, at, choices, raftAnswer }: PendingLevelDecision): string {
+  const indexes = decision === 'commitEntries' ? `${choices.map((index) => `i${index}`).join('')}-` : '';
+  return `s${by}-${decision.toLowerCase()}-${at}-${indexes}r${choices.map(String).indexOf(String(raftAnswer.answer)) + 1}-`;
+}
