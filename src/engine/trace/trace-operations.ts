@@ -34,8 +34,8 @@ const KEYFRAMES_MAX = 3000;
 /** The observer is copied only at every fourth keyframe, because it holds more state than a cluster. */
 const COPIES = 4;
 /**
- * Beyond this many keyframes back, every other copy of the observer is dropped, which keeps an hour of history under 20
- * MB.
+ * Beyond this many keyframes back, every other copy of the observer is dropped, which keeps an hour of history to about
+ * 25 MB.
  */
 const FAR = 128;
 /** Maximum number of cached segments of past transitions. */
