@@ -25,7 +25,7 @@ export const chapterCaptions = {
       ask: 'Ask which server did something wrong. None did, because they all followed the rules.',
     },
     again: {
-      say: '{leader} beats {rival} in term {leaderTerm}, and writes resume. The whole disruption came from a server that could never have won.',
+      say: '{leader} wins term {leaderTerm} against {rival}, and writes resume. The whole disruption came from a server that could never have won.',
       tryIt: 'Turn on PreVote under “Rules”, let it run, and heal the network after a while. What is different?',
     },
     ask: {
