@@ -107,12 +107,11 @@ test('the command opens a file in the page, on the next port if one is in use, u
     const { origin } = new URL(address);
     await page.goto(origin);
     await expect(page.getByRole('heading', { level: 1 })).toHaveText(en.home.title);
-    // The package has no preview pages to link to.
     await page.goto(`${origin}/#scenario=figure-8`);
     await page.getByRole('button', { name: en.app.header.menu }).click();
     await page.getByRole('menuitem', { name: en.commands.share.label }).click();
-    await expect(page.getByRole('textbox', { name: en.panels.share.address, exact: true })).toBeVisible();
-    await expect(page.getByRole('textbox', { name: en.panels.share.preview })).toHaveCount(0);
+    await page.goto(await page.getByRole('textbox', { name: en.panels.share.preview }).inputValue());
+    await expect(page.locator('[data-server]')).toHaveCount(5);
     expect((await page.request.get(`${origin}/%2e%2e/package.json`)).status()).toBe(404);
   } finally {
     program.kill('SIGINT');

@@ -7,15 +7,8 @@ import { type Plugin, runnerImport } from 'vite';
  * language.
  *
  * @param site the site's URL. With it, the pages get preview images, oEmbed, and a sitemap.
- * @param deepLinks if false, only the home pages are written
  */
-export const linkPagesPlugin = ({
-  site,
-  deepLinks,
-}: {
-  readonly site?: string;
-  readonly deepLinks: boolean;
-}): Plugin => ({
+export const linkPagesPlugin = (site: string | null): Plugin => ({
   name: 'raftarium:link-pages',
   apply: 'build',
   writeBundle: {
@@ -30,8 +23,8 @@ export const linkPagesPlugin = ({
       );
       const pictures = new Set(readdirSync(join(dir, 'preview')).map((name) => name.replace(/\.jpg$/, '')));
       const pages = [
-        ...(deepLinks ? module.linkPreviewPages(site || null, pictures) : []),
-        ...module.localizedHomePages(readFileSync(join(dir, 'index.html'), 'utf8'), site || null),
+        ...module.linkPreviewPages(site, pictures),
+        ...module.localizedHomePages(readFileSync(join(dir, 'index.html'), 'utf8'), site),
       ];
       for (const { path, text } of pages) {
         mkdirSync(dirname(join(dir, path)), { recursive: true });

@@ -95,9 +95,8 @@ const LazyOtherWays = lazyComponent<OtherWaysToShareProps>(
   async () => (await import('./OtherWaysToShare')).OtherWaysToShare,
 );
 
-/** Preview pages exist only on the hosted site, and not in the single file or the npm package. */
-const IS_HOSTED =
-  import.meta.env.PROD && !['single', 'package'].includes(import.meta.env.MODE) && location.protocol.startsWith('http');
+/** Every built site has the scenarios' preview pages, but the single file doesn't. */
+const IS_HOSTED = import.meta.env.PROD && !IS_SINGLE_FILE && location.protocol.startsWith('http');
 
 /** A link that other sites can preview with a picture. Only Raft's scenarios, whose names have no prefix, have one. */
 function PreviewLink() {
