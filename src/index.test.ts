@@ -113,3 +113,7 @@ test('a written raft-trace/1 can be read again, with the same leader and no viol
 test.each([Number.NaN, -1, 0.5])('%s is not a time', (time) => {
   expect(() => simulate(busy).seek(time)).toThrow('is not a time in whole microseconds');
 });
+
+test.each([undefined, {}, { seed: 7 }, 'servers 3', { run: busy, time: 0 }])('simulate rejects non-run %#', (value) => {
+  expect(() => simulate(value as never)).toThrow('simulate needs a run');
+});

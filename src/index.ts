@@ -179,6 +179,8 @@ export function createRun({ seed = 0, ...config }: Setup = {}): Run {
  * @param group selects one of several Raft groups on the same servers
  */
 export function simulate(run: Run, group = 1): Simulation {
+  // The reader of run files would fill in an empty object with defaults, which hides the caller's mistake.
+  if (!run?.config) throw new TypeError('simulate needs a run, such as one from createRun or readRun');
   const whole = orThrow(runFromJson(runToJson(run)));
   if (!Number.isInteger(group) || group < 1 || group > whole.config.groups) {
     throw new RangeError(`group must be between 1 and ${whole.config.groups}`);
