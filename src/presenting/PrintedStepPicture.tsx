@@ -9,7 +9,7 @@ import { stageAnimationOf, stillOfStep } from '../steps/step-stage';
 import { warningOfStep } from '../steps/step-warning';
 import { violationAt } from '../steps/violation-at';
 import { ProtocolTextsProvider } from '../store/texts/ProtocolTextsProvider';
-import type { SlideStep } from './plan/lecture-plan';
+import { printsViolation, type SlideStep } from './plan/lecture-plan';
 
 // In a chapter, these components have their own loading state. Here they suspend the whole picture, because a slide is
 // captured as soon as nothing is suspended.
@@ -60,7 +60,7 @@ function Picture({ step, still, width = WIDTH, ...given }: PrintedStepPicturePro
       </div>
     );
   }
-  const broken = step.showsFaults && step.voice ? violationAt(still.trace, still.time) : null;
+  const broken = printsViolation(step) ? violationAt(still.trace, still.time) : null;
   const note = step.showsFaults && warningOfStep(step, stage, broken);
   const scale = Math.min(1, width / LEAST_WIDTH, still.view.arrangement === 'roles' ? height / ROLES_HEIGHT : 1);
   // A picture with a given height, such as a handout's, is too small for the proof's list.

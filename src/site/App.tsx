@@ -306,7 +306,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'course':
       return <PAGES.teach course={route.course} />;
     case 'handout':
-      return <PAGES.handout lecture={route.lecture} notes={route.notes} slides={route.slides} />;
+      return <PAGES.handout lecture={route.lecture} />;
     case 'sheet':
       return <PAGES.sheet items={route.items} show={route.show} lecture={route.lecture} />;
     case 'quiz':

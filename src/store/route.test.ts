@@ -41,10 +41,13 @@ describe('an address', () => {
 
   it('of a handout is that of a lecture, with or without its notes', () => {
     const lecture = '#lecture=own&run=AUQ';
-    expect(parseRoute(handoutAddress(lecture))).toEqual({ page: 'handout', lecture, notes: false, slides: false });
-    expect(parseRoute(slidesAddress('#lecture=members'))).toMatchObject({ page: 'handout', slides: true });
+    expect(parseRoute(handoutAddress(lecture))).toEqual({ page: 'handout', lecture });
+    expect(parseRoute(slidesAddress('#lecture=members'))).toEqual({
+      page: 'handout',
+      lecture: '#lecture=members&slides=1',
+    });
     expect(parseRoute('#handout=own&protocol=paxos&run=BQI')).toMatchObject({ page: 'handout' });
-    expect(parseRoute('#handout=members&notes=1')).toMatchObject({ page: 'handout', notes: true });
+    expect(parseRoute('#handout=members&notes=1')).toEqual({ page: 'handout', lecture: '#lecture=members&notes=1' });
     expect(printVersionAddress(lecture)).toBe(handoutAddress(lecture));
     expect(printVersionAddress('#story=split-votes&cue=tie')).toBe('#handout=split-votes');
     expect(printVersionAddress('#run=AUQ&t=4')).toBeNull();

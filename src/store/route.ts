@@ -102,8 +102,8 @@ export type Route =
   | { readonly page: 'teach'; readonly lecture: string | null }
   /** A syllabus for students: what to read, answer and try. */
   | { readonly page: 'course'; readonly course: string }
-  /** A lecture to print. `lecture` is its URL hash, and `slides` prints one page for each step. */
-  | { readonly page: 'handout'; readonly lecture: string; readonly notes: boolean; readonly slides: boolean }
+  /** A lecture to print. `lecture` is its URL hash, with the handout's options. */
+  | { readonly page: 'handout'; readonly lecture: string }
   /**
    * A printable worksheet. `items` lists its exercises (null for the default selection), `show` the parts to print, and
    * `lecture` the URL of a lecture whose written questions are included.
@@ -179,10 +179,7 @@ export function parseRoute(hash: string): Route | null {
   if (question !== null) return { page: 'questions', question };
   const made = fields.get('teach');
   if (made !== null) return { page: 'teach', lecture: made };
-  if (fields.has('handout')) {
-    const lecture = `#${text.replace('handout=', 'lecture=')}`;
-    return { page: 'handout', lecture, notes: fields.get('notes') === '1', slides: fields.get('slides') === '1' };
-  }
+  if (fields.has('handout')) return { page: 'handout', lecture: `#${text.replace('handout=', 'lecture=')}` };
   if (fields.has('protocol') && !fields.has('lecture')) return { page: 'play', back: backOf(fields.get('back')) };
   if (fields.has('sheet')) {
     const lecture = /&(lecture=.*)/.exec(text)?.[1].replace(/^/, '#');

@@ -111,6 +111,9 @@ export function withoutSolutions(steps: readonly SlideStep[]): readonly SlideSte
 /** Whether the step is a part's title slide. */
 export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== undefined && part !== undefined;
 
+/** Whether a step's printed picture marks a safety violation, which needs a monitor on its trace. */
+export const printsViolation = ({ showsFaults, voice }: SlideStep): boolean => Boolean(showsFaults && voice);
+
 /**
  * The steps that short handouts and decks include. Use this list to find the previous step when drawing them, so that a
  * picture can point out when it shows a different cluster from the one before it.

@@ -73,10 +73,10 @@ async function findPlan(
   if ((run.value.bookmarks ?? []).length > 0) {
     const plan = lecturePlanOfBookmarks(run.value, words.own, name);
     // Slides generate missing captions live, but a handout needs them in advance.
-    const times = plan.steps.map(({ time }) => time);
+    const times = plan.steps.flatMap(({ time, explains }) => (explains ? time : []));
     const captions = await loadAutoCaptions(run.value, times, texts.language);
-    const steps = plan.steps.map((step, i) =>
-      step.explains ? { ...step, sentence: plainSentence(captions[i]) } : step,
+    const steps = plan.steps.map((step) =>
+      step.explains ? { ...step, sentence: plainSentence(captions[times.indexOf(step.time)]) } : step,
     );
     return { plan: { ...plan, steps }, until: null };
   }

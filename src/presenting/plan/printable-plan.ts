@@ -4,7 +4,7 @@ import { showsStage } from '../../steps/step';
 import { groupTracesOf, traceOfStep } from '../../steps/step-stage';
 import { watchSafety } from '../../steps/violation-at';
 import { nextTurn } from '../../store/next-turn';
-import { type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
+import { type LecturePlan, printsViolation, type SlideStep, textSlideOf } from './lecture-plan';
 
 /**
  * Simulates every step in slices, because a handout or a download draws them all at once. A step that's beyond the
@@ -15,7 +15,7 @@ export async function printablePlanOf(plan: LecturePlan, language: Language): Pr
   const steps: SlideStep[] = [];
   for (const step of plan.steps) {
     const { id, sentence, notes, time } = step;
-    if (step.showsFaults && step.voice) watchSafety(traceOfStep(step));
+    if (printsViolation(step)) watchSafety(traceOfStep(step));
     const traces = showsStage(step) ? groupTracesOf(step) : [];
     const limits = await Promise.all(traces.map((trace) => extendInSlices(trace, time, nextTurn)));
     steps.push(limits.some(Boolean) ? { ...textSlideOf(id, missing.overBudget), sentence, notes } : step);

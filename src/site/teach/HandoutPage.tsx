@@ -13,7 +13,7 @@ import {
   type TeachPageTexts,
   useLocalizedResource,
 } from '../../i18n';
-import { type LectureAddress, parseLectureAddress } from '../../presenting/lecture-address';
+import { type LectureAddress, parseLectureAddress, serializeLectureAddress } from '../../presenting/lecture-address';
 import { PrintedStepPicture, type StepStill, stillOfSlide } from '../../presenting/PrintedStepPicture';
 import {
   keyStepsOf,
@@ -65,22 +65,20 @@ async function loadContent(language: Language, address: string): Promise<Handout
 }
 
 interface HandoutPageProps {
-  /** The URL hash of the lecture whose steps the handout shows. */
+  /** The URL hash of the lecture whose steps the handout shows, with the handout's options. */
   readonly lecture: string;
-  readonly notes: boolean;
-  /** Whether to print one step per page, for a PDF of slides. */
-  readonly slides: boolean;
 }
 
 /** A chapter or a lecture on paper: its steps, each with its picture and its caption. */
-export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
+export function HandoutPage({ lecture }: HandoutPageProps) {
   // The handout's own options don't change the lecture, so choosing one doesn't load it again.
-  const address = lecture.replaceAll(/&(?:notes|slides|all|solutions|small)=[01]/g, '');
+  const found = parseLectureAddress(lecture);
+  const address = found === null ? '' : serializeLectureAddress(found);
   const { data: loaded, failed, retry } = useLocalizedResource(loadContent, address);
   const fields = new URLSearchParams(lecture);
   const options = {
-    notes,
-    slides,
+    notes: fields.get('notes') === '1',
+    slides: fields.get('slides') === '1',
     isWhole: fields.get('all') === '1',
     solutions: fields.get('solutions') !== '0',
     isSmall: fields.get('small') === '1',
@@ -89,7 +87,10 @@ export function HandoutPage({ lecture, notes, slides }: HandoutPageProps) {
   return <PageLoadingFallback failed={failed} retry={retry} />;
 }
 
-interface HandoutProps extends HandoutContent, Omit<HandoutPageProps, 'lecture'> {
+interface HandoutProps extends HandoutContent {
+  readonly notes: boolean;
+  /** Whether to print one step per page, for a PDF of slides. */
+  readonly slides: boolean;
   readonly solutions: boolean;
   /** Whether to include every step instead of just the key steps. */
   readonly isWhole: boolean;
