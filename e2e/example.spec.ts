@@ -50,6 +50,16 @@ async function openOwnLogs(page: Page): Promise<void> {
   await page.getByRole('menuitem', { name: en.commands.open.label }).click();
 }
 
+test('a poll without a cluster is previewed without one', async ({ page }) => {
+  await openPage(page, '#example');
+  await expect(page.locator('[data-server]')).toHaveCount(3);
+  await editorOf(page).fill('? How is the pace?\n- [ ] Good\n- [ ] Too fast');
+  await expect(button(page, 'Too fast')).toBeVisible();
+  await expect(page.locator('[data-server]')).toHaveCount(0);
+  await expect(button(page, en.pages.story.takeOver)).toHaveCount(0);
+  await expect(button(page, en.example.answers.reveal)).toHaveCount(0);
+});
+
 test('a table is typed, clicked and asked about', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#example');

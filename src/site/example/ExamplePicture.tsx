@@ -187,6 +187,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
     { movesOf: board.itemsOf },
   );
   const takeOver = useTakeOver(steps[steps.length - 1]);
+  const offersTakeOver = isLast && !step.hasNoCluster;
   // Next skips a later scene's initial log table, which isn't a lesson step. The editor's cursor can still select it.
   const next = () =>
     steps[narratedIndex + 1]?.isTable && sequel === null ? player.goTo(narratedIndex + 2) : player.next();
@@ -244,25 +245,27 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
         </p>
         <StepQuestion player={player} />
       </div>
-      <div className="example__stage">
-        <LiveStage
-          player={player}
-          view={{
-            safe,
-            ...board.view,
-            ...(subject && { subject }),
-            ...(steps.length === 1 && { without: ['tallies'] }),
-          }}
-          selection={null}
-          onSelect={undefined}
-          overlay={(layout, columns, marks) => (
-            <>
-              {editor.overlay(layout, columns)}
-              {board.overlay(layout, columns, marks)}
-            </>
-          )}
-        />
-      </div>
+      {!step.hasNoCluster && (
+        <div className="example__stage">
+          <LiveStage
+            player={player}
+            view={{
+              safe,
+              ...board.view,
+              ...(subject && { subject }),
+              ...(steps.length === 1 && { without: ['tallies'] }),
+            }}
+            selection={null}
+            onSelect={undefined}
+            overlay={(layout, columns, marks) => (
+              <>
+                {editor.overlay(layout, columns)}
+                {board.overlay(layout, columns, marks)}
+              </>
+            )}
+          />
+        </div>
+      )}
       {editor.menu}
       <div className="wrap">
         {steps.length === 1 ? null : (
@@ -272,10 +275,11 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
         )}
         <Button
           variant={steps.length === 1 ? 'outline' : 'primary'}
-          icon={<Icon name={isLast ? 'hand' : 'next'} />}
+          icon={<Icon name={offersTakeOver ? 'hand' : 'next'} />}
+          disabled={isLast && !offersTakeOver}
           onClick={isLast ? takeOver : next}
         >
-          {isLast ? story.takeOver : story.next}
+          {offersTakeOver ? story.takeOver : story.next}
         </Button>
         {steps.length === 1 ? null : (
           <span className="quiet">
@@ -298,7 +302,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
           </Button>
         ))}
         <span className={board.words ? 'example__hint' : 'example__hint quiet'} aria-live="polite">
-          {board.words ?? (isAtTable && onTable !== null ? words.table.hint : board.hint)}
+          {!step.hasNoCluster && (board.words ?? (isAtTable && onTable !== null ? words.table.hint : board.hint))}
         </span>
       </div>
       <div className="example__notices" role="status">
@@ -329,7 +333,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
             ) : null}
             <p className="quiet">{words.answers.outdated}</p>
           </div>
-        ) : typeof asked === 'string' ? (
+        ) : step.hasNoCluster ? null : typeof asked === 'string' ? (
           <p className="quiet">{answers.notApplicable[asked]}</p>
         ) : isAsking ? (
           <Button onClick={() => setRevealed(step)}>{words.answers.reveal}</Button>

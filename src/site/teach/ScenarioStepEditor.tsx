@@ -46,13 +46,15 @@ export function ScenarioStepEditor({ text, onChange }: ScenarioStepEditorProps) 
         <ReadingNotes lesson={isCurrent ? lesson : null} />
         {isCurrent && <StepReading step={step} />}
       </div>
-      <div>
-        <div style={{ height: 54 * scenario.table.rows.length + 70 }}>
-          <Stage {...stillOfStep(step, steps)} texts={stage} overlay={editor.overlay} />
+      {!step.hasNoCluster && (
+        <div>
+          <div style={{ height: 54 * scenario.table.rows.length + 70 }}>
+            <Stage {...stillOfStep(step, steps)} texts={stage} overlay={editor.overlay} />
+          </div>
+          {editor.menu}
+          <small>{table && words.table.hint}</small>
         </div>
-        {editor.menu}
-        <small>{table && words.table.hint}</small>
-      </div>
+      )}
     </div>
   );
 }
