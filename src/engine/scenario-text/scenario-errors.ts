@@ -174,7 +174,7 @@ export type ScenarioProblem =
       readonly type: 'cannotWin';
       readonly server: string;
       readonly obstacles: readonly VoteObstacle[];
-      readonly absence: Absence | null;
+      readonly absences: readonly Absence[];
     }
   | {
       readonly type: 'notCopied' | 'noMessage' | 'notSentYet' | 'notCut' | 'notHeld';

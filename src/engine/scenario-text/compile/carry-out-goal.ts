@@ -66,7 +66,7 @@ export class GoalRunner {
     this.refuseElection(id, hears);
   }
 
-  /** Explains why a candidate can't win, and suggests a change only if it would give the candidate a majority. */
+  /** Explains why a candidate can't win, and suggests changes only if together they would give the candidate a majority. */
   private refuseElection(id: ServerId, hears: (id: ServerId) => boolean): never {
     const { servers } = this;
     const { log, configuration } = servers.host(id).server;
@@ -76,19 +76,18 @@ export class GoalRunner {
     const isReachable = (other: ServerId) =>
       other === id || !(servers.silenceOf(id, other) || servers.isBlockedBetween(id, other));
     const asked = willing.filter((other) => other === id || hears(other));
-    const absence = servers.absenceBetween(id, asked);
-    const returns = (other: ServerId) =>
-      absence?.type === 'down' || absence?.type === 'paused'
-        ? absence.servers.includes(servers.name(other)) && !servers.isBlockedBetween(id, other)
-        : [other, id].some((one) => absence?.servers.includes(servers.name(one)));
-    const helps = isQuorum(
-      configuration,
-      asked.filter((other) => isReachable(other) || returns(other)),
-    );
+    const all = servers.absencesBetween(id, asked);
+    const enough = all.findIndex((_, i) => {
+      const remaining = all.slice(i + 1).map(({ type }) => type);
+      const returns = (other: ServerId) =>
+        !servers.absencesBetween(id, [other]).some(({ type }) => remaining.includes(type));
+      return isQuorum(configuration, asked.filter(returns));
+    });
+    const absences = all.slice(0, enough + 1);
     // If asking every server wouldn't be enough, what matters is how the others would vote.
-    const isAskingEnough = helps || isQuorum(configuration, willing.filter(isReachable));
+    const isAskingEnough = absences.length > 0 || isQuorum(configuration, willing.filter(isReachable));
     const obstacles = voteObstacles(log, this.nonVoters(id, isAskingEnough ? hears : () => true));
-    return refuse({ type: 'cannotWin', server: servers.name(id), obstacles, absence: helps ? absence : null });
+    return refuse({ type: 'cannotWin', server: servers.name(id), obstacles, absences });
   }
 
   /** Isolates the server and lets it time out until its next election will be for `term`. */
@@ -158,6 +157,6 @@ export class GoalRunner {
     if (missed.length === 0) return;
     const [leader, other] = [id, missed[0]].map(this.servers.name);
     if (!this.servers.leads(id)) refuse({ type: 'deposed', server: leader, term: this.servers.termOf(id) });
-    refuse(this.servers.absenceBetween(id, missed) ?? { type: 'notCopied', server: leader, other });
+    refuse(this.servers.absencesBetween(id, missed)[0] ?? { type: 'notCopied', server: leader, other });
   }
 }

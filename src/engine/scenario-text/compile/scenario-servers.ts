@@ -38,9 +38,11 @@ export class ScenarioServers {
   }
 
   /** What keeps `id` from exchanging messages with one of `others`, if anything does. */
-  absenceBetween(id: ServerId, others: readonly ServerId[]): Absence | null {
+  absencesBetween(id: ServerId, others: readonly ServerId[]): readonly Absence[] {
     const silent = others.filter((other) => this.silenceOf(id, other) || this.isBlockedBetween(id, other));
-    return silent.length === 0 ? null : this.absenceAmong([...silent, id]);
+    const isBlocked = silent.some((other) => this.isBlockedBetween(id, other));
+    const absences = silent.length === 0 ? [] : this.absencesAmong([...silent, id]);
+    return absences.filter(({ type }) => type !== 'cutOff' || isBlocked);
   }
 
   /**
@@ -48,6 +50,10 @@ export class ScenarioServers {
    * use the result to suggest the line that brings them back.
    */
   absenceAmong(ids: readonly ServerId[]): Absence | null {
+    return this.absencesAmong(ids)[0] ?? null;
+  }
+
+  private absencesAmong(ids: readonly ServerId[]): readonly Absence[] {
     const { network, hosts } = this.recorder.cluster;
     const states: Record<Absence['type'], (id: ServerId) => boolean> = {
       down: (id) => this.host(id).status === 'crashed',
@@ -56,11 +62,10 @@ export class ScenarioServers {
       cutOff: (id) => hosts.some((other) => this.isBlockedBetween(id, other.id)),
       removed: (id) => !this.isMember(id),
     };
-    for (const type of Object.keys(states) as Absence['type'][]) {
+    return (Object.keys(states) as Absence['type'][]).flatMap((type) => {
       const servers = ids.filter(states[type]).map(this.name);
-      if (servers.length > 0) return { type, servers };
-    }
-    return null;
+      return servers.length > 0 ? { type, servers } : [];
+    });
   }
 
   /** Refuses a line that would bring servers back from a state that they aren't in. */

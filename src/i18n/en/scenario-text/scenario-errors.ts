@@ -79,10 +79,12 @@ function describeAbsence(absence: Absence, isWrongLine = false): string {
   return `${state} ${isWrongLine ? `To bring ${them} back, write “${line}”.` : `Add “${line}” before this line.`}`;
 }
 
-function adviceToCandidate({ obstacles, absence }: ScenarioProblem & { type: 'cannotWin' }): string {
-  if (obstacles.length === 0) return absence ? describeAbsence(absence) : 'Too many of its messages are lost or late.';
-  if (absence === null) return obstacles.some(({ type }) => type === 'notAsked') ? 'Name more servers after “by”.' : '';
-  return `To ask more servers, add “${explainAbsence(absence).line}” before this line.`;
+function adviceToCandidate({ obstacles, absences }: ScenarioProblem & { type: 'cannotWin' }): string {
+  if (obstacles.length === 0)
+    return absences.map((one) => describeAbsence(one)).join(' ') || 'Too many of its messages are lost or late.';
+  if (absences.length === 0)
+    return obstacles.some(({ type }) => type === 'notAsked') ? 'Name more servers after “by”.' : '';
+  return `To ask more servers, add ${listOf(absences.map((one) => `“${explainAbsence(one).line}”`))} before this line.`;
 }
 
 function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {

@@ -68,10 +68,11 @@ function describeAbsence(absence: Absence, isWrongLine = false): string {
   return `${state}${isWrongLine ? '要恢复正常，请写' : '请在这一行之前加上'}“${line}”。`;
 }
 
-function adviceToCandidate({ obstacles, absence }: ScenarioProblem & { type: 'cannotWin' }): string {
-  if (obstacles.length === 0) return absence ? describeAbsence(absence) : '它的消息丢得太多，或者到得太晚。';
-  if (absence === null) return obstacles.some(({ type }) => type === 'notAsked') ? '请多列几个投票的节点。' : '';
-  return `要争取更多选票，请在这一行之前加上“${explainAbsence(absence).line}”。`;
+function adviceToCandidate({ obstacles, absences }: ScenarioProblem & { type: 'cannotWin' }): string {
+  if (obstacles.length === 0)
+    return absences.map((one) => describeAbsence(one)).join('') || '它的消息丢得太多，或者到得太晚。';
+  if (absences.length === 0) return obstacles.some(({ type }) => type === 'notAsked') ? '请多列几个投票的节点。' : '';
+  return `要争取更多选票，请在这一行之前加上${absences.map((one) => `“${explainAbsence(one).line}”`).join('和')}。`;
 }
 
 function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
