@@ -91,7 +91,7 @@ export const challengeListTexts = {
     none: 'none',
     entry: (index: number, term: number) => `Entry ${index}, term ${term}`,
     log: (terms: string) => `Log with terms ${terms}`,
-    hole: 'a gap',
+    hole: '(gap)',
     atMost: (to: number) => `up to ${to}`,
     orMore: (from: number) => `${from} or more`,
     span: (from: number, to: number) => `${from} to ${to}`,

@@ -1,7 +1,7 @@
 export const challengeTexts = {
   'legal-logs': {
     ask: { ask: 'Each cell shows the term of an entry. Which of these logs could a Raft server have?' },
-    parts: { logs: 'Is it possible' },
+    parts: { logs: 'Which are possible' },
     why: {
       logs: 'A log has no gaps, and its terms never decrease. A leader appends entries only in its current term, and a follower accepts an entry only if it has the previous one.',
     },
@@ -11,7 +11,7 @@ export const challengeTexts = {
     ask: {
       ask: '{leader} has just won term {term} and hasn’t sent anything yet. Which of these logs could {follower} have?',
     },
-    parts: { followers: 'Could {follower} have it' },
+    parts: { followers: 'Which could {follower} have' },
     why: {
       followers:
         'All the entries from one term come from the same leader. Logs that have them must agree on where they start and on everything before that. Also, term {term} has no entries yet.',

@@ -3,7 +3,7 @@ import type { challengeTexts as en } from '../../en/challenges/logs';
 export const challengeTexts: typeof en = {
   'legal-logs': {
     ask: { ask: '每格是一个条目的任期。Raft 节点可能有其中哪些日志？' },
-    parts: { logs: '可能吗' },
+    parts: { logs: '哪些是可能的' },
     why: {
       logs: '日志没有空洞，任期也从不减小。领导者只追加自己任期的条目，而它的任期最新；条目又只能紧接在前一个之后。',
     },
@@ -11,7 +11,7 @@ export const challengeTexts: typeof en = {
   },
   'possible-followers': {
     ask: { ask: '{leader} 刚在任期 {term} 当选，还没发出消息。{follower} 可能有其中哪些日志？' },
-    parts: { followers: '{follower} 可能有吗' },
+    parts: { followers: '{follower} 可能有哪些' },
     why: {
       followers:
         '一个任期的条目都来自同一个领导者。所以两份日志都有某个任期时，它从同一位置开始，前面的条目也相同。而任期 {term} 还没有条目。',
