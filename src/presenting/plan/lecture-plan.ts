@@ -89,6 +89,10 @@ export const countLectureSteps = (steps: readonly SlideStep[]): number =>
 export const slideNumberOf = (step: SlideStep, steps: readonly SlideStep[]): number =>
   countLectureSteps(steps.slice(0, steps.findIndex(({ id }) => id === step.id) + 1));
 
+/** Whether the step is a poll with neither a right answer nor a picture, which therefore needs no answer slide. */
+export const hasNothingToReveal = ({ hasNoCluster, poll }: SlideStep): boolean =>
+  hasNoCluster === true && poll?.parts[0].answer.length === 0;
+
 /**
  * Removes each question's answer, the rest of its example, which shows how it turned out, and the notes that could give
  * it away.
@@ -97,8 +101,9 @@ export function withoutSolutions(steps: readonly SlideStep[]): readonly SlideSte
   let isOutcome = false;
   return steps.flatMap((step, i) => {
     const before = steps[i - 1];
+    if (hasNothingToReveal(step)) isOutcome = false;
     if (step.isQuestion || (opensPart(step) && steps[i + 1]?.isQuestion)) return { ...step, notes: '' };
-    if (before?.isQuestion) {
+    if (before?.isQuestion && !hasNothingToReveal(before)) {
       // An opinion poll has no outcome to give away.
       isOutcome = step.poll?.parts.some(({ answer }) => answer.length > 0) !== false;
       return [];

@@ -98,10 +98,17 @@ test('a wrong option of a turn is named above its harm, and the second case has 
 test('a question and its options make a poll without a cluster', async () => {
   const poll = compileScenario('? Which language do you use?\n- [ ] Go\n- [ ] Rust');
   const steps = (poll.ok && (await planOf(poll.value.run))?.steps) || [];
-  expect(steps.map((step) => [step.poll?.parts[0].choices, showsStage(step)])).toEqual([
-    [['A. Go', 'B. Rust'], false],
-    [['A. Go', 'B. Rust'], false],
-  ]);
+  expect(steps.map((step) => [step.poll?.parts[0].choices, showsStage(step)])).toEqual([[['A. Go', 'B. Rust'], false]]);
   expect(projectionOf(steps[0], steps).step?.hasNoCluster).toBe(true);
   expect(compileScenario('? Who wins?\n- [x] S1\n- [ ] S2\nS1 times out').ok).toBe(false);
+});
+
+test('a poll without a cluster gets an answer slide only if it has a right answer', async () => {
+  const polls = compileScenario(
+    '? Too fast?\n- [ ] Yes\n- [ ] No\n> Thanks.\n? Is 3 of 5 enough?\n- [x] Yes\n- [ ] No',
+  );
+  const steps = (polls.ok && (await planOf(polls.value.run))?.steps) || [];
+  const captions = (slides: typeof steps) => slides.map(({ sentence }) => sentence.text);
+  expect(captions(steps)).toEqual(['Too fast?', 'Thanks.', 'Is 3 of 5 enough?', 'Is 3 of 5 enough?']);
+  expect(captions(withoutSolutions(steps))).toEqual(['Too fast?', 'Thanks.', 'Is 3 of 5 enough?']);
 });

@@ -7,7 +7,7 @@ import { plainSentence, rightChoicesOf, type Step, type StepTurn, type Story, st
 import { storedWord } from '../../store/stored-keys';
 import { adjacentChapters } from '../../store/texts/listed-chapters';
 import type { ClassPollQuestion } from '../poll';
-import type { LecturePlan, SlideStep } from './lecture-plan';
+import { hasNothingToReveal, type LecturePlan, type SlideStep } from './lecture-plan';
 import { withDeck, withParts } from './part-slides';
 
 /** The plan of a story, or null if it does not exist. Rejects when loading fails. */
@@ -69,6 +69,7 @@ export async function planOfStory(story: Story, language: Language, word = store
         isQuestion: true,
         ...(step.question?.turn && { question: { ...step.question, turn: turnOf(step, step.question.turn) } }),
       };
+      if (hasNothingToReveal(asking)) return [asking];
       const runDecides = answer.asks !== undefined || (i + 1 < steps.length && steps[i + 1].question === undefined);
       const answerId = runDecides ? steps[i + 1]?.id : `${step.id}-answer`;
       const answering: SlideStep = { ...slideOf(step), ...answer, id: answerId, part: undefined, continues: true };

@@ -180,11 +180,13 @@ function ProjectorMirror({ code, address, words }: LookProps) {
   return (
     <>
       <PhoneStep {...shown} />
-      <p className="class__take">
-        <a href={sandboxAddressAtInstant(shown, { room: code }, links)}>
-          {shown.step?.voice?.labels['take-over'] ?? words.own}
-        </a>
-      </p>
+      {!shown.step?.hasNoCluster && (
+        <p className="class__take">
+          <a href={sandboxAddressAtInstant(shown, { room: code }, links)}>
+            {shown.step?.voice?.labels['take-over'] ?? words.own}
+          </a>
+        </p>
+      )}
     </>
   );
 }

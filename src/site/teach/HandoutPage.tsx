@@ -16,6 +16,7 @@ import {
 import { type LectureAddress, parseLectureAddress, serializeLectureAddress } from '../../presenting/lecture-address';
 import { PrintedStepPicture, type StepStill, stillOfSlide } from '../../presenting/PrintedStepPicture';
 import {
+  hasNothingToReveal,
   keyStepsOf,
   type LecturePlan,
   opensPart,
@@ -122,7 +123,9 @@ function Handout(props: HandoutProps) {
   const voice = steps[0]?.voice;
   // An exercise's solution starts a new page. The step after a prediction (`asks`) just continues the story.
   const firsts = steps.flatMap((_, i) =>
-    i === 0 || (solutions && steps[i - 1].isQuestion && !steps[i - 1].asks) ? i : [],
+    i === 0 || (solutions && steps[i - 1].isQuestion && !steps[i - 1].asks && !hasNothingToReveal(steps[i - 1]))
+      ? i
+      : [],
   );
   const page = publicPageUrl();
   const partOf = (first: number, end?: number) =>
