@@ -1,12 +1,11 @@
 /** `raftarium draw FILE`: writes a scenario or a run as SVG, PNG, or Mermaid text. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { ASK_TEXTS } from '../ask';
 import { fileErrorMessage } from '../class-server/file-errors';
-import { requireOptional } from '../class-server/optional-package';
 import { type DrawOptions, drawLesson, drawLessonSequence, drawLessonSteps, lessonIn } from '../draw';
 import { isAboutDisks, isRunText, isScenarioText, notesOfLesson } from '../engine/scenario-text';
 import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
 import { drawRun, readRunToDraw } from './draw-run';
+import { saveDrawings } from './drawing-files';
 import { readLinkOrFile } from './trace';
 
 const HELP = `
@@ -82,7 +81,7 @@ export async function main(argv: string[]): Promise<number> {
   const options: DrawOptions = { theme, language, width: flags.width === undefined ? undefined : width.value };
   const format = kind === 'mermaid' ? kind : 'svg';
   const write = async (drawn: string) => {
-    if (out !== undefined) return save([[out, drawn]]);
+    if (out !== undefined) return saveDrawings([[out, drawn]]);
     process.stdout.write(drawn);
     return 0;
   };
@@ -103,7 +102,7 @@ export async function main(argv: string[]): Promise<number> {
       process.stderr.write(`${ASK_TEXTS[language].note(note)}\n`);
     if (step === 'each') {
       const pathOf = (step: number) => `${out?.slice(0, -4)}-${step}${out?.slice(-4)}`;
-      return await save(drawLessonSteps(lesson, options).map((one) => [pathOf(one.step), one.svg]));
+      return await saveDrawings(drawLessonSteps(lesson, options).map((one) => [pathOf(one.step), one.svg]));
     }
     const [first, last] = [from, step].map((one) => (one === undefined ? one : Number(one)));
     const drawn =
@@ -118,43 +117,4 @@ export async function main(argv: string[]): Promise<number> {
     if (error instanceof Error && 'syscall' in error) return refuse(fileErrorMessage(error, out, 'write'));
     throw error;
   }
-}
-
-/** A PNG has this many pixels per pixel of the picture, so that it's sharp on slides and phones. */
-const PNG_SCALE = 2;
-
-const PNG_HEADER_BYTES = 33;
-
-/** A PNG text chunk that names the software, with its length and checksum. */
-const PNG_SIGNATURE = Buffer.from('\0\0\0\x12tEXtSoftware\0Raftarium\x5c\x3c\x3a\xc8', 'latin1');
-
-/** Matches the beginning of the SVG, Mermaid, and PNG files that this command writes. */
-const DRAWN_HERE =
-  /^<svg [^>]* role="img" font-family="Arial, 'Liberation Sans'|^sequenceDiagram\s+%%\{init: \{"sequence": \{"width"|^.{37}tEXtSoftware\0Raftarium/s;
-
-async function pngOf(svg: string): Promise<Buffer> {
-  const { createCanvas, loadImage } = requireOptional<typeof import('@napi-rs/canvas')>('@napi-rs/canvas');
-  const larger = svg.replace(
-    /width="(\d+)" height="(\d+)"/,
-    (_, width, height) => `width="${width * PNG_SCALE}" height="${height * PNG_SCALE}"`,
-  );
-  const image = await loadImage(Buffer.from(larger));
-  const canvas = createCanvas(image.width, image.height);
-  canvas.getContext('2d').drawImage(image, 0, 0);
-  const png = await canvas.encode('png');
-  return Buffer.concat([png.subarray(0, PNG_HEADER_BYTES), PNG_SIGNATURE, png.subarray(PNG_HEADER_BYTES)]);
-}
-
-/** Writes all of the files or none, and returns the exit code. */
-async function save(files: readonly (readonly [path: string, drawn: string])[]): Promise<number> {
-  for (const [path] of files) {
-    const there = existsSync(path) ? readFileSync(path, 'latin1') : '';
-    if (there !== '' && !DRAWN_HERE.test(there))
-      return printUsageError('draw', `${path} wasn't drawn by Raftarium; move that file or choose another name`);
-  }
-  for (const [path, drawn] of files) {
-    writeFileSync(path, /\.png$/i.test(path) ? await pngOf(drawn) : drawn);
-    process.stdout.write(`${path}\n`);
-  }
-  return 0;
 }

@@ -1,0 +1,55 @@
+/** Saves what `raftarium draw` drew, without replacing a file that the user wrote or edited. */
+import { createHash } from 'node:crypto';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { crc32 } from 'node:zlib';
+import { requireOptional } from '../class-server/optional-package';
+import { printUsageError } from './arguments';
+
+/** A PNG has this many pixels per pixel of the picture, so that it's sharp on slides and phones. */
+const PNG_SCALE = 2;
+
+const PNG_HEADER_BYTES = 33;
+
+const isPng = (path: string) => /\.png$/i.test(path);
+
+async function pngOf(svg: string): Promise<Buffer> {
+  const { createCanvas, loadImage } = requireOptional<typeof import('@napi-rs/canvas')>('@napi-rs/canvas');
+  const larger = svg.replace(
+    /width="(\d+)" height="(\d+)"/,
+    (_, width, height) => `width="${width * PNG_SCALE}" height="${height * PNG_SCALE}"`,
+  );
+  const image = await loadImage(Buffer.from(larger));
+  const canvas = createCanvas(image.width, image.height);
+  canvas.getContext('2d').drawImage(image, 0, 0);
+  return canvas.encode('png');
+}
+
+/** Adds a digest of the contents as a comment or a PNG text chunk, so that a later edit can be detected. */
+function stamped(path: string, bytes: Buffer): Buffer {
+  const stamp = `Raftarium ${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}`;
+  if (!isPng(path)) return Buffer.from(`${bytes}${/\.mmd$/i.test(path) ? `%% ${stamp}` : `<!-- ${stamp} -->`}\n`);
+  const chunk = Buffer.from(`\0\0\0\x1btEXtSoftware\0${stamp}\0\0\0\0`);
+  chunk.writeUInt32BE(crc32(chunk.subarray(4, -4)), chunk.length - 4);
+  return Buffer.concat([bytes.subarray(0, PNG_HEADER_BYTES), chunk, bytes.subarray(PNG_HEADER_BYTES)]);
+}
+
+const STAMP = /(?:%%|<!--) Raftarium \w{8}(?: -->)?\n$|.{4}tEXtSoftware\0Raftarium \w{8}.{4}/s;
+
+function isReplaceable(path: string): boolean {
+  const read = existsSync(path) ? readFileSync(path, 'latin1') : '';
+  // Git on Windows changes line endings.
+  const there = isPng(path) ? read : read.replaceAll('\r', '');
+  return there === '' || stamped(path, Buffer.from(there.replace(STAMP, ''), 'latin1')).toString('latin1') === there;
+}
+
+/** Writes all of the files or none, and returns the exit code. */
+export async function saveDrawings(files: readonly (readonly [path: string, drawn: string])[]): Promise<number> {
+  const kept = files.find(([path]) => !isReplaceable(path));
+  if (kept)
+    return printUsageError('draw', `${kept[0]} isn't as "draw --out" wrote it; move that file or choose another name`);
+  for (const [path, drawn] of files) {
+    writeFileSync(path, stamped(path, isPng(path) ? await pngOf(drawn) : Buffer.from(drawn)));
+    process.stdout.write(`${path}\n`);
+  }
+  return 0;
+}
