@@ -70,6 +70,7 @@ export function TimelinePicture({
   const source = useFrameSource();
   const trace = useAppState((state) => state.session.trace);
   const rate = useAppState(({ playback }) => (playback.auto && compact ? SCRUBBER_RATE : playback.rate));
+  const isPlaying = useAppState(({ playback }) => playback.playing);
   const violation = useViolationToExplain();
   const isLooped = useAppState((state) => state.playback.loop !== null);
   // A near miss doesn't show the reader's run, so that run's leaders would contradict the picture.
@@ -84,6 +85,7 @@ export function TimelinePicture({
           trace={trace}
           source={source}
           rate={rate}
+          isPlaying={isPlaying}
           onSeek={(time) => store.seek(time)}
           height={height}
           compact={compact}

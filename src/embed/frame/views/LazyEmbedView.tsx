@@ -42,6 +42,7 @@ function Spacetime() {
   const store = useAppStore();
   const trace = useAppState((state) => state.session.trace);
   const rate = useAppState((state) => state.playback.rate);
+  const isPlaying = useAppState((state) => state.playback.playing);
   const end = useEmbedState(({ content }) => content.until) ?? Number.POSITIVE_INFINITY;
   return (
     <Timeline
@@ -49,6 +50,7 @@ function Spacetime() {
       source={store.frames}
       // Limits the rate, which sets the visible time span, so that a short run fills the diagram.
       rate={Math.min(rate, rateForTimeWindowSpan(end))}
+      isPlaying={isPlaying}
       onSeek={(time) => store.seek(time)}
       height={DIAGRAM}
     />
