@@ -66,7 +66,7 @@ export class GoalRunner {
     this.refuseElection(id, hears);
   }
 
-  /** Explains why a candidate can't win, and suggests changes only if together they would give the candidate a majority. */
+  /** Explains why a candidate can't win, and suggests changes only if together they would give it a majority. */
   private refuseElection(id: ServerId, hears: (id: ServerId) => boolean): never {
     const { servers } = this;
     const { log, configuration } = servers.host(id).server;
