@@ -17,7 +17,7 @@ import { ListingExcerpt } from '../tools/algorithm/ListingExcerpt';
 import { Icon } from '../ui';
 import { siteSections } from '../views/layout/site-sections';
 import { renderStill } from './article-stills';
-import { ARTICLE_CSS } from './article-styles';
+import { ARTICLE_STYLES } from './article-styles';
 import { homeOf, hreflangLinks, socialCardTags } from './html-meta-tags';
 
 const RULE_BOX = '<!-- rule -->';
@@ -137,7 +137,7 @@ ${socialCardTags({ type: 'article', language, title, about, picture, alt: title 
 ${hreflangLinks(root ?? './', articleAddress).join('\n')}
 <link rel="expect" href="#${sections[1].anchor}" blocking="render" />
 <link rel="icon" href="icon.svg" />
-<style>${ARTICLE_CSS}</style>
+${ARTICLE_STYLES}
 </head>
 <body class="article">
 ${await renderHeader(language, articleAddress)}

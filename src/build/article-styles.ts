@@ -1,9 +1,8 @@
-/** The styles that the article inlines: the site's basics, the stage's, and its own. */
-import { STAGE_CSS, withoutComments } from '../figure/stage-styles';
+/** The styles that the article inlines: the site's basics, and its own. */
+import { withoutComments } from '../figure/stage-styles';
 import article from '../site/article/article.css?inline';
 import experiments from '../site/article/experiments.css?inline';
 import page from '../site/page.css?inline';
-import listing from '../tools/algorithm/listing.css?inline';
 import base from '../ui/base.css?inline';
 import fonts from '../ui/fonts.css?raw';
 import tokens from '../ui/tokens.css?raw';
@@ -18,16 +17,8 @@ const themes = tokens.replace(
   '@media screen { $& } @media screen and (prefers-color-scheme: dark) { :root:not([data-theme]) $1 }',
 );
 
-export const ARTICLE_CSS = withoutComments(
-  [
-    fonts.replaceAll('./fonts/', '/src/ui/fonts/'),
-    themes,
-    base,
-    widgets,
-    page,
-    STAGE_CSS,
-    listing,
-    article,
-    experiments,
-  ].join('\n'),
-).replace(/\s+/g, ' ');
+const compact = (...sheets: string[]) => withoutComments(sheets.join('\n')).replace(/\s+/g, ' ');
+
+/** `article-plugin.ts` puts the sheets that components import between these two, so that the article's rules win. */
+export const ARTICLE_STYLES = `<style>${compact(fonts.replaceAll('./fonts/', '/src/ui/fonts/'), themes, base, widgets, page)}</style>
+<style>${compact(article, experiments)}</style>`;

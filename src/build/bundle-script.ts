@@ -16,6 +16,12 @@ export async function viteBuildInMemory(config: InlineConfig) {
   return [result].flat().flatMap((built) => (built as Rolldown.RolldownOutput).output);
 }
 
+/** The style sheets that a source file imports, directly or through other modules, as one text. */
+export async function bundleStyles(source: string): Promise<string> {
+  const files = await viteBuildInMemory({ build: { ssr: source, ssrEmitAssets: true, cssCodeSplit: false } });
+  return files.map((file) => (file.type === 'asset' && file.fileName.endsWith('.css') ? file.source : '')).join('');
+}
+
 /**
  * Bundles a source file and its imports into one classic script. It's all ASCII, because browsers decode a classic
  * script with the host page's encoding.

@@ -14,11 +14,21 @@ export const ON_PREACT: Plugin = {
   config: () => ({ resolve: { alias: PREACT_ALIAS }, build: { cssCodeSplit: false } }),
 };
 
+/** A figure's shadow root only has the sheets that it imports as text, so any other sheet would be silently lost. */
+const REQUIRE_INLINED_STYLES: Plugin = {
+  name: 'raftarium:figure-styles',
+  generateBundle() {
+    const ids = [...this.getModuleIds()];
+    const lost = ids.find((id) => id.endsWith('.css') && !ids.includes(`${id}?inline`));
+    if (lost) this.error(`A figure imports ${lost}. Add it to STAGE_CSS in src/figure/stage-styles.ts.`);
+  },
+};
+
 const NOTICE =
   '/*! Raftarium (MIT), with Preact (MIT) and D3 (ISC). Their notices are in licences.txt of the same build. */';
 
 async function figureScript(): Promise<string> {
-  const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, [ON_PREACT]);
+  const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, [ON_PREACT, REQUIRE_INLINED_STYLES]);
   return `${COMPILE_HINT}${NOTICE}\n${code}`;
 }
 

@@ -6,7 +6,7 @@ import { escapeHtml } from '../engine/share/text-encoding';
 import { type Language, loadTexts } from '../i18n';
 import { statementAddress } from '../store/texts/article-address';
 import { renderHeader } from './article-html';
-import { ARTICLE_CSS } from './article-styles';
+import { ARTICLE_STYLES } from './article-styles';
 
 export async function renderStatement(language: Language): Promise<string> {
   const { app, pages } = await loadTexts(language);
@@ -18,7 +18,8 @@ export async function renderStatement(language: Language): Promise<string> {
 <meta name="viewport" content="width=device-width, initial-scale=1" />
 <title>${escapeHtml(`${pages.accessibility} · ${app.name}`)}</title>
 <link rel="icon" href="icon.svg" />
-<style>${ARTICLE_CSS} .article h2 { margin-top: 1.2em }</style>
+${ARTICLE_STYLES}
+<style>.article h2 { margin-top: 1.2em }</style>
 </head>
 <body class="article">
 ${await renderHeader(language, statementAddress)}
