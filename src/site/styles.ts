@@ -50,3 +50,5 @@ import '../activities/board/board.css';
 import '../tools/algorithm/listing.css';
 import './summary/summary-page.css';
 import './shell/opening-picture.css';
+import '../picture/timeline/availability.css';
+import '../views/proof/proof.css';
