@@ -5,6 +5,7 @@ import { exampleTexts } from '../src/i18n/en/scenario-text/example';
 import { articleTexts as words } from '../src/i18n/en/site/article';
 import { ANY, en, matching, startingWith } from '../src/testing/wording';
 import { test } from './helpers';
+import { expectMarksPainted } from './painted-marks';
 
 const figureOf = (page: Page, source: string) => page.locator(`figure[data-source="${source}"]`);
 const heightOf = (page: Page) => page.evaluate('document.body.scrollHeight');
@@ -26,6 +27,20 @@ test('the article opens with a running cluster on the first screen, and links to
   await page.getByRole('dialog').getByRole('option').first().click();
   await expect(page).toHaveURL(/#(?!reference)/);
 });
+
+for (const file of ['book.html', 'book.zh.html'])
+  test(`every figure in ${file} paints all its marks, on a phone and on a laptop`, async ({ page }) => {
+    await page.goto(`./${file}#timeouts`);
+    await page.locator('details').evaluateAll((notes) => {
+      for (const note of notes) note.setAttribute('open', '');
+    });
+    await expectMarksPainted(page);
+    await page.setViewportSize({ width: 1280, height: 800 });
+    const outage = figureOf(page, 'experiment#outage');
+    await outage.getByRole('slider').press('Home');
+    await expect(outage).toHaveAttribute('data-state', 'ready');
+    await expectMarksPainted(page);
+  });
 
 test('under Save-Data, the engine loads on first use, and figures work without moving the text', async ({ page }) => {
   await page.addInitScript('Object.defineProperty(navigator, "connection", { value: { saveData: true } })');

@@ -7,6 +7,7 @@ import type { AxeResults } from 'axe-core';
 import { bundleScript } from '../src/build/bundle-script.ts';
 import { ANY_TEXT, describeServer, en, facts, inOrder, matching, serverLabel, zh } from '../src/testing/wording';
 import { axeSource } from './hosts/serve.ts';
+import { expectMarksPainted } from './painted-marks.ts';
 
 const figureOf = (page: Page, name: string) => page.getByRole('figure', { name });
 const button = (figure: Locator, name: string) => figure.getByRole('button', { name, exact: true });
@@ -70,6 +71,7 @@ test('the article is read with keys, words, a button and scrolling, under a stri
   const question = figureOf(page, 'The longest log');
   await button(question, 'Yes').click();
   await expect(question.locator('.figure__caption')).toContainText(en.figure.wrong);
+  await expectMarksPainted(page);
 
   expect(await heightOf(page.locator('main'))).toBe(height);
   expect(asked.filter((name) => name !== 'icon.svg').sort()).toEqual(['article.css', 'article.html', 'figure.js']);
@@ -155,6 +157,7 @@ test('in a sandbox the reader may do anything, and a link opens the same', async
   await expect(leaders(figure)).toHaveAttribute('aria-label', inOrder(describeServer(3, 'leader', 2), 'x←1'));
   await button(figure, en.figure.isolate('S3')).click();
   await expect(leaders(figure)).toHaveCount(2);
+  await expectMarksPainted(figure);
   await button(figure, en.clusterAction.heal).click();
   await button(figure, en.clusterAction.crash('S3')).click();
   await figure.getByRole('link', { name: en.figure.open }).click();

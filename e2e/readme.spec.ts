@@ -6,6 +6,7 @@ import { unzipSync } from 'fflate';
 import { marked } from 'marked';
 import { embedSnippet } from '../src/engine/share/embed-snippet';
 import { en } from '../src/testing/wording';
+import { expectMarksPainted } from './painted-marks.ts';
 
 const { clusterAction: actions, embedBuilder: builder, home } = en;
 
@@ -51,6 +52,7 @@ test('npm start serves the home page, the article, and figure.js', async ({ page
   await page.goto(`${startedUrl}book.html`);
   const figure = page.locator('#leader-election figure').first();
   await expect(figure.locator('.stage-svg:visible')).toHaveCount(1);
+  await expectMarksPainted(page);
   await figure.locator('button').first().click();
   await expect(figure).toHaveAttribute('data-state', 'ready');
 });
