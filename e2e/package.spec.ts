@@ -13,8 +13,6 @@ import {
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
@@ -88,20 +86,14 @@ for (const load of ['await import', '(await import("node:module")).createRequire
   });
 }
 
-test('the command opens a file in the page, on the next port if one is in use, until it is interrupted', async ({
-  page,
-}) => {
-  const other = createServer().listen(0, '127.0.0.1');
-  await once(other, 'listening');
-  const { port } = other.address() as AddressInfo;
+test('the command opens a file in the page until it is interrupted', async ({ page }) => {
   writeFileSync(join(folder, 'run.jsonl'), EXAMPLE_RECORDING);
-  const options = ['run.jsonl', '--port', String(port), '--no-open'];
+  const options = ['run.jsonl', '--port', '0', '--no-open'];
   const program = spawn(process.execPath, [COMMAND, 'open', ...options], { cwd: folder });
   const ended = once(program, 'exit');
   try {
     const [said] = await once(program.stdout, 'data');
     const address = /http:\S+/.exec(String(said))?.[0] ?? '';
-    expect(Number(new URL(address).port)).toBeGreaterThan(port);
     await page.goto(address);
     await expect(page.getByText(en.recordingImport.badge('run.jsonl'))).toBeVisible();
     const { origin } = new URL(address);
@@ -115,7 +107,6 @@ test('the command opens a file in the page, on the next port if one is in use, u
     expect((await page.request.get(`${origin}/%2e%2e/package.json`)).status()).toBe(404);
   } finally {
     program.kill('SIGINT');
-    other.close();
   }
   if (process.platform !== 'win32') expect(await ended).toEqual([0, null]);
   expect(node(COMMAND, 'lab', 'figure-16', '--trials', '2', '--jobs', '2', '--format', 'csv')).toContain('trials=2');

@@ -7,17 +7,8 @@ if (root !== null) void mount(root);
 /** React is imported dynamically, so that this file is small and all other downloads start together. */
 async function mount(element: HTMLElement): Promise<void> {
   prefetchAddress(window.location.hash);
-  if (await leavesForOtherHostName()) return;
   const [{ renderApp }] = await Promise.all([import('./site/render-app'), loadBlockedStyles()]);
   await renderApp(element);
-}
-
-/** Only the command line's server sets this cookie. A sandboxed frame isn't allowed to read cookies. */
-async function leavesForOtherHostName(): Promise<boolean> {
-  const { href, port } = window.location;
-  const isOnThisComputer = /^http:\/\/(?:localhost|127\.0\.0\.1):\d+\/(?:move)?(?:[?#]|$)/.test(href);
-  if (!isOnThisComputer || window !== top || !document.cookie.includes(`raftarium-${port}=`)) return false;
-  return import('./site/shell/move-work').then(({ moveWork }) => moveWork()).catch(() => false);
 }
 
 /** Enables the fallback stylesheet links if a host's Content Security Policy has blocked the inlined styles. */

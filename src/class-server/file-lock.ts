@@ -21,9 +21,6 @@ export interface FileLock {
 /** How long to wait for the lock's holder, which won't answer if it's suspended. */
 const ANSWER_TIMEOUT_MS = 2000;
 
-/** The two requests to a lock's holder. */
-const [ASK, WANT] = ['?', '!'];
-
 const ABSTRACT_NAME_BYTES = 108;
 
 /** A path that's the same for all names of a file, even before it exists. */
@@ -41,28 +38,14 @@ function socketOf(path: string): { readonly name: string; readonly isFile: boole
   return { name: join(tmpdir(), name), isFile: true };
 }
 
-/**
- * Takes the lock. If another process has it, returns that process's description instead, which may be empty.
- *
- * @param giveUp if given, the lock is released as soon as another process wants it, and this is called
- */
-export async function lockFile(path: string, giveUp?: () => void): Promise<FileLock | { readonly holder: string }> {
+/** Takes the lock. If another process has it, returns that process's description instead, which may be empty. */
+export async function lockFile(path: string): Promise<FileLock | { readonly holder: string }> {
   const { name, isFile } = socketOf(path);
   const holder = await askLockHolder(path);
   if (holder !== null) return { holder };
   if (isFile) rmSync(name, { force: true });
   let description = '';
-  const server = createServer((socket) =>
-    socket
-      .on('error', () => undefined)
-      .once('data', (request) => {
-        if (giveUp !== undefined && String(request) === WANT) {
-          server.close();
-          giveUp();
-        }
-        socket.end(description);
-      }),
-  );
+  const server = createServer((socket) => socket.on('error', () => undefined).end(description));
   try {
     await once(server.listen(name).unref(), 'listening');
   } catch (error) {
@@ -80,7 +63,7 @@ export async function lockFile(path: string, giveUp?: () => void): Promise<FileL
 export const isFileLocked = async (path: string): Promise<boolean> => (await askLockHolder(path)) !== null;
 
 /** Reads the holder's description. Resolves to null if no process has the lock. */
-export const askLockHolder = (path: string, wantsLock = false): Promise<string | null> =>
+export const askLockHolder = (path: string): Promise<string | null> =>
   new Promise((done) => {
     let text = '';
     const socket = connect(socketOf(path).name)
@@ -90,5 +73,4 @@ export const askLockHolder = (path: string, wantsLock = false): Promise<string |
       })
       .on('close', (hasFailed) => done(hasFailed ? null : text))
       .on('error', () => undefined);
-    socket.write(wantsLock ? WANT : ASK);
   });

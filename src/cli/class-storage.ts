@@ -99,7 +99,7 @@ async function fileStorage(fresh: ClassFile, notes: readonly string[]): Promise<
   if ('holder' in lock) {
     const hash = read.ok && read.value !== fresh ? `#class=${read.value.code}&key=${read.value.key}` : '';
     const where = lock.holder === '' ? '' : ` at ${lock.holder}${hash}`;
-    const advice = [...notes, 'To start a second class, run: raftarium class --new'];
+    const advice = [...notes, 'To start a second class, use --new and choose another port with --port.'];
     return errorResult([`the class in ${path} is already running${where}`, ...advice].join('\n'));
   }
   if (!read.ok) {

@@ -81,34 +81,17 @@ test('the plain command resumes whichever of two classes has stopped', async () 
   expect((await startClass(home)).address).toBe(first.address);
 });
 
-test('a class whose port is taken goes on at another, unless its address is given', async () => {
+test('a class whose port is taken refuses to resume until the port is free', async () => {
   const home = newHome();
   const first = await startClass(home, '--port', '0');
-  await postJson(`${first.desk}/steer`, { question, look: null });
-  await first.vote('one', 1);
   await first.kill();
-  const other = await startClass(newHome(), '--port', new URL(first.desk).port);
-  const refused = runClass(home, '--address', 'https://class.test/raft');
+  const { port } = new URL(first.desk);
+  const other = await startClass(newHome(), '--port', port);
+  const refused = runClass(home);
   expect([refused.status, refused.stdout]).toEqual([1, '']);
-  expect(refused.stderr).toContain(`port ${new URL(other.desk).port} is in use, and https://class.test/raft/ depends`);
-  const moved = await startClass(home);
-  expect(moved.output).toContain('students will need the new URL');
-  expect(await moved.answers()).toEqual(['healing.2,1,1,2,1']);
-});
-
-test('a class takes over the port of the plain command, where the instructor’s lectures are saved', async () => {
-  const home = newHome();
-  const plain = spawn(process.execPath, ['src/cli/run.mjs', 'serve', '--no-open', '--port', '0'], { env: envOf(home) });
-  onTestFinished(() => void plain.kill());
-  const exit = once(plain, 'exit');
-  const { port } = new URL(/http\S+/.exec(String((await once(plain.stdout, 'data'))[0]))?.[0] ?? '');
-  const first = await startClass(home, '--port', port);
-  expect(new URL(first.desk).port).toBe(port);
-  expect(await exit).toEqual([0, null]);
-  // A class never gives up its port, because students are using it.
-  const second = await startClass(home, '--new', '--port', port);
-  expect(new URL(second.desk).port).not.toBe(port);
-  expect(await first.answers()).toEqual([]);
+  expect(refused.stderr).toContain(`port ${port} is in use by another program`);
+  await other.kill();
+  expect((await startClass(home)).address).toBe(first.address);
 });
 
 test('an address keeps its path, and the port behind it is printed', async () => {

@@ -22,14 +22,14 @@ If you restart within 12 hours, the class resumes with the same URL and all its 
                   [--rehearse 300] [--redis redis://HOST:6379] [--address https://class.example.org/]
 
   FILE          a saved lecture or a .raft file to present
-  --port N      the port to listen on (uses the next free port if another program has it)
+  --port N      the port to listen on (a class that resumes keeps its port)
   --host H      the network address to listen on, if this computer has several
   --no-open     do not open a browser
   --new         start over with a new URL and a new file, instead of resuming
   --room FILE   save the class in this file instead of ~/.raftarium/classes, and resume it regardless of age
   --rehearse N  simulate N phones that answer at random through the students' URL (nothing is saved)
   --redis URL   share the class with every process that uses the same Redis database
-  --address A   the public URL for students, such as a proxy (the port must be free)
+  --address A   the public URL for students, such as a proxy
 `;
 
 /** Prints a usage error, removing the password from any URL that it quotes. */
@@ -97,11 +97,13 @@ export async function main(argv: string[]): Promise<number> {
       ].join('\n'),
     };
   };
-  const firstPort = flags.port === undefined ? (storage.value.port ?? DEFAULT_PORT) : port.value;
-  const ifPortInUse =
-    address && `port ${firstPort} is in use, and ${address} depends on it; free the port or choose another with --port`;
   const exitCode = await serveSite(
-    { port: firstPort, host, opensBrowser: flags['no-open'] !== true, ifPortInUse, isClass: true },
+    {
+      command: 'raftarium class',
+      port: flags.port === undefined ? (storage.value.port ?? DEFAULT_PORT) : port.value,
+      host,
+      opensBrowser: flags['no-open'] !== true,
+    },
     siteAt,
   );
   for (const end of endings) end();

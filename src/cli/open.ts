@@ -27,7 +27,7 @@ Opens a recording, cluster logs, a saved run, a scenario, or a link in your brow
   raftarium open etcd-0.log etcd-1.log etcd-2.log
   kubectl logs etcd-0 | raftarium open -
 
-  --port N      the port to listen on (default: ${DEFAULT_PORT}, or the next free port)
+  --port N      the port to listen on (default: ${DEFAULT_PORT})
   --no-open     do not open a browser
 
 The files are read in your browser. Nothing is uploaded.
@@ -41,7 +41,12 @@ export async function main(argv: string[]): Promise<number> {
   const port = readIntegerFlag(flags, 'port', 0, 65_535, DEFAULT_PORT);
   if (!port.ok) return printUsageError('open', port.error);
   if (positionals.length === 0) return printUsageError('open', 'specify the file to open, or - for standard input');
-  const options = { port: port.value, host: '127.0.0.1', opensBrowser: flags['no-open'] !== true };
+  const options = {
+    command: 'raftarium open',
+    port: port.value,
+    host: '127.0.0.1',
+    opensBrowser: flags['no-open'] !== true,
+  };
   const [first] = positionals;
   const fields = /[#=]/.test(first) ? linkFragmentOf(first) : null;
   if (fields !== null && positionals.length === 1 && !isReadable(first)) {

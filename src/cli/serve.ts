@@ -1,7 +1,7 @@
 /** `raftarium`: serves the built page on this computer and opens it. */
 
 import { once } from 'node:events';
-import { createServer, type Server } from 'node:http';
+import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
@@ -9,7 +9,6 @@ import open from 'open';
 import { askLockHolder, isFileLocked, lockFile } from '../class-server/file-lock';
 import type { HttpRequestHandler } from '../class-server/request-handler';
 import { parseCliFlags, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
-import { createMoveHandler } from './move-work';
 import { DEFAULT_PORT, PACKAGE_ROOT } from './package-info';
 import { createStaticFileHandler } from './static-files';
 
@@ -18,7 +17,7 @@ Serves the page and opens it in your browser. Press Ctrl+C to stop.
 
   raftarium [--port ${DEFAULT_PORT}] [--host 127.0.0.1] [--no-open]
 
-  --port N      the port to listen on (uses the next free port if another program has it)
+  --port N      the port to listen on (your browser saves work separately for each port)
   --host H      127.0.0.1 for this computer only, or 0.0.0.0 to allow other devices
   --no-open     do not open a browser
 `;
@@ -36,8 +35,8 @@ export async function main(argv: string[]): Promise<number> {
   const host = typeof read.value.host === 'string' ? read.value.host : '127.0.0.1';
   const opensBrowser = read.value['no-open'] !== true;
   const site = siteUrl(host, port.value);
-  if (read.value.port !== undefined || read.value.host !== undefined || !(await isFileLocked(lockOf(site))))
-    return serveSite({ port: port.value, host, opensBrowser }, () => ({ hash: '' }));
+  if (read.value.host !== undefined || !(await isFileLocked(lockOf(site))))
+    return serveSite({ command: 'raftarium', port: port.value, host, opensBrowser }, () => ({ hash: '' }));
   process.stdout.write(`Raftarium is at ${site}\nAnother command is already serving it.\n`);
   if (opensBrowser) openBrowser(site);
   return 0;
@@ -45,20 +44,15 @@ export async function main(argv: string[]): Promise<number> {
 
 export const siteUrl = (host: string, port: number): string => `http://${browserHostName(host)}:${port}/`;
 
-/**
- * The lock that a command holds while it serves a site. A browser saves work separately for each port, so our commands
- * find each other through this lock and share the port, instead of moving on to the next one.
- */
+/** The lock that a command holds while it serves a site, which tells our other commands who has the port. */
 const lockOf = (site: string): string => join(homedir(), '.raftarium', encodeURIComponent(site));
 
 interface ServeOptions {
+  /** What another command calls this one when it finds the port in use. */
+  readonly command: string;
   readonly port: number;
   readonly host: string;
   readonly opensBrowser: boolean;
-  /** The error to report if the port is in use. If it's omitted, the next free port is used instead. */
-  readonly ifPortInUse?: string;
-  /** A class takes over the port from any other command, since it serves the same site, and never gives it up. */
-  readonly isClass?: boolean;
 }
 
 /** What a subcommand adds to the static server. */
@@ -73,51 +67,51 @@ export interface ServeSiteHooks {
 }
 
 /**
- * Serves the page until the user ends it. Returns the exit code.
+ * Serves the page until the user ends it. Returns the exit code. It never moves to another port, where the browser
+ * wouldn't have the user's work and the phones wouldn't find their class.
  *
  * @param siteAt is called once the port is known
  */
 export async function serveSite(
-  { port, host, opensBrowser, ifPortInUse, isClass }: ServeOptions,
+  { command, port, host, opensBrowser }: ServeOptions,
   siteAt: (port: number) => ServeSiteHooks,
 ): Promise<number> {
-  const server = createServer();
-  if (isClass) await askLockHolder(lockOf(siteUrl(host, port)), true);
-  try {
-    await listen(server, port, host, ifPortInUse);
-  } catch (error) {
-    process.stderr.write(`raftarium: ${error instanceof Error ? error.message : String(error)}\n`);
+  const fail = (reason: string) => {
+    process.stderr.write(`raftarium: ${reason}\n`);
     return 1;
+  };
+  // Ask before listening, because macOS and Windows let one server have 0.0.0.0 while another has 127.0.0.1.
+  const holder = await askLockHolder(lockOf(siteUrl(host, port)));
+  if (holder !== null) return fail(portInUse(port, holder || 'another raftarium command'));
+  const server = createServer();
+  try {
+    await once(server.listen(port, host), 'listening');
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    return fail(code === 'EADDRINUSE' ? portInUse(port, 'another program') : message);
   }
   const { port: found } = server.address() as AddressInfo;
-  if (port !== 0 && found !== port)
-    process.stderr.write(
-      `Port ${port} is in use, so Raftarium is using port ${found}. Your browser saves your work separately for each port.\n`,
-    );
   const { hash, handler, announcement, exitWarning } = siteAt(found);
   const sendFile = createStaticFileHandler(join(PACKAGE_ROOT, 'dist'));
-  const isHome = browserHostName(host) === '127.0.0.1';
-  const move = isHome ? createMoveHandler(found) : undefined;
   server.on('request', (request, response) => {
     const path = pathOf(request.url ?? '/');
-    const isHandled = path !== null && (handler?.(path, request, response) || move?.(path, request, response));
-    if (!isHandled) sendFile(request, response);
+    if (path === null || !handler?.(path, request, response)) sendFile(request, response);
   });
   const site = siteUrl(host, found);
-  const stop = () => server.close().closeAllConnections();
-  const handOver = () => {
-    process.stdout.write('"raftarium class" is now serving this site, so your open pages keep working.\n');
-    stop();
-  };
-  interruption(exitWarning).then(stop);
-  const ended = once(server, 'close');
-  const lock = await lockFile(lockOf(site), isClass ? undefined : handOver);
+  const ended = interruption(exitWarning);
+  const lock = await lockFile(lockOf(site));
+  if ('describe' in lock) lock.describe(`"${command}" (process ${process.pid})`);
   process.stdout.write(`${announcement ?? `Raftarium is at ${site}${hash}`}\nPress Ctrl+C to stop.\n`);
-  if (opensBrowser) openBrowser(`${site}${isHome ? 'move' : ''}${hash}`);
+  if (opensBrowser) openBrowser(`${site}${hash}`);
   await ended;
+  server.close().closeAllConnections();
   if ('release' in lock) lock.release();
   return 0;
 }
+
+const portInUse = (port: number, holder: string): string =>
+  `port ${port} is in use by ${holder}. Stop it and try again.\n` +
+  'You can also choose another port with --port, but your browser saves your work separately for each port.';
 
 const interruption = (atStake: ServeSiteHooks['exitWarning']): Promise<unknown> =>
   new Promise((end) => {
@@ -132,21 +126,9 @@ const interruption = (atStake: ServeSiteHooks['exitWarning']): Promise<unknown> 
   });
 
 /** Formats a host for a URL. Every command has to open the same name, because a browser saves work under it. */
-export function browserHostName(host: string): string {
+function browserHostName(host: string): string {
   if (host === '0.0.0.0' || host === '::') return '127.0.0.1';
   return host.includes(':') ? `[${host}]` : host;
-}
-
-/** Tries the next port while one is in use, unless `ifInUse` gives an error message to throw instead. */
-async function listen(server: Server, port: number, host: string, ifInUse?: string): Promise<void> {
-  try {
-    server.listen(port, host);
-    await once(server, 'listening');
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== 'EADDRINUSE' || port >= 65_535) throw error;
-    if (ifInUse !== undefined) throw new Error(ifInUse);
-    await listen(server, port + 1, host);
-  }
 }
 
 /** The decoded path of a request's URL, or null if it's malformed or could escape the folder. */

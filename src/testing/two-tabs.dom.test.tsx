@@ -219,14 +219,13 @@ test('only the helper writes to storage, and JSON goes through its version check
 
 test('only the URL writer changes the site’s URL', () => {
   const changesUrl = /history\.(?:replace|push)State\(|location\.(?:assign\(|replace\(|(?:hash|href) = )/;
-  // `embed-files.ts` has the source of a separate page that redirects, and `move-work.ts` runs before the site does.
-  expect(filesWith((source) => changesUrl.test(source))).toEqual(['embed-files.ts', 'move-work.ts', 'url-writer.ts']);
+  // `embed-files.ts` has the source of a separate page that redirects.
+  expect(filesWith((source) => changesUrl.test(source))).toEqual(['embed-files.ts', 'url-writer.ts']);
 });
 
 test('every file that writes to storage shared between tabs has a case', () => {
   // Each tab has its own sessionStorage.
-  // `move-work.ts` merges once, before the site starts, and has its own test.
   const isShared = (source: string) => !source.includes("'sessionStorage'") || source.includes("'localStorage'");
   const writers = filesWith((source) => /\b(?:storedJson|storeText)\(/.test(source) && isShared(source));
-  expect(writers).toEqual([...Object.keys(CASES), ...SINGLE_VALUES, 'move-work.ts', 'browser-storage.ts'].sort());
+  expect(writers).toEqual([...Object.keys(CASES), ...SINGLE_VALUES, 'browser-storage.ts'].sort());
 });
