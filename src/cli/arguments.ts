@@ -121,6 +121,10 @@ export function listFilesRecursively(paths: readonly string[]): InputFilePath[] 
   }));
 }
 
+/** Names every file that's in the way, because `--force` would replace them all. */
+export const editedFilesError = (paths: readonly string[]): string =>
+  `nothing was written, because this would replace files that may be yours: ${paths.join(', ')}; move them or use --force`;
+
 /** Prints an error about the command line or a file that it names, and returns the exit code. */
 export function printUsageError(command: string, error: string): number {
   process.stderr.write(`${command}: ${error}\n`);

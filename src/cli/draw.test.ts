@@ -1,3 +1,4 @@
+import { createHash } from 'node:crypto';
 import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -102,30 +103,37 @@ test.each([
   ['a.png', 'a.png', []],
   ['a.mmd', 'a.mmd', ['--as', 'mermaid']],
   ['slide.svg', 'slide-1.svg', ['--step', 'each']],
-])(
-  '--out %s never replaces the user’s %s, and replaces its own only if it’s unedited (%j)',
-  async (out, name, flags) => {
-    const draw = () => drawWith('--out', join(folder, out), ...flags);
-    const own = '<svg xmlns="http://www.w3.org/2000/svg"></svg>';
-    writeFileSync(join(folder, name), own);
-    expect(await draw()).toEqual([2, expect.stringContaining(name)]);
-    expect(readdirSync(folder)).toHaveLength(2);
-    expect(readFileSync(join(folder, name), 'utf8')).toBe(own);
-    rmSync(join(folder, name));
-    expect((await draw())[0]).toBe(0);
-    writeFileSync(join(folder, 'a.raft'), 'servers 5\n> Fünf.\nS2 times out');
-    expect([(await draw())[0], (await draw())[0]]).toEqual([0, 0]);
-    const edited = readFileSync(join(folder, name));
-    edited[edited.length >> 1] ^= 1;
-    writeFileSync(join(folder, name), edited);
-    expect(await draw()).toEqual([2, expect.stringContaining(name)]);
-    expect(readFileSync(join(folder, name)).equals(edited)).toBe(true);
-  },
-);
+])('--out %s replaces the user’s %s, or its own after an edit, only with --force (%j)', async (out, name, flags) => {
+  const draw = () => drawWith('--out', join(folder, out), ...flags);
+  const own = '<svg xmlns="http://www.w3.org/2000/svg"></svg>';
+  writeFileSync(join(folder, name), own);
+  expect(await draw()).toEqual([2, expect.stringContaining(name)]);
+  expect(readdirSync(folder)).toHaveLength(2);
+  expect(readFileSync(join(folder, name), 'utf8')).toBe(own);
+  rmSync(join(folder, name));
+  expect((await draw())[0]).toBe(0);
+  writeFileSync(join(folder, 'a.raft'), 'servers 5\n> Fünf.\nS2 times out');
+  expect([(await draw())[0], (await draw())[0]]).toEqual([0, 0]);
+  const edited = readFileSync(join(folder, name));
+  edited[edited.length >> 1] ^= 1;
+  writeFileSync(join(folder, name), edited);
+  expect(await draw()).toEqual([2, expect.stringContaining(name)]);
+  expect(readFileSync(join(folder, name)).equals(edited)).toBe(true);
+  expect((await drawWith('--out', join(folder, out), '--force', ...flags))[0]).toBe(0);
+  expect((await draw())[0]).toBe(0);
+});
 
 test('--out replaces its own drawing after Git has changed the line endings', async () => {
   const out = join(folder, 'a.svg');
   await drawWith('--out', out);
   writeFileSync(out, readFileSync(out, 'utf8').replaceAll('\n', '\r\n'));
+  expect((await drawWith('--out', out))[0]).toBe(0);
+});
+
+test('--out replaces a PNG whose digest covers its carriage returns', async () => {
+  const out = join(folder, 'a.png');
+  const image = 'PNG\r\n';
+  const digest = createHash('sha256').update(image).digest('hex').slice(0, 8);
+  writeFileSync(out, `${image}sizetEXtSoftware\0Raftarium ${digest}csum`);
   expect((await drawWith('--out', out))[0]).toBe(0);
 });

@@ -23,6 +23,7 @@ Draws a scenario, a link, or a saved run as SVG or PNG for a README, paper, or s
   --from N     start the sequence diagram at step N, where 1 leaves out the lines above the first caption
   --for MS     draw a link or a saved run up to this time (default: the time in the link or the file's name)
   --out FILE   write to a file instead of standard output (for .png, first run: npm install @napi-rs/canvas)
+  --force      let --out replace a file that you wrote or edited
   --theme T    auto (follows the viewer, and prints light), light, or dark (both without a background)
   --width N    the maximum width in pixels (default: 680; use 360 for phones)
   --lang L     output language: en or zh
@@ -42,6 +43,7 @@ export async function main(argv: string[]): Promise<number> {
     for: TEXT,
     step: TEXT,
     out: TEXT,
+    force: { type: 'boolean' },
     theme: TEXT,
     width: TEXT,
     lang: TEXT,
@@ -80,8 +82,9 @@ export async function main(argv: string[]): Promise<number> {
 
   const options: DrawOptions = { theme, language, width: flags.width === undefined ? undefined : width.value };
   const format = kind === 'mermaid' ? kind : 'svg';
+  const isForced = flags.force === true;
   const write = async (drawn: string) => {
-    if (out !== undefined) return saveDrawings([[out, drawn]]);
+    if (out !== undefined) return saveDrawings([[out, drawn]], isForced);
     process.stdout.write(drawn);
     return 0;
   };
@@ -102,7 +105,8 @@ export async function main(argv: string[]): Promise<number> {
       process.stderr.write(`${ASK_TEXTS[language].note(note)}\n`);
     if (step === 'each') {
       const pathOf = (step: number) => `${out?.slice(0, -4)}-${step}${out?.slice(-4)}`;
-      return await saveDrawings(drawLessonSteps(lesson, options).map((one) => [pathOf(one.step), one.svg]));
+      const files = drawLessonSteps(lesson, options).map((one) => [pathOf(one.step), one.svg] as const);
+      return await saveDrawings(files, isForced);
     }
     const [first, last] = [from, step].map((one) => (one === undefined ? one : Number(one)));
     const drawn =

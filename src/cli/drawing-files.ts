@@ -1,9 +1,9 @@
 /** Saves what `raftarium draw` drew, without replacing a file that the user wrote or edited. */
-import { createHash } from 'node:crypto';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { requireOptional } from '../class-server/optional-package';
-import { printUsageError } from './arguments';
+import { digestOf, hasDigest } from '../engine/share/file-digest';
+import { editedFilesError, printUsageError } from './arguments';
 
 /** A PNG has this many pixels per pixel of the picture, so that it's sharp on slides and phones. */
 const PNG_SCALE = 2;
@@ -25,30 +25,32 @@ async function pngOf(svg: string): Promise<Buffer> {
 }
 
 /** Adds a digest of the contents as a comment or a PNG text chunk, so that a later edit can be detected. */
-function stamped(path: string, bytes: Buffer): Buffer {
-  const stamp = `Raftarium ${createHash('sha256').update(bytes).digest('hex').slice(0, 8)}`;
+async function stamped(path: string, bytes: Buffer): Promise<Buffer> {
+  const stamp = `Raftarium ${await digestOf(bytes)}`;
   if (!isPng(path)) return Buffer.from(`${bytes}${/\.mmd$/i.test(path) ? `%% ${stamp}` : `<!-- ${stamp} -->`}\n`);
   const chunk = Buffer.from(`\0\0\0\x1btEXtSoftware\0${stamp}\0\0\0\0`);
   chunk.writeUInt32BE(crc32(chunk.subarray(4, -4)), chunk.length - 4);
   return Buffer.concat([bytes.subarray(0, PNG_HEADER_BYTES), chunk, bytes.subarray(PNG_HEADER_BYTES)]);
 }
 
-const STAMP = /(?:%%|<!--) Raftarium \w{8}(?: -->)?\n$|.{4}tEXtSoftware\0Raftarium \w{8}.{4}/s;
+const STAMP = /(?:%%|<!--) Raftarium (\w{8})(?: -->)?\r?\n$|.{4}tEXtSoftware\0Raftarium (\w{8}).{4}/s;
 
-function isReplaceable(path: string): boolean {
-  const read = existsSync(path) ? readFileSync(path, 'latin1') : '';
-  // Git on Windows changes line endings.
-  const there = isPng(path) ? read : read.replaceAll('\r', '');
-  return there === '' || stamped(path, Buffer.from(there.replace(STAMP, ''), 'latin1')).toString('latin1') === there;
+async function isReplaceable(path: string): Promise<boolean> {
+  const there = existsSync(path) ? readFileSync(path, 'latin1') : '';
+  const [, inText, inPng] = STAMP.exec(there) ?? [];
+  return there === '' || hasDigest(Buffer.from(there.replace(STAMP, ''), 'latin1'), inText ?? inPng);
 }
 
 /** Writes all of the files or none, and returns the exit code. */
-export async function saveDrawings(files: readonly (readonly [path: string, drawn: string])[]): Promise<number> {
-  const kept = files.find(([path]) => !isReplaceable(path));
-  if (kept)
-    return printUsageError('draw', `${kept[0]} isn't as "draw --out" wrote it; move that file or choose another name`);
+export async function saveDrawings(
+  files: readonly (readonly [path: string, drawn: string])[],
+  isForced: boolean,
+): Promise<number> {
+  const edited: string[] = [];
+  for (const [path] of files) if (!isForced && !(await isReplaceable(path))) edited.push(path);
+  if (edited.length > 0) return printUsageError('draw', editedFilesError(edited));
   for (const [path, drawn] of files) {
-    writeFileSync(path, stamped(path, isPng(path) ? await pngOf(drawn) : Buffer.from(drawn)));
+    writeFileSync(path, await stamped(path, isPng(path) ? await pngOf(drawn) : Buffer.from(drawn)));
     process.stdout.write(`${path}\n`);
   }
   return 0;

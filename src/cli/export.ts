@@ -8,17 +8,22 @@ import { PACKAGE_ROOT } from './package-info';
 
 const HELP = `
 Writes the page and the embed to a folder that you can serve from any path on a static host.
-It updates an earlier export, but never replaces a file that you wrote or edited.
+It updates an earlier export, but stops if it would replace a file that you wrote or edited.
 
-  raftarium export DIR [--site https://your.host/path/] [--embed]
+  raftarium export DIR [--site https://your.host/path/] [--embed] [--force]
 
   --embed       export only the files that embeds and figures need
+  --force       also replace files that you wrote or edited
   --site URL    the public URL of the folder, which enables preview images for chapter and scenario links
 `;
 
 export async function main(argv: string[]): Promise<number> {
   if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, { site: { type: 'string' }, embed: { type: 'boolean' } });
+  const read = parseCommandLine(argv, {
+    site: { type: 'string' },
+    embed: { type: 'boolean' },
+    force: { type: 'boolean' },
+  });
   if (!read.ok) return printUsageError('export', read.error);
   const { flags, positionals } = read.value;
   const site = typeof flags.site === 'string' ? flags.site : null;
@@ -28,7 +33,8 @@ export async function main(argv: string[]): Promise<number> {
   }
   const [folder] = positionals;
   try {
-    const written = writeExport(folder, flags.embed ? embedFiles(folder) : await siteFiles(site));
+    const files = flags.embed ? embedFiles(folder) : await siteFiles(site);
+    const written = await writeExport(folder, files, flags.force === true);
     if (!written.ok) return printUsageError('export', written.error);
   } catch (error) {
     process.stderr.write(`export: ${error instanceof Error ? error.message : String(error)}\n`);

@@ -1,6 +1,5 @@
 /** Lets authors say where their page will find Raftarium's files, and download those files. */
 import { useState } from 'react';
-import { EMBED_FILES, EMBED_INDEX_PAGE } from '../../engine/share/embed-files';
 import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
 import { toPublicUrl } from '../../store/address/public-url';
 import { loadText, storeText } from '../../store/browser-storage';
@@ -36,6 +35,7 @@ export function FilesPlaceField({ place: { typed, type } }: { readonly place: Fi
   const isLocal = !isOwn && toPublicUrl(siteFolder()) === null;
   const save = async () => {
     setDownload('making');
+    const { zipEmbedFiles } = await import('./zip-embed-files');
     downloadBlobWithSafeName(await zipEmbedFiles(), 'raftarium', 'zip');
     setDownload('saved');
   };
@@ -62,18 +62,4 @@ export function FilesPlaceField({ place: { typed, type } }: { readonly place: Fi
       </p>
     </div>
   );
-}
-
-async function bytesOf(name: string): Promise<Uint8Array> {
-  const response = await fetch(name);
-  if (!response.ok) throw new Error(`${name} is missing.`);
-  return new Uint8Array(await response.arrayBuffer());
-}
-
-async function zipEmbedFiles(): Promise<Blob> {
-  const [{ zipFiles }, list] = await Promise.all([import('../../engine/share/zip'), bytesOf('embed-files.json')]);
-  const names: readonly string[] = [...EMBED_FILES, ...JSON.parse(new TextDecoder().decode(list))];
-  const files = await Promise.all(names.map(async (name) => [`raftarium/${name}`, await bytesOf(name)] as const));
-  const zip = zipFiles([['raftarium/index.html', EMBED_INDEX_PAGE], ...files]);
-  return new Blob([zip as BlobPart], { type: 'application/zip' });
 }
