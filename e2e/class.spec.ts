@@ -5,6 +5,13 @@ import { ANY, captionOf, en, matching, turnOf } from '../src/testing/wording';
 import { chunkNamed } from './chunks';
 import { test } from './class-fixture.ts';
 
+test('an empty list of lectures in class says why it may be empty', async ({ page, classServer: { forYou } }) => {
+  await page.goto(forYou);
+  await page.getByRole('link', { name: en.classPoll.desk.lectures }).click();
+  await expect(page.getByText(en.lectureEditor.emptyInClass(new URL(forYou).host))).toBeVisible();
+  await expect(page.getByRole('button', { name: en.lectureEditor.open })).toBeVisible();
+});
+
 test('a lecture asks the class, and a phone plays a server of the cluster on the projector', async ({
   browser,
   classServer: { forPhones, forYou, stop },

@@ -112,6 +112,22 @@ test('the command opens a file in the page until it is interrupted', async ({ pa
   expect(node(COMMAND, 'lab', 'figure-16', '--trials', '2', '--jobs', '2', '--format', 'csv')).toContain('trials=2');
 });
 
+test('the command opens a lesson without printing its speaker notes', async ({ page }) => {
+  writeFileSync(join(folder, 'lesson.raft'), 'servers 3\n> S1 wins.\nnote Ask who voted.\nelect S1\n');
+  const program = spawn(process.execPath, [COMMAND, 'open', 'lesson.raft', '--port', '0', '--no-open'], {
+    cwd: folder,
+  });
+  try {
+    const address = /http:\S+/.exec(String((await once(program.stdout, 'data'))[0]))?.[0] ?? '';
+    expect(address).toMatch(/#play&file=opened\/[\w-]+$/);
+    await page.goto(address);
+    await expect(page.getByText('Ask who voted.').first()).toBeAttached();
+    await expect(page.locator('[data-server]')).toHaveCount(3);
+  } finally {
+    program.kill('SIGINT');
+  }
+});
+
 test('the component and the element work in an app that Vite builds from the guide', async ({ page }) => {
   // Link this project's copy of React, so that nothing is downloaded.
   mkdirSync(join(folder, 'node_modules/@types'), { recursive: true });

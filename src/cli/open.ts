@@ -4,9 +4,7 @@ import { accessSync, constants, createReadStream, readFileSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import type { HttpRequestHandler } from '../class-server/request-handler';
 import { compileLesson } from '../engine/scenario-text';
-import { formatLinkTime } from '../engine/share/link-time-format';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
-import { encodeRun } from '../engine/share/run-link';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import {
   listFilesRecursively,
@@ -52,15 +50,12 @@ export async function main(argv: string[]): Promise<number> {
   if (fields !== null && positionals.length === 1 && !isReadable(first)) {
     return serveSite(options, () => ({ hash: `#${fields}` }));
   }
+  // A scenario is only checked here. It's served like any file, because a link to it would print its speaker notes.
   if (positionals.length === 1 && /\.raft$/i.test(first)) {
     const file = readTextFile(first);
     if (!file.ok) return printUsageError('open', file.error);
     const scenario = compileLesson(file.value);
     if (!scenario.ok) return printUsageError('open', `${first}: ${scenarioErrorTexts.error(scenario.error)}`);
-    const [{ run, start }, second] = scenario.value.scenes;
-    // The sandbox shows only one cluster, so a lesson with several scenes opens on the `#example` page instead.
-    const hash = second ? `#example&run=${encodeRun(run)}` : `#run=${encodeRun(run)}&t=${formatLinkTime(start)}`;
-    return serveSite(options, () => ({ hash }));
   }
   const files: OfferedFile[] = [];
   try {

@@ -13,6 +13,7 @@ import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { latestFirst } from '../../presenting/lecture-copies';
 import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '../../presenting/saved-lectures';
+import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
 import { Button, Icon, MenuButton, type MenuItem, onSingleClick, useStoreSelector } from '../../ui';
@@ -35,6 +36,7 @@ export function LectureList() {
   const all = useStoreSelector(shelf);
   const { notText } = useTexts().app;
   const tools = useLectureFileActions();
+  const isInClass = useLecturerState() !== null;
   const [own, setOwn] = useState(savedTexts);
   useEffect(() => followSavedTexts(setOwn), []);
   const [removal, setRemoval] = useState<{ undo(): void } | null>(null);
@@ -63,7 +65,9 @@ export function LectureList() {
     <section className="lectures stack">
       <h2>{texts.title}</h2>
       <StorageWarning hasWork={all.length + own.length > 0} />
-      {all.length + own.length === 0 ? null : (
+      {all.length + own.length === 0 ? (
+        isInClass && <p>{texts.emptyInClass(window.location.host)}</p>
+      ) : (
         <ul className="lectures__list ruled" aria-label={texts.list}>
           {withTitles(own).map((saved) => (
             <li key={saved.key}>

@@ -11,6 +11,8 @@ export const lectureEditorTexts = {
   about:
     'Your work is stored only in this browser, which may delete it after as little as a week without a visit. Save it as a file to keep it.',
   notKept: 'This browser can’t store your work. Save your lectures as files before you close the page.',
+  emptyInClass: (address: string) =>
+    `No lectures are saved at ${address}. Your browser keeps work separately for each address, so a lecture that you made under “npm start” or on another site isn’t listed. Save it there as a file, and then choose “Open a file” here.`,
   new: 'New lecture',
   open: 'Open a file',
   own: 'Write your own example',

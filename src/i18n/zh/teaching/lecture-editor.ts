@@ -10,6 +10,8 @@ export const lectureEditorTexts: typeof english = {
   title: '我的课',
   about: '你的课只保存在当前浏览器中，一周以上不访问就可能被浏览器清除。要长期保留，请存为文件。',
   notKept: '这个浏览器不保存任何内容：关闭页面之前，请把课存成文件。',
+  emptyInClass: (address) =>
+    `${address} 这个地址下还没有保存过课。浏览器按地址分开保存内容，所以用“npm start”或在其他网站上做的课不会出现在这里。请先在那边把课存为文件，再回到这里选择“打开文件”。`,
   new: '新建一堂课',
   open: '打开文件',
   own: '输入你自己的例子',
