@@ -1,6 +1,6 @@
 /** One reader walks through the site in one tab. After each step, nothing has changed that they didn't change. */
 import type { Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { TEST_SEED } from '../src/testing/seeded-sample.ts';
 import { en, startingWith, turnOf, zh } from '../src/testing/wording';
 import { PAGES } from './all-pages.ts';
@@ -153,7 +153,7 @@ test('settings, runs, answers, and drafts survive a walk through the site', asyn
   const reader = await returningReader(page);
   await reader.visit('home', 'ownProtocol', 'learn', 'practice', 'paxos', 'lab');
   await reader.undo();
-  const [kinds] = fc.sample(fc.shuffledSubarray(KINDS, { minLength: 6, maxLength: 6 }), {
+  const [kinds] = await fc.sample(fc.shuffledSubarray(KINDS, { minLength: 6, maxLength: 6 }), {
     seed: TEST_SEED,
     numRuns: 1,
   });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryText } from '../testing/arbitrary/arbitrary-text';
 import {
@@ -16,8 +16,8 @@ import {
 const uint32 = fc.integer({ min: 0, max: 2 ** 32 - 1 });
 
 describe('random draws', () => {
-  test('are integers below 2^32, the same for the same seed, stream and number', () => {
-    fc.assert(
+  test('are integers below 2^32, the same for the same seed, stream and number', async () => {
+    await fc.assert(
       fc.property(uint32, uint32, fc.nat(), (seed, stream, n) => {
         const drawn = seededRandom(seed, stream, n);
         expect(Number.isInteger(drawn) && drawn >= 0 && drawn < 2 ** 32).toBe(true);
@@ -63,8 +63,8 @@ describe('random draws', () => {
     }
   });
 
-  test('between two limits include both and nothing outside', () => {
-    fc.assert(
+  test('between two limits include both and nothing outside', async () => {
+    await fc.assert(
       fc.property(uint32, fc.integer({ min: -50, max: 50 }), fc.nat(6), (seed, low, width) => {
         const drawn = new Set(Array.from({ length: 300 }, (_, n) => seededRandomBetween(seed, 1, n, low, low + width)));
         expect([...drawn].sort((a, b) => a - b)).toEqual(Array.from({ length: width + 1 }, (_, i) => low + i));
@@ -89,8 +89,8 @@ describe('random draws', () => {
 });
 
 describe('digests', () => {
-  test('are 16 hexadecimal digits, the same for the same text', () => {
-    fc.assert(
+  test('are 16 hexadecimal digits, the same for the same text', async () => {
+    await fc.assert(
       fc.property(arbitraryText(), (text) => {
         expect(hashText(text)).toMatch(/^[0-9a-f]{16}$/);
         expect(hashText(`${text}`)).toBe(hashText(text));

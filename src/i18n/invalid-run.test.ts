@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseRunLinkError } from '../engine/share/link-errors';
 import { runFromText } from '../engine/share/parse-run-text';
@@ -27,9 +27,9 @@ test('a Chinese error names the field and what’s wrong with it', () => {
   );
 });
 
-test('whichever field of a run is wrong, the Chinese error has a reason and no English phrase', () => {
+test('whichever field of a run is wrong, the Chinese error has a reason and no English phrase', async () => {
   const wrong = fc.constantFrom<unknown>(undefined, null, -1, 0.5, 1e15, '7', '', [], [3, 3], {}, { extra: 1 });
-  fc.assert(
+  await fc.assert(
     fc.property(arbitraryRun(), wrong, (run, value) => {
       for (const broken of withOneReplaced({ ...run, actions: run.actions.slice(0, 3) }, value).slice(1))
         expect(noticeFor(broken) ?? '').not.toMatch(/[a-z]+ [a-z]+|action \d|不合规/);

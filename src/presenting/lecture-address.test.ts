@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { parseRoute } from '../store/route';
 import { type LectureAddress, parseLectureAddress, serializeLectureAddress } from './lecture-address';
@@ -19,8 +19,8 @@ const address: fc.Arbitrary<LectureAddress> = fc.record({
   role: fc.constantFrom('presenter' as const, 'audience' as const),
 });
 
-test('an address survives the round trip and opens the lecture page', () => {
-  fc.assert(
+test('an address survives the round trip and opens the lecture page', async () => {
+  await fc.assert(
     fc.property(address, (one) => {
       expect(parseLectureAddress(serializeLectureAddress(one))).toEqual(one);
       expect(parseRoute(serializeLectureAddress(one))?.page).toBe('lecture');
@@ -28,7 +28,7 @@ test('an address survives the round trip and opens the lecture page', () => {
   );
 });
 
-test('invalid fields are ignored', () => {
+test('invalid fields are ignored', async () => {
   expect(parseLectureAddress('#lecture=own')).toBeNull();
   expect(parseLectureAddress('#lecture=named&run=AQHQANBj')).toBeNull();
   expect(parseLectureAddress('#lecture=<b>')).toBeNull();
@@ -37,7 +37,7 @@ test('invalid fields are ignored', () => {
     stepId: null,
     now: null,
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string(), (text) => {
       parseLectureAddress(`#lecture=${text}`);
       parseLectureAddress(text);

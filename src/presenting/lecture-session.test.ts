@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { LECTURE_EDITIONS, TOURS } from '../content/tours/catalog';
 import { decodeRun, encodeRun } from '../engine/share/run-link';
@@ -401,8 +401,8 @@ describe('overlays', () => {
     expect(lecture.session.state().show.focus).toBe(2);
   });
 
-  test('are validated when they come from another window', () => {
-    fc.assert(
+  test('are validated when they come from another window', async () => {
+    await fc.assert(
       fc.property(fc.anything(), (value) => {
         for (const read of Object.values(LECTURE_SYNC_PARSERS)) read(value);
       }),
@@ -522,7 +522,7 @@ describe('the preview of Next', async () => {
     'wait',
   );
 
-  test('agrees with what Next then does, after any keys', () => {
+  test('agrees with what Next then does, after any keys', async () => {
     const property = fc.property(
       fc.constantFrom(...questions),
       fc.boolean(),
@@ -571,7 +571,7 @@ describe('the preview of Next', async () => {
         }
       },
     );
-    fc.assert(property, { numRuns: runsOf(120) });
+    await fc.assert(property, { numRuns: runsOf(120) });
   });
 
   test('after a wrong answer has played, names the question that it rewinds to', () => {

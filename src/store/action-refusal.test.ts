@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { emptyRun } from '../engine/protocols/default-config';
 import { loadProtocol, protocolKitOf } from '../engine/protocols/kit-registry';
@@ -101,7 +101,7 @@ test('a message across a partition cannot be delivered, nor can one that is gone
   expect(actionRefusalReason(RAFT_KIT, isolated, { type: 'drop', message: key }, linkCodec)).toBeNull();
 });
 
-test('values out of range are refused; everything accepted can be shared', () => {
+test('values out of range are refused; everything accepted can be shared', async () => {
   const number = fc.oneof(
     fc.integer({ min: -5, max: 12 }),
     fc.integer(),
@@ -131,7 +131,7 @@ test('values out of range are refused; everything accepted can be shared', () =>
     }),
   ) as fc.Arbitrary<Action>;
   const cluster = simulateRaftRun(fresh, 10);
-  fc.assert(
+  await fc.assert(
     fc.property(action, (candidate) => {
       if (actionRefusalReason(RAFT_KIT, cluster, candidate, linkCodec) !== null) return;
       const run = withRecordedAction(fresh, 11, candidate);

@@ -1,5 +1,5 @@
 /** Runs before each file of unit tests: seeds property tests and loads all protocols. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterAll, vi } from 'vitest';
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
 import { TEST_SEED } from './seeded-sample';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   beginsAsScenario,
@@ -33,9 +33,9 @@ describe('a click', () => {
     expect(printed(withLogCut(table, 2, 1))).toContain('S3: 1 |, leader');
   });
 
-  test('always leaves a table that reads as it is printed', () => {
+  test('always leaves a table that reads as it is printed', async () => {
     const edit = fc.tuple(fc.nat(5), fc.nat(2), fc.nat(4), fc.integer({ min: 1, max: 6 }));
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { maxLength: 12 }), (edits) => {
         let now = table;
         for (const [kind, row, column, term] of edits) {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createRaftRun, defaultRunConfig, SECOND, withRecordedAction } from '../../engine/sim';
 import { exportTrace } from '../../engine/trace/export/export-trace';
@@ -217,13 +217,13 @@ describe('damaged files give a usable recording or an error message', () => {
     return true;
   }
 
-  test('with changed characters', () => {
+  test('with changed characters', async () => {
     const junk = fc.oneof(
       fc.constantFrom('', '-1', '0', '1e99', 'null', '"S9"', '[]', '{}', '"', ',', '\n', '999999999', 'true', '\u0000'),
       fc.string({ maxLength: 6 }),
     );
     const edit = fc.record({ at: fc.nat(text.length), length: fc.nat(12), by: junk });
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(edit, { minLength: 1, maxLength: 3 }), (edits) => {
         let changed = text;
         for (const { at, length, by } of edits) changed = changed.slice(0, at) + by + changed.slice(at + length);
@@ -233,7 +233,7 @@ describe('damaged files give a usable recording or an error message', () => {
     );
   });
 
-  test('with changed values and lines, most of them still readable', () => {
+  test('with changed values and lines, most of them still readable', async () => {
     const values = [...text.matchAll(/(?<=[:[,])(?:\d+(?:\.\d+)?|"S\d"|"[a-z]+"|null|true|false)(?=[,}\]])/gi)];
     const value = fc
       .tuple(fc.nat(values.length - 1), fc.constantFrom('0', '1', '2', '7', '"S1"', '"S3"', 'null', 'true', '"leader"'))
@@ -251,7 +251,7 @@ describe('damaged files give a usable recording or an error message', () => {
         return all.join('\n');
       });
     let fine = 0;
-    fc.assert(
+    await fc.assert(
       // Change the values first, because their positions refer to the original text.
       fc.property(fc.array(value, { maxLength: 2 }), fc.array(line, { maxLength: 3 }), (first, then) => {
         if (survives([...first, ...then].reduce((whole, change) => change(whole), text))) fine++;

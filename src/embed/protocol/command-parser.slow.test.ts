@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { validateActionForRun } from '../../engine/protocols/validate-action';
 import { createRaftRun, defaultRunConfig } from '../../engine/sim';
@@ -84,7 +84,7 @@ test('ignores messages that are not for an embed', () => {
   }
 });
 
-test('3,000 malformed messages do nothing and never throw', () => {
+test('3,000 malformed messages do nothing and never throw', async () => {
   const types = fc.constantFrom(
     'play',
     'seek',
@@ -115,7 +115,7 @@ test('3,000 malformed messages do nothing and never throw', () => {
     { requiredKeys: [] },
   );
   const known: unknown[] = [];
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.anything(), fields), (data) => {
       const found = parseHostMessage(data);
       if (found === null) return;
@@ -128,7 +128,7 @@ test('3,000 malformed messages do nothing and never throw', () => {
   expect(known.length).toBeGreaterThan(60);
 });
 
-test('checks the fields of an action against the run', () => {
+test('checks the fields of an action against the run', async () => {
   const run = createRaftRun(1, defaultRunConfig(5));
   expect(validateActionForRun({ type: 'crash', server: 2 }, run, 5)).toEqual({
     ok: true,
@@ -138,7 +138,7 @@ test('checks the fields of an action against the run', () => {
   // S6 is valid if it was added during the run.
   expect(validateActionForRun({ type: 'crash', server: 6 }, run, 6)).toMatchObject({ ok: true });
   expect(validateActionForRun({ type: 'explode' }, run, 5)).toMatchObject({ ok: false });
-  fc.assert(fc.property(fc.anything(), (action) => validateActionForRun(action, run, 5).ok !== undefined));
+  await fc.assert(fc.property(fc.anything(), (action) => validateActionForRun(action, run, 5).ok !== undefined));
 });
 
 test('other origins may not change the run', () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { PUZZLES } from '../../content/puzzles';
 import { moveTexts as english } from '../../i18n/en/board/moves';
@@ -238,11 +238,11 @@ test('a restart has the same effect on the board and in the game’s text', () =
   expect(terms).toEqual([1, 1]);
 });
 
-test('random moves can be made, are told truly, can be undone, and never break Raft itself', () => {
+test('random moves can be made, are told truly, can be undone, and never break Raft itself', async () => {
   const puzzles = [...PUZZLES.map(({ id }) => en[id]), en.raft, en.raft.replace('servers 3', 'servers 5')].map((text) =>
     puzzleIn(text),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...puzzles), fc.array(fc.nat(), { minLength: 10, maxLength: 30 }), (puzzle, picks) => {
       let game: Game = [];
       const committed = new Set<string>();

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import {
   type BruteForceOperation,
@@ -280,9 +280,9 @@ function expectOrder(operations: readonly LinearizedOperation[]): void {
 const spread = (events: readonly ClientHistoryEvent[]) => events.map((event) => ({ ...event, at: event.at * 1000 }));
 
 describe('compared with an exhaustive search', () => {
-  it('gives the same result after every event, with points that form an order', () => {
+  it('gives the same result after every event, with points that form an order', async () => {
     let broken = 0;
-    fc.assert(
+    await fc.assert(
       fc.property(drafts, (events) => {
         const checker = createClientHistoryChecker();
         let isWell = true;
@@ -303,8 +303,8 @@ describe('compared with an exhaustive search', () => {
     expect(broken).toBeLessThan(1800);
   });
 
-  it('names operations that contradict each other by themselves, each of them necessary', () => {
-    fc.assert(
+  it('names operations that contradict each other by themselves, each of them necessary', async () => {
+    await fc.assert(
       fc.property(drafts, (events) => {
         const { contradiction } = checkLinearizability(events);
         if (contradiction === null) return;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { FIGURE_8_TIMES, findScenario, type Scenario } from '../../content/scenarios';
 import { allFeaturesChaosRun, chaosRun } from '../../lab';
@@ -76,8 +76,8 @@ describe('the safety properties of Figure 3', () => {
     }
   });
 
-  it('hold in any run of correct Raft, whatever the actions', () => {
-    fc.assert(
+  it('hold in any run of correct Raft, whatever the actions', async () => {
+    await fc.assert(
       fc.property(runArbitrary, (run) => {
         expect(findViolations(honest(run), 3 * SECOND)).toEqual([]);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { answerTexts as english } from '../../i18n/en/scenario-text/answers';
 import { scenarioExamples } from '../../i18n/en/scenario-text/examples';
@@ -78,17 +78,17 @@ describe.each([
   const ever = closure(inTime);
   const tables = allTables(allLogs(longest, terms), servers);
 
-  test('agrees on what can happen, ever and up to a given term', () => {
+  test('agrees on what can happen, ever and up to a given term', async () => {
     const property = fc.property(fc.nat(tables.length - 1), (i) => {
       const table = tableOfDigits(tables[i]);
       const bounded = { ...table, rows: table.rows.map((row) => ({ ...row, term: terms })) };
       const answers = [table, bounded].map((one) => searchToEnd(possibilityOf(one)).answer);
       expect(answers).toEqual([ever, inTime].map((states) => (isAmong(states, tables[i]) ? 'yes' : 'no')));
     });
-    fc.assert(property, { numRuns: runsOf(1000) });
+    await fc.assert(property, { numRuns: runsOf(1000) });
   });
 
-  test('agrees on who can win and on every fate, and the engine plays every proof', () => {
+  test('agrees on who can win and on every fate, and the engine plays every proof', async () => {
     const possible = [...ever].map((key) => key.split('/'));
     const property = fc.property(fc.nat(possible.length - 1), (i) => {
       const logs = possible[i];
@@ -102,7 +102,7 @@ describe.each([
         expect(fate).toBe(having === leaders.length ? 'safe' : having === 0 ? 'doomed' : 'open');
       }
     });
-    fc.assert(property, { numRuns: runsOf(12) });
+    await fc.assert(property, { numRuns: runsOf(12) });
   });
 });
 
@@ -190,7 +190,7 @@ describe('assumed terms', () => {
     ['1, candidate / 1 / 1', '2 1 1'],
   ])('%j: %s', (text, terms) => expect(termsOf(tableOf(text)).join(' ')).toBe(terms));
 
-  test('a leader without a term is possible if it is so in any term', () => {
+  test('a leader without a term is possible if it is so in any term', async () => {
     const property = fc.property(possibleLogs, fc.nat(), (all, who) => {
       const { rows } = tableOfDigits(all);
       const at = who % rows.length;
@@ -198,10 +198,10 @@ describe('assumed terms', () => {
       const terms = [1, 2, 3, 4, 5].filter((term) => term >= (rows[at].log.at(-1)?.term ?? 1));
       if (terms.some((term) => isPossible(led({ term })))) expect(isPossible(led({})), printTable(led({}))).toBe(true);
     });
-    fc.assert(property, { numRuns: runsOf(300) });
+    await fc.assert(property, { numRuns: runsOf(300) });
   });
 
-  test('from a table that is called possible, no continuation breaks a property', () => {
+  test('from a table that is called possible, no continuation breaks a property', async () => {
     const said = fc.constantFrom('', '', '', ', leader', ', leader', ', candidate', ', term 3', ', leader, term 4');
     const moves = ['write x←# at S#', 'S# sends heartbeats', 'S# times out', 'write at S#, only to S#', 'go on'];
     const move = fc.tuple(fc.constantFrom(...moves), fc.nat(), fc.nat());
@@ -220,7 +220,7 @@ describe('assumed terms', () => {
       expect(compiled.ok && findViolations(compiled.value.run, compiled.value.end + SECOND / 2), whole).toEqual([]);
     });
     const numRuns = IS_FULL_TEST ? 400 : 50;
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
     expect(judged).toBeGreaterThan(numRuns / 20);
   });
 });
@@ -277,7 +277,7 @@ test('servers that are down neither stand nor vote, but may come back', () => {
 describe('a paused cluster', () => {
   const tableAt = (run: Run, time: number) => tableOfFrame(frameAt(createTrace(run), time));
 
-  test('can happen, and what it has committed is safe', () => {
+  test('can happen, and what it has committed is safe', async () => {
     let judged = 0;
     const property = fc.property(
       fc.nat(),
@@ -295,7 +295,7 @@ describe('a paused cluster', () => {
       },
     );
     const numRuns = runsOf(60);
-    fc.assert(property, { numRuns });
+    await fc.assert(property, { numRuns });
     expect(judged).toBeGreaterThan(numRuns / 2);
   });
 

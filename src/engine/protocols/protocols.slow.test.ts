@@ -1,5 +1,5 @@
 /** The non-Raft protocols stay safe through thousands of faults, and violate a property when a rule is off. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import { findProtocolViolations } from '../../testing/runs/protocol-run-helpers';
@@ -23,7 +23,7 @@ describe.each(NON_RAFT_PROTOCOL_IDS.filter((id) => id !== 'copying'))('%s', (id)
 
   test('keeps its promises, whatever fails', async () => {
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         fc.nat(1_000_000),
         fc.integer({ min: 3, max: 7 }),
         fc.constantFrom(...modes),

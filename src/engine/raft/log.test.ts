@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { logWithTerms, termsOf, testCommand } from '../../testing/runs/raft-test-helpers';
 import {
@@ -24,8 +24,8 @@ function expectSame(log: Log, model: readonly number[]): void {
 }
 
 describe('a log against a plain array', () => {
-  test('append', () => {
-    fc.assert(
+  test('append', async () => {
+    await fc.assert(
       fc.property(terms, (list) => {
         let log = EMPTY_LOG;
         for (const [i, term] of list.entries()) log = appendToLog(log, term, testCommand(i));
@@ -34,8 +34,8 @@ describe('a log against a plain array', () => {
     );
   });
 
-  test('entryAt and termAt', () => {
-    fc.assert(
+  test('entryAt and termAt', async () => {
+    await fc.assert(
       fc.property(terms, index, (list, at) => {
         const log = logWithTerms(list);
         const isInside = at >= 0 && at <= list.length;
@@ -45,8 +45,8 @@ describe('a log against a plain array', () => {
     );
   });
 
-  test('truncateFrom', () => {
-    fc.assert(
+  test('truncateFrom', async () => {
+    await fc.assert(
       fc.property(terms, index, (list, from) => {
         expectSame(truncateFrom(logWithTerms(list), from), list.slice(0, Math.max(0, from - 1)));
       }),
@@ -59,8 +59,8 @@ describe('a log against a plain array', () => {
     expect(entriesBetween(log, 1.5, 3).map((entry) => entry.index)).toEqual([2, 3]);
   });
 
-  test('entriesBetween', () => {
-    fc.assert(
+  test('entriesBetween', async () => {
+    await fc.assert(
       fc.property(terms, index, index, (list, from, to) => {
         const indexes = list.map((_, i) => i + 1).filter((i) => i >= from && i <= to);
         expect(entriesBetween(logWithTerms(list), from, to).map((entry) => entry.index)).toEqual(indexes);
@@ -68,12 +68,12 @@ describe('a log against a plain array', () => {
     );
   });
 
-  test('any sequence of appends and truncations', () => {
+  test('any sequence of appends and truncations', async () => {
     const change = fc.oneof(
       fc.record({ append: fc.integer({ min: 1, max: 9 }) }),
       fc.record({ truncate: fc.integer({ min: 1, max: 40 }) }),
     );
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(change, { maxLength: 60 }), (changes) => {
         let log = EMPTY_LOG;
         let model: number[] = [];
@@ -91,8 +91,8 @@ describe('a log against a plain array', () => {
     );
   });
 
-  test('isUpToDate compares last terms first, then lengths', () => {
-    fc.assert(
+  test('isUpToDate compares last terms first, then lengths', async () => {
+    await fc.assert(
       fc.property(terms, terms, (mine, theirs) => {
         const [lastMine, lastTheirs] = [mine.at(-1) ?? 0, theirs.at(-1) ?? 0];
         const expected = lastTheirs === lastMine ? theirs.length >= mine.length : lastTheirs > lastMine;

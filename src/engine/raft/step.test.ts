@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   faultyOptionsArbitrary,
@@ -31,8 +31,8 @@ function watch(
   }
 }
 
-function always(look: (before: RaftServer, taken: ServerStepResult, input: ServerInput) => void, numRuns = 200): void {
-  fc.assert(
+function always(look: (before: RaftServer, taken: ServerStepResult, input: ServerInput) => void, numRuns = 200) {
+  return fc.assert(
     fc.property(serverArbitrary(optionsArbitrary), plausibleInputsArbitrary, (start, inputs) =>
       watch(start, inputs, look),
     ),
@@ -41,8 +41,8 @@ function always(look: (before: RaftServer, taken: ServerStepResult, input: Serve
 }
 
 describe('a step', () => {
-  test('never throws, whatever the message and the broken rules', () => {
-    fc.assert(
+  test('never throws, whatever the message and the broken rules', async () => {
+    await fc.assert(
       fc.property(serverArbitrary(faultyOptionsArbitrary), nonsenseInputsArbitrary, (start, inputs) => {
         let current = start;
         for (const input of inputs) current = stepServer(current, input).server;
@@ -51,16 +51,16 @@ describe('a step', () => {
     );
   });
 
-  test('does not change the server passed in', () => {
-    always((before, taken, input) => {
+  test('does not change the server passed in', async () => {
+    await always((before, taken, input) => {
       const copy = cloneServer(before);
       expect(stepServer(before, input)).toEqual(taken);
       expect(before).toEqual(copy);
     }, 100);
   });
 
-  test('in place has the same result', () => {
-    always((before, taken, input) => {
+  test('in place has the same result', async () => {
+    await always((before, taken, input) => {
       const inPlace = cloneServer(before);
       stepServerInPlace(inPlace, input, NO_EFFECTS);
       expect(inPlace).toEqual(taken.server);
@@ -69,8 +69,8 @@ describe('a step', () => {
 });
 
 describe('after any inputs', () => {
-  test('currentTerm, commitIndex and lastApplied have not decreased', () => {
-    always((before, { server: after }) => {
+  test('currentTerm, commitIndex and lastApplied have not decreased', async () => {
+    await always((before, { server: after }) => {
       expect(after.currentTerm).toBeGreaterThanOrEqual(before.currentTerm);
       expect(after.commitIndex).toBeGreaterThanOrEqual(before.commitIndex);
       expect(after.lastApplied).toBeGreaterThanOrEqual(before.lastApplied);
@@ -78,16 +78,16 @@ describe('after any inputs', () => {
     });
   });
 
-  test('a vote was cleared or changed only by a newer term', () => {
-    always((before, { server: after }) => {
+  test('a vote was cleared or changed only by a newer term', async () => {
+    await always((before, { server: after }) => {
       if (after.currentTerm === before.currentTerm && before.votedFor !== null) {
         expect(after.votedFor).toBe(before.votedFor);
       }
     });
   });
 
-  test("matchIndex is below nextIndex, and a leader's own matchIndex is its last index", () => {
-    always((_, { server: { id, role, log, matchIndex, nextIndex, configuration } }) => {
+  test("matchIndex is below nextIndex, and a leader's own matchIndex is its last index", async () => {
+    await always((_, { server: { id, role, log, matchIndex, nextIndex, configuration } }) => {
       expect(matchIndex.length).toBe(role === 'leader' ? configuration.voters.length + 1 : 0);
       if (role !== 'leader') return;
       for (const voter of configuration.voters) expect(matchIndex[voter]).toBeLessThan(nextIndex[voter]);
@@ -95,8 +95,8 @@ describe('after any inputs', () => {
     });
   });
 
-  test('matchIndex has not decreased during a term of leadership', () => {
-    always((before, { server: after }) => {
+  test('matchIndex has not decreased during a term of leadership', async () => {
+    await always((before, { server: after }) => {
       if (before.role !== 'leader' || after.role !== 'leader') return;
       for (const [id, index] of before.matchIndex.entries()) {
         expect(after.matchIndex[id]).toBeGreaterThanOrEqual(index);
@@ -104,16 +104,16 @@ describe('after any inputs', () => {
     });
   });
 
-  test('terms never decrease along a log, and none is newer than the current term', () => {
-    always((_, { server: { log, currentTerm } }) => {
+  test('terms never decrease along a log, and none is newer than the current term', async () => {
+    await always((_, { server: { log, currentTerm } }) => {
       const terms = termsOf(log);
       expect(terms).toEqual(terms.slice().sort((a, b) => a - b));
       expect(log.term).toBeLessThanOrEqual(currentTerm);
     });
   });
 
-  test('a leader leads until its term ends, and only appends', () => {
-    always((before, { server: after, rules }) => {
+  test('a leader leads until its term ends, and only appends', async () => {
+    await always((before, { server: after, rules }) => {
       if (before.role !== 'leader' || after.currentTerm !== before.currentTerm) return;
       // Unless CheckQuorum notices that it has lost the majority (D§6.2).
       expect(after.role).toBe(rules.includes('quorumLost') ? 'follower' : 'leader');
@@ -121,8 +121,8 @@ describe('after any inputs', () => {
     });
   });
 
-  test('a candidate has voted for itself, and a leader has the votes of a majority', () => {
-    always((_, { server: { id, role, votedFor, votesGranted, configuration, leader } }) => {
+  test('a candidate has voted for itself, and a leader has the votes of a majority', async () => {
+    await always((_, { server: { id, role, votedFor, votesGranted, configuration, leader } }) => {
       if (role === 'follower' || role === 'precandidate') return;
       expect(votedFor).toBe(id);
       expect(new Set(votesGranted).size).toBe(votesGranted.length);
@@ -133,8 +133,8 @@ describe('after any inputs', () => {
     });
   });
 
-  test('changes are on disk before anything is sent', () => {
-    always((before, { server: after, effects }) => {
+  test('changes are on disk before anything is sent', async () => {
+    await always((before, { server: after, effects }) => {
       const isChanged =
         after.currentTerm !== before.currentTerm || after.votedFor !== before.votedFor || after.log !== before.log;
       const compacts = after.snapshot !== before.snapshot;
@@ -146,16 +146,16 @@ describe('after any inputs', () => {
     });
   });
 
-  test('entries are applied one by one', () => {
-    always((before, { server: after, effects }) => {
+  test('entries are applied one by one', async () => {
+    await always((before, { server: after, effects }) => {
       const applied = effects.flatMap((effect) => (effect.type === 'apply' ? [effect.entry.index] : []));
       expect(applied).toEqual(applied.map((_, i) => before.lastApplied + 1 + i));
       expect(after.lastApplied).toBe(before.lastApplied + applied.length);
     });
   });
 
-  test('messages carry the current term, go to other servers, and describe the log correctly', () => {
-    always((_, { server: { id, currentTerm, log, commitIndex }, effects }) => {
+  test('messages carry the current term, go to other servers, and describe the log correctly', async () => {
+    await always((_, { server: { id, currentTerm, log, commitIndex }, effects }) => {
       for (const sent of allSentMessages(effects)) {
         expect([sent.from, sent.term]).toEqual([id, currentTerm]);
         expect(sent.to).not.toBe(id);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioErrorTexts } from '../../i18n/en/scenario-text/scenario-errors';
 import { runsOf } from '../../testing/seeded-sample';
@@ -11,7 +11,7 @@ const anyServer = fc.record({
   isAsked: fc.constantFrom(true, true, false),
 });
 
-test('a candidate that follows the advice in “can’t win” does win', () => {
+test('a candidate that follows the advice in “can’t win” does win', async () => {
   let advised = 0;
   const property = fc.property(fc.array(anyServer, { minLength: 4, maxLength: 4 }), (others) => {
     const setup = [
@@ -31,7 +31,7 @@ test('a candidate that follows the advice in “can’t win” does win', () => 
     advised++;
     expect(compileScenario([...setup, ...mended].join('\n')).ok, message).toBe(true);
   });
-  fc.assert(property, { numRuns: runsOf(600) });
+  await fc.assert(property, { numRuns: runsOf(600) });
   expect(advised).toBeGreaterThan(10);
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { runsOf } from '../../testing/seeded-sample';
@@ -134,7 +134,7 @@ describe('in random texts', () => {
     );
   const until = server.chain((id) => fc.constantFrom('until sent', `until ${id} hears`, `until ${id} answers`));
 
-  test('what is lost stays lost', () => {
+  test('what is lost stays lost', async () => {
     const loss = fc.constantFrom(
       ['only to nobody', { terms: '1 - -', answers: '?' }] as const,
       ['only to S2', { terms: '1 1 -' }] as const,
@@ -149,10 +149,10 @@ describe('in random texts', () => {
       fc.pre(works(text));
       expect(endOf(text, 200 * MILLISECOND)).toMatchObject(facts);
     });
-    fc.assert(property, { numRuns: runsOf(100) });
+    await fc.assert(property, { numRuns: runsOf(100) });
   });
 
-  test('splitting an exchange changes no end', () => {
+  test('splitting an exchange changes no end', async () => {
     const exchange = server.chain((id) =>
       fc.constantFrom(
         'write',
@@ -171,10 +171,10 @@ describe('in random texts', () => {
       fc.pre(works(whole) && works(split));
       expect(endOf(split)).toEqual(endOf(whole));
     });
-    fc.assert(property, { numRuns: runsOf(200) });
+    await fc.assert(property, { numRuns: runsOf(200) });
   });
 
-  test('no server appears unasked', () => {
+  test('no server appears unasked', async () => {
     const words = fc.array(
       fc.constantFrom(...'a new server node as learner to the cluster now 节点 作为 新 一个'.split(' ')),
       { maxLength: 2 },
@@ -183,7 +183,7 @@ describe('in random texts', () => {
       const text = `${LED} / write / ${[verb, ...before, 'S4', ...after].join(' ')}`;
       if (works(text)) expect(endOf(text).roles).toBe('l1 f1 f1 f1');
     });
-    fc.assert(property, { numRuns: runsOf(200) });
+    await fc.assert(property, { numRuns: runsOf(200) });
   });
 });
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { scenarioExamples as englishExamples } from '../../i18n/en/scenario-text/examples';
 import { scenarioErrorTexts as english } from '../../i18n/en/scenario-text/scenario-errors';
@@ -476,7 +476,7 @@ describe('any text gives a run that its link and file keep, or one sentence with
     );
   }
 
-  test('damaged', () => {
+  test('damaged', async () => {
     const piece = fc.oneof(
       fc.string({ unit: 'binary', maxLength: 3 }),
       fc.constantFrom(...'\n\t ,:|/"()09-←#>?\\\ud800'),
@@ -484,13 +484,13 @@ describe('any text gives a run that its link and file keep, or one sentence with
     const edits = fc.array(fc.tuple(fc.nat(), fc.nat(6), piece), { minLength: 1, maxLength: 3 });
     const damage = (text: string, [place, length, put]: [number, number, string]) =>
       text.slice(0, place % text.length) + put + text.slice((place % text.length) + length);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.constantFrom(...EXAMPLES), edits, (text, all) => check(all.reduce(damage, text))),
       { numRuns: runsOf(200) },
     );
   });
 
-  test('made of random lines, which break no property', () => {
+  test('made of random lines, which break no property', async () => {
     const server = fc.constantFrom('S1', 'S2', 'S3', 'leader');
     const lines = fc
       .tuple(server, server, fc.nat(4))
@@ -525,7 +525,7 @@ describe('any text gives a run that its link and file keep, or one sentence with
       const { run, end } = compiled(text);
       expect(findViolations(run, end + SECOND)).toEqual([]);
     });
-    fc.assert(property, { numRuns: runsOf(30) });
+    await fc.assert(property, { numRuns: runsOf(30) });
   });
 });
 

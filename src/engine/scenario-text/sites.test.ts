@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { situationSentences as en } from '../../i18n/en/explanations/situations';
@@ -67,14 +67,14 @@ test('of two sites, the smaller can’t commit without the larger', () => {
   expect(commitTime(compiled(`${TWO_SITES}round trip East East 4 ms\nelect S1\nwrite x=1 at S1`))).toBe(4);
 });
 
-test('in any layout, and in either language, a commit takes the round trip to the nearest majority', () => {
+test('in any layout, and in either language, a commit takes the round trip to the nearest majority', async () => {
   const layouts = fc.record({
     homes: fc.array(fc.integer({ min: 0, max: 4 }), { minLength: 3, maxLength: 9 }),
     trips: fc.array(fc.integer({ min: 2, max: 140 }), { minLength: 25, maxLength: 25 }),
     leader: fc.nat(8),
     isChinese: fc.boolean(),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(layouts, ({ homes, trips, isChinese, ...drawn }) => {
       const names = isChinese
         ? ['北京', '上海', '呼和浩特', '广州', '机房5']

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryBookmarkedRun } from '../../testing/arbitrary/arbitrary-run';
 import { runsOf } from '../../testing/seeded-sample';
@@ -34,8 +34,8 @@ function sealed(bytes: readonly number[]): string {
 }
 
 describe('a run with bookmarks', () => {
-  test('opens unchanged from its link and from its file', () => {
-    fc.assert(
+  test('opens unchanged from its link and from its file', async () => {
+    await fc.assert(
       fc.property(arbitraryBookmarkedRun(), (run) => {
         const link = encodeRun(run);
         expect(link).toMatch(/^[\w-]+$/);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   EMBED_DEFAULTS,
@@ -134,8 +134,8 @@ const optionsArbitrary: fc.Arbitrary<EmbedOptions> = fc.record({
   origin: fc.option(fc.constantFrom('https://blog.example', 'http://127.0.0.1:8080')),
 });
 
-test('written options are read back, from an address too', () => {
-  fc.assert(
+test('written options are read back, from an address too', async () => {
+  await fc.assert(
     fc.property(optionsArbitrary, (options) => {
       expect(parseEmbedOptions(serializeEmbedOptions(options))).toEqual({ options, faults: [] });
       const { searchParams, hash } = new URL(embedRelativeUrl(options), 'https://host.example/raftarium/');
@@ -155,9 +155,9 @@ test('Raft can be named, but addresses leave it out', () => {
   expect([options.protocol, faults, serializeEmbedOptions(options)]).toEqual(['raft', [], []]);
 });
 
-test('reading never throws', () => {
+test('reading never throws', async () => {
   const field = fc.tuple(fc.oneof(fc.constantFrom(...EMBED_OPTION_NAMES), fc.string()), fc.string());
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(field), (fields) => {
       const { options } = parseEmbedOptions(fields);
       expect(Object.keys(options)).toEqual(Object.keys(EMBED_DEFAULTS));

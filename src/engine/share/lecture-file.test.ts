@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary/arbitrary-run';
 import { arbitraryText } from '../../testing/arbitrary/arbitrary-text';
@@ -58,8 +58,8 @@ const mine: Lecture = {
   ],
 };
 
-test('a lecture opens unchanged from its file and from its link', () => {
-  fc.assert(
+test('a lecture opens unchanged from its file and from its link', async () => {
+  await fc.assert(
     fc.property(arbitraryLecture, (lecture) => {
       expect(lectureFromJson(lectureToJson(lecture))).toEqual({ ok: true, value: lecture });
       const link = encodeLecture(lecture);

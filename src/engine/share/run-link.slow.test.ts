@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary/arbitrary-run';
 import { arbitraryText } from '../../testing/arbitrary/arbitrary-text';
@@ -58,8 +58,8 @@ const LINK = encodeRun(typicalRun(20));
 const LINKS = [encodeRun(typicalRun(9)), LINK, encodeRun(typicalRun(60))];
 
 describe('a link', () => {
-  test('opens as the original run', () => {
-    fc.assert(
+  test('opens as the original run', async () => {
+    await fc.assert(
       fc.property(arbitraryRun(), (run) => {
         const link = encodeRun(run);
         expect(link).toMatch(/^[\w-]+$/);
@@ -152,8 +152,8 @@ describe('an invalid link', () => {
     expect(opened).toBeLessThan(5000);
   });
 
-  test('never throws for any text', () => {
-    fc.assert(
+  test('never throws for any text', async () => {
+    await fc.assert(
       fc.property(fc.oneof(fc.string(), fc.base64String(), arbitraryText()), (text) => {
         decodeRun(text);
         runFromJson(text);
@@ -194,8 +194,8 @@ function mutated(n: number): string {
 }
 
 describe('JSON', () => {
-  test('opens as the original run', () => {
-    fc.assert(
+  test('opens as the original run', async () => {
+    await fc.assert(
       fc.property(arbitraryRun(), (run) => {
         expect(runFromJson(runToJson(run))).toEqual({ ok: true, value: run });
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary/arbitrary-run';
 import { createRaftRun, defaultRunConfig } from '../sim';
@@ -17,8 +17,8 @@ const withActions = (...actions: unknown[]) => ({
 });
 
 describe('an untrusted run', () => {
-  test('is accepted if it is valid', () => {
-    fc.assert(fc.property(arbitraryRun(), (run) => sentenceOf(run) === 'fine'));
+  test('is accepted if it is valid', async () => {
+    await fc.assert(fc.property(arbitraryRun(), (run) => sentenceOf(run) === 'fine'));
   });
 
   test('is rejected with the name of the field', () => {
@@ -101,7 +101,7 @@ describe('an untrusted run', () => {
   });
 });
 
-test('has the same checks for an action alone and in a run', () => {
+test('has the same checks for an action alone and in a run', async () => {
   const servers = fc.integer({ min: 3, max: 9 });
   const target = fc.integer({ min: -1, max: 11 });
   const action = fc.oneof(
@@ -111,7 +111,7 @@ test('has the same checks for an action alone and in a run', () => {
     fc.record({ type: fc.string(), server: target }),
     fc.constantFrom<unknown>(null, { type: 'heal' }, { type: 'addServer' }, { type: 'heal', server: 1 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(servers, action, (count, one) => {
       const alone = validateAction(one, count);
       const within = validateRun({ ...createRaftRun(1, defaultRunConfig(count)), actions: [{ at: 1, action: one }] });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Flight } from './cluster-state';
 import { popFlight, pushFlight, updateFlightsInHeap } from './flight-heap';
@@ -19,16 +19,16 @@ function popAll(heap: Flight[]): Flight[] {
   return popped;
 }
 
-test('flights come out by due time, then by key', () => {
-  fc.assert(
+test('flights come out by due time, then by key', async () => {
+  await fc.assert(
     fc.property(dues, (list) => {
       expect(popAll(heapOf(list))).toEqual(inOrder(list.map(flightOf)));
     }),
   );
 });
 
-test('pushing between pops keeps the order', () => {
-  fc.assert(
+test('pushing between pops keeps the order', async () => {
+  await fc.assert(
     fc.property(dues, dues, (first, second) => {
       const heap = heapOf(first);
       const early = first.length > 0 ? popFlight(heap) : null;
@@ -39,8 +39,8 @@ test('pushing between pops keeps the order', () => {
   );
 });
 
-test('flights can be moved and removed', () => {
-  fc.assert(
+test('flights can be moved and removed', async () => {
+  await fc.assert(
     fc.property(dues, (list) => {
       const heap = heapOf(list);
       updateFlightsInHeap(heap, (flight) => (flight.key % 3 === 0 ? null : { ...flight, due: 20 - flight.due }));

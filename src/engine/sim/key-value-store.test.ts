@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { Entry, Operation } from '../cluster-model';
 import {
@@ -123,9 +123,9 @@ describe('a duplicate', () => {
     expect([...(store.sessions.get(1)?.answers.keys() ?? [])]).toEqual([47, 48, 49, 50]);
   });
 
-  test('each operation takes effect once, whatever is duplicated', () => {
+  test('each operation takes effect once, whatever is duplicated', async () => {
     const order = fc.array(fc.integer({ min: 1, max: 12 }), { maxLength: 60 });
-    fc.assert(
+    await fc.assert(
       fc.property(order, (serials) => {
         const store = createKeyValueStore();
         for (const serial of serials) apply(store, serial, add(`${serial},`), 1, 1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   ACTION_TYPES,
@@ -36,8 +36,8 @@ function transitionsOf(run: Run, until: number): Transition[] {
 }
 
 describe('a simulation', () => {
-  test('gives the same result every time', () => {
-    fc.assert(
+  test('gives the same result every time', async () => {
+    await fc.assert(
       fc.property(runArbitrary, (run) => {
         expect(digestOf(run, END)).toBe(digestOf(structuredClone(run), END));
       }),
@@ -45,8 +45,8 @@ describe('a simulation', () => {
     );
   });
 
-  test('is a prefix of a longer one', () => {
-    fc.assert(
+  test('is a prefix of a longer one', async () => {
+    await fc.assert(
       fc.property(runArbitrary, timeArbitrary, (run, time) => {
         const [shorter, longer] = [transitionsOf(run, time), transitionsOf(run, END)];
         expect(JSON.stringify(shorter.map(plain))).toBe(JSON.stringify(longer.slice(0, shorter.length).map(plain)));
@@ -56,8 +56,8 @@ describe('a simulation', () => {
     );
   });
 
-  test('in steps equals one in a single call', () => {
-    fc.assert(
+  test('in steps equals one in a single call', async () => {
+    await fc.assert(
       fc.property(runArbitrary, fc.array(timeArbitrary, { maxLength: 8 }), (run, stops) => {
         const cluster = createRaftCluster(run);
         for (const stop of stops.sort((a, b) => a - b)) {
@@ -71,8 +71,8 @@ describe('a simulation', () => {
     );
   });
 
-  test('gives the same result with and without an observer', () => {
-    fc.assert(
+  test('gives the same result with and without an observer', async () => {
+    await fc.assert(
       fc.property(runArbitrary, (run) => {
         expect(hashCluster(simulateRaftRun(run, END, () => {}))).toBe(digestOf(run, END));
       }),
@@ -80,8 +80,8 @@ describe('a simulation', () => {
     );
   });
 
-  test('continues from a copy as from the original, and neither changes the other', () => {
-    fc.assert(
+  test('continues from a copy as from the original, and neither changes the other', async () => {
+    await fc.assert(
       fc.property(runArbitrary, timeArbitrary, (run, time) => {
         const original = simulateRaftRun(run, time);
         const copy = cloneRaftCluster(original);
@@ -96,8 +96,8 @@ describe('a simulation', () => {
     );
   });
 
-  test("changes only leaders' lists in place; copies share all others", () => {
-    fc.assert(
+  test("changes only leaders' lists in place; copies share all others", async () => {
+    await fc.assert(
       fc.property(runArbitrary, (run) => {
         simulateRaftRun(run, END, (_, { hosts }) => {
           for (const { server } of hosts) {
@@ -116,8 +116,8 @@ describe('a simulation', () => {
 });
 
 describe('recording an action', () => {
-  test('never changes the past', () => {
-    fc.assert(
+  test('never changes the past', async () => {
+    await fc.assert(
       fc.property(runArbitrary, fc.integer({ min: 1, max: END }), actionArbitrary, (run, time, action) => {
         const recorded = withRecordedAction(run, time, action);
         expect(digestOf(recorded, time - 1)).toBe(digestOf(run, time - 1));
@@ -127,8 +127,8 @@ describe('recording an action', () => {
     );
   });
 
-  test('does not change the run, and action times strictly increase', () => {
-    fc.assert(
+  test('does not change the run, and action times strictly increase', async () => {
+    await fc.assert(
       fc.property(runArbitrary, fc.integer({ min: 1, max: END }), actionArbitrary, (run, time, action) => {
         const copy = structuredClone(run);
         const times = withRecordedAction(run, time, action).actions.map(({ at }) => at);
@@ -146,8 +146,8 @@ describe('transitions', () => {
       some,
     );
 
-  test('have strictly increasing times and consecutive numbers', () => {
-    always((transitions) => {
+  test('have strictly increasing times and consecutive numbers', async () => {
+    await always((transitions) => {
       const wrong = transitions.find(
         ({ seq, at }, i) => seq !== i + 1 || !Number.isInteger(at) || at <= (transitions[i - 1]?.at ?? 0),
       );
@@ -155,22 +155,22 @@ describe('transitions', () => {
     });
   });
 
-  test('of recorded actions happen exactly at their times', () => {
-    always((transitions, run) => {
+  test('of recorded actions happen exactly at their times', async () => {
+    await always((transitions, run) => {
       const done = transitions.flatMap(({ at, action }) => (action === null ? [] : [{ at, action }]));
       expect(done).toEqual(run.actions);
     });
   });
 
-  test('have earlier causes', () => {
-    always((transitions) => {
+  test('have earlier causes', async () => {
+    await always((transitions) => {
       const wrong = transitions.find(({ seq, cause, kind }) => cause >= seq || (kind === 'action' && cause !== 0));
       expect(wrong).toBeUndefined();
     });
   });
 
-  test("start in the state in which the server's last one ended", () => {
-    always((transitions) => {
+  test("start in the state in which the server's last one ended", async () => {
+    await always((transitions) => {
       const last = new Map<number, Transition['after']>();
       for (const { server, before, after } of transitions) {
         if (server === null) continue;
@@ -180,8 +180,8 @@ describe('transitions', () => {
     });
   });
 
-  test('account for every message: each is sent, and then ends once or is still in transit', () => {
-    fc.assert(
+  test('account for every message: each is sent, and then ends once or is still in transit', async () => {
+    await fc.assert(
       fc.property(runArbitrary, (run) => {
         const open = new Map<number, Flight>();
         const cluster = simulateRaftRun(run, END, ({ kind, flight, events }) => {
@@ -200,8 +200,8 @@ describe('transitions', () => {
 });
 
 describe("the content of a server's messages", () => {
-  test('is on its disk: term, vote and log (Figure 2, State)', () => {
-    fc.assert(
+  test('is on its disk: term, vote and log (Figure 2, State)', async () => {
+    await fc.assert(
       fc.property(runArbitrary, (anyRun) => {
         // An overridden decision may skip a disk write, and a wipe undoes one.
         const actions = anyRun.actions.filter(({ action }) => action.type !== 'decide' && action.type !== 'wipe');
@@ -237,8 +237,8 @@ describe("the content of a server's messages", () => {
 });
 
 describe('random draws', () => {
-  test('of other messages and timers do not change when a message is dropped', () => {
-    fc.assert(
+  test('of other messages and timers do not change when a message is dropped', async () => {
+    await fc.assert(
       fc.property(runArbitrary, fc.integer({ min: 1, max: 100 }), (anyRun, message) => {
         // Changing a link's quality midway would change the meaning of a draw.
         const run = { ...anyRun, actions: [] };
@@ -298,9 +298,9 @@ describe('digests', () => {
   });
 });
 
-test('arbitrary runs cover every action', () => {
+test('arbitrary runs cover every action', async () => {
   const actions = new Set<Action['type']>();
-  for (const run of fc.sample(runArbitrary, { numRuns: 80, seed: 7 })) {
+  for (const run of await fc.sample(runArbitrary, { numRuns: 80, seed: 7 })) {
     for (const { action } of run.actions) actions.add(action.type);
   }
 

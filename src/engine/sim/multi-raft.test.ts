@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary/arbitrary-run';
 import { hashCluster } from './cluster-hash';
@@ -53,8 +53,8 @@ describe('groups on the same servers', () => {
     expect(runOfRaftGroup(three([{ at: 9, action: own }]), 2).actions).toEqual([]);
   });
 
-  test('each group lacks the actions on the others; together they have all', () => {
-    fc.assert(
+  test('each group lacks the actions on the others; together they have all', async () => {
+    await fc.assert(
       fc.property(arbitraryRun(), (run) => {
         const whole: Run = { ...run, config: { ...run.config, groups: 5 } };
         const parts = [1, 2, 3, 4, 5].map((group) => runOfRaftGroup(whole, group).actions);

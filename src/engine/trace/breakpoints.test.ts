@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary/arbitrary-run';
 import { protocolKitOf } from '../protocols/kit-registry';
@@ -145,8 +145,8 @@ describe('a breakpoint', () => {
   });
 });
 
-test('of any rule in any run can be described, and no rule throws', () => {
-  fc.assert(
+test('of any rule in any run can be described, and no rule throws', async () => {
+  await fc.assert(
     fc.property(arbitraryRun(), arbitraryRule, (run, rule) => {
       firstBreakpointHit(createTrace(run), [rule], 0, 400 * MS);
     }),
@@ -155,16 +155,16 @@ test('of any rule in any run can be described, and no rule throws', () => {
 });
 
 describe('saved rules', () => {
-  test('are restored unchanged', () => {
-    fc.assert(
+  test('are restored unchanged', async () => {
+    await fc.assert(
       fc.property(fc.array(arbitraryRule, { maxLength: MAX_BREAKPOINTS }), (rules) => {
         expect(parseBreakpoints(JSON.parse(JSON.stringify(rules)))).toEqual(rules);
       }),
     );
   });
 
-  test('are dropped if they are invalid or too many', () => {
-    fc.assert(
+  test('are dropped if they are invalid or too many', async () => {
+    await fc.assert(
       fc.property(fc.jsonValue(), (kept) => {
         expect(parseBreakpoints(kept).length).toBeLessThanOrEqual(MAX_BREAKPOINTS);
       }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { arbitraryRun } from '../../testing/arbitrary/arbitrary-run';
 import { runsOf } from '../../testing/seeded-sample';
@@ -42,8 +42,8 @@ function walk(trace: Trace, from: Microseconds, direction: -1 | 1, step: TakeSte
 }
 
 describe.each(Object.entries(STEPS))('steps by %s', (_name, step) => {
-  test('return to the same times in reverse, in any run', () => {
-    fc.assert(
+  test('return to the same times in reverse, in any run', async () => {
+    await fc.assert(
       fc.property(arbitraryRun(), fc.integer({ min: 0, max: 600 * MS }), (run, from) => {
         const trace = createTrace(run);
         // Simulate most of the way in advance, but perhaps not to the end.

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { runArbitrary, timeArbitrary } from '../../testing/arbitrary/arbitrary-actions';
 import { termsOf } from '../../testing/runs/raft-test-helpers';
@@ -23,8 +23,8 @@ const echoes = (frame: Frame, type: EventHighlight['type']) =>
   frame.eventHighlights.filter((echo) => echo.type === type);
 
 describe('a frame', () => {
-  test('is a pure function of run and time: repeatedly, in any order, before and after extending', () => {
-    fc.assert(
+  test('is a pure function of run and time: repeatedly, in any order, before and after extending', async () => {
+    await fc.assert(
       fc.property(runArbitrary, fc.array(timeArbitrary, { minLength: 1, maxLength: 6 }), (run, times) => {
         const trace = createTrace(run);
         trace.interval = 40;
@@ -63,8 +63,8 @@ describe('a frame', () => {
     expect(other.messages[0].progress).toBeGreaterThan(one.messages[0].progress);
   });
 
-  test('has fractions from 0 to 1, messages in sending order, and ages within limits', () => {
-    fc.assert(
+  test('has fractions from 0 to 1, messages in sending order, and ages within limits', async () => {
+    await fc.assert(
       fc.property(runArbitrary, timeArbitrary, (run, time) => {
         const { servers, messages, eventHighlights: all } = frameAt(createTrace(run), time);
         const fractions = [

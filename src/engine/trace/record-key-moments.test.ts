@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { ARBITRARY_RUN_ACTIVE_DURATION, runArbitrary, timeArbitrary } from '../../testing/arbitrary/arbitrary-actions';
 import { ms, quietTestRun, type TimedTestActions } from '../../testing/runs/simulator-test-helpers';
@@ -16,8 +16,8 @@ const marksOf = (actions: TimedTestActions, until = 60) =>
   calm(actions, until).marks.map(({ type, at, server, term }) => [type, at, server, term]);
 
 describe('spans', () => {
-  test('cover each server over the whole past', () => {
-    fc.assert(
+  test('cover each server over the whole past', async () => {
+    await fc.assert(
       fc.property(runArbitrary, fc.array(timeArbitrary, { maxLength: 6 }), (run, times) => {
         const trace = createTrace(run);
         extendTrace(trace, ARBITRARY_RUN_ACTIVE_DURATION + ms(500));
@@ -32,8 +32,8 @@ describe('spans', () => {
     );
   });
 
-  test('follow one another without gaps or repetition', () => {
-    fc.assert(
+  test('follow one another without gaps or repetition', async () => {
+    await fc.assert(
       fc.property(runArbitrary, (run) => {
         const trace = createTrace(run);
         extendTrace(trace, ARBITRARY_RUN_ACTIVE_DURATION);
@@ -71,8 +71,8 @@ describe('marks', () => {
     ]);
   });
 
-  test('are in order of time, one for each leader of the run', () => {
-    fc.assert(
+  test('are in order of time, one for each leader of the run', async () => {
+    await fc.assert(
       fc.property(runArbitrary, (run) => {
         const trace = createTrace(run);
         extendTrace(trace, ARBITRARY_RUN_ACTIVE_DURATION);

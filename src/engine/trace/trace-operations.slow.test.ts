@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import {
   ARBITRARY_RUN_ACTIVE_DURATION,
@@ -56,8 +56,8 @@ function transitionsOf(run: Run, until: Microseconds): Transition[] {
 const digestOf = (run: Run, time: Microseconds) => hashCluster(simulateRaftRun(run, time));
 
 describe('seeking', () => {
-  test('to any time, in any order, gives the same as playing there', () => {
-    fc.assert(
+  test('to any time, in any order, gives the same as playing there', async () => {
+    await fc.assert(
       fc.property(runArbitrary, times, (run, seeks) => {
         const trace = traceOf(run);
         for (const time of seeks) expect(clusterHashAt(trace, time)).toBe(digestOf(run, time));
@@ -67,8 +67,8 @@ describe('seeking', () => {
     );
   });
 
-  test('beyond the horizon simulates on', () => {
-    fc.assert(
+  test('beyond the horizon simulates on', async () => {
+    await fc.assert(
       fc.property(runArbitrary, times, (run, seeks) => {
         const trace = traceOf(run, 0);
         for (const time of seeks) {
@@ -103,8 +103,8 @@ describe('seeking', () => {
 });
 
 describe('transitions', () => {
-  test('between two times are those of the simulation', () => {
-    fc.assert(
+  test('between two times are those of the simulation', async () => {
+    await fc.assert(
       fc.property(runArbitrary, timeArbitrary, timeArbitrary, (run, a, b) => {
         const [after, upTo] = [Math.min(a, b), Math.max(a, b)];
         const expected = transitionsOf(run, upTo).filter(({ at }) => at > after);
@@ -123,8 +123,8 @@ describe('transitions', () => {
     expect(transitionsBetween(traceOf(run), -1000, END)).toHaveLength(transitionsOf(run, END).length);
   });
 
-  test('can be found at, before and after a time, and by number', () => {
-    fc.assert(
+  test('can be found at, before and after a time, and by number', async () => {
+    await fc.assert(
       fc.property(runArbitrary, times, (run, seeks) => {
         const trace = traceOf(run);
         const all = transitionsOf(run, END);
@@ -194,8 +194,8 @@ describe('a fork', () => {
     .tuple(runArbitrary, fc.integer({ min: 1, max: END }), actionArbitrary)
     .map(([run, time, action]) => [run, withRecordedAction(run, time, action), time] as const);
 
-  test('equals the trace of its run in everything that can be read', () => {
-    fc.assert(
+  test('equals the trace of its run in everything that can be read', async () => {
+    await fc.assert(
       fc.property(forkedRun, times, ([run, other], seeks) => {
         const forked = forkTrace(traceOf(run), other);
         const fresh = traceOf(other);
@@ -212,8 +212,8 @@ describe('a fork', () => {
     );
   });
 
-  test('leaves the original trace unchanged', () => {
-    fc.assert(
+  test('leaves the original trace unchanged', async () => {
+    await fc.assert(
       fc.property(forkedRun, ([run, other]) => {
         const trace = traceOf(run);
         const before = [clusterHashAt(trace, END), stringifyState(trace.marks), stringifyState(trace.spans)];
@@ -347,8 +347,8 @@ describe('a companion', () => {
   const heardAt = (trace: Trace, time: Microseconds) => (traceObserverAt(trace, time) as RecordingCompanion).heard;
   const expected = (run: Run, time: Microseconds) => transitionsOf(run, time).map(({ seq }) => seq);
 
-  test('has seen exactly what happened up to any instant, in any order of access', () => {
-    fc.assert(
+  test('has seen exactly what happened up to any instant, in any order of access', async () => {
+    await fc.assert(
       fc.property(runArbitrary, times, (run, seeks) => {
         const trace = createTrace(run, () => new RecordingCompanion());
         trace.interval = 25;
@@ -360,8 +360,8 @@ describe('a companion', () => {
     );
   });
 
-  test('can be added later and has then seen the same', () => {
-    fc.assert(
+  test('can be added later and has then seen the same', async () => {
+    await fc.assert(
       fc.property(runArbitrary, times, (run, seeks) => {
         const trace = traceOf(run, seeks[0]);
         attachTraceObserver(trace, () => new RecordingCompanion());
@@ -372,8 +372,8 @@ describe('a companion', () => {
     );
   });
 
-  test('follows a fork too, and another run from its start', () => {
-    fc.assert(
+  test('follows a fork too, and another run from its start', async () => {
+    await fc.assert(
       fc.property(runArbitrary, timeArbitrary, actionArbitrary, times, (run, at, action, seeks) => {
         const trace = createTrace(run, () => new RecordingCompanion());
         trace.interval = 25;

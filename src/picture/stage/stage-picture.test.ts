@@ -1,5 +1,5 @@
 import { cross, range, sum } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileScenario } from '../../engine/scenario-text';
 import { createTrace } from '../../engine/trace/trace-operations';
@@ -30,11 +30,11 @@ function stageOf(lines: readonly string[], view: StageView, size = LAPTOP) {
 
 const cellsOf = (marks: readonly Mark[]) => marks.flatMap((mark) => (mark.type === 'entry' && mark.cell ? mark : []));
 
-test('columns cover each index once, stay in their room, and keep the most important wide', () => {
+test('columns cover each index once, stay in their room, and keep the most important wide', async () => {
   const logs = fc
     .integer({ min: 1, max: 400 })
     .chain((last) => fc.tuple(fc.constant(last), fc.integer({ min: 1, max: last })));
-  fc.assert(
+  await fc.assert(
     fc.property(
       logs,
       fc.integer({ min: 20, max: 50 }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { expectGolden } from '../../testing/golden';
 import { clientHistory } from '../../testing/runs/client-history';
@@ -58,13 +58,13 @@ describe('a bar', () => {
   });
 });
 
-test('lanes are below one another, and operations of a client do not overlap', () => {
+test('lanes are below one another, and operations of a client do not overlap', async () => {
   const some = fc.record({
     client: fc.integer({ min: 1, max: 3 }),
     from: fc.integer({ min: 0, max: ms(900) }),
     length: fc.option(fc.integer({ min: 0, max: ms(300) })),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(some, { maxLength: 25 }), (drawn) => {
       const intervals = drawn.map(({ client, from, length }, i) => {
         const status = length === null ? 'pending' : 'ok';

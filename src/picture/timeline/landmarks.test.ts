@@ -1,5 +1,5 @@
 import { pairs } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Action, createRaftRun, MILLISECOND, withRecordedAction } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
@@ -60,9 +60,9 @@ test('a cut link has one marker, and so has an action that is no key moment', ()
   ]);
 });
 
-test('markers stay in order, on the scrubber, and a finger apart', () => {
+test('markers stay in order, on the scrubber, and a finger apart', async () => {
   const times = fc.uniqueArray(fc.integer({ min: 1, max: 1500 }), { minLength: 1, maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(times, fc.integer({ min: 60, max: 900 }), (all, width) => {
       const crashes = all
         .toSorted((a, b) => a - b)

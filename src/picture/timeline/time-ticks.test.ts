@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { timeToX, xToTime } from './time-axis';
 import { timeAxisTicks } from './time-ticks';
@@ -22,8 +22,8 @@ describe('ticks', () => {
     expect(labels(0, 7_200_000_000, 600)).toBe('0:00 30:00 1:00:00 1:30:00 2:00:00 clock');
   });
 
-  test('do not overlap, lie within the axis, and all differ', () => {
-    fc.assert(
+  test('do not overlap, lie within the axis, and all differ', async () => {
+    await fc.assert(
       fc.property(axes, (axis) => {
         const { ticks } = timeAxisTicks(axis);
         ticks.forEach(({ x, time }, i) => {
@@ -38,8 +38,8 @@ describe('ticks', () => {
   });
 });
 
-test('timeAt and xAt are inverse', () => {
-  fc.assert(
+test('timeAt and xAt are inverse', async () => {
+  await fc.assert(
     fc.property(axes, fc.double({ min: 0, max: 1, noNaN: true }), (axis, part) => {
       const time = Math.round(axis.from + part * (axis.to - axis.from));
       expect(Math.abs(xToTime(axis, timeToX(axis, time)) - time)).toBeLessThanOrEqual(1);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
@@ -105,10 +105,10 @@ describe('message lines', () => {
     for (const line of lost) expect(line.reach).toBeCloseTo(0.38, 2);
   });
 
-  test('are the same when read at once, in parts, or from the middle on', () => {
+  test('are the same when read at once, in parts, or from the middle on', async () => {
     const trace = traceOf(twoLeaders, 1300);
     const whole = linesOf(trace, ms(1300)).ended;
-    fc.assert(
+    await fc.assert(
       fc.property(fc.array(fc.nat(ms(1300)), { maxLength: 6 }), (cuts) => {
         const tracker = createMessageLineTracker();
         const ended: MessageLine[] = [];
@@ -181,8 +181,8 @@ describe('lanes', () => {
       });
     });
 
-  test('have labels that do not overlap', () => {
-    fc.assert(
+  test('have labels that do not overlap', async () => {
+    await fc.assert(
       fc.property(spans, (all) => {
         const labels = laneLabels(rolePeriodsWithin(all, axis), axis);
         labels.forEach((label, i) => {
@@ -244,8 +244,8 @@ describe('markers', () => {
     { maxLength: 200 },
   );
 
-  test('do not overlap, and each is shown or counted', () => {
-    fc.assert(
+  test('do not overlap, and each is shown or counted', async () => {
+    await fc.assert(
       fc.property(marks, (some) => {
         const all = some.map((mark): TimelineMarker => ({ ...mark, server: 1, term: 1, from: 0, to: 0 }));
         const placed = placeTimelineMarkers(all, axis);
@@ -291,8 +291,8 @@ describe('the window', () => {
     .map(([from, span]) => ({ from, to: from + span }));
   const times = fc.nat(ms(200_000));
 
-  test('contains the play head after following it, and keeps its length', () => {
-    fc.assert(
+  test('contains the play head after following it, and keeps its length', async () => {
+    await fc.assert(
       fc.property(windows, times, times, (window, before, time) => {
         const next = windowFollowingPlayhead(window, before, time);
         expect(next.from).toBeGreaterThanOrEqual(0);
@@ -310,8 +310,8 @@ describe('the window', () => {
     expect(windowFollowingPlayhead(window, 845, 860)).toEqual({ from: 560, to: 1560 });
   });
 
-  test('zooms around a time that stays in place', () => {
-    fc.assert(
+  test('zooms around a time that stays in place', async () => {
+    await fc.assert(
       fc.property(
         windows,
         fc.double({ min: 0, max: 1, noNaN: true }),
@@ -362,8 +362,8 @@ describe('the window', () => {
     expect(initialTimeWindow(ms(5000), ms(1000))).toEqual({ from: ms(4300), to: ms(5300) });
   });
 
-  test('grows in steps when it shows the whole run', () => {
-    fc.assert(
+  test('grows in steps when it shows the whole run', async () => {
+    await fc.assert(
       fc.property(fc.integer({ min: 1000, max: 1e12 }), (horizon) => {
         const end = timelineEndTime(horizon, 1000);
         expect(end).toBeGreaterThanOrEqual(horizon - 1);
@@ -373,8 +373,8 @@ describe('the window', () => {
   });
 });
 
-test('the layout keeps its order for any number of servers and any height', () => {
-  fc.assert(
+test('the layout keeps its order for any number of servers and any height', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 150, max: 500 }), fc.integer({ min: 3, max: 9 }), (height, servers) => {
       const layout = timelineLayout(1280, height, servers, false);
       const { lanes, marks, scrubber, ticks, overview, overviewHeight } = layout;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { LastWriteWinsRegisters, type SyncValueParser } from './last-write-wins-registers';
 import { parseSyncMessage, type SyncMessage } from './sync-message';
@@ -88,8 +88,8 @@ class World {
 }
 
 describe('replicas that lost, duplicated or reordered messages', () => {
-  test('converge after exchanging their versions, and then go silent', () => {
-    fc.assert(
+  test('converge after exchanging their versions, and then go silent', async () => {
+    await fc.assert(
       fc.property(fc.array(event, { maxLength: 60 }), (events) => {
         const world = new World();
         for (const one of events) world.happen(one);
@@ -105,8 +105,8 @@ describe('replicas that lost, duplicated or reordered messages', () => {
     );
   });
 
-  test('converge without further messages when everything arrives, in any order', () => {
-    fc.assert(
+  test('converge without further messages when everything arrives, in any order', async () => {
+    await fc.assert(
       fc.property(fc.array(event.filter(({ type }) => ['set', 'update', 'arrive'].includes(type))), (events) => {
         const world = new World();
         for (const one of events) world.happen(one);
@@ -129,11 +129,11 @@ describe('replicas that lost, duplicated or reordered messages', () => {
 });
 
 describe('an invalid message', () => {
-  test('changes nothing and never throws', () => {
+  test('changes nothing and never throws', async () => {
     const replica = new LastWriteWinsRegisters('a', READERS);
     replica.set({ time: 5 });
     const before = replica.have();
-    fc.assert(
+    await fc.assert(
       fc.property(fc.anything(), (data) => {
         expect(replica.receive(data)).toEqual({ changed: [], answers: [] });
       }),

@@ -1,5 +1,5 @@
 /** Edits a ready-made lecture at random, as the editor and F2 do, and checks that nothing disappears as a side effect. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Lecture } from '../../engine/share/lecture-file';
 import { loadTexts } from '../../i18n';
@@ -50,7 +50,7 @@ const anyEdit = fc.record({
 });
 
 test('no poll, note, or minute disappears unless its own slide was removed', async () => {
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.nat(whole.steps.length - 2),
     fc.array(anyEdit, { minLength: 8 }),
     async (first, edits) => {

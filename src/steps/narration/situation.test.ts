@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { entryAt } from '../../engine/cluster-model';
 import { decodeRun } from '../../engine/share/run-link';
@@ -371,7 +371,7 @@ function ruledOutBy(situation: Situation): ((feat: Feat) => boolean) | null {
   }
 }
 
-test('what a sentence says cannot happen does not', () => {
+test('what a sentence says cannot happen does not', async () => {
   const seen = new Set<string>();
   const holds = fc.property(runArbitrary, (any) => {
     const actions = any.actions.filter(({ action }) => !['decide', 'setOptions', 'wipe'].includes(action.type));
@@ -399,6 +399,6 @@ test('what a sentence says cannot happen does not', () => {
   const examples = [CUT, [crash(200, 1), crash(201, 2), crash(202, 3)]].map((steps): [Run] => [
     ledTrace(...steps).run as Run,
   ]);
-  fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 7, examples });
+  await fc.assert(holds, { numRuns: IS_FULL_TEST ? 60 : 7, examples });
   expect([...seen]).toEqual(expect.arrayContaining(['tooFewUp', 'leaderCutOff', 'twoLeaders']));
 });

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { decodeRun } from '../../engine/share/run-link';
 import { type Action, createRaftRun, defaultRunConfig, type Run } from '../../engine/sim';
@@ -79,8 +79,8 @@ function visit(seed: number, acts: number): AppStore {
 test.each([
   [20, 400],
   [200, 1200],
-])('a link with %i actions of a reader within 28 hours has at most %i characters', (acts, most) => {
-  fc.assert(
+])('a link with %i actions of a reader within 28 hours has at most %i characters', async (acts, most) => {
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 1e9 }), (seed) => {
       const store = visit(seed, acts);
       const { actions } = store.getState().session.run;

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { encodeRun } from '../../engine/share/run-link';
 import { crc16, fromBase64Url, toBase64Url } from '../../engine/share/text-encoding';
@@ -17,15 +17,15 @@ const run: Run = withRecordedAction(createRaftRun(4127, defaultRunConfig(7)), 40
   groups: [[1, 2], [3]],
 });
 
-test('every instant of a run survives the round trip through an address', () => {
-  fc.assert(
+test('every instant of a run survives the round trip through an address', async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: MAX_PLAYHEAD_TIME }), (time) => {
       expect(read(write(run, time))).toEqual({ type: 'run', run, time, group: 1, scenario: null, fault: null });
     }),
   );
 });
 
-test('reading an address never throws, and reports what is wrong', () => {
+test('reading an address never throws, and reports what is wrong', async () => {
   const value = fc.oneof(fc.string(), fc.base64String(), arbitraryText(), fc.integer().map(String));
   const name = fc.constantFrom('run', 't', 'servers', 'seed', 'scenario', 'x');
   const pair = fc.tuple(name, value).map(([key, text]) => `${key}=${text}`);
@@ -33,7 +33,7 @@ test('reading an address never throws, and reports what is wrong', () => {
     arbitraryText(),
     fc.array(pair, { maxLength: 5 }).map((pairs) => `#${pairs.join('&')}`),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(hash, (text) => {
       const address = read(text);
       if (address.type === 'fresh') {

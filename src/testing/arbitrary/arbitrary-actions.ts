@@ -1,5 +1,5 @@
 /** Arbitrary runs with a reasonable configuration and any actions at any time. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Operation, READ_MODES } from '../../engine/cluster-model';
 import {
   type Action,

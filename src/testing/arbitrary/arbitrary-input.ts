@@ -1,5 +1,5 @@
 /** Arbitrary inputs for a server: plausible messages and nonsense. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { entriesBetween, type Term, termAt } from '../../engine/cluster-model';
 import {
   type DecisionAnswer,

@@ -1,5 +1,5 @@
 /** Arbitrary valid runs, including actions without effect. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { type Operation, READ_MODES, type ServerId } from '../../engine/cluster-model';
 import { defaultRaftOptions, type RaftOptions, RULE_SWITCHES } from '../../engine/raft';
 import {

@@ -1,5 +1,5 @@
 /** Distorts logs in the ways that they get damaged on their way into a bug report. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { LogDistortion } from './find-false-report-claims';
 import type { MemberLog } from './recorded-logs';
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import type { LogReport } from '../../diagnose/logs';
 import { randomSample } from '../seeded-sample';
@@ -74,8 +74,8 @@ describe.each(SCENARIOS)('%s', (scenario) => {
     expect(findFalseReportClaims(reportOn(warnings), truth)).toEqual([]);
   });
 
-  test.each(DISTORTIONS)('%s say nothing false', (_, distortions, allowed) => {
-    fc.assert(
+  test.each(DISTORTIONS)('%s say nothing false', async (_, distortions, allowed) => {
+    await fc.assert(
       fc.property(distortions, (distort) => {
         expect(findFalseReportClaims(reportOn(distort(logs)), truth, allowed)).toEqual([]);
       }),

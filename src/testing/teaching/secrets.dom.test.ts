@@ -1,5 +1,5 @@
 /** Speaker notes and grading guides must never appear in anything that's exported for an audience. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addressOfExample } from '../../activities/example/useExampleText';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
@@ -73,7 +73,7 @@ async function outletsOf(lesson: Lesson): Promise<Record<string, unknown>> {
 
 test('a secret in any spelling reaches no outlet', async () => {
   await fc.assert(
-    fc.asyncProperty(lessonText, async (text) => {
+    fc.property(lessonText, async (text) => {
       const lesson = compileLesson(text);
       fc.pre(lesson.ok);
       const steps = lesson.value.scenes.flatMap((scene) => scene.steps);

@@ -1,5 +1,5 @@
 /** Wherever a story appears, it gets the same verdict on whether its start is possible and whether safety broke. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { act, type ReactNode } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ask, draw, drawSequenceDiagram, linkTo, readRun } from '../..';
@@ -158,7 +158,7 @@ const EXAMPLES = [
 
 test('the editor, the sandbox, ask, draw, and the diagram agree', { timeout: 120_000 }, async () => {
   await fc.assert(
-    fc.asyncProperty(story, async (text) => {
+    fc.property(story, async (text) => {
       fc.pre(compileScenario(text).ok && readRun(text).time > 0);
       const truth = truthOf(text);
       expect(dissentersIn(await verdictsOf(text), truth)).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Bookmark } from '../../engine/sim';
 import { arbitraryBookmark } from '../../testing/arbitrary/arbitrary-run';
@@ -31,8 +31,8 @@ test('bookmarks can be changed, deleted, sorted and found', () => {
   expect([bookmarkIndexAt(all, 2), bookmarkIndexAt(all, 4)]).toEqual([2, -1]);
 });
 
-test('moving back and forth restores the order and loses no bookmark', () => {
-  fc.assert(
+test('moving back and forth restores the order and loses no bookmark', async () => {
+  await fc.assert(
     fc.property(fc.array(arbitraryBookmark(), { minLength: 1, maxLength: 9 }), fc.nat(8), (all, n) => {
       const at = n % all.length;
       const there = moveBookmark(all, at, 1);

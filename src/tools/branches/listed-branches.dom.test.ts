@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
@@ -160,11 +160,11 @@ test('a saved branch stays with a run that restarts without a rule', async () =>
   expect(listOf(store).here).toHaveLength(1);
 });
 
-test('a damaged branch doesn’t affect the others', () => {
+test('a damaged branch doesn’t affect the others', async () => {
   const store = open();
   saveAs(store, 'Intact');
   const [intact] = savedBranches.get().branches;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...Object.keys(intact)), fc.jsonValue(), (field, value) => {
       localStorage.setItem(
         KEY,

@@ -1,5 +1,5 @@
 /** Plays random sequences of what a reader can do in the sandbox, and checks every promise after every step. */
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, expect, test } from 'vitest';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { type AnyRun, MILLISECOND, type Run } from '../../engine/sim';
@@ -192,7 +192,7 @@ test('nothing that the reader saved is gone or doubled, and the screen always eq
   const sequences = fc
     .tuple(kinds, steps)
     .map(([names, all]) => all.map(([kind, n]) => [pick([...names, 'act'], kind) as StepName, n] as const));
-  const play = fc.asyncProperty(fc.constantFrom(...LINKS), sequences, async (link, sequence) => {
+  const play = fc.property(fc.constantFrom(...LINKS), sequences, async (link, sequence) => {
     reset();
     const [tab, reader] = [await openFakeTab(link), new Reader()];
     try {
@@ -211,5 +211,5 @@ test('nothing that the reader saved is gone or doubled, and the screen always eq
       tab.close();
     }
   });
-  await fc.assert(play, { numRuns: runsOf(120), unbiased: true });
+  await fc.assert(play, { numRuns: runsOf(120), plugins: [fc.unbiased()] });
 });

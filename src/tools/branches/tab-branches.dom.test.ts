@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { isRecord, parseJson } from '../../engine/utils';
 import { type AppStore, createAppStore, type SessionBranches } from '../../store';
@@ -257,7 +257,7 @@ test('the page works without storage', () => {
   expect(persistBranches(store, null)).not.toThrow();
 });
 
-test('unreadable data is ignored and never throws', () => {
+test('unreadable data is ignored and never throws', async () => {
   const store = forked();
   const { session } = store.getState();
   const tree = serializeTree(store.getState());
@@ -276,13 +276,13 @@ test('unreadable data is ignored and never throws', () => {
   for (const version of [2, 1])
     persistBranches(other, { getItem: () => JSON.stringify({ version, ...JSON.parse(text) }), setItem() {} })();
   expect(restore).toHaveBeenCalledOnce();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(text.length - 1), fc.string({ maxLength: 3 }), (at, put) => {
       const read = parse(text.slice(0, at) + put + text.slice(at + 1));
       expect(read?.branches.length ?? 0).toBeLessThanOrEqual(1);
     }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...Object.keys(tree)), fc.jsonValue(), (field, value) => {
       expect(() => parseTree(store, { ...tree, [field]: value })).not.toThrow();
     }),

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { PUZZLES } from '../../../content/puzzles';
 import { puzzleTexts as en } from '../../../i18n/en/board/puzzles';
@@ -50,9 +50,9 @@ describe('search and board agree move by move, with each rule off and on', () =>
   const tasks = PUZZLES.map(({ id }) => taskOf(en[id]));
   const texts = [...tasks, ...tasks.map(withRuleOn), ...tasks.map(withAllMoves), ...ODD_TABLES];
   const picks = fc.array(fc.nat(), { minLength: 12, maxLength: 24 });
-  test.each(texts.map((text, i) => [i, text] as const))('in puzzle %i', (i, text) => {
+  test.each(texts.map((text, i) => [i, text] as const))('in puzzle %i', async (i, text) => {
     const puzzle = puzzleIn(text);
-    fc.assert(
+    await fc.assert(
       fc.property(picks, fc.nat(6), (numbers, begun) => {
         let game: Game = [];
         let state = quickPositionAt(puzzle.start, puzzle.goal);

@@ -1,5 +1,5 @@
 import { cross, range } from 'd3';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compileScenario } from '../../../engine/scenario-text';
 import { createTrace } from '../../../engine/trace/trace-operations';
@@ -72,8 +72,8 @@ const view = fc.constantFrom<StageView>(
   { arrangement: 'rows', subject: {}, entries: 8 },
 );
 
-test('no cut crosses a server or a word, and no two standing marks overlap', () => {
-  fc.assert(
+test('no cut crosses a server or a word, and no two standing marks overlap', async () => {
+  await fc.assert(
     fc.property(cluster, view, size, fc.constantFrom('en', 'zh-CN'), (one, view, size, language) => {
       expect(findCoveredMarks(pictureOf(textOf(one), one, view, size, language))).toEqual([]);
     }),
@@ -109,9 +109,9 @@ test('in a ring of eight, the bottom server’s label stays clear of its neighbo
   expect(findCoveredMarks(picture)).toEqual([]);
 });
 
-test('in a ring of up to seven, the way of a client passes between the servers', () => {
+test('in a ring of up to seven, the way of a client passes between the servers', async () => {
   const counts = fc.record({ servers: fc.integer({ min: 3, max: 7 }), clients: fc.integer({ min: 1, max: 2 }) });
-  fc.assert(
+  await fc.assert(
     fc.property(counts, size, ({ servers, clients }, size) => {
       const writes = range(1, clients + 1).map((id) => `write x←1, from client ${id}`);
       const text = [`servers ${servers}`, 'elect S1', ...writes].join('\n');
