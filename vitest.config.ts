@@ -37,8 +37,8 @@ export default defineConfig(({ mode }) => {
       pool: 'threads',
       // The default leaves one core idle, which is half of a small machine.
       maxWorkers: '100%',
-      // Node 25 and later have a built-in `localStorage`, which would shadow happy-dom's.
-      execArgv: ['--no-experimental-webstorage'].filter((flag) => process.allowedNodeEnvironmentFlags.has(flag)),
+      // Node's built-in `localStorage` would shadow happy-dom's.
+      execArgv: ['--no-experimental-webstorage'],
       // A worker restarts whenever the test environment changes, so each project uses a single environment.
       projects: [
         {

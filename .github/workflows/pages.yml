@@ -19,13 +19,6 @@ jobs:
   test:
     # A fork that only publishes skips the tests. Its pull requests are still tested.
     if: github.event_name == 'pull_request' || !github.event.repository.fork
-    strategy:
-      fail-fast: false
-      matrix:
-        include:
-          # The oldest Node that the README names, and the newest with the newest npm.
-          - { node: '20.19', npm: 11 }
-          - { node: 26, npm: 12 }
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
@@ -34,9 +27,9 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: ${{ matrix.node }}
+          node-version: 26
           cache: npm
-      - run: npm install --global npm@${{ matrix.npm }}
+      - run: npm install --global npm@12
       - run: npm ci
       # The runner's Chrome changes without notice, but Playwright's Chromium is pinned by the lock file.
       - run: npx playwright install --with-deps chromium
@@ -45,7 +38,7 @@ jobs:
       - if: ${{ !cancelled() }}
         uses: actions/upload-artifact@v7
         with:
-          name: test-results-node-${{ matrix.node }}
+          name: test-results
           path: test-results
           if-no-files-found: ignore
           retention-days: 7
@@ -86,7 +79,7 @@ jobs:
           persist-credentials: false
       - uses: actions/setup-node@v7
         with:
-          node-version: 22
+          node-version: 26
           cache: npm
       - id: pages
         uses: actions/configure-pages@v6

@@ -21,8 +21,6 @@ export interface FileLock {
 /** How long to wait for the lock's holder, which won't answer if it's suspended. */
 const ANSWER_TIMEOUT_MS = 2000;
 
-const ABSTRACT_NAME_BYTES = 108;
-
 /** A path that's the same for all names of a file, even before it exists. */
 const canonicalPath = (path: string): string =>
   existsSync(path) || dirname(path) === path
@@ -33,8 +31,7 @@ function socketOf(path: string): { readonly name: string; readonly isFile: boole
   const digest = createHash('sha256').update(canonicalPath(resolve(path)));
   const name = `raftarium-${digest.digest('hex').slice(0, 24)}`;
   if (process.platform === 'win32') return { name: `\\\\.\\pipe\\${name}`, isFile: false };
-  // Node 20 pads an abstract socket name with zeros and Node 22 doesn't, so pad it here to get the same name in both.
-  if (process.platform === 'linux') return { name: `\0${name}`.padEnd(ABSTRACT_NAME_BYTES, '\0'), isFile: false };
+  if (process.platform === 'linux') return { name: `\0${name}`, isFile: false };
   return { name: join(tmpdir(), name), isFile: true };
 }
 

@@ -102,8 +102,6 @@ function placeOf({
   columnNumber,
 }: Profiler.ProfileNode['callFrame']): SourceFunction {
   const entry = url === '' ? null : findSourceMap(url)?.findEntry(lineNumber, columnNumber);
-  // The types of Node 20 do not say what an entry contains.
-  const source: unknown = entry && 'originalSource' in entry ? entry.originalSource : url;
-  const path = String(source);
+  const path = String(entry && 'originalSource' in entry ? entry.originalSource : url);
   return { file: /\/src\/(?:engine\/)?(.*)$/.exec(path)?.[1] ?? '', name: name === '' ? '(nameless)' : name };
 }

@@ -1,6 +1,6 @@
-// Node 20 doesn't run TypeScript, so this bundles an entry into node_modules/.cache and runs its main(). The argument
-// is a name in this folder, such as `trace`, or the path to a .ts file from the project's root. Standard output belongs
-// to the program, so this script's errors go to standard error.
+// Node can't resolve the source's extensionless imports or run its JSX, so this bundles an entry into
+// node_modules/.cache and runs its main(). The argument is a name in this folder, such as `trace`, or the path to a .ts
+// file from the project's root. Standard output belongs to the program, so this script's errors go to standard error.
 import '../build/check-node.mjs';
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
@@ -63,7 +63,7 @@ const bundle = async (entry, recordPath) => {
       write: false,
       minify: false,
       sourcemap: 'inline',
-      target: 'node20',
+      target: 'node26',
       rolldownOptions: { output: { codeSplitting: false } },
     },
   });

@@ -5,7 +5,7 @@ export const faqTexts = {
   'debug-lab': {
     ask: 'My Raft fails a test in the MIT lab (6.824, 6.5840). How do I find the bug?',
     answer:
-      'Record the test with Raftarium’s debugger. It tells you which server broke a rule and which message led to it. You’ll need Node (we recommend version 24) and a clone of Raftarium where you’ve run npm ci.',
+      'Record the test with Raftarium’s debugger. It tells you which server broke a rule and which message led to it. You’ll need Node 26 or later and a clone of Raftarium where you’ve run npm ci.',
     howTo: [
       {
         says: 'From the Raftarium clone, add the tracer to your lab. This doesn’t change any of the files you wrote.',

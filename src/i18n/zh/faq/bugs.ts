@@ -6,7 +6,7 @@ export const faqTexts: typeof en = {
   'debug-lab': {
     ask: '我的 Raft 过不了 MIT 实验（6.824、6.5840）的测试，怎么找错？',
     answer:
-      '让 Raftarium 的调试器把测试录下来。它会指出哪个节点违反了规则，起因是哪条消息。你需要 Node（推荐 24 版），以及一份执行过 npm ci 的 Raftarium 仓库。',
+      '让 Raftarium 的调试器把测试录下来。它会指出哪个节点违反了规则，起因是哪条消息。你需要 Node 26 或更高版本，以及一份执行过 npm ci 的 Raftarium 仓库。',
     howTo: [
       {
         says: '在仓库里，给实验代码装上追踪器。你自己写的文件不会被改动。',
