@@ -59,7 +59,7 @@ function overlapsIn(page: Page): Promise<string[]> {
 async function waitForRest(page: Page, picture = '[data-server]'): Promise<void> {
   await page.evaluate(async (selector) => {
     let before: string | undefined;
-    for (let stillFrames = 0; stillFrames < 4; ) {
+    for (let stillFrames = 0; stillFrames < 4;) {
       await new Promise(requestAnimationFrame);
       const isLoading =
         document.fonts.status === 'loading' || document.querySelector('[data-prerendered], [aria-busy=true]');

@@ -187,7 +187,7 @@ async function untilIdle(page: Page): Promise<void> {
   await session.send('Performance.enable');
   const busySeconds = async () =>
     (await session.send('Performance.getMetrics')).metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0;
-  for (let before = -1, now = 0; now - before > 0.01; ) {
+  for (let before = -1, now = 0; now - before > 0.01;) {
     await page.waitForTimeout(500);
     [before, now] = [now, await busySeconds()];
   }

@@ -157,7 +157,7 @@ async function draw(browser: Browser, url: string, { hash, titles }: Subject): P
 
 /** Waits until two screenshots in a row are equal. */
 async function settle(page: Page): Promise<void> {
-  for (let last = ''; ; ) {
+  for (let last = ''; ;) {
     const now = (await page.screenshot()).toString('base64');
     if (now === last) return;
     last = now;

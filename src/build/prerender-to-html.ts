@@ -52,7 +52,7 @@ function emptyRoot(): HTMLElement {
 
 /** Waits until an element stops changing, and returns a simplified copy of it. */
 async function settled(root: HTMLElement): Promise<HTMLElement> {
-  for (let before = ''; ; ) {
+  for (let before = ''; ;) {
     await act(() => new Promise((done) => setTimeout(done, SETTLE_MS)));
     const now = root.innerHTML;
     if (now === before && root.textContent !== '' && root.querySelector('[aria-busy=true]') === null) break;

@@ -47,7 +47,7 @@ export function simulatePhones(rehearsal: Rehearsal): () => void {
     if (++joined === phones) report(`${phones} simulated phones joined through ${site}.`);
   };
   const start = async () => {
-    for (let reported = ''; ; ) {
+    for (let reported = ''; ;) {
       const obstacle = await findObstacle(rehearsal);
       if (isOver) return;
       if (obstacle === null) break;

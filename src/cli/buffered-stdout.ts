@@ -21,7 +21,7 @@ export class BufferedStdout {
 
 /** Writes all bytes, even to a slow pipe. */
 function writeAll(bytes: Buffer): void {
-  for (let written = 0; written < bytes.length; ) {
+  for (let written = 0; written < bytes.length;) {
     try {
       written += writeSync(1, bytes, written);
     } catch (error) {

@@ -25,7 +25,7 @@ export const errorResult = (error: string): { readonly ok: false; readonly error
 /** The closest number to `value` within [low, high]; `low` if `value` is NaN. */
 export function clamp(value: number, low = 0, high = 1): number {
   if (!(value > low)) return low;
-  return value < high ? value : high;
+  return Math.min(value, high);
 }
 
 /** Copies an array. Most of a cluster's arrays are empty, and creating a new one is much faster than slicing those. */

@@ -35,7 +35,7 @@ function figureOf(text: string, isMotionReduced = false, firstStep = 0) {
   /** Plays the figure, and returns the ids of the steps that it showed. */
   const run = (seconds = 30) => {
     const told = [player.state().step.id];
-    for (const end = now + seconds * 1000; now < end && pending !== null; ) {
+    for (const end = now + seconds * 1000; now < end && pending !== null;) {
       const frame = pending;
       pending = null;
       now += 50;

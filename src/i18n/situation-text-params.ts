@@ -277,14 +277,7 @@ export const reasonText = (texts: ReasonTexts, situation: Situation | Trouble): 
   texts[(situation.type === 'trouble' ? situation.cause : situation.type) as keyof ReasonTexts](situation as never);
 
 export type ProposalId =
-  | 'cutLeader'
-  | 'fallBehind'
-  | 'readOld'
-  | 'slowDown'
-  | 'cutLink'
-  | 'crashMajority'
-  | 'cutFollower'
-  | 'crashAll';
+  'cutLeader' | 'fallBehind' | 'readOld' | 'slowDown' | 'cutLink' | 'crashMajority' | 'cutFollower' | 'crashAll';
 
 export type ProposalTexts = Readonly<
   Record<ProposalId, readonly [line: string, finding: (server: string) => string]>

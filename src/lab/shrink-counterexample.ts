@@ -69,7 +69,7 @@ class Shrinker {
 
   *shrink(): Generator<void, void, void> {
     this.trim();
-    for (let length = Number.POSITIVE_INFINITY; counterexampleLength(this.best) < length; ) {
+    for (let length = Number.POSITIVE_INFINITY; counterexampleLength(this.best) < length;) {
       length = counterexampleLength(this.best);
       yield* this.removeBlocks();
       yield* this.removePairs();
@@ -82,7 +82,7 @@ class Shrinker {
   /** Removes blocks of consecutive actions, from large to small. */
   private *removeBlocks(): Generator<void, void, void> {
     for (let size = counterexampleLength(this.best); size >= 1; size = size > 1 ? Math.ceil(size / 2) : 0) {
-      for (let start = 0; start < counterexampleLength(this.best); ) {
+      for (let start = 0; start < counterexampleLength(this.best);) {
         const { actions } = this.best.run;
         const kept = [...actions.slice(0, start), ...actions.slice(start + size)];
         if (!(yield* this.try({ ...this.best.run, actions: kept }))) start += size;

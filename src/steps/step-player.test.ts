@@ -14,7 +14,7 @@ let page: ReturnType<typeof createFakeEnvironment>['page'];
 
 /** Advances the clock, at 60 frames a second. */
 function pass(milliseconds: number): void {
-  for (const end = page.now + milliseconds; page.now < end; ) page.pass(1000 / 60);
+  for (const end = page.now + milliseconds; page.now < end;) page.pass(1000 / 60);
 }
 
 const createChapterPlayer = (

@@ -14,7 +14,7 @@ async function begin(id: string, variant = 1, reduced = false) {
   const player = createChallengePlayer(store, { ...challenge, situation });
   /** Advances the clock, at 60 frames a second. */
   const pass = (milliseconds: number) => {
-    for (const end = page.now + milliseconds; page.now < end; ) page.pass(1000 / 60);
+    for (const end = page.now + milliseconds; page.now < end;) page.pass(1000 / 60);
   };
   return { situation, store, player, pass, now: () => [player.state().phase, store.time()] };
 }

@@ -28,7 +28,7 @@ describe.each(LANGUAGES)('%s', (language) => {
     const why = await EXPLANATION_TEXTS.load(language);
     const texts = loadAllTextsSync(language);
     const said: string[] = [words.titles[level.id], words.goals[level.id], words.learnt[level.id]];
-    for (let answers: LevelAnswers = []; ; ) {
+    for (let answers: LevelAnswers = []; ;) {
       const due = nextPendingLevelDecision(level, answers);
       if (due === null) break;
       const { question, head, rows, note } = decisionPromptContent(due, words, texts);

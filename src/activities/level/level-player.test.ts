@@ -11,7 +11,7 @@ let player: LevelPlayer;
 
 /** Advances the clock, at 60 frames a second. */
 function pass(milliseconds: number): void {
-  for (const end = page.now + milliseconds; page.now < end; ) page.pass(1000 / 60);
+  for (const end = page.now + milliseconds; page.now < end;) page.pass(1000 / 60);
 }
 
 async function begin(reduced = false): Promise<void> {

@@ -33,8 +33,7 @@ export type ChallengeInstance = PosedSituation & Source;
  * just a section, and their rule's text is in `i18n`.
  */
 type Source =
-  | { readonly rule: RuleId; readonly section?: string }
-  | { readonly rule?: undefined; readonly section: string };
+  { readonly rule: RuleId; readonly section?: string } | { readonly rule?: undefined; readonly section: string };
 
 interface PosedSituation {
   readonly parts: readonly ChallengeQuestionPart[];

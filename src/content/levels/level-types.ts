@@ -5,12 +5,7 @@ import type { LevelId } from './level-ids';
 
 /** The kinds of decisions that readers make in a level. */
 export type LevelDecisionKind =
-  | 'grantVote'
-  | 'standForElection'
-  | 'countVotes'
-  | 'acceptEntries'
-  | 'keepEntries'
-  | 'commitEntries';
+  'grantVote' | 'standForElection' | 'countVotes' | 'acceptEntries' | 'keepEntries' | 'commitEntries';
 
 export interface BeAServerLevel {
   /** Identifies the level in links, texts and saved progress. */

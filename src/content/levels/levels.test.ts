@@ -20,7 +20,7 @@ function decisionsOf(
   level: BeAServerLevel,
 ): readonly { readonly due: PendingLevelDecision; readonly before: LevelAnswers }[] {
   const found: { due: PendingLevelDecision; before: LevelAnswers }[] = [];
-  for (let before: LevelAnswers = []; ; ) {
+  for (let before: LevelAnswers = []; ;) {
     const due = nextPendingLevelDecision(level, before);
     if (due === null) return found;
     found.push({ due, before });

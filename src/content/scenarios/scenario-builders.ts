@@ -15,15 +15,7 @@ import { ms } from '../vocabulary';
 
 /** What a scenario is about. Each topic has a heading in the list of scenarios. */
 export type ScenarioTopic =
-  | 'works'
-  | 'elections'
-  | 'log'
-  | 'members'
-  | 'snapshots'
-  | 'calm'
-  | 'clients'
-  | 'groups'
-  | 'shortest';
+  'works' | 'elections' | 'log' | 'members' | 'snapshots' | 'calm' | 'clients' | 'groups' | 'shortest';
 
 /** A named run with its length. */
 export interface Scenario {

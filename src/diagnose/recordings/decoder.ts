@@ -16,8 +16,7 @@ import type { Recording } from './recording';
 import { RecordingCoverage } from './recording-coverage';
 
 export type RecordingDecodeResult =
-  | { readonly ok: true; readonly recording: Recording }
-  | { readonly ok: false; readonly problem: RecordingParseError };
+  { readonly ok: true; readonly recording: Recording } | { readonly ok: false; readonly problem: RecordingParseError };
 
 /** An unfinished line is rejected once it grows longer than this. */
 const MAX_LINE_CHARS = 16_000_000;

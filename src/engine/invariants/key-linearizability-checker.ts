@@ -434,7 +434,7 @@ function smallestContradiction(
   if (isContradiction(answered, [culprit], doubts, starts)) return [];
   let kept = answered.map((_, i) => i);
   for (let size = Math.ceil(kept.length / 2); size >= 1; size = size === 1 ? 0 : Math.ceil(size / 2)) {
-    for (let from = 0; from < kept.length; ) {
+    for (let from = 0; from < kept.length;) {
       const fewer = kept.filter((i, k) => i === culprit || k < from || k >= from + size);
       if (fewer.length < kept.length && isContradiction(answered, fewer, doubts, starts)) kept = fewer;
       else from += size;

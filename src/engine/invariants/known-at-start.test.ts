@@ -58,7 +58,7 @@ test('with all rules on, no table that can happen raises an alarm', () => {
     const states = ['', '', '', '', ', leader', ', down', ', candidate', ', term 2', ', leader, down', ', term 4'];
     return `S${id}: ${row.join(' ') || '-'}${pick(states)}`;
   };
-  for (let found = 0; found < runsOf(200); ) {
+  for (let found = 0; found < runsOf(200);) {
     const table = [1, 2, 3].map(rowOf).join(' / ');
     const parsed = parseScenario(table.replaceAll(' / ', '\n'));
     if (!parsed.ok || !table.includes('|') || searchToEnd(possibilityOf(parsed.value.table)).answer !== 'yes') continue;

@@ -139,7 +139,7 @@ function cached(find: typeof firstConflict): typeof firstConflict {
 /** The leader's first entry that conflicts with the follower's log, or null. */
 function firstConflict(leader: LogNode, follower: LogNode): LogNode | null {
   let conflict: LogNode | null = null;
-  for (let [a, b] = [leader, follower]; a !== b; ) {
+  for (let [a, b] = [leader, follower]; a !== b;) {
     const index = Math.max(a.index, b.index);
     if (a.index === b.index) conflict = a;
     if (a.index === index) a = a.parent as LogNode;

@@ -259,7 +259,7 @@ export function refreshConfiguration(server: RaftServer): void {
 export function configurationAt({ log, snapshot, initial }: RaftServer, index: LogIndex): LoggedConfiguration {
   // The snapshot knows the latest configuration among the entries that it replaces.
   const start = snapshot?.last.index ?? 0;
-  for (let entry = entryAt(log, Math.min(index, log.index)); entry !== null && entry.index > start; ) {
+  for (let entry = entryAt(log, Math.min(index, log.index)); entry !== null && entry.index > start;) {
     const { command } = entry;
     if (command.type === 'configuration') return { configuration: command.configuration, index: entry.index };
     entry = entry.previous;

@@ -194,8 +194,7 @@ export const isImpossibleRow = ({ type }: ScenarioProblem): boolean =>
   ['termsFall', 'hole', 'termBehindLog', 'notCandidate'].includes(type);
 
 export type ScenarioResult<T> =
-  | { readonly ok: true; readonly value: T }
-  | { readonly ok: false; readonly error: ScenarioError };
+  { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: ScenarioError };
 
 class Refusal extends Error {
   readonly problem: ScenarioProblem;

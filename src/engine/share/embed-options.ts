@@ -24,8 +24,7 @@ export const EMBED_PERMISSIONS = ['crash', 'partition', 'message', 'timer', 'cli
 export type EmbedPermission = (typeof EMBED_PERMISSIONS)[number];
 
 export type EmbedInstant =
-  | { readonly type: 'time'; readonly at: Microseconds }
-  | { readonly type: 'cue'; readonly id: string };
+  { readonly type: 'time'; readonly at: Microseconds } | { readonly type: 'cue'; readonly id: string };
 
 /** A time in microseconds (milliseconds in links), or a step, written as `cue:NAME`. */
 export type EmbedBound = Microseconds | `cue:${string}`;

@@ -79,12 +79,7 @@ export interface LectureTextStep extends StepWords {
 }
 
 export type LectureStep =
-  | LectureChapterStep
-  | LecturePartStep
-  | LectureChallengeStep
-  | LectureRunStep
-  | LectureScenarioStep
-  | LectureTextStep;
+  LectureChapterStep | LecturePartStep | LectureChallengeStep | LectureRunStep | LectureScenarioStep | LectureTextStep;
 
 export interface Lecture {
   readonly name: string;
@@ -117,8 +112,7 @@ export interface LectureFileError {
 }
 
 type LectureReading =
-  | { readonly ok: true; readonly value: Lecture }
-  | { readonly ok: false; readonly fault: LectureFileError };
+  { readonly ok: true; readonly value: Lecture } | { readonly ok: false; readonly fault: LectureFileError };
 
 const fault = (code: LectureFileError['code'], detail = ''): LectureReading => ({ ok: false, fault: { code, detail } });
 

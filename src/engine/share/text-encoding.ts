@@ -49,7 +49,7 @@ export function toUtf8(text: string): number[] {
 /** Decodes UTF-8. Returns null for any bytes that `toUtf8` wouldn't produce. */
 export function fromUtf8(bytes: readonly number[]): string | null {
   let text = '';
-  for (let i = 0; i < bytes.length; ) {
+  for (let i = 0; i < bytes.length;) {
     const first = bytes[i++];
     const more = first < 0x80 ? 0 : first < 0xe0 ? 1 : first < 0xf0 ? 2 : 3;
     let code = more === 0 ? first : first & (0x3f >> more);

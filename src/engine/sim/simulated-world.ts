@@ -197,8 +197,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     const timer = Math.min(host.electionAt, host.heartbeatAt, host.writeDoneAt);
     const next = this.nextWaiting(host);
     if (next < 0) return timer;
-    const { due } = host.inbox[next];
-    return due < timer ? due : timer;
+    return Math.min(host.inbox[next].due, timer);
   }
 
   private waitsForDisk(host: ServerHost<P>): boolean {

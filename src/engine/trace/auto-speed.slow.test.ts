@@ -68,7 +68,7 @@ function whatHappens(run: AnyRun, until: Microseconds, countsHeartbeats = false)
 /** Maps virtual time to the real millisecond at which it's on screen. `advance` says how far each frame goes. */
 function clockOf(from: Microseconds, until: Microseconds, advance: (time: Microseconds) => number) {
   const frames = [{ at: from, real: 0 }];
-  for (let { at, real } = frames[0]; at < until; ) {
+  for (let { at, real } = frames[0]; at < until;) {
     at = Math.min(until, at + advance(at));
     real += FRAME;
     frames.push({ at, real });
@@ -109,7 +109,7 @@ test.each(Object.entries(SCENARIO_PLANS))('%s is told in rounds that can be read
     const { run, climax, start } = nonRaftScenarioById(protocol as keyof typeof SCENARIO_PLANS, id);
     const trace = createTrace(run);
     const told: { readonly round: AnyTransition | null; frames: number }[] = [];
-    for (let exact = start; exact < climax; ) {
+    for (let exact = start; exact < climax;) {
       const time = Math.floor(exact);
       exact += virtualTimeAtAutoSpeed(trace, time, FRAME);
       extendTrace(trace, time);

@@ -435,7 +435,7 @@ export function virtualTimeAtAutoSpeed(trace: Trace, time: Microseconds, elapsed
   const moments = pacing.select(lookout.between(time - before - 1, Math.ceil(time + after + most)));
   const stride = STRIDE * pacing.grain;
   let passed = 0;
-  for (let left = elapsed; left > 0; ) {
+  for (let left = elapsed; left > 0;) {
     const pace = paceOf(moments, time + passed, trace, pacing);
     const step = Math.min(STEP, left, stride / MILLISECOND / pace);
     passed += step * MILLISECOND * pace;

@@ -32,7 +32,7 @@ const STEPS: Record<string, TakeStep> = {
 /** The times that steps in one direction lead to, in order. */
 function walk(trace: Trace, from: Microseconds, direction: -1 | 1, step: TakeStep, most: number): Microseconds[] {
   const seen: Microseconds[] = [];
-  for (let next = step(trace, from, direction); next !== null && seen.length < most; ) {
+  for (let next = step(trace, from, direction); next !== null && seen.length < most;) {
     // Extend the trace, as moving the playhead there would.
     extendTrace(trace, next.at);
     seen.push(next.at);

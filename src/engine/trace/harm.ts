@@ -65,8 +65,7 @@ export type RaftHarm = {
 
 /** Other protocols have their own safety properties, so their harm is just the violation. */
 export type RunHarm =
-  | RaftHarm
-  | { readonly type: 'violation'; readonly at: Microseconds; readonly violation: Violation<string> };
+  RaftHarm | { readonly type: 'violation'; readonly at: Microseconds; readonly violation: Violation<string> };
 
 /** @param writeAt names the write in the entry that a step of the proof is about, if the caller needs names */
 export function harmOf(

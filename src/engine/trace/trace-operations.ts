@@ -393,7 +393,7 @@ export function causalChain<P extends ProtocolTypes>(
   most = 12,
 ): readonly Transition<P>[] {
   const chain: Transition<P>[] = [];
-  for (let next = transitionByNumber(trace, seq); next !== null && chain.length < most; ) {
+  for (let next = transitionByNumber(trace, seq); next !== null && chain.length < most;) {
     chain.push(next);
     next = transitionByNumber(trace, next.cause);
   }

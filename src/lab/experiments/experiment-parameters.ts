@@ -2,15 +2,7 @@
 import { errorResult, okResult, type Result } from '../../engine/utils';
 
 export type ParameterUnit =
-  | 'count'
-  | 'ms'
-  | 'seconds'
-  | 'percent'
-  | 'switch'
-  | 'place'
-  | 'mode'
-  | 'protocol'
-  | 'entries';
+  'count' | 'ms' | 'seconds' | 'percent' | 'switch' | 'place' | 'mode' | 'protocol' | 'entries';
 
 interface Parameter {
   readonly min: number;

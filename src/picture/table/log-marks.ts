@@ -96,7 +96,7 @@ function piecesOf(scene: StageScene, server: ServerView, height: number): Piece[
     pieces.push(piece);
     thinUntil = Math.max(thinUntil, i);
     while (thinUntil < starts.length && isThin(scene, starts[thinUntil])) thinUntil++;
-    for (let stride = 1; stride > 0; ) {
+    for (let stride = 1; stride > 0;) {
       const next = i + stride < thinUntil ? pieceAt(i + stride) : null;
       if (
         next !== null &&

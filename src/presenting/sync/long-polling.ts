@@ -54,7 +54,7 @@ export function subscribeToState<Message>(
     onDisconnect(why);
   };
   const poll = async (signal: AbortSignal): Promise<number> => {
-    for (let seen = ''; !signal.aborted; ) {
+    for (let seen = ''; !signal.aborted;) {
       // A connection can die without an error.
       clearTimeout(timer);
       timer = setTimeout(() => retry('away'), 1.5 * POLL_TIMEOUT_MS);

@@ -53,7 +53,7 @@ function visit(seed: number, acts: number): AppStore {
   const { store, page } = createFakeEnvironment();
   store.openRun(run, 0);
   const rates = PLAYBACK_RATES.filter((rate) => rate >= 1 / 50 && rate <= 1);
-  for (let n = 0; n < acts; ) {
+  for (let n = 0; n < acts;) {
     const target = Math.max(store.time(), Math.floor(((n + seededRandom(seed, 2, n) / 2 ** 32) * 28 * HOUR) / acts));
     store.seek(target);
     while (store.time() < target) page.pass(16);

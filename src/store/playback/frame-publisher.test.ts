@@ -87,7 +87,7 @@ test('on a slow device, a crash is shown almost as soon as on others', () => {
     if (servers[1].status === 'crashed') seen.push(now());
   });
   let crashed = 0;
-  for (let isTick = false; seen.length === 0; ) {
+  for (let isTick = false; seen.length === 0;) {
     isTick = frame(isTick ? 43 : 0);
     if (crashed === 0 && time() >= crash) crashed = now();
   }

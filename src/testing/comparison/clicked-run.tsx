@@ -12,14 +12,7 @@ import { QuickActions } from '../../views/QuickActions';
 
 /** A button's label, or what a button on a server's card does. */
 export type Click =
-  | 'Crash'
-  | 'Restart'
-  | 'Write'
-  | 'Partition'
-  | 'Heal'
-  | 'crash follower'
-  | 'isolate leader'
-  | 'isolate follower';
+  'Crash' | 'Restart' | 'Write' | 'Partition' | 'Heal' | 'crash follower' | 'isolate leader' | 'isolate follower';
 
 const FRAME_MS = 50;
 

@@ -1,15 +1,7 @@
 /** What really happened to a recorded cluster. Times are milliseconds since 1970. */
 
 export type RealClusterOperation =
-  | 'start'
-  | 'kill'
-  | 'terminate'
-  | 'pause'
-  | 'resume'
-  | 'transferTo'
-  | 'remove'
-  | 'addLearner'
-  | 'wipe';
+  'start' | 'kill' | 'terminate' | 'pause' | 'resume' | 'transferTo' | 'remove' | 'addLearner' | 'wipe';
 
 export interface RealClusterGroundTruth {
   /** The id of each member, by its name. */

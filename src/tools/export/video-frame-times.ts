@@ -42,7 +42,7 @@ function timesBetween(
   most: number,
 ): Microseconds[] {
   const times: Microseconds[] = [];
-  for (let at = from; at <= to && times.length < most; ) {
+  for (let at = from; at <= to && times.length < most;) {
     times.push(Math.round(at));
     at += auto ? virtualTimeAtAutoSpeed(trace, at, VIDEO_FRAME_MS) : VIDEO_FRAME_MS * MILLISECOND * rate;
   }

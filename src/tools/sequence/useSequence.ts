@@ -51,11 +51,10 @@ export function useSequence() {
   const [choices, save] = useSequenceChoices(trace);
   const { opened, history, picked } = choices;
   const { now, subscribe } = useMemo(() => readingClock(store), [store]);
-  const useAtTime = <T>(read: () => T) => useSyncExternalStore(subscribe, read);
 
   // Selecting a row goes back in time, but the rows below it stay.
   const seen = () => (now() >= choices.since ? Math.max(now(), choices.seen) : now());
-  const keyframe = useAtTime(() => {
+  const keyframe = useSyncExternalStore(subscribe, () => {
     const { keyframes } = trace;
     const time = seen();
     const count = keyframes.findLast((one) => one.time <= time)?.transitions ?? 0;
@@ -65,22 +64,24 @@ export function useSequence() {
   const stride = useAppState(
     ({ playback: { auto, rate } }) => LOOKAHEAD * (auto ? 1 : Math.ceil(4 * Math.min(rate, 2))),
   );
-  const until = useAtTime(() => Math.min(trace.source.known, Math.ceil(seen() / stride) * stride));
+  const until = useSyncExternalStore(subscribe, () =>
+    Math.min(trace.source.known, Math.ceil(seen() / stride) * stride),
+  );
   const story = useStory(trace.run);
   const reader = useMemo(() => new SequenceReader(trace, texts, keyframe, story), [trace, texts, keyframe, story]);
-  const violationCount = useAtTime(() => violationsOf(trace).length);
+  const violationCount = useSyncExternalStore(subscribe, () => violationsOf(trace).length);
   const planned = useMemo(() => {
     const violations = violationsOf(reader.trace).slice(0, violationCount);
     return { ...planSequence(reader, until, (key) => opened.includes(key), violations), group };
   }, [reader, until, opened, violationCount, group]);
   const moments = useMemo(() => momentsOf(planned), [planned]);
-  const shownUntil = useAtTime(() => {
+  const shownUntil = useSyncExternalStore(subscribe, () => {
     const time = seen();
     return moments.findLast((at) => at <= time) ?? planned.since;
   });
   const sequence = useMemo(() => sequenceAt(planned, shownUntil), [planned, shownUntil]);
   const times = useMemo(() => rowTimes(sequence), [sequence]);
-  const current = useAtTime(() => {
+  const current = useSyncExternalStore(subscribe, () => {
     const time = now();
     const isCurrent = ({ key, from }: SequenceRow) =>
       picked?.to === time ? key === picked.key : from <= time && key !== UNANSWERED;

@@ -53,9 +53,7 @@ interface PassedVerdict {
 }
 
 export type FunctionFuzzResult =
-  | (Finding & { readonly call: UserFunctionCallReport })
-  | PassedVerdict
-  | UserCodeFailedResult;
+  (Finding & { readonly call: UserFunctionCallReport }) | PassedVerdict | UserCodeFailedResult;
 
 /** Fuzzing continues after the first finding, because a later one may be shorter. */
 const MAX_FINDINGS = 4;

@@ -115,7 +115,7 @@ export const jointMajorityChallenge: Challenge = {
     const canCommit = (side: readonly number[], client: number) =>
       side.some((id) => {
         const { log, commitIndex } = end.server(id);
-        for (let entry = log; entry.index > 0; ) {
+        for (let entry = log; entry.index > 0;) {
           const { command } = entry;
           if (
             command.type === 'client' &&

@@ -85,14 +85,7 @@ export type LogFactKind =
 
 /** Why a vote was denied. With `lease`, the voter has a leader and doesn't even respond. */
 export type VoteRefusalReason =
-  | 'lease'
-  | 'hasLeader'
-  | 'logBehind'
-  | 'votedOther'
-  | 'newerTerm'
-  | 'notMember'
-  | 'notVoter'
-  | 'priority';
+  'lease' | 'hasLeader' | 'logBehind' | 'votedOther' | 'newerTerm' | 'notMember' | 'notVoter' | 'priority';
 
 export type TroubleKind = 'slowDisk' | 'slowApply' | 'slowWork' | 'lateHeartbeat' | 'lostPeer';
 
@@ -165,15 +158,7 @@ interface Trouble {
 }
 
 export type LoggingProgram =
-  | 'trace'
-  | 'etcd'
-  | 'cockroach'
-  | 'tikv'
-  | 'fabric'
-  | 'hashicorp'
-  | 'kafka'
-  | 'rabbitmq'
-  | 'keeper';
+  'trace' | 'etcd' | 'cockroach' | 'tikv' | 'fabric' | 'hashicorp' | 'kafka' | 'rabbitmq' | 'keeper';
 
 export interface LogLineRange {
   readonly line: number;

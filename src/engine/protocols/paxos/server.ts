@@ -111,14 +111,7 @@ interface Ask extends Envelope {
 }
 
 export type PaxosMessage =
-  | PaxosPrepare
-  | PromiseResponse
-  | PaxosAccept
-  | AcceptedResponse
-  | PaxosRefusal
-  | Learn
-  | Heartbeat
-  | Ask;
+  PaxosPrepare | PromiseResponse | PaxosAccept | AcceptedResponse | PaxosRefusal | Learn | Heartbeat | Ask;
 
 type PaxosRuleId =
   | 'persistFirst'

@@ -142,16 +142,7 @@ interface Request extends Envelope {
 }
 
 export type ZabMessage =
-  | ZabVoteNotification
-  | FollowerInfo
-  | NewEpoch
-  | AckEpoch
-  | NewLeader
-  | ZabProposal
-  | ZabAck
-  | Commit
-  | Ping
-  | Request;
+  ZabVoteNotification | FollowerInfo | NewEpoch | AckEpoch | NewLeader | ZabProposal | ZabAck | Commit | Ping | Request;
 
 type ZabRuleId =
   | 'persistFirst'

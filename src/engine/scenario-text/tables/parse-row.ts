@@ -89,7 +89,7 @@ function refuseToken(row: string, at: number, before: readonly Token[]): never {
 /** @param text the end of `row`, after the name */
 export function tokenize(text: string, row: string): Token[] {
   const tokens: Token[] = [];
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const start = at;
     for (const [type, pattern] of Object.entries(TOKENS) as [Token['type'], RegExp][]) {
       pattern.lastIndex = at;

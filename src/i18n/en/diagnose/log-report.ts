@@ -24,8 +24,7 @@ export type SafetyPropertyName = Extract<ReportFinding, { type: 'broken' }>['pro
 
 /** Why a file cannot be read. For recordings, `text` is already a sentence. */
 export type UnreadableFileCause =
-  | Exclude<UnsupportedFileKind, { type: 'recording' }>
-  | { readonly type: 'recording'; readonly text: string };
+  Exclude<UnsupportedFileKind, { type: 'recording' }> | { readonly type: 'recording'; readonly text: string };
 
 const { list } = commonPhrases;
 

@@ -6,8 +6,7 @@ import { type DecisionView, grantedVotersIn } from '../../../engine/trace/decisi
 import type { Frame } from '../../../engine/trace/frame-types';
 
 export type StageSelectionTarget =
-  | { readonly type: 'server'; readonly id: ServerId }
-  | { readonly type: 'message'; readonly key: number };
+  { readonly type: 'server'; readonly id: ServerId } | { readonly type: 'message'; readonly key: number };
 
 /** A position in a server's log, which may or may not hold an entry. */
 export interface LogCellPosition {
