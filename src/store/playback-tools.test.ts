@@ -95,8 +95,8 @@ describe('stop rules', () => {
     expect(store.time()).toBeGreaterThan(leader.at);
   });
 
-  test('a number rises above another only once, though each server gets there in its turn', () => {
-    loadProtocol('viewstamped-replication');
+  test('a number rises above another only once, though each server gets there in its turn', async () => {
+    await loadProtocol('viewstamped-replication');
     const fake = paused();
     const { store } = fake;
     store.openRun(nonRaftScenarioById('viewstamped-replication', 'next-view').run, 110 * MS);

@@ -38,9 +38,9 @@ test('a reload rejects pending commands, and keeps the subscriptions and the opt
   const client = new EmbedClient(vi.fn());
   client.update({ theme: 'light' });
   const first = attachFrame(client);
-  client.command('on', { events: ['time'] });
-  client.command('setTheme', { theme: 'dark' });
-  client.command('setSpeed', { speed: 2 });
+  void client.command('on', { events: ['time'] });
+  void client.command('setTheme', { theme: 'dark' });
+  void client.command('setSpeed', { speed: 2 });
   first.send({ type: 'ready' });
   for (const { id } of first.received) first.send({ type: 'reply', id, ok: true });
   const pending = client.command('play');

@@ -61,10 +61,10 @@ test('returning to the slide of a finished excerpt doesn’t restart it', async 
   const embed = createEmbedModel(visibility, options, await fetchEmbedContent(options));
   const play = vi.spyOn(embed, 'play').mockReturnValue();
   const showSlide = () => handleHostMessage(embed, new MessageEvent('message', { data: 'slide:start' }), host, vi.fn());
-  showSlide();
+  await showSlide();
   expect(play).toHaveBeenCalledOnce();
   expect(embed.goToStep('b')).toBe(true);
-  showSlide();
+  await showSlide();
   expect(play).toHaveBeenCalledOnce();
   embed.store.dispose();
 });
