@@ -68,6 +68,22 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
   await expect(page.getByText(en.challenges.fresh)).toBeVisible();
 });
 
+test('Clear erases the answers to challenges, and keeps the passed levels', async ({ page }) => {
+  const tasks = { 'server-first-vote': '#run=AQ' };
+  const answers = { 'long-log.1': { right: true, confidence: 'fair', times: 1 } };
+  await page.addInitScript(
+    (saved) => localStorage.setItem('raftarium.challenges', saved),
+    JSON.stringify({ version: 1, answers, tasks }),
+  );
+  await page.goto('./#challenges');
+  const box = page.getByRole('region', { name: en.challenges.progress.title });
+  await box.getByRole('button', { name: en.challenges.progress.clear }).press('Enter');
+  await box.getByRole('button', { name: en.challenges.progress.yes }).press('Enter');
+  await expect(box).toContainText(en.challenges.fresh);
+  await expect(box).toContainText(en.levels.titles['first-vote']);
+  expect(await page.evaluate(() => JSON.parse(localStorage['raftarium.challenges']).tasks)).toEqual(tasks);
+});
+
 test('a level of “Be a server” by keyboard: two votes break the term, taken back, and passed', async ({ page }) => {
   await presetSettings(page, { motion: 'reduce' });
   await page.goto('./#levels');

@@ -74,7 +74,7 @@ const lectureOf = (size: number): Lecture => ({
 async function editLecture(page: Page, size: number): Promise<void> {
   const buffer = Buffer.from(lectureToJson(lectureOf(size)));
   await page
-    .locator('.lectures input[type=file]')
+    .locator('.lectures input[accept*=raft]')
     .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
   await page.locator('.editor__what').first().click();
 }

@@ -57,7 +57,7 @@ async function expectPrivateLecture(page: Page): Promise<Page> {
 async function openLectureFile(page: Page, lecture: Lecture) {
   await page.goto('./#teach');
   const file = { name: 'mine.lecture.json', mimeType: 'application/json', buffer: Buffer.from(lectureToJson(lecture)) };
-  await page.locator('.lectures input[type=file]').setInputFiles(file);
+  await page.locator('.lectures input[accept*=raft]').setInputFiles(file);
   await page.getByRole('link', { name: en.lectureEditor.present, exact: true }).click();
 }
 

@@ -156,6 +156,25 @@ test('a student writes an explanation, grades it, and moves it to another device
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
 });
 
+test('a backup from the Teach page brings back a lecture and a scenario, and lists them at once', async ({ page }) => {
+  await page.goto('./#teach');
+  await button(page, en.lectureEditor.new).tap();
+  await page.evaluate(() => localStorage.setItem('raftarium.example.1', '# Three servers\nservers 3'));
+  await page.goto('./#teach');
+  const download = page.waitForEvent('download');
+  await button(page, en.progress.file.save).tap();
+  const file = await (await download).path();
+  await page.evaluate(() => localStorage.clear());
+  await page.reload();
+  const rows = page.getByRole('list', { name: en.lectureEditor.list }).getByRole('listitem');
+  const chooser = page.waitForEvent('filechooser');
+  await button(page, en.progress.file.open).tap();
+  await expect(rows).toHaveCount(0);
+  await (await chooser).setFiles(file);
+  await expect(page.getByText(en.progress.file.opened)).toBeVisible();
+  await expect(rows).toContainText(['Three servers', en.lectureEditor.unnamed(1)]);
+});
+
 test('Practice offers the test at first, and then every mistake, however many rounds that takes', async ({ page }) => {
   const main = page.locator('main .button--primary');
   await page.goto('./#practice');

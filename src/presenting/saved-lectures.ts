@@ -30,6 +30,10 @@ interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'get
   refresh(): readonly SavedLecture[];
   /** Puts a new lecture first, and returns its id. */
   add(lecture: Lecture, origin?: SavedLecture['origin']): string;
+  /** Adds the lectures that differ from every saved one, each under its own ID if that's free. Returns `isSaved()`. */
+  addMissing(lectures: readonly SavedLecture[]): boolean;
+  /** Every lecture in its stored form, including those that couldn't be saved or parsed. */
+  records(): unknown[];
   change(id: string, change: (lecture: Lecture) => Lecture): void;
   /**
    * Appends steps and moves the lecture to the top, making it the default next time. Returns false if the lecture is
@@ -90,6 +94,16 @@ export function createSavedLectureStore(storage: StorageArea): SavedLectureStore
       set((all) => [changedNow({ id, origin }, lecture), ...all]);
       return id;
     },
+    addMissing: (lectures) => {
+      set((all) => [
+        ...all,
+        ...lectures
+          .filter(({ lecture }) => !all.some((kept) => isSame(kept.lecture, lecture)))
+          .map((one) => (all.some(({ id }) => id === one.id) ? { ...one, id: randomWindowId() } : one)),
+      ]);
+      return saved;
+    },
+    records: () => writeShelf({ lectures: refresh(), others: load()?.others ?? [] }),
     change: (id, change) =>
       set((all) => all.map((kept) => (kept.id === id ? changedNow(kept, change(kept.lecture)) : kept))),
     append: (id, steps) => {
@@ -129,7 +143,7 @@ const writeShelf = ({ lectures, others }: StoredLectures): unknown[] => [
 ];
 
 /** Null if the stored data isn't a list. It's left alone then, because someone may still be able to recover it. */
-function readShelf(saved: unknown): StoredLectures | null {
+export function readShelf(saved: unknown): StoredLectures | null {
   const all = saved === null ? [] : saved;
   if (!Array.isArray(all)) return null;
   const read = all.map((item: unknown) => readKept(item) ?? { other: item });

@@ -56,7 +56,7 @@ const page =
 
 const teach = page(
   async () => (await import('./teach/TeachPage')).TeachPage,
-  [TEACH_PAGE_TEXTS, LECTURE_EDITOR_TEXTS, CHAPTER_LIST_TEXTS],
+  [TEACH_PAGE_TEXTS, LECTURE_EDITOR_TEXTS, CHAPTER_LIST_TEXTS, PROGRESS_TEXTS],
 );
 
 export const PAGE_IMPORTS = {

@@ -25,7 +25,7 @@ export interface SavedBranch extends BranchName {
   readonly isAutomatic?: boolean;
 }
 
-const isSavedBranch = (value: unknown): value is SavedBranch =>
+export const isSavedBranch = (value: unknown): value is SavedBranch =>
   isRecord(value) &&
   Array.isArray(value.queue) &&
   value.queue.every(isRecord) &&
@@ -51,6 +51,25 @@ export function putSavedBranch(branch: SavedBranch): boolean {
   return isStored;
 }
 
+const nextName = (branches: readonly SavedBranch[]) =>
+  String(Math.max(0, ...branches.map(({ name }) => Number(name) || 0)) + 1);
+
+const contentsOf = ({ title, link, scenario, group, leftAt, queue }: SavedBranch) =>
+  JSON.stringify([title, link, scenario, group, leftAt, queue]);
+
+/** Adds the branches that differ from every saved one. Each keeps its ID and its name if they're free. */
+export const addSavedBranches = (others: readonly SavedBranch[]): boolean =>
+  savedBranches.change(({ branches }) => {
+    const [all, known] = [[...branches], new Set(branches.map(contentsOf))];
+    for (const other of others.filter((one) => !known.has(contentsOf(one)))) {
+      let { id } = other;
+      // An ID is also the branch's date, so it changes as little as possible.
+      while (all.some((one) => one.id === id)) id++;
+      all.push({ ...other, id, name: all.some(({ name }) => name === other.name) ? nextName(all) : other.name });
+    }
+    return { branches: all.sort((a, b) => a.id - b.id) };
+  });
+
 export const removeSavedBranch = (id: number): boolean =>
   savedBranches.change(({ branches }) => ({ branches: branches.filter((branch) => branch.id !== id) }));
 
@@ -62,10 +81,9 @@ export function toSavedBranch(
   leftAt: Microseconds,
   id: number,
 ): SavedBranch {
-  const numbers = savedBranches.get().branches.map(({ name }) => Number(name) || 0);
   return {
     id,
-    name: findSavedBranch(id)?.name ?? String(Math.max(0, ...numbers) + 1),
+    name: findSavedBranch(id)?.name ?? nextName(savedBranches.get().branches),
     title: null,
     link: encodeAnyRun(run),
     scenario,

@@ -57,8 +57,10 @@ const tryToMark = (source: string) => !unmarked.has(source) || setUnapproved(sou
 const isReplacedDraft = (value: unknown): value is ReplacedDraft =>
   isRecord(value) && typeof value.source === 'string' && typeof value.at === 'number';
 
+const replacedDraftsOf = (saved: unknown) => [saved].flat().filter(isReplacedDraft);
+
 export const loadReplaced = (id: string): readonly ReplacedDraft[] =>
-  unsavedReplaced.get(id) ?? [replaced.load()[id]].flat().filter(isReplacedDraft);
+  unsavedReplaced.get(id) ?? replacedDraftsOf(replaced.load()[id]);
 
 function storeReplaced(id: string, drafts: readonly ReplacedDraft[]): boolean {
   const isSaved = drafts.every(({ source }) => tryToMark(source)) && replaced.update(() => ({ [id]: drafts }));
@@ -85,6 +87,15 @@ export function saveDraft({ id, key, load, save }: CodeStorage, source: string):
   else unsavedDrafts.set(id, { source, stored });
 }
 
+/** Sets aside those of a file's drafts that the editor doesn't have yet. Returns whether they were saved. */
+export function addReplaced(storage: CodeStorage, drafts: unknown): boolean {
+  const known = loadReplaced(storage.id);
+  const sources = [loadDraft(storage), ...known.map(({ source }) => source)];
+  const added = replacedDraftsOf(drafts).filter(({ source }) => !sources.includes(source));
+  if (added.length === 0) return true;
+  return added.every(({ source }) => setUnapproved(source, true)) && storeReplaced(storage.id, [...added, ...known]);
+}
+
 /**
  * Merges a file's code with the reader's. Whichever doesn't go in the editor is set aside. Like a link's code, a file's
  * code doesn't run until the reader says so.
@@ -95,13 +106,10 @@ export function saveDraft({ id, key, load, save }: CodeStorage, source: string):
 export function mergeCode(storage: CodeStorage, source: string, isBetter = false): boolean {
   const own = loadDraft(storage);
   if (own === source) return true;
+  if (own !== null && !isBetter) return addReplaced(storage, { source, at: Date.now() });
   if (!setUnapproved(source, true)) return false;
-  if (own !== null) {
-    const [aside, known] = [isBetter ? own : source, loadReplaced(storage.id)];
-    const isKnown = known.some((one) => one.source === aside);
-    if (!storeReplaced(storage.id, isKnown ? known : [{ source: aside, at: Date.now() }, ...known])) return false;
-    if (!isBetter) return true;
-  }
+  const others = loadReplaced(storage.id).filter((one) => one.source !== own && one.source !== source);
+  if (own !== null && !storeReplaced(storage.id, [{ source: own, at: Date.now() }, ...others])) return false;
   storage.save(source);
   return storage.load() === source;
 }

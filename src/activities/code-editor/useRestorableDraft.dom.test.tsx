@@ -5,7 +5,7 @@ import { compressUserCode } from '../../engine/share/compress-text';
 import { currentHash } from '../../store/address/url-writer';
 import { failedSaves, needsSaveWarning } from '../../store/failed-saves';
 import { enableReactAct } from '../../testing/react-act';
-import { progressFileText } from '../progress/progress-file';
+import { backupText } from '../progress/backup';
 import { isUserCodeAllowed, useProtocolDraft } from '../user-protocol/draft-and-consent';
 import { saveVerdict } from './code-drafts';
 import { forgetUnsavedCode } from './saved-code';
@@ -118,7 +118,7 @@ test('a solution that can’t be stored is still there after leaving its page, a
   act(() => editor.edit('solved'));
   saveVerdict('grantVote', { source: 'solved', isRight: true });
   expect(mount(useDraft)).toMatchObject({ source: 'solved', needsConsent: false });
-  expect(JSON.parse(progressFileText()).code).toEqual({ grantVote: { source: 'solved', isRight: true } });
+  expect(JSON.parse(backupText()).code).toEqual({ grantVote: { source: 'solved', isRight: true } });
 });
 
 test('a link’s code keeps its mark while an edit of it can’t be stored', () => {

@@ -48,9 +48,10 @@ export function saveText(text: string, before: SavedText | null): SavedText | nu
 
 /** Saves the texts that aren't here yet, without changing which one opens next. Returns whether all of them fit. */
 export function addTexts(texts: readonly string[]): boolean {
+  const missing = [...new Set(texts)].filter((text) => !savedTexts().some((one) => one.text === text));
   const latest = latestText();
-  if (latest !== null) storeText(LATEST_KEY, latest.key);
-  return texts.every((text) => savedTexts().some((one) => one.text === text) || storeText(freeKey(), text));
+  if (latest !== null && missing.length > 0) storeText(LATEST_KEY, latest.key);
+  return missing.every((text) => storeText(freeKey(), text));
 }
 
 function freeKey(): string {

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { progressWithAnswer } from '../../content/challenges';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { changeDevice, giveEachTestADevice, goToDay, readParts, stored } from '../../testing/teaching/reader-device';
+import { backupText, openBackup } from './backup';
 import { changeChallengeProgress } from './challenge-record';
 import { getPractice, saveAttempt, saveExplanation, saveTourStep } from './practice-record';
 import { dueRules } from './practice-round';
 import { getProgress } from './progress';
-import { openProgressFile, progressFileText } from './progress-file';
 import { saveSolvedPuzzle } from './solved-puzzles';
 
 giveEachTestADevice();
@@ -58,17 +58,17 @@ test('a file takes all progress to another device, and loses nothing of what is 
   saveSolvedPuzzle('longest', 6);
   saveExplanation('tour-2/longest', { text: 'On the laptop', ticked: [1] });
   changeChallengeProgress((before) => progressWithAnswer(before, 'long-log.1', true, 'fair'));
-  const [file, before] = [progressFileText(), getProgress()];
+  const [file, before] = [backupText(), getProgress()];
   changeDevice();
-  expect(openProgressFile(file)).toBe('opened');
+  expect(openBackup(file)).toBe('opened');
   expect(getProgress()).toEqual(before);
 
   changeDevice();
   goToDay(2);
   saveAttempt('turn/tour-2/turn-vote', 'right');
   saveExplanation('tour-2/longest', { text: 'On the phone', ticked: [0] });
-  openProgressFile(file);
-  openProgressFile(file);
+  openBackup(file);
+  openBackup(file);
   expect(due()).not.toContain('last-term');
   expect(getPractice().explanations['tour-2/longest']).toMatchObject({ text: 'On the phone\n\nOn the laptop' });
 });
@@ -76,7 +76,7 @@ test('a file takes all progress to another device, and loses nothing of what is 
 test('a mistake that was reviewed on another device stays reviewed, in whichever order the files are opened', () => {
   for (const times of [1, 2, 1]) {
     const answers = { 'long-log.1': { right: false, confidence: 'fair', times } };
-    openProgressFile(JSON.stringify({ version: 1, answers, tasks: {} }));
+    openBackup(JSON.stringify({ version: 1, answers, tasks: {} }));
   }
   expect(getProgress().answers['long-log.1']).toMatchObject({ right: false, times: 2 });
 });
@@ -92,8 +92,8 @@ test('looking up a part counts as reading it, but leaves the saved place alone',
 
 test('a file with only challenges opens, and any other file is refused', () => {
   const answers = { 'long-log.1': { right: false, confidence: 'certain', times: 1 } };
-  expect(openProgressFile(JSON.stringify({ version: 1, answers, tasks: {} }))).toBe('opened');
+  expect(openBackup(JSON.stringify({ version: 1, answers, tasks: {} }))).toBe('opened');
   expect(due()).toEqual(['last-term']);
-  for (const text of ['', '[]', '{"version":5,"seed":1}']) expect(openProgressFile(text)).toBe('notProgress');
-  expect(openProgressFile('{"version":1,"answers":{},"practice":{"version":2}}')).toBe('newer');
+  for (const text of ['', '[]', '{"version":5,"seed":1}']) expect(openBackup(text)).toBe('notBackup');
+  expect(openBackup('{"version":1,"answers":{},"practice":{"version":2}}')).toBe('newer');
 });

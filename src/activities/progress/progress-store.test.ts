@@ -1,10 +1,10 @@
 import { expect, test, vi } from 'vitest';
 import { progressWithAnswer } from '../../content/challenges';
 import { giveEachTestADevice, readParts, saveInAnotherTab, stored } from '../../testing/teaching/reader-device';
+import { backupText } from './backup';
 import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
 import { nextStepOf } from './next-step';
 import { getProgress } from './progress';
-import { progressFileText } from './progress-file';
 import { isProgressSaved } from './progress-store';
 
 giveEachTestADevice();
@@ -20,7 +20,7 @@ const fillStorage = () =>
 test('a backup includes what another tab has saved since this one opened', () => {
   expect(getProgress().answers).toEqual({});
   saveInAnotherTab(KEY, THEIRS);
-  expect(JSON.parse(progressFileText()).answers).toEqual(THEIRS.answers);
+  expect(JSON.parse(backupText()).answers).toEqual(THEIRS.answers);
 });
 
 test('progress that can’t be saved still counts, and can be backed up', () => {
@@ -28,7 +28,7 @@ test('progress that can’t be saved still counts, and can be backed up', () => 
   readParts('tour-2/longest');
   expect(isProgressSaved()).toBe(false);
   expect(nextStepOf(getProgress()).address).toBe('#story=tour-2&cue=on-majority');
-  expect(Object.keys(JSON.parse(progressFileText()).practice.read)).toEqual(['tour-2/longest']);
+  expect(Object.keys(JSON.parse(backupText()).practice.read)).toEqual(['tour-2/longest']);
 });
 
 test('an unsaved answer is saved once there’s room, along with another tab’s', () => {

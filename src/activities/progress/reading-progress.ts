@@ -1,6 +1,5 @@
 /** Where the reader stopped in each chapter. */
 import { STEP_COUNTS } from '../../content/step-counts';
-import { TOUR_OUTLINE } from '../../content/tour-outline';
 import { isRecord, validEntries } from '../../engine/utils';
 import { READING_KEY } from '../../store/stored-keys';
 import { upgradeReadingPlaces } from '../../upgrade/storage';
@@ -23,7 +22,7 @@ const NOTHING: ReadingProgress = { last: null, places: {} };
 
 const record = progressRecord(READING_KEY, readingProgressOf);
 
-export const { get: getReadingProgress, getSaved: getSavedReadingProgress } = record;
+export const { get: getReadingProgress, getSaved: getSavedReadingProgress, change: changeReadingProgress } = record;
 
 /** Builds the reading progress from saved data, dropping anything invalid. */
 export function readingProgressOf(saved: unknown): ReadingProgress {
@@ -46,22 +45,4 @@ export function saveReadingStep(chapter: string, place: ReadingPosition): void {
 
 export function moveReadingPlace(chapter: string, place: ReadingPosition): void {
   record.change(({ places }) => ({ last: chapter, places: { ...places, [chapter]: place } }));
-}
-
-/** A place's position in the whole course, or -1 if it isn't in a tour. Step numbers change as the tours grow. */
-const positionInCourse = (story: string | null, place: ReadingPosition | undefined): number =>
-  TOUR_OUTLINE.flatMap(({ tour, steps }) => steps.map((step) => `${tour}/${step}`)).indexOf(`${story}/${place?.cue}`);
-
-/** Adds the places from a backup. No place moves backward, and neither does the reader's place in the course. */
-export function mergeReadingProgress(other: ReadingProgress): void {
-  record.change((own) => {
-    const further = Object.entries(other.places).filter(([story, place]) => {
-      const here = own.places[story];
-      const [ours, theirs] = [here, place].map((one) => positionInCourse(story, one));
-      return !isLastChapterStep(story, here) && (ours >= 0 ? theirs > ours : place.step > (here?.step ?? 0));
-    });
-    const places = { ...own.places, ...Object.fromEntries(further) };
-    const [ours, theirs] = [own.last, other.last].map((story) => positionInCourse(story, places[story ?? '']));
-    return { places, last: own.last === null || (ours >= 0 && theirs > ours) ? other.last : own.last };
-  });
 }

@@ -1,8 +1,8 @@
 /** The contents of the course. */
 import type { ReactNode } from 'react';
+import { BackupButtons } from '../../activities/progress/BackupButtons';
 import { MainLinks } from '../../activities/progress/MainLinks';
 import { nextStepOf } from '../../activities/progress/next-step';
-import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
 import { type Progress, useProgress } from '../../activities/progress/progress';
 import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
 import { isLastChapterStep } from '../../activities/progress/reading-progress';
@@ -61,7 +61,7 @@ export function ContentsPage() {
         <footer className="stack quiet">
           <BegunChapters progress={progress} />
           <p className="wrap">
-            {isSaved && mayLoseWork && words.file.about} <ProgressFileButtons />
+            {isSaved && mayLoseWork && words.file.about} <BackupButtons />
           </p>
         </footer>
       </main>

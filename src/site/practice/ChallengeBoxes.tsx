@@ -1,13 +1,15 @@
 /** What follows the list of challenges: the reader's score, and variants for a class. */
 import { useId, useState } from 'react';
+import { BackupButtons } from '../../activities/progress/BackupButtons';
 import { changeChallengeProgress, useChallengeProgress } from '../../activities/progress/challenge-record';
-import { ProgressFileButtons } from '../../activities/progress/ProgressFileButtons';
 import { forgetAttempts } from '../../activities/progress/practice-record';
 import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
 import { QUIZ_PREFIX } from '../../activities/progress/quiz-score';
 import { forgetPlaythroughs } from '../../activities/progress/saved-playthroughs';
-import { challengeScoreOf, EMPTY_CHALLENGE_PROGRESS, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
-import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
+import { challengeScoreOf, MAX_CHALLENGE_VARIANTS } from '../../content/challenges';
+import { levelChallengeId } from '../../content/levels/catalog';
+import { LEVEL_IDS } from '../../content/levels/level-ids';
+import { CHALLENGE_LIST_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import { practiceAddress } from '../../store/route';
 import { Button, onSingleClick } from '../../ui';
@@ -60,19 +62,20 @@ export function ClassBox({ assignedVariant }: { readonly assignedVariant: number
   );
 }
 
-/** The reader's score and links to the runs of finished tasks, with buttons to save, load, and clear that progress. */
+/** The reader's score and links to the runs of finished tasks, with buttons for backups and to clear the score. */
 export function ProgressBox() {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const progress = useChallengeProgress();
   const isSaved = useProgressValue(isProgressSaved);
   const [asks, setAsks] = useState(false);
   const { answered, right, certain, certainRight } = challengeScoreOf(progress);
-  const isEmpty = answered === 0 && Object.keys(progress.tasks).length === 0;
   const texts = contents.progress;
+  const { titles } = useTexts(LEVEL_TEXTS);
+  const levelTitles = new Map(LEVEL_IDS.map((id) => [levelChallengeId(id), titles[id]]));
   const clear = () => {
     forgetAttempts('challenge');
     forgetPlaythroughs(QUIZ_PREFIX);
-    changeChallengeProgress(() => EMPTY_CHALLENGE_PROGRESS);
+    changeChallengeProgress(({ tasks }) => ({ answers: {}, tasks }));
     setAsks(false);
   };
   return (
@@ -84,7 +87,7 @@ export function ProgressBox() {
       </p>
       {Object.entries(progress.tasks).map(([id, link]) => (
         <p key={id}>
-          {contents.tasks[id as keyof typeof contents.tasks]?.title}{' '}
+          {levelTitles.get(id) ?? contents.tasks[id as keyof typeof contents.tasks]?.title}{' '}
           <a href={link}>
             {contents.task.done} {contents.task.yourRun}
           </a>
@@ -99,8 +102,8 @@ export function ProgressBox() {
           </>
         ) : (
           <>
-            {!isEmpty && <Button onClick={onSingleClick(() => setAsks(true))}>{texts.clear}</Button>}
-            <ProgressFileButtons />
+            {answered > 0 && <Button onClick={onSingleClick(() => setAsks(true))}>{texts.clear}</Button>}
+            <BackupButtons />
           </>
         )}
       </div>

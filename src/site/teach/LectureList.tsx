@@ -7,6 +7,7 @@ import {
   saveText,
   withTitles,
 } from '../../activities/example/saved-texts';
+import { BackupButtons } from '../../activities/progress/BackupButtons';
 import { decodeFile } from '../../engine/share/decode-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
@@ -135,6 +136,9 @@ export function LectureList() {
           }}
         />
       </div>
+      <p className="wrap quiet">
+        {texts.backup} <BackupButtons onOpened={() => setOwn(savedTexts())} />
+      </p>
     </section>
   );
 }

@@ -4,6 +4,7 @@ import { forgetUnsavedCode } from '../../activities/code-editor/saved-code';
 import { saveTourStep } from '../../activities/progress/practice-record';
 import { closeProgress } from '../../activities/progress/progress-store';
 import { COURSE } from '../../content/course';
+import { savedBranches } from '../../store/saved-branches';
 
 export const stored = new Map<string, string>();
 
@@ -13,6 +14,7 @@ export function changeDevice() {
   stored.clear();
   forgetUnsavedCode();
   closeProgress();
+  savedBranches.close();
 }
 
 export function saveInAnotherTab(key: string, value: object) {

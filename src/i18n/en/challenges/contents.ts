@@ -160,14 +160,12 @@ export const challengeListTexts = {
 
   progress: {
     title: 'Your progress',
-    kept: 'Stored only in this browser. You can download your progress from the Learn page.',
+    kept: 'Stored only in this browser.',
     notKept: 'This browser can’t save your progress, so it will be lost when you close the page.',
-    save: 'Save to a file',
     clear: 'Clear',
-    sure: 'Clear everything?',
-    yes: 'Yes, clear it',
+    sure: 'Clear your answers to the challenges?',
+    yes: 'Yes, clear them',
     no: 'No',
-    cleared: 'Cleared.',
   },
 
   forClass: {

@@ -154,13 +154,14 @@ export const progressTexts = {
   file: {
     about: 'Your progress is stored only in this browser, which may delete it if you’re away for a week or more.',
     cannotSave:
-      'This browser can’t store your progress. To keep it, use “Save to a file” at the bottom of this page before you leave.',
-    save: 'Save to a file',
-    open: 'Open a file',
-    opened: 'The progress in this file has been merged with yours.',
-    notProgress: 'This isn’t a Raftarium progress file.',
+      'This browser can’t store your progress. To keep it, use “Save backup” at the bottom of this page before you leave.',
+    save: 'Save backup',
+    open: 'Open backup',
+    opened: 'The work in this backup has been added to yours.',
+    partly: 'Some lectures or branches in this backup are damaged or need a newer version. The rest has been added.',
+    notBackup: 'This isn’t a Raftarium backup.',
     newer: 'This file was saved by a newer version of Raftarium. Reload the page and try again.',
-    notSaved: 'This browser couldn’t save the imported progress.',
+    notSaved: 'This browser couldn’t store everything in the backup, so keep the file.',
   },
   ending: {
     title: 'You’ve finished the course.',

@@ -13,6 +13,7 @@ export const lectureEditorTexts = {
   notKept: 'This browser can’t store your work. Save your lectures as files before you close the page.',
   emptyInClass: (address: string) =>
     `No lectures are saved at ${address}. Your browser keeps work separately for each address, so a lecture that you made under “npm start” or on another site isn’t listed. Save it there as a file, and then choose “Open a file” here.`,
+  backup: 'A backup takes all your work to another browser or computer.',
   new: 'New lecture',
   open: 'Open a file',
   own: 'Write your own example',

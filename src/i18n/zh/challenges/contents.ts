@@ -157,14 +157,12 @@ export const challengeListTexts: typeof en = {
 
   progress: {
     title: '你的进度',
-    kept: '只保存在当前浏览器中。可以在学习页面下载进度。',
+    kept: '只保存在当前浏览器中。',
     notKept: '这个浏览器不保存数据，进度只在本页打开期间有效。',
-    save: '存为文件',
     clear: '清除',
-    sure: '全部清除？',
+    sure: '清除所有挑战的答题记录？',
     yes: '是，清除',
     no: '否',
-    cleared: '已清除。',
   },
 
   forClass: {

@@ -12,6 +12,7 @@ export const lectureEditorTexts: typeof english = {
   notKept: '这个浏览器不保存任何内容：关闭页面之前，请把课存成文件。',
   emptyInClass: (address) =>
     `${address} 这个地址下还没有保存过课。浏览器按地址分开保存内容，所以用“npm start”或在其他网站上做的课不会出现在这里。请先在那边把课存为文件，再回到这里选择“打开文件”。`,
+  backup: '换浏览器或电脑时，可以用备份带走你的全部内容。',
   new: '新建一堂课',
   open: '打开文件',
   own: '输入你自己的例子',

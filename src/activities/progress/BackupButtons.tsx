@@ -3,28 +3,28 @@ import { decodeFile } from '../../engine/share/decode-text';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { Button } from '../../ui';
 import { downloadBlob } from '../../ui/download';
-import type { OpeningResult } from './progress-file';
+import type { OpeningResult } from './backup';
 
-const loadProgressFile = () => import('./progress-file');
+const loadBackup = () => import('./backup');
 
-/** Files larger than this many bytes are rejected, because no progress file is that big. */
-const MAX_FILE_SIZE = 5_000_000;
+/** Files larger than this many bytes are rejected, because no browser stores that much. */
+const MAX_FILE_SIZE = 50_000_000;
 
-/** Buttons to save all progress to a file and to load it again. */
-export function ProgressFileButtons() {
+export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) {
   const texts = useTexts(PROGRESS_TEXTS).file;
   const input = useRef<HTMLInputElement>(null);
   const { missing, notText } = useTexts().app;
   const [result, setResult] = useState<OpeningResult | 'missing' | 'notText' | null>(null);
   const fail = () => setResult('missing');
   const save = () =>
-    loadProgressFile().then(({ progressFileText }) => {
-      downloadBlob(new Blob([progressFileText()], { type: 'application/json' }), 'raftarium-challenges.json');
+    loadBackup().then(({ backupText }) => {
+      downloadBlob(new Blob([backupText()], { type: 'application/json' }), 'raftarium-backup.json');
     }, fail);
   const open = async (file: File) => {
     const text = file.size > MAX_FILE_SIZE ? '' : await decodeFile(file).catch(() => '');
     if (text === null) return setResult('notText');
-    await loadProgressFile().then(({ openProgressFile }) => setResult(openProgressFile(text)), fail);
+    await loadBackup().then(({ openBackup }) => setResult(openBackup(text)), fail);
+    onOpened?.();
   };
   return (
     <>
