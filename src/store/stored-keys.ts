@@ -7,6 +7,7 @@ import { loadText, storeText } from './browser-storage';
 export const READING_KEY = 'raftarium.reading';
 export const PRACTICE_KEY = 'raftarium.practice';
 export const LECTURES_KEY = 'raftarium.lectures';
+export const CLASS_KEY = 'raftarium.class';
 /**
  * The sessionStorage key for the word that the reader wrote on the home page or in a tour, which the tours then use.
  */
@@ -21,6 +22,9 @@ export const hasProgress = (): boolean => hasReadChapters() || hasStored(PRACTIC
 
 /** Whether a lecture is saved on this device. Menus offer to add a step to a lecture only if there is one. */
 export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
+
+/** Whether this browser has opened the instructor's link of a class at this address. */
+export const hasClass = (): boolean => hasStored(CLASS_KEY);
 
 /** The word that the reader writes has to be short enough to be drawn inside a server. */
 export const MAX_WORD_LENGTH = 16;

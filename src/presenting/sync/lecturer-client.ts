@@ -4,6 +4,7 @@
  */
 import { useSyncExternalStore } from 'react';
 import { loadText, storeText } from '../../store/browser-storage';
+import { CLASS_KEY as KEY } from '../../store/stored-keys';
 import type { PhoneDisplayState, ServerToLecturerMessage, SittingChange } from './class-messages';
 import { postWithin, type Subscription } from './long-polling';
 import { subscribeAcrossTabs } from './shared-subscription';
@@ -14,7 +15,6 @@ export interface LecturerState extends ServerToLecturerMessage {
   readonly outage: 'away' | 'gone' | 'redisAway' | 'redisFull' | null;
 }
 
-const KEY = 'raftarium.class';
 const SEND_TIMEOUT_MS = 10_000;
 
 let state: LecturerState | null = null;

@@ -14,9 +14,9 @@ import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { latestFirst } from '../../presenting/lecture-copies';
 import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '../../presenting/saved-lectures';
-import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
+import { hasClass } from '../../store/stored-keys';
 import { Button, Icon, MenuButton, type MenuItem, onSingleClick, useStoreSelector } from '../../ui';
 import { LastChanged, LectureSize, StorageWarning } from './LectureFacts';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
@@ -37,7 +37,6 @@ export function LectureList() {
   const all = useStoreSelector(shelf);
   const { notText } = useTexts().app;
   const tools = useLectureFileActions();
-  const isInClass = useLecturerState() !== null;
   const [own, setOwn] = useState(savedTexts);
   useEffect(() => followSavedTexts(setOwn), []);
   const [removal, setRemoval] = useState<{ undo(): void } | null>(null);
@@ -67,7 +66,7 @@ export function LectureList() {
       <h2>{texts.title}</h2>
       <StorageWarning hasWork={all.length + own.length > 0} />
       {all.length + own.length === 0 ? (
-        isInClass && <p>{texts.emptyInClass(window.location.host)}</p>
+        hasClass() && <p>{texts.emptyInClass(window.location.host)}</p>
       ) : (
         <ul className="lectures__list ruled" aria-label={texts.list}>
           {withTitles(own).map((saved) => (
