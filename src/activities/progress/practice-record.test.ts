@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { progressWithAnswer } from '../../content/challenges';
 import { TOUR_OUTLINE } from '../../content/tour-outline';
+import { backupText, openBackup } from '../../site/shell/backup/backup';
 import { changeDevice, giveEachTestADevice, goToDay, readParts, stored } from '../../testing/teaching/reader-device';
-import { backupText, openBackup } from './backup';
 import { changeChallengeProgress } from './challenge-record';
 import { getPractice, saveAttempt, saveExplanation, saveTourStep } from './practice-record';
 import { dueRules } from './practice-round';

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { progressWithAnswer } from '../../content/challenges';
+import { backupText } from '../../site/shell/backup/backup';
 import { giveEachTestADevice, readParts, saveInAnotherTab, stored } from '../../testing/teaching/reader-device';
-import { backupText } from './backup';
 import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
 import { nextStepOf } from './next-step';
 import { getProgress } from './progress';

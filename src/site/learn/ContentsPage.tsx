@@ -1,6 +1,5 @@
 /** The contents of the course. */
 import type { ReactNode } from 'react';
-import { BackupButtons } from '../../activities/progress/BackupButtons';
 import { MainLinks } from '../../activities/progress/MainLinks';
 import { nextStepOf } from '../../activities/progress/next-step';
 import { type Progress, useProgress } from '../../activities/progress/progress';
@@ -16,6 +15,7 @@ import { useMayLoseWork } from '../../store/useMayLoseWork';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { ArticleLink } from '../shell/ArticleLink';
+import { BackupButtons } from '../shell/backup/BackupButtons';
 import { PictureCard } from '../shell/contents/PictureCard';
 import { PART_THUMBNAILS } from '../shell/contents/Thumbnail';
 import { PageShell } from '../shell/PageShell';

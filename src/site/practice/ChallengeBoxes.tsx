@@ -1,6 +1,5 @@
 /** What follows the list of challenges: the reader's score, and variants for a class. */
 import { useId, useState } from 'react';
-import { BackupButtons } from '../../activities/progress/BackupButtons';
 import { changeChallengeProgress, useChallengeProgress } from '../../activities/progress/challenge-record';
 import { forgetAttempts } from '../../activities/progress/practice-record';
 import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
@@ -14,6 +13,7 @@ import { navigate } from '../../store/address/url-writer';
 import { practiceAddress } from '../../store/route';
 import { Button, onSingleClick } from '../../ui';
 import { CopyLink } from '../../views/CopyLink';
+import { BackupButtons } from '../shell/backup/BackupButtons';
 
 const NUMBERS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
 

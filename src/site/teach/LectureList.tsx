@@ -7,7 +7,6 @@ import {
   saveText,
   withTitles,
 } from '../../activities/example/saved-texts';
-import { BackupButtons } from '../../activities/progress/BackupButtons';
 import { decodeFile } from '../../engine/share/decode-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
@@ -18,6 +17,7 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
 import { hasClass } from '../../store/stored-keys';
 import { Button, Icon, MenuButton, type MenuItem, onSingleClick, useStoreSelector } from '../../ui';
+import { BackupButtons } from '../shell/backup/BackupButtons';
 import { LastChanged, LectureSize, StorageWarning } from './LectureFacts';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';

@@ -29,6 +29,7 @@ const OWN_TEXT: Readonly<Record<string, readonly string[]>> = {
   'follow.spec.ts': ['An election'],
   'iphone.spec.ts': ['it has no 0'],
   'package.spec.ts': ['Crash S2'],
+  'practice.spec.ts': ['Three servers'],
   'write.spec.ts': ['投票'],
 };
 

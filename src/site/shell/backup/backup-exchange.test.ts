@@ -2,19 +2,19 @@
 import { range } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { progressWithAnswer, progressWithCompletedTask } from '../../content/challenges';
-import { COURSE } from '../../content/course';
-import { getSavedLectureStore } from '../../presenting/saved-lectures';
-import { putSavedBranch, removeSavedBranch, savedBranches } from '../../store/saved-branches';
-import { changeDevice, giveEachTestADevice, readParts, stored } from '../../testing/teaching/reader-device';
-import { saveVerdict, storageOf } from '../code-editor/code-drafts';
-import { loadDraft, loadReplaced, saveDraft } from '../code-editor/saved-code';
-import { removeText, savedTexts, saveText } from '../example/saved-texts';
-import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
+import { saveVerdict, storageOf } from '../../../activities/code-editor/code-drafts';
+import { loadDraft, loadReplaced, saveDraft } from '../../../activities/code-editor/saved-code';
+import { removeText, savedTexts, saveText } from '../../../activities/example/saved-texts';
+import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
+import { getPractice, saveAttempt, saveExplanation } from '../../../activities/progress/practice-record';
+import { saveSolvedPuzzle, solvedPuzzles } from '../../../activities/progress/solved-puzzles';
+import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
+import { progressWithAnswer, progressWithCompletedTask } from '../../../content/challenges';
+import { COURSE } from '../../../content/course';
+import { getSavedLectureStore } from '../../../presenting/saved-lectures';
+import { putSavedBranch, removeSavedBranch, savedBranches } from '../../../store/saved-branches';
+import { changeDevice, giveEachTestADevice, readParts, stored } from '../../../testing/teaching/reader-device';
 import { backupText, openBackup } from './backup';
-import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
-import { getPractice, saveAttempt, saveExplanation } from './practice-record';
-import { saveSolvedPuzzle, solvedPuzzles } from './solved-puzzles';
 
 giveEachTestADevice();
 

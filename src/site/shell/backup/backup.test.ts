@@ -1,17 +1,23 @@
 import { readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { COURSE } from '../../content/course';
-import { getSavedLectureStore } from '../../presenting/saved-lectures';
-import { changeDevice, giveEachTestADevice, goToDay, readParts, stored } from '../../testing/teaching/reader-device';
-import { loadCodeDrafts, saveVerdict } from '../code-editor/code-drafts';
-import { isUnapproved, loadDraft, loadReplaced, saveDraft, saveReplaced } from '../code-editor/saved-code';
-import { latestText, savedTexts, saveText } from '../example/saved-texts';
-import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
+import { loadCodeDrafts, saveVerdict } from '../../../activities/code-editor/code-drafts';
+import {
+  isUnapproved,
+  loadDraft,
+  loadReplaced,
+  saveDraft,
+  saveReplaced,
+} from '../../../activities/code-editor/saved-code';
+import { latestText, savedTexts, saveText } from '../../../activities/example/saved-texts';
+import { nextStepOf } from '../../../activities/progress/next-step';
+import { getPractice, saveExplanation, saveTourStep } from '../../../activities/progress/practice-record';
+import { getProgress } from '../../../activities/progress/progress';
+import { saveReadingStep } from '../../../activities/progress/reading-progress';
+import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
+import { COURSE } from '../../../content/course';
+import { getSavedLectureStore } from '../../../presenting/saved-lectures';
+import { changeDevice, giveEachTestADevice, goToDay, readParts, stored } from '../../../testing/teaching/reader-device';
 import { backupText, openBackup } from './backup';
-import { nextStepOf } from './next-step';
-import { getPractice, saveExplanation, saveTourStep } from './practice-record';
-import { getProgress } from './progress';
-import { saveReadingStep } from './reading-progress';
 
 giveEachTestADevice();
 

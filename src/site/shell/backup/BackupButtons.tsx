@@ -1,8 +1,8 @@
 import { useRef, useState } from 'react';
-import { decodeFile } from '../../engine/share/decode-text';
-import { PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { Button } from '../../ui';
-import { downloadBlob } from '../../ui/download';
+import { decodeFile } from '../../../engine/share/decode-text';
+import { PROGRESS_TEXTS, useTexts } from '../../../i18n';
+import { Button } from '../../../ui';
+import { downloadBlob } from '../../../ui/download';
 import type { OpeningResult } from './backup';
 
 const loadBackup = () => import('./backup');

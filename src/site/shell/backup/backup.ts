@@ -1,20 +1,38 @@
 /** One file with everything that a person made in this browser. Opening it only adds. */
-import { challengeProgressOf } from '../../content/challenges/challenge-progress';
-import { isTour } from '../../content/tours/catalog';
-import { isRecord, parseJson } from '../../engine/utils';
-import { getSavedLectureStore, readShelf } from '../../presenting/saved-lectures';
-import { addSavedBranches, isSavedBranch, savedBranches } from '../../store/saved-branches';
-import { upgradeBackup } from '../../upgrade/storage';
-import { USER_FUNCTION_IDS } from '../../user-code/rules/user-functions';
-import { codeDraftsOf, loadCodeDrafts, mergeCodeDrafts, storageOf } from '../code-editor/code-drafts';
-import { addReplaced, loadDraft, loadReplaced, mergeCode } from '../code-editor/saved-code';
-import { addTexts, savedTexts } from '../example/saved-texts';
-import { PROTOCOL_STORAGE } from '../user-protocol/draft-and-consent';
-import { changeChallengeProgress, getChallengeProgress } from './challenge-record';
-import { changePractice, getPractice, PRACTICE_VERSION, type PracticeRecord, practiceOf } from './practice-record';
-import { isProgressSaved } from './progress-store';
-import { changeReadingProgress, getReadingProgress, readingProgressOf } from './reading-progress';
-import { saveSolvedPuzzle, saveWonGame, solvedPuzzles, solvedPuzzlesOf, wonGames, wonGamesOf } from './solved-puzzles';
+
+import { codeDraftsOf, loadCodeDrafts, mergeCodeDrafts, storageOf } from '../../../activities/code-editor/code-drafts';
+import { addReplaced, loadDraft, loadReplaced, mergeCode } from '../../../activities/code-editor/saved-code';
+import { addTexts, savedTexts } from '../../../activities/example/saved-texts';
+import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
+import {
+  changePractice,
+  getPractice,
+  PRACTICE_VERSION,
+  type PracticeRecord,
+  practiceOf,
+} from '../../../activities/progress/practice-record';
+import { isProgressSaved } from '../../../activities/progress/progress-store';
+import {
+  changeReadingProgress,
+  getReadingProgress,
+  readingProgressOf,
+} from '../../../activities/progress/reading-progress';
+import {
+  saveSolvedPuzzle,
+  saveWonGame,
+  solvedPuzzles,
+  solvedPuzzlesOf,
+  wonGames,
+  wonGamesOf,
+} from '../../../activities/progress/solved-puzzles';
+import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
+import { challengeProgressOf } from '../../../content/challenges/challenge-progress';
+import { isTour } from '../../../content/tours/catalog';
+import { isRecord, parseJson } from '../../../engine/utils';
+import { getSavedLectureStore, readShelf } from '../../../presenting/saved-lectures';
+import { addSavedBranches, isSavedBranch, savedBranches } from '../../../store/saved-branches';
+import { upgradeBackup } from '../../../upgrade/storage';
+import { USER_FUNCTION_IDS } from '../../../user-code/rules/user-functions';
 
 const VERSION = 2;
 const EDITORS = [...USER_FUNCTION_IDS.map(storageOf), PROTOCOL_STORAGE];
