@@ -21,6 +21,11 @@ test('finds what Safari has on a Mac or an iPad, but not on an iPhone', () => {
   expect(known.members.get('exitFullscreen')?.safari).toBe(Number.POSITIVE_INFINITY);
 });
 
+test('dates a feature from its first version, even if a later one completed it or added a constructor', () => {
+  expect(foundIn('use(devicePixelRatio, view.HTMLIFrameElement)')).toEqual([]);
+  expect(foundIn('use(devicePixelRatio)', { safari: 2 })).toEqual(['devicePixelRatio (a.js)']);
+});
+
 test('the README lists the supported browsers', () => {
   const { chrome, firefox, safari } = OLDEST_SUPPORTED_BROWSERS;
   const promise = `Chrome and Edge ${chrome}, Firefox ${firefox}, and Safari ${safari}`;

@@ -38,6 +38,7 @@ const FEATURE_DETECTED = new Set([
   // Mediabunny, including names that only its audio code uses
   'Duration',
   'transferToFixedLength',
+  'resizable',
   'suppressed',
   'SuppressedError',
   'Symbol.dispose',
@@ -68,6 +69,8 @@ const FEATURE_DETECTED = new Set([
   'cssFloat',
   // React's own function, which the data lists as a WebNN method
   'createContext',
+  // React's own function, which the data lists as a global for extensions
+  'browser',
   // Preact
   'moveBefore',
   // framer-motion
@@ -252,7 +255,8 @@ export function indexCompatData(data: Data): KnownCalls {
     for (const [member, entry] of Object.entries(members as DataEntry)) {
       if (member === '__compat' || (entry as DataEntry).__compat === undefined) continue;
       const name = member.replace(/_(static|event)$/, '');
-      add('members', name, entry as DataEntry);
+      // The data lists a constructor under its interface's name, but `window.Name` is the interface.
+      add('members', name, (member === object ? members : entry) as DataEntry);
       if (member.endsWith('_static') || object in data.javascript.builtins)
         add('statics', `${object}.${name}`, entry as DataEntry);
       if (object === 'Window' || object === 'WorkerGlobalScope') add('globals', name, entry as DataEntry);
@@ -269,9 +273,11 @@ export function indexCompatData(data: Data): KnownCalls {
 function sinceOf({ __compat }: DataEntry): Versions {
   const of = (browser: string) => {
     const all = [__compat?.support[browser] ?? []].flat() as readonly Support[];
-    const plain = all.filter((one) => !one.prefix && !one.flags && !one.alternative_name && !one.version_removed);
+    const plain = all.filter((one) => !one.prefix && !one.flags && !one.alternative_name);
+    // A partial implementation is listed as removed in the version that completes it.
+    const lasting = plain.filter(({ version_removed: end }) => !end || plain.some((one) => one.version_added === end));
     // The compatibility data lists iPad-only features under iOS, so these are left out.
-    const onPhones = plain.filter(({ notes }) => !/not on iPhone/.test(String(notes)));
+    const onPhones = lasting.filter(({ notes }) => !/not on iPhone/.test(String(notes)));
     return Math.min(...onPhones.map(({ version_added: added }) => versionOf(added)));
   };
   return { chrome: of('chrome'), firefox: of('firefox'), safari: Math.max(of('safari'), of('safari_ios')) };
