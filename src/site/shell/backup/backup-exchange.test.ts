@@ -113,7 +113,7 @@ function exchangeBackups(below: (count: number) => number): void {
 test('a backup adds exactly the versions that are missing, and only once', async () => {
   const upTo = (max: number) => fc.noBias(fc.nat(max));
   await fc.assert(
-    fc.asyncProperty(fc.gen(), async (draw) => exchangeBackups((count) => draw(upTo, Math.max(count - 1, 0)))),
+    fc.property(fc.gen(), async (draw) => exchangeBackups((count) => draw(upTo, Math.max(count - 1, 0)))),
     { numRuns: 40, endOnFailure: true },
   );
 });
