@@ -2,7 +2,7 @@
 import type { Browser, Locator, Page } from '@playwright/test';
 import { max, median, range, sum } from 'd3';
 import { encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
-import { halfOf, MILLISECOND, type Run, runAcrossSites, SECOND, withRecordedAction } from '../src/engine/sim';
+import { exactly, MILLISECOND, pairsOf, type Run, SECOND, withRecordedAction } from '../src/engine/sim';
 import { simulate } from '../src/index';
 import { exampleAddress } from '../src/store/route';
 import { en, startingWith } from '../src/testing/wording';
@@ -56,7 +56,14 @@ function busyLink(size: number, change = (run: Run) => run): string {
 }
 
 const SITES = en.stage.sites.examples.slice(0, 3).map((name, i) => ({ name, servers: [[1, 2], [3, 4], [5]][i] }));
-const acrossSites = (run: Run) => runAcrossSites(run, SITES, () => halfOf(20 * MILLISECOND));
+const acrossSites = (run: Run) => ({
+  ...run,
+  config: {
+    ...run.config,
+    sites: SITES,
+    roundTrips: pairsOf(SITES).map((pair) => ({ ...pair, time: exactly(20 * MILLISECOND) })),
+  },
+});
 
 const scenarioOf = (steps: number): string =>
   ['servers 5', 'elect S1', ...range(steps).flatMap((i) => [`> Write ${i}.`, `write x=${i} at S1`])].join('\n');

@@ -153,7 +153,7 @@ describe('the program', { timeout: 60_000 }, () => {
     const own = createUserProtocolRun({ source: 'const start = () => 1;', code: 'x' }, 3, 5);
     expect(JSON.parse(command('show', `#protocol=own&run=${encodeAnyRun(own)}`).stdout)).toMatchObject({
       ...own,
-      version: 3,
+      version: 12,
     });
     expect(command('show').stderr).toBe('show: specify one link, or one file that contains a link or a run\n');
   });

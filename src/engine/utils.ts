@@ -147,3 +147,8 @@ export function parseJson(text: string): unknown {
     return undefined;
   }
 }
+
+export function withoutKey<Value>(record: Readonly<Record<number, Value>> = {}, key: number): Record<number, Value> {
+  const { [key]: _, ...rest } = record;
+  return rest;
+}

@@ -285,7 +285,17 @@ test('every type of action is in the registry', () => {
   const types: Record<
     Exclude<
       AnyAction['type'],
-      'inGroup' | 'decide' | 'setElectionTimeout' | 'setElectionMin' | 'retryRequest' | 'askVote' | 'setOptions'
+      | 'inGroup'
+      | 'decide'
+      | 'setElectionTimeout'
+      | 'setElectionMin'
+      | 'retryRequest'
+      | 'askVote'
+      | 'setOptions'
+      | 'resetLink'
+      | 'resetTimeout'
+      | 'setClientTimeout'
+      | 'awaitHeartbeats'
     >,
     true
   > = {
@@ -306,6 +316,7 @@ test('every type of action is in the registry', () => {
     release: true,
     setNetwork: true,
     setLink: true,
+    setRoundTrip: true,
     drop: true,
     duplicate: true,
     deliver: true,

@@ -498,7 +498,7 @@ test('Undo takes back an action that the other window added to a chapter’s sce
   store.act({ type: 'crash', server: 2 });
   const { run, scenario } = store.getState().session;
   store.openRun(run, store.time(), scenario);
-  expect([session.state().improvised, store.getState().session.undoable]).toEqual([true, false]);
+  expect([session.state().improvised, store.getState().session.undoable]).toEqual([true, true]);
   session.controls.undo();
   expect(session.state().improvised).toBe(false);
 });

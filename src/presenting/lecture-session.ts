@@ -446,12 +446,6 @@ export class LectureSession {
   private undo(): void {
     if (!this.isImprovised()) return;
     const { index, turn } = this.current.place;
-    const { session } = this.store.getState();
-    // An action from the other window arrives as part of the slide's scenario, whose actions the store won't undo.
-    if (!session.undoable) {
-      this.store.openRun(session.run, this.store.time());
-      this.store.showGroup(session.group);
-    }
     this.store.undo();
     // A window without the undo history can only remove the action, which doesn't bring back the rest of the script.
     const { run } = this.store.getState().session;

@@ -9,6 +9,8 @@ import {
   findFlight,
   isLinkCut,
   isServerToServerPacket,
+  qualityOfLink,
+  roundTripBetween,
   type ServerHost,
   WORLD_ACTION_TYPES,
   type WorldAction,
@@ -68,6 +70,13 @@ function reasonAgainst(cluster: AnyCluster, action: AnyWorldAction): ActionRefus
       return isHealthy(cluster) ? 'healed' : null;
     case 'setNetwork':
       return refuseUnlessChanged(cluster.network.quality, action.quality);
+    case 'setRoundTrip': {
+      const [one, other] = [action.one, action.other].map((i) => cluster.network.sites?.[i]);
+      if (one === undefined || other === undefined || one === other) return 'noLink';
+      return refuseUnlessChanged(roundTripBetween(cluster.network, one, other), action.time);
+    }
+    case 'setClientTimeout':
+      return null;
     case 'setTiming':
       return refuseUnlessChanged(cluster.timing, action.timing);
     case 'drop':
@@ -144,7 +153,9 @@ function refuseLink({ hosts, network }: AnyCluster, action: LinkAction): ActionR
     case 'release':
       return network.holds[at] ? null : 'notHeld';
     case 'setLink':
-      return refuseUnlessChanged(network.links[at] ?? network.quality, action.quality);
+      return refuseUnlessChanged(qualityOfLink(network, from, to), action.quality);
+    case 'resetLink':
+      return at in network.links ? null : 'noChange';
     default:
       return assertNever(action);
   }

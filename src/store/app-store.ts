@@ -107,6 +107,7 @@ const COMMANDS = {
 
   act: session.performAction,
   actTogether: session.performTogether,
+  clusterAfter: session.clusterAfter,
   undo: session.undo,
   actWhenReady: addWaitingAction,
   restoreWaiting: (core: StoreInternals, waiting: readonly WaitingAction[]) =>

@@ -9,7 +9,7 @@ import {
   type SessionBranches,
 } from './app-state';
 import { isSameRun, isStartOf } from './run-relations';
-import { lastOwnAction, returnTime, type StoreInternals, type UndoRecord } from './store-internals';
+import { returnTime, type StoreInternals, type UndoRecord, undoableMove } from './store-internals';
 
 /** The most branches that were saved automatically. Past that, the oldest one goes. */
 const AUTOMATIC_BRANCHES_MAX = 50;
@@ -89,7 +89,7 @@ export function branchesAfterSwitch(
   const { session } = core.state.getState();
   const others = session.branches.filter((branch) => branch !== opened);
   const isListed = [...others, ...storedBranches(session)].some((branch) => hasSameContents(branch, session));
-  const isOwn = lastOwnAction(core, session) !== null || session.run.bookmarks !== undefined;
+  const isOwn = undoableMove(session) !== undefined || session.run.bookmarks !== undefined;
   const isContained = [{ run }, ...others].some((other) => isStartOf(session.run, other.run));
   const isNeeded = keepsLeft || session.current !== null || session.waiting.length > 0 || (isOwn && !isContained);
   return {

@@ -6,12 +6,13 @@ import { protocolKitOf } from '../engine/protocols/kit-registry';
 import {
   type AnyRun,
   type ClientConfig,
+  exactly,
   halfOf,
   LOCAL_ROUND_TRIP,
   MILLISECOND,
+  pairsOf,
   type Run,
   type RunConfig,
-  runAcrossSites,
   type Site,
 } from '../engine/sim';
 import { clamp } from '../engine/utils';
@@ -76,9 +77,12 @@ const ROUND_TRIPS = [
 
 /** The disks are instant, so that a commit takes just the round trip that the picture shows. */
 function acrossRegions(run: Run, sites: readonly Site[]): Run {
-  const network = { ...run.config.network, latency: halfOf(LOCAL_ROUND_TRIP) };
-  const config = { ...run.config, network, disk: { min: 0, max: 0 } };
-  return runAcrossSites({ ...run, config }, sites, (one, other) => halfOf(ROUND_TRIPS[one][other] * MILLISECOND));
+  const network = { ...run.config.network, latency: halfOf(exactly(LOCAL_ROUND_TRIP)) };
+  const roundTrips = pairsOf(sites).map((pair) => ({
+    ...pair,
+    time: exactly(ROUND_TRIPS[pair.one][pair.other] * MILLISECOND),
+  }));
+  return { ...run, config: { ...run.config, network, disk: exactly(0), sites, roundTrips } };
 }
 
 /** The defaults, overridden only in the keys that they already have. */

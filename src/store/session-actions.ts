@@ -7,16 +7,21 @@ import type { RuleSwitch } from '../engine/raft';
 import { roundestTimeBetween } from '../engine/share/link-time-format';
 import {
   type AnyAction,
+  type AnyCluster,
   type AnyRun,
   type Bookmark,
   lastActionTime,
   type Microseconds,
+  type Move,
   PREVIEW_EVENTS,
+  plannedBy,
+  readersLastMove,
+  recordedTogether,
+  runBefore,
   runOfRaftGroup,
   SECOND,
-  toRaftGroupAction,
   withBookmarks,
-  withRecordedAction,
+  withMove,
 } from '../engine/sim';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
 import { protocolSupportsAction } from '../engine/trace/supported-actions';
@@ -60,7 +65,6 @@ import {
 import { MAX_PLAYHEAD_TIME, movePlayheadTo } from './playback/playhead';
 import { areRelated, isSameRun, isStartOf } from './run-relations';
 import {
-  lastOwnAction,
   patchAppState,
   replaceSession,
   type StoreInternals,
@@ -69,6 +73,7 @@ import {
   syncAfterSeek,
   syncStateWithPlayhead,
   type UndoRecord,
+  undoableMove,
 } from './store-internals';
 
 /**
@@ -93,19 +98,41 @@ const ALWAYS_ACTIVE_CLIMAX: ScenarioClimaxState = {
 
 const UNDO_MAX = 100;
 
-/**
- * Runs an action on the cluster at the play head, or shows why it's refused.
- *
- * @param continued whether this is part of the previous action, so that `undo` reverts both together
- */
-export function performAction(core: StoreInternals, action: AnyAction, continued = false): Result<void> {
+export interface MoveOptions {
+  /** Actions that the move needs first, although the reader didn't ask for them. */
+  readonly setUp?: readonly AnyAction[];
+  /**
+   * Set if the reader asked for this earlier, so that `undo` already has a step for it. It either `waited` to become a
+   * move of its own, or `joins` the latest move.
+   */
+  readonly sequel?: 'waited' | 'joins';
+}
+
+/** Runs an action on the cluster at the play head, or shows why it's refused. */
+export function performAction(core: StoreInternals, action: AnyAction, options: MoveOptions = {}): Result<void> {
+  const reason = action.type === 'inGroup' ? 'noChange' : refusalOfMove(core, action, options);
+  if (reason === null) recordMove(core, [action], options);
+  else showNotice(core, { type: 'refused', reason, action });
+  return reason === null ? okResult(undefined) : errorResult(reason);
+}
+
+/** Runs those of the actions that are possible, as one move. The first of them names it. */
+export function performTogether(core: StoreInternals, actions: readonly AnyAction[], options: MoveOptions = {}): void {
+  const possible = actions.filter((action) => refusalOfMove(core, action, options) === null);
+  if (possible.length > 0) recordMove(core, possible, options);
+}
+
+/** Setting a value that the cluster already has is a change if its set-up removes the exceptions to that value. */
+function refusalOfMove(core: StoreInternals, action: AnyAction, { setUp = [] }: MoveOptions) {
+  const reason = refusalReasonAtPlayhead(core, action, setUp);
+  const isSupported = protocolSupportsAction(core.playhead.trace.kit, action.type);
+  return reason === 'noChange' && setUp.length > 0 && isSupported ? null : reason;
+}
+
+function recordMove(core: StoreInternals, actions: readonly AnyAction[], { setUp = [], sequel }: MoveOptions): void {
   const { playhead } = core;
+  const [action] = actions;
   playhead.goal = null;
-  const reason = refusalReasonAtPlayhead(core, action);
-  if (reason !== null || action.type === 'inGroup') {
-    showNotice(core, { type: 'refused', reason: reason ?? 'noChange', action });
-    return errorResult(reason ?? 'noChange');
-  }
   const { session, playback } = core.state.getState();
   const { climax } = playback;
   const isInvited = climax !== null && playhead.time >= climax.from && playhead.time <= climax.until;
@@ -113,23 +140,24 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   const resumes = isOnMessage && core.interruptedAt === playhead.time && !core.isHeld;
   core.interruptedAt = null;
   const { horizon } = playhead.trace;
-  const time = timeToAct(core, session.run);
-  const run = withRecordedAction(session.run, time, toRaftGroupAction(action, session.group));
+  const from = timeToAct(core, session.run);
+  const run = withMove(session.run, from, actions, { setUp, joins: sequel === 'joins', group: session.group });
+  const time = lastActionTime(run);
   // Always keep a future that contains the scenario's climax, however short it is.
-  const hasPoint = climax?.hasTriedSuggestion === false && time < climax.at && climax.at <= horizon;
-  const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, time);
+  const hasPoint = climax?.hasTriedSuggestion === false && from < climax.at && climax.at <= horizon;
+  const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, from);
   const kept = isWorthKeeping ? branchesAfterChange(core, run) : session;
   const trace = forkTrace(playhead.trace, runOfRaftGroup(run, session.group));
   extendTrace(trace, time);
-  if (!continued) core.past = undoStackWithCurrent(core);
+  if (!sequel) core.past = undoStackWithCurrent(core);
   const waiting = session.waiting.filter(({ at }) => at <= playhead.time);
   replaceSession(core, { ...session, ...kept, run, trace, waiting }, time);
   if (core.hasRateOfPlayRequest) setAutoSpeed(core, true);
   // This action replaces the future that contained the climax.
-  if (climax !== null && time < climax.from) patchAppState(core, 'playback', { climax: null });
+  if (climax !== null && from < climax.from) patchAppState(core, 'playback', { climax: null });
   const branch = branchLeftBehind(session, kept);
   if (branch !== undefined) showNotice(core, { type: 'branchKept', branch: branch.id, name: branch.name });
-  else if (!continued) patchAppState(core, 'view', { notice: null });
+  else if (!sequel) patchAppState(core, 'view', { notice: null });
   if (playback.playing) {
     syncStateWithPlayhead(core);
     // Encoding the link is slow, so let the browser paint the action first.
@@ -149,17 +177,6 @@ export function performAction(core: StoreInternals, action: AnyAction, continued
   if (isAnswered && !isSteady) playToAnswer(core, waits);
   else if (resumes) play(core);
   else if (!waits && (isAnswered || hasTask)) playUnlessStill(core);
-  return okResult(undefined);
-}
-
-/** Runs those of the actions that are possible, as one step that `undo` reverts. */
-export function performTogether(core: StoreInternals, actions: readonly AnyAction[]): void {
-  let isContinued = false;
-  for (const action of actions) {
-    if (refusalReasonAtPlayhead(core, action) !== null) continue;
-    performAction(core, action, isContinued);
-    isContinued = true;
-  }
 }
 
 /**
@@ -185,29 +202,33 @@ function playToAnswer(core: StoreInternals, waits: boolean): void {
  * @param preparations the actions that would come just before it
  */
 export function refusalReasonAtPlayhead(
-  { playhead, links }: StoreInternals,
+  core: StoreInternals,
   action: AnyAction,
   preparations: readonly AnyAction[] = [],
 ): ActionRefusalReason | null {
-  const { trace, time } = playhead;
+  const { trace } = core.playhead;
   if (isImportedRecording(trace)) return 'recorded';
   if (action.type === 'addServer' && trace.run.config.sites) return 'fixedSites';
-  let cluster = clusterAt(trace, time);
-  if (preparations.length > 0) {
-    const added = preparations.map((one, i) => ({ at: time + 1 + i, action: one }));
-    const run = { ...trace.run, actions: [...trace.run.actions.slice(0, cluster.actionsDone), ...added] };
-    cluster = simulateRun(run, time + added.length, null, trace.kit.copy(cluster));
-  }
-  return actionRefusalReason(trace.kit, cluster, action, links);
+  return actionRefusalReason(trace.kit, clusterAfter(core, preparations), action, core.links);
 }
 
-/** Undoes the reader's last change, including its effect on branches, or else the last action of an opened link. */
+/** What the cluster at the play head would be after these actions. */
+export function clusterAfter({ playhead }: StoreInternals, actions: readonly AnyAction[]): AnyCluster {
+  const { trace, time } = playhead;
+  const cluster = clusterAt(trace, time);
+  if (actions.length === 0) return cluster;
+  const added = recordedTogether(time + 1, plannedBy(undefined, actions));
+  const run = { ...trace.run, actions: [...trace.run.actions.slice(0, cluster.actionsDone), ...added] };
+  return simulateRun(run, time + added.length, null, trace.kit.copy(cluster));
+}
+
+/** Undoes the reader's last change, including its effect on branches, or else the last move of an opened link. */
 export function undo(core: StoreInternals): void {
   const last = core.past.at(-1);
-  const recorded = lastOwnAction(core, core.state.getState().session);
+  const move = undoableMove(core.state.getState().session);
   if (last?.onUndo) core.past.pop()?.onUndo?.();
   else if (last !== undefined) restore(core, last);
-  else if (recorded !== null && recorded.at <= core.playhead.time) takeOut(core);
+  else if (move !== undefined && move.at <= core.playhead.time) takeOut(core, move);
   else showNotice(core, { type: 'nothingToUndo' });
 }
 
@@ -232,22 +253,15 @@ function restore(core: StoreInternals, last: UndoRecord): void {
   syncAfterSeek(core);
 }
 
-function takeOut(core: StoreInternals): void {
+function takeOut(core: StoreInternals, { from }: Move): void {
   const { session } = core.state.getState();
-  const { actions, bookmarks = [] } = session.run;
-  // Actions of one type that are a microsecond apart were one step, such as the crash of a site.
-  const first = actions.findLastIndex(
-    ({ at, action }, i) => actions[i - 1]?.at !== at - 1 || actions[i - 1].action.type !== action.type,
-  );
-  const recorded = actions[first];
-  // Later bookmarks describe what the action led to, so they stay with the original run.
-  const earlier = bookmarks.filter(({ at }) => at < recorded.at);
-  const run = withBookmarks({ ...session.run, actions: actions.slice(0, first) }, earlier);
+  // Later bookmarks describe what the move led to, so they stay with the original run.
+  const run = runBefore(session.run, from);
   // A run from a link cannot be reopened otherwise, so the original is saved as a branch.
   const losesNothing = branchesOf(session).some((branch) => isStartOf(session.run, branch.run));
   const kept = losesNothing ? { savedAs: null } : branchesAfterChange(core, run);
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(run, session.group));
-  const time = Math.min(core.playhead.time, recorded.at - 1);
+  const time = Math.max(0, Math.min(core.playhead.time, from - 1));
   extendTrace(trace, time);
   replaceSession(core, { ...session, ...kept, run, trace, waiting: [] }, time);
   showNotice(core, { type: 'undone', at: time });
@@ -369,11 +383,9 @@ export function replaceRun(
   time: Microseconds,
   scenario: string | null = null,
 ): void {
-  const { run: left, scenario: scenarioId, branches } = core.state.getState().session;
+  const { run: left, branches } = core.state.getState().session;
   const isOwn =
-    core.past.length + branches.length > 0 ||
-    left.bookmarks !== undefined ||
-    (scenarioId === null && left.actions.length > 0);
+    core.past.length + branches.length > 0 || left.bookmarks !== undefined || readersLastMove(left) !== undefined;
   openRun(core, run, time, scenario, isOwn ? undoStackWithCurrent(core) : [], keptFor(core, run, scenario));
   // A run that opens at a violation shows a notice that names it.
   const violation = violationBetween(core.playhead.trace, time - 1, time);
@@ -411,8 +423,11 @@ export function openNewCluster(
 export function setDisabledRules(core: StoreInternals, off: readonly string[], isInvited = false): void {
   const { session } = core.state.getState();
   if (protocolSupportsAction(session.trace.kit, 'setOptions')) {
-    const actions = actionsToTurnOff(clusterAt(session.trace as RaftTrace, core.playhead.time), off as RuleSwitch[]);
-    actions.every((action, i) => performAction(core, action, i > 0).ok);
+    const [options, ...setUp] = actionsToTurnOff(
+      clusterAt(session.trace as RaftTrace, core.playhead.time),
+      off as RuleSwitch[],
+    );
+    performAction(core, options, { setUp });
     return;
   }
   openRun(

@@ -1,6 +1,6 @@
 /** What the modules of the store share, and how they publish a change. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
-import { type AnyRun, earliestDivergenceTime, isSiteSetup, type Microseconds } from '../engine/sim';
+import { type AnyRun, type Microseconds, readersLastMove } from '../engine/sim';
 import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import type { TraceObserverFactory } from '../engine/trace/trace-observer';
@@ -281,17 +281,9 @@ export function isAddressUpdateDue({ environment, addressedAt, publisher }: Stor
   return environment.now() - addressedAt >= ADDRESS_INTERVAL[publisher.isSlow() ? 'slow' : 'usual'];
 }
 
-/** A run's last action, or null if it has none or that action belongs to a scenario or a recording. */
-export function lastOwnAction(
-  { environment }: StoreInternals,
-  { run, scenario, trace }: Pick<RunSession, 'run' | 'scenario' | 'trace'>,
-) {
-  const last = run.actions.at(-1);
-  if (last === undefined || isImportedRecording(trace) || isSiteSetup(run, last)) return null;
-  if (scenario === null) return last;
-  const scripted = environment.findScenario(scenario)?.run;
-  return scripted && earliestDivergenceTime({ ...run, actions: scripted.actions }, run) <= last.at ? last : null;
-}
+/** The move that Undo takes out of a run that has no history, as after a reload. */
+export const undoableMove = ({ run, trace }: Pick<RunSession, 'run' | 'trace'>) =>
+  isImportedRecording(trace) ? undefined : readersLastMove(run);
 
 /**
  * Replaces the current run with a different run or an updated version of it.
@@ -315,7 +307,7 @@ export function replaceSession(
   playhead.carry = 0;
   playhead.goal = null;
   if (goal !== null) movePlayheadTo(playhead, goal);
-  const undoable = core.past.length > 0 || lastOwnAction(core, next) !== null;
+  const undoable = core.past.length > 0 || undoableMove(next) !== undefined;
   const { revision, watched, tree, saved } = state.getState().session;
   const session = { ...next, revision: revision + 1, watched, undoable, saved: next.tree === tree ? saved : [] };
   const { comparison } = state.getState().view;

@@ -2,7 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { decodeLecture, type LectureStep } from '../engine/share/lecture-file';
-import { runFromJson } from '../engine/share/run-json';
+import { runFromJson, runToJson } from '../engine/share/run-json';
+import type { Run } from '../engine/sim';
 import { loadTexts } from '../i18n';
 import { loadCustomLecturePlan } from '../presenting/plan/custom-lecture-plan';
 import { showsStage } from '../steps/step';
@@ -46,7 +47,7 @@ test.each([
   for (const slide of slides) {
     expect(slide.sentence.text).toMatch(script);
     // The files hold their runs unchecked, so a change to the run format has to show up here.
-    expect(runFromJson(JSON.stringify(slide.run))).toEqual({ ok: true, value: slide.run });
+    expect(runFromJson(runToJson(slide.run as Run))).toEqual({ ok: true, value: slide.run });
     if (showsStage(slide)) expect(stillOfStep(slide, slides).trace.run).toEqual(slide.run);
     else expect(slide.figure).toEqual({ type: 'markup', markup: expect.stringMatching(/^<(svg|table)/) });
   }

@@ -22,7 +22,6 @@ function toggleLink(store: AppStore, one: ServerId, other: ServerId): void {
     { from: one, to: other },
     { from: other, to: one },
   ];
-  const open = ways.filter((way) => store.refusal({ type: 'cut', ...way }) !== 'cut');
-  const type = open.length > 0 ? 'cut' : 'repair';
-  for (const [i, way] of (open.length > 0 ? open : ways).entries()) store.act({ type, ...way }, i > 0);
+  const type = ways.some((way) => store.refusal({ type: 'cut', ...way }) !== 'cut') ? 'cut' : 'repair';
+  store.actTogether(ways.map((way) => ({ type, ...way })));
 }

@@ -37,9 +37,9 @@ function renumbered(run: Run): Run {
     ...state,
     commands: state.commands ?? state.log.map(commandOf),
   }));
-  const actions = run.actions.map(({ at, action }, i) => {
+  const actions = run.actions.map(({ action, ...recorded }, i) => {
     const isRepeated = action.type === 'clientRequest' && written[i] !== null && written.indexOf(written[i]) < i;
-    return { at, action: isRepeated ? { ...action, operation: freshWrite(action.operation.key) } : action };
+    return { ...recorded, action: isRepeated ? { ...action, operation: freshWrite(action.operation.key) } : action };
   });
   return last === 0 ? run : { ...run, actions, config: { ...run.config, initial: initial ?? null } };
 }

@@ -8,9 +8,9 @@ export function localizeRunValues(run: AnyRun, words: Readonly<Record<string, st
       ? { ...operation, value: words[operation.value] }
       : operation;
   const actions = run.actions.map((recorded): AnyRun['actions'][number] => {
-    const { at, action } = recorded;
+    const { action } = recorded;
     if (action.type !== 'clientRequest') return recorded;
-    return { at, action: { ...action, operation: local(action.operation as Operation) } };
+    return { ...recorded, action: { ...action, operation: local(action.operation as Operation) } };
   });
   const { config } = run as Run;
   const initial = config.initial?.map((state) =>

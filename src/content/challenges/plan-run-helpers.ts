@@ -28,6 +28,7 @@ export const nonRetryingClientsConfig = (count: number): NonRaftRunConfig['clien
   interval: 0,
   timeout: ms(20_000),
   patience: ms(60_000),
+  isTrick: true,
 });
 
 /** The run that these steps produce and the time of its last action, or null if a step is never reached. */

@@ -9,7 +9,7 @@ import { CONSTANT_LATENCY_CONFIG, loseMessagePlanStep, type ScenarioPlan } from 
 const THREE = { ...CONSTANT_LATENCY_CONFIG, servers: 3 };
 
 /** Two clients that wait a long time before they retry. */
-const TWO_CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
+const TWO_CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000, isTrick: true };
 
 const without = (id: string, mode: string | null = null) => ({ options: { off: [id], mode } });
 

@@ -2,7 +2,7 @@ import { act, on } from '../vocabulary';
 import { CONSTANT_LATENCY_CONFIG, type ScenarioPlan } from './scenario-plan';
 
 const ONE = { options: { off: [], mode: 'one' } } as const;
-const TWO_CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
+const TWO_CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000, isTrick: true };
 
 /** Two servers propose at about the same time. */
 const RIVALS: ScenarioPlan['steps'] = [

@@ -13,7 +13,9 @@ import {
   type AnyTransition,
   MILLISECOND,
   type Microseconds,
-  withRecordedAction,
+  plannedBy,
+  recordedTogether,
+  withActions,
 } from '../../engine/sim';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -100,12 +102,9 @@ export function performPlanSteps(
     const since = cause?.at ?? (when === 'then' ? time : Number(when) * MILLISECOND);
     const at = typeof when === 'number' ? since : since + ms(after);
     const actions = [typeof planned === 'function' ? planned(cause as AnyTransition) : planned].flat();
-    let { run } = trace;
-    for (const [i, action] of actions.entries()) {
-      time = Math.max(time + 1, at + i);
-      run = withRecordedAction(run, time, action);
-    }
-    trace = createTrace(run);
+    const recorded = recordedTogether(Math.max(time + 1, at), plannedBy('script', actions));
+    time = recorded.at(-1)?.at ?? time;
+    trace = createTrace(withActions(trace.run, recorded));
   }
   return { trace, time };
 }

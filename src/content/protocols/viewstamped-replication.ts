@@ -1,7 +1,7 @@
 import { act, on } from '../vocabulary';
 import type { ScenarioPlan } from './scenario-plan';
 
-const CLIENT = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000 };
+const CLIENT = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000, isTrick: true };
 
 /** S2 is next in line, but the write does not reach it. */
 const MISSED_WRITE_STEPS: ScenarioPlan['steps'] = [

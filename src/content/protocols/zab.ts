@@ -1,7 +1,7 @@
 import { act, on } from '../vocabulary';
 import { CONSTANT_LATENCY_CONFIG, type ScenarioPlan } from './scenario-plan';
 
-const CLIENT = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000 };
+const CLIENT = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000, isTrick: true };
 
 export const ZAB_SCENARIO_PLANS: readonly ScenarioPlan[] = [
   { id: 'first-leader', steps: [], climax: on.rule('activate') },

@@ -71,10 +71,10 @@ const splitVoteScenario: Scenario = {
   run: {
     ...createRaftRun(5, randomTimeoutConfig()),
     actions: toRecordedActions(
-      [1, act.linkLatency(2, 3, 8)],
-      [1, act.linkLatency(2, 5, 20)],
-      [1, act.linkLatency(4, 5, 8)],
-      [1, act.linkLatency(4, 3, 20)],
+      [1, act.linkLatency(2, 3, 8), 'trick'],
+      [1, act.linkLatency(2, 5, 20), 'trick'],
+      [1, act.linkLatency(4, 5, 8), 'trick'],
+      [1, act.linkLatency(4, 3, 20), 'trick'],
       [20, act.expireTimer(1)],
       [100, act.crash(1)],
       [130, act.expireTimer(2)],
@@ -130,9 +130,9 @@ const staleAppend: Scenario = {
     ...createRaftRun(31, randomTimeoutConfig(3)),
     actions: toRecordedActions(
       [20, act.expireTimer(1)],
-      [95, act.linkLatency(1, 2, 130)],
+      [95, act.linkLatency(1, 2, 130), 'trick'],
       [100, act.put('x', '1')],
-      [125, act.linkLatency(1, 2, 5)],
+      [125, act.linkLatency(1, 2, 5), 'trick'],
       [130, act.put('y', '2')],
     ),
   },

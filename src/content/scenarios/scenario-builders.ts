@@ -2,6 +2,7 @@ import type { PropertyId } from '../../engine/invariants/safety-property';
 import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../engine/raft';
 import {
   type Action,
+  type ActionSource,
   defaultRunConfig,
   type InitialServerState,
   MILLISECOND,
@@ -47,8 +48,8 @@ interface BrokenRule {
   readonly shortest: number | null;
 }
 
-/** A time in milliseconds and an action. */
-export type TimedAction = readonly [at: number, action: Action];
+/** A time in milliseconds and an action, which is part of the story unless it says otherwise. */
+export type TimedAction = readonly [at: number, action: Action, by?: ActionSource];
 
 /** Sorts actions by time. Two at the same time end up one microsecond apart. */
 export function toRecordedActions(...steps: TimedAction[]): RecordedAction[] {
@@ -56,9 +57,9 @@ export function toRecordedActions(...steps: TimedAction[]): RecordedAction[] {
   return steps
     .slice()
     .sort((a, b) => a[0] - b[0])
-    .map(([at, action]) => {
+    .map(([at, action, by = 'script']) => {
       last = Math.max(ms(at), last + 1);
-      return { at: last, action };
+      return { at: last, action, by };
     });
 }
 
@@ -83,7 +84,7 @@ export function paperFigureConfig(
     timing: { electionMin: 10 * SECOND, electionMax: 12 * SECOND, heartbeat },
     network: { ...base.network, latency: { min: 10 * MILLISECOND, max: 10 * MILLISECOND } },
     disk: { min: MILLISECOND, max: MILLISECOND },
-    clients: { ...base.clients, timeout: 10 * SECOND, patience: 20 * SECOND },
+    clients: { ...base.clients, timeout: 10 * SECOND, patience: 20 * SECOND, isTrick: true },
     initial,
   };
 }

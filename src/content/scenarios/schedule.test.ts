@@ -106,7 +106,11 @@ describe('a schedule', () => {
       ],
       VOTERS,
     );
-    expect(more).toEqual([plain[0], { at: plain[0].at + 40 * MILLISECOND, action: act.heal() }, plain[1]]);
+    expect(more).toEqual([
+      plain[0],
+      { at: plain[0].at + 40 * MILLISECOND, action: act.heal(), by: 'script' },
+      plain[1],
+    ]);
   });
 
   test('rejects an RPC that nothing makes its server send', () => {

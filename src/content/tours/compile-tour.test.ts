@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { compileLesson } from '../../engine/scenario-text';
 import { tourText } from '../../testing/teaching/tour-helpers';
 import { compileTour } from './compile-tour';
 
@@ -9,11 +9,15 @@ test.each(['tour', 'tour-2', 'tour-3'])('%s loses nothing but the text of its ru
     if (Array.isArray(value)) return value.map(withoutText);
     if (value === null || typeof value !== 'object' || Object.getPrototypeOf(value) !== Object.prototype) return value;
     return Object.fromEntries(
-      Object.entries(value).map(([key, one]) => [key, one === text ? undefined : withoutText(one)]),
+      Object.entries(value).map(([key, one]) => [
+        key,
+        one === text || key === 'compiler' ? undefined : withoutText(one),
+      ]),
     );
   };
+  const lesson = compileLesson(text, true);
   expect(JSON.parse(JSON.stringify(compileTour(text)))).toEqual({
-    ...(withoutText(lessonOrThrow(text)) as object),
+    ...(withoutText(lesson.ok && lesson.value) as object),
     text,
   });
 });

@@ -36,14 +36,14 @@ export const positionAt = (run: Run, time: Microseconds): Position => ({
   hosts: simulateRaftRun(run, time).hosts,
 });
 
-/** Runs scenario lines from a position, and collects the transitions that they cause. */
+/** Runs scenario lines from a position as one move, and collects the transitions that they cause. */
 export function playLines(
   from: Position,
   lines: readonly string[],
 ): ScenarioResult<Position & { readonly transitions: readonly Transition[] }> {
   let { run, time } = from;
-  for (const line of lines) {
-    const next = continueRun(run, time, line);
+  for (const [i, line] of lines.entries()) {
+    const next = continueRun(run, time, line, i > 0);
     if (!next.ok) return next;
     run = next.value.run;
     time = next.value.end;

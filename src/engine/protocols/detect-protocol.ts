@@ -2,8 +2,8 @@
 import { fromBase64Url } from '../share/text-encoding';
 import { PROTOCOL_IDS } from './protocol-registry';
 
-/** The link format's versions for non-Raft runs, without and with bookmarks. */
-export const NON_RAFT_LINK_VERSIONS = { plain: 4, marked: 5 };
+/** The link format's versions for non-Raft runs, without and with bookmarks, and with marked moves. */
+export const NON_RAFT_LINK_VERSIONS = { plain: 4, marked: 5, withMoves: 8 };
 
 /** The protocol of an encoded run, or null if it's a Raft run or its first bytes name no known version and protocol. */
 export function protocolInLink(text: string): string | null {

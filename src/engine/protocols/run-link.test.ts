@@ -37,8 +37,9 @@ const BOOKMARKS = [{ at: 90_000, name: 'A promise', caption: 'S3 has promised.',
 test('a link holds bookmarks, as a version of its own', () => {
   const marked = withBookmarks(run, BOOKMARKS);
   expect(decodeAnyRun(encodeAnyRun(marked))).toEqual({ ok: true, value: marked });
-  const versions = [run, marked].map((one) => Buffer.from(encodeAnyRun(one), 'base64url')[0]);
-  expect(versions).toEqual([4, 5]);
+  const unscripted = [run, marked].map((one) => ({ ...one, actions: [] }));
+  const versions = [...unscripted, run].map((one) => Buffer.from(encodeAnyRun(one), 'base64url')[0]);
+  expect(versions).toEqual([4, 5, 8]);
   const faulty = withBookmarks(run, [{ ...BOOKMARKS[0], at: -1 }]);
   expect(decodeAnyRun(encodeAnyRun(faulty))).toMatchObject({ ok: false, error: expect.stringContaining('bookmark') });
 });

@@ -1,8 +1,10 @@
 /**
  * Runs of non-Raft protocols as text for a URL: the version, the protocol's index in PROTOCOL_IDS, the run as JSON
- * without default values, and the checksum that ends all versions. Version 5 has bookmarks, version 4 has none.
+ * without default values, and the checksum that ends all versions. Version 5 has bookmarks, version 4 has none,
+ * and version 8 also says where each action comes from.
  */
 
+import { isAsUpgraded, upgradeRun } from '../../upgrade/runs';
 import { forAudience, hasSpeakerNotes } from '../share/for-audience';
 import { runLinkErrorMessage } from '../share/link-errors';
 import { RUN_LIMITS } from '../share/run-limits';
@@ -16,16 +18,21 @@ import { defaultNonRaftRunConfig, type ProtocolId } from './protocol-definition'
 import { PROTOCOL_IDS } from './protocol-registry';
 import { validateNonRaftRun } from './validate-run';
 
-function encodeOther({ protocol, seed, config, actions, bookmarks }: AnyRun): string {
+function encodeOther(run: AnyRun): string {
+  const { protocol, seed, config, actions, bookmarks } = run;
   const usual = defaultNonRaftRunConfig(config.servers);
   const unusual = Object.fromEntries(
     Object.entries(config).filter(
       ([name, value]) => JSON.stringify(value) !== JSON.stringify(usual[name as keyof NonRaftRunConfig]),
     ),
   );
-  const fields = [seed, config.servers, unusual, actions.map(({ at, action }) => [at, action])];
+  const hasMoves = !isAsUpgraded(run);
+  const timed = actions.map(({ at, action, ...marks }) =>
+    hasMoves && (marks.by || marks.joins) ? [at, action, marks] : [at, action],
+  );
+  const fields = [seed, config.servers, unusual, timed];
   const json = JSON.stringify(bookmarks === undefined ? fields : [...fields, bookmarks]);
-  const version = bookmarks === undefined ? NON_RAFT_LINK_VERSIONS.plain : NON_RAFT_LINK_VERSIONS.marked;
+  const version = NON_RAFT_LINK_VERSIONS[hasMoves ? 'withMoves' : bookmarks === undefined ? 'plain' : 'marked'];
   const bytes = [version, PROTOCOL_IDS.indexOf(protocol as ProtocolId), ...toUtf8(json)];
   const sum = crc16(bytes);
   return toBase64Url([...bytes, sum >> 8, sum & 0xff]);
@@ -48,14 +55,16 @@ function readOther(text: string): Result<RunFields> {
   const [seed, servers, unusual, actions, bookmarks] = fields;
   if (!isRecord(unusual) || !Array.isArray(actions)) return errorResult(runLinkErrorMessage('damaged'));
   const config = { ...defaultNonRaftRunConfig(Number(servers)), ...unusual, servers };
-  const timed = actions.map((pair) => ({ at: pair?.[0], action: pair?.[1] }));
+  const timed = actions.map((pair) => ({ ...pair?.[2], at: pair?.[0], action: pair?.[1] }));
   const marks = bookmarks === undefined ? {} : { bookmarks };
   return okResult({ version: 1, protocol, seed, config, actions: timed, ...marks });
 }
 
 function decodeOther(text: string): Result<AnyRun> {
   const fields = readOther(text);
-  return fields.ok ? validateNonRaftRun(fields.value) : fields;
+  const run = fields.ok ? validateNonRaftRun(fields.value) : fields;
+  const hasMoves = fromBase64Url(text.slice(0, 4))?.[0] === NON_RAFT_LINK_VERSIONS.withMoves;
+  return run.ok && !hasMoves ? okResult(upgradeRun(run.value)) : run;
 }
 
 /** Encodes a run of any protocol for a link, using the shortest format version that can hold it. */

@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { unmarked } from '../../testing/runs/unmarked';
 import { runsOf } from '../../testing/seeded-sample';
 import { thrownBy } from '../../testing/thrown-by';
 import { withRulesDisabled } from '../protocols/default-config';
@@ -98,8 +99,10 @@ test('a released link keeps its run and its steps, though its text now plays oth
   );
   if (!run.ok) throw new Error(run.error);
   const [scene] = lessonOfRun(run.value)?.scenes ?? [];
-  expect([scene.run, scene.steps.map(({ at }) => at)]).toEqual([run.value, [7897, 47897]]);
-  expect(compiled(run.value.text ?? '').run).not.toEqual(run.value);
+  expect([unmarked(scene.run), scene.steps.map(({ at }) => at)]).toEqual([unmarked(run.value), [7897, 47897]]);
+  expect(compiled(run.value.text ?? '').run.actions.map(({ at }) => at)).not.toEqual(
+    run.value.actions.map(({ at }) => at),
+  );
 });
 
 test('a link in which servers that timed out together heard each other keeps its run and its step', () => {
@@ -108,8 +111,10 @@ test('a link in which servers that timed out together heard each other keeps its
   );
   if (!run.ok) throw new Error(run.error);
   const [scene] = lessonOfRun(run.value)?.scenes ?? [];
-  expect([scene.run, scene.steps.at(-1)?.sentence.text]).toEqual([run.value, 'Both stand.']);
-  expect(compiled(run.value.text ?? '').run).not.toEqual(run.value);
+  expect([unmarked(scene.run), scene.steps.at(-1)?.sentence.text]).toEqual([unmarked(run.value), 'Both stand.']);
+  expect(compiled(run.value.text ?? '').run.actions.map(({ at }) => at)).not.toEqual(
+    run.value.actions.map(({ at }) => at),
+  );
 });
 
 describe('in random texts', () => {

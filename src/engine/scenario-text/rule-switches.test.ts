@@ -1,10 +1,11 @@
 import { expect, test } from 'vitest';
 import { findNeededRules } from '../../lab/raft/needed-rules';
+import { unmarked } from '../../testing/runs/unmarked';
 import { findViolations } from '../invariants';
 import { actionsToTurnOff } from '../protocols/raft/without-rule';
 import { RULE_SWITCHES, type RuleSwitch } from '../raft';
-import { decodeRun } from '../share/run-link';
-import { simulateRaftRun } from '../sim';
+import { decodeRun, encodeRun } from '../share/run-link';
+import { defaultRunConfig, type Run, simulateRaftRun } from '../sim';
 import { compileLesson, compileScenario, type Lesson, lessonOfRun, notesOfLesson, RULE_NAMES } from '.';
 import { RunRecorder } from './compile/run-recorder';
 
@@ -87,11 +88,23 @@ test('a link from when a leader waited for its own disk keeps its steps and the 
   const released = (run.ok && lessonOfRun(run.value)) || expect.fail();
   const lengths = ({ scenes: [{ run, end }] }: Lesson) =>
     simulateRaftRun(run, end).hosts.map(({ server }) => server.log.index);
-  expect(released.scenes[0].run).toEqual(run.ok && run.value);
+  expect(unmarked(released.scenes[0].run)).toEqual(run.ok && unmarked(run.value));
   expect([lengths(released), lengths(lessonOf(released.text))]).toEqual([
     [1, 0, 0],
     [0, 0, 0],
   ]);
+});
+
+test('a link replays every scene of its lesson as its own compiler did, not only the scene that it holds', () => {
+  const lesson = lessonOf(`${NO_FSYNC} / elect S1 / write k=7 / ${POWER_CUT} / > Lost. / scene / servers 3 / > Next.`);
+  const leadersLog = (link: string) => {
+    const read = decodeRun(link);
+    const [{ run, end }] = ((read.ok && lessonOfRun(read.value)) || expect.fail()).scenes;
+    return simulateRaftRun(run, end).hosts[0].server.log.index;
+  };
+  const { run } = lesson.scenes[1];
+  const released = { ...unmarked(run), config: { ...run.config, clients: defaultRunConfig().clients } } as Run;
+  expect([encodeRun(released), encodeRun(run)].map(leadersLog)).toEqual([1, 0]);
 });
 
 test('a released link still waits for the disks, and so does a text that can’t run otherwise', () => {

@@ -2,7 +2,7 @@
 import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { PropertyId } from '../invariants/safety-property';
 import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
-import type { DurationRange, Microseconds, ProbabilityPpm, Run, Site } from '../sim';
+import type { DurationRange, Microseconds, ProbabilityPpm, RoundTrip, Run, Site } from '../sim';
 import type { StepSubject } from '../trace/step-subject';
 import type { ARRANGEMENTS, FigureOptions, ViewMark } from './parse/figure-options';
 import type { LessonLabel } from './syntax/lesson-words';
@@ -112,7 +112,13 @@ export type Links = readonly (readonly [from: ServerRef, to: ServerRef])[] | nul
 
 /** An instruction that sets a duration or another numeric setting. A null `servers` means every server. */
 export type TimingInstruction =
-  | { readonly type: 'delay'; readonly links: Links; readonly duration: DurationRange }
+  | {
+      readonly type: 'delay';
+      readonly links: Links;
+      readonly duration: DurationRange;
+      /** Set if the line gives the round trip between these two sites. */
+      readonly sites?: Omit<RoundTrip, 'time'>;
+    }
   | { readonly type: 'loss' | 'duplication'; readonly links: Links; readonly rate: ProbabilityPpm }
   /** A clock's rate is in millionths of true speed, and its offset in microseconds. */
   | {

@@ -12,6 +12,7 @@ import type {
   InitialServerState,
   LatencyShape,
   LinkQuality,
+  RoundTrip,
   RunConfig,
   SingleGroupAction,
   Site,
@@ -202,6 +203,8 @@ const options = changedFieldsCodec<RaftOptions>(LINK_V1_BASE_CONFIG.options, {
   backgroundWrites: booleanCodec,
 });
 
+const roundTrip = recordCodec<RoundTrip>({ one: smallNumberCodec(2), other: smallNumberCodec(2), time: span });
+
 export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(LINK_V1_BASE_CONFIG, {
   options,
   timing,
@@ -213,6 +216,7 @@ export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(
     timeout: durationCodec,
     patience: durationCodec,
     reads: enumCodec(READS, 2),
+    isTrick: booleanCodec,
   }),
   initial: nullableCodec(listCodec(initialServer, smallNumberCodec(4), RUN_LIMITS.serversMost)),
   voters: smallNumberCodec(3),
@@ -229,7 +233,11 @@ export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(
     smallNumberCodec(3),
     RUN_LIMITS.sites,
   ),
+  roundTrips: listCodec(roundTrip, smallNumberCodec(3), RUN_LIMITS.sites ** 2),
 });
+
+/** The flag `local` is written as a type of its own. */
+const spreadTimers: BitCodec<object> = recordCodec({});
 
 const yesOrNo = recordCodec({ answer: booleanCodec });
 const upTo = recordCodec({ answer: naturalNumberCodec(3) });
@@ -261,12 +269,14 @@ const request = recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), opera
 type Request = Extract<Action, { type: 'clientRequest' }>;
 type Flagged =
   | (Omit<Request, 'type'> & { readonly type: 'clientRequestOnce' })
-  | { readonly type: 'setClientsSteady'; readonly interval: number };
+  | { readonly type: 'setClientsSteady'; readonly interval: number }
+  | { readonly type: 'spreadTimersLocal' };
 
 /** A released entry can't get a new field, so an action with a newer flag is written as a type of its own. */
 const FLAGGED = [
   { type: 'clientRequest', flag: 'once', written: 'clientRequestOnce' },
   { type: 'setClients', flag: 'steady', written: 'setClientsSteady' },
+  { type: 'spreadTimers', flag: 'local', written: 'spreadTimersLocal' },
 ];
 
 function withFlags<A extends Action>(table: BitCodec<A | Flagged>): BitCodec<A> {
@@ -298,10 +308,11 @@ const singleGroupActions = unionCodec<SingleGroupAction | Flagged>(
     transfer: recordCodec({ server, to: server }),
     compact: toServer,
     alignTimers: recordCodec({}),
-    spreadTimers: recordCodec({}),
+    spreadTimers,
     decide: recordCodec({ server, decision }),
     clientRequestOnce: request,
     setClientsSteady: recordCodec({ interval: durationCodec }),
+    spreadTimersLocal: recordCodec({}),
   },
   3,
 );
@@ -344,7 +355,7 @@ const actions = unionCodec<Action | Flagged>(
       action: withFlags<SingleGroupAction>(singleGroupActions),
     }),
     alignTimers: recordCodec({}),
-    spreadTimers: recordCodec({}),
+    spreadTimers,
     decide: recordCodec({ server, decision }),
     setElectionTimeout: recordCodec({ server, timeout: span }),
     retryRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), to: server }),
@@ -353,6 +364,12 @@ const actions = unionCodec<Action | Flagged>(
     wipe: toServer,
     askVote: recordCodec({ server, to: server }),
     setClientsSteady: recordCodec({ interval: durationCodec }),
+    spreadTimersLocal: recordCodec({}),
+    setRoundTrip: roundTrip,
+    resetLink: onLink,
+    resetTimeout: toServer,
+    setClientTimeout: recordCodec({ timeout: durationCodec, patience: durationCodec }),
+    awaitHeartbeats: recordCodec({}),
   },
   3,
 );

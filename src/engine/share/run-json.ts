@@ -1,7 +1,8 @@
 /** Runs as JSON, for files and bug reports. */
 
+import { upgradeRun } from '../../upgrade/runs';
 import type { Run } from '../sim';
-import { errorResult, parseJson, type Result } from '../utils';
+import { errorResult, okResult, parseJson, type Result } from '../utils';
 import { jsonErrorPosition } from './json-error-position';
 import { runLinkErrorMessage } from './link-errors';
 import { LINK_V1_BASE_CONFIG } from './link-format-v1';
@@ -11,10 +12,11 @@ import { validateRunWithBookmarks } from './validate-bookmarks';
 import { isObject, oneOfValidator } from './validator-combinators';
 
 /**
- * The versions of the file format for Raft runs, each of which only adds to the one before. Version 3 is used by the
- * other protocols.
+ * The versions of the file format for Raft runs, each of which only adds to the one before. Versions 3 and 12 are
+ * used by the other protocols.
  */
-const VERSIONS = [1, 2, 4, 5, 6, 7, 8, 9, 10];
+const VERSIONS = [1, 2, 4, 5, 6, 7, 8, 9, 10, 11];
+const FIRST_WITH_MOVES = 11;
 
 export const runToJson = (run: Run): string => JSON.stringify({ ...run, version: VERSIONS.at(-1) });
 
@@ -32,7 +34,10 @@ export function runFromJson(text: string): Result<Run> {
   }
   if (!isObject(value) || value.version === undefined) return validateRunWithBookmarks(complete(value));
   const problem = oneOfValidator(VERSIONS)(value.version, 'version');
-  if (problem === null) return validateRunWithBookmarks(complete({ ...value, version: 1 }));
+  if (problem === null) {
+    const run = validateRunWithBookmarks(complete({ ...value, version: 1 }));
+    return run.ok && Number(value.version) < FIRST_WITH_MOVES ? okResult(upgradeRun(run.value)) : run;
+  }
   const isNewer = typeof value.version === 'number' && value.version > 2;
   return errorResult(isNewer ? runLinkErrorMessage('newer') : problem);
 }

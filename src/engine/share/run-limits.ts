@@ -13,6 +13,8 @@ export const RUN_LIMITS = {
   scenario: 60_000,
   /** Characters in the name of a server or site. */
   name: 16,
+  /** The highest version of the scenario compiler that a run can name. */
+  compiler: 255,
   sites: 5,
   timerStops: 500,
   /** The smallest cluster that the UI offers. A run may have as few servers as `hostsLeast`. */

@@ -1,7 +1,8 @@
 /** A run as text for a URL: version, run and checksum, in base64url. */
 
+import { isAsUpgraded, upgradeRun } from '../../upgrade/runs';
 import type { RecordedAction, Run } from '../sim';
-import { errorResult, type Result } from '../utils';
+import { errorResult, okResult, type Result } from '../utils';
 import { uint32Codec } from './bit-codecs';
 import { BitReader, BitWriter, golombLength } from './bit-stream';
 import { runLinkErrorMessage } from './link-errors';
@@ -9,6 +10,7 @@ import { actionBitCodec, LINK_FORMAT_VERSION, runConfigBitCodec, serverCountCode
 import { BOOKMARKS_LINK_VERSION, readBookmarks, writeBookmarks } from './link-format-v2';
 import { COMPACT_LINK_VERSION, decodeCompactLink, encodeCompactLink, MAX_COMPACT_LINK_BYTES } from './link-format-v3';
 import { SCENARIO_LINK_VERSION, splitScenarioText, withScenarioText } from './link-format-v6';
+import { MOVES_LINK_VERSION, splitMoves, withMoves } from './link-format-v7';
 import { RUN_LIMITS } from './run-limits';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
 import { validateRunWithBookmarks } from './validate-bookmarks';
@@ -37,7 +39,8 @@ function shortestOf(run: Run): string {
   const isLearned = run.actions.length >= LEARNED_FROM && plain.length <= MAX_COMPACT_LINK_BYTES;
   const learned = isLearned ? [COMPACT_LINK_VERSION, ...encodeCompactLink(run)] : plain;
   const shorter = learned.length < plain.length ? learned : plain;
-  const bytes = run.text === undefined ? shorter : withScenarioText(run.text, shorter);
+  const whole = run.text === undefined ? shorter : withScenarioText(run.text, shorter);
+  const bytes = isAsUpgraded(run) ? whole : withMoves(run, whole);
   const sum = crc16(bytes);
   return toBase64Url([...bytes, sum >> 8, sum & 0xff]);
 }
@@ -62,6 +65,13 @@ export function decodeRun(text: string): Result<Run> {
   const sum = bytes.splice(-2);
   if (bytes.length === 0 || crc16(bytes) !== sum[0] * 256 + sum[1]) return errorResult(runLinkErrorMessage('damaged'));
   // All versions start with their number and end with this checksum.
+  const moves = bytes[0] === MOVES_LINK_VERSION ? splitMoves(bytes) : { run: bytes, mark: upgradeRun<Run> };
+  if (moves === null) return errorResult(runLinkErrorMessage('damaged'));
+  const run = readWithText(moves.run);
+  return run.ok ? okResult(moves.mark(run.value)) : run;
+}
+
+function readWithText(bytes: readonly number[]): Result<Run> {
   if (bytes[0] !== SCENARIO_LINK_VERSION) return readBytes(bytes, {});
   const parts = splitScenarioText(bytes);
   return parts === null ? errorResult(runLinkErrorMessage('damaged')) : readBytes(parts.run, { text: parts.text });

@@ -3,11 +3,13 @@
 import { type Operation, READ_MODES, type ServerId } from '../cluster-model';
 import { type DecisionAnswer, RULE_SWITCHES, type RuleSwitch } from '../raft';
 import {
+  ACTION_SOURCES,
   type Action,
   type DurationRange,
   type InitialServerState,
   LATENCY_SHAPES,
   type RecordedAction,
+  type RoundTrip,
   type Run,
   type RunConfig,
   SINGLE_GROUP_ACTION_TYPES,
@@ -81,28 +83,31 @@ function runCheck(servers: number, most: number): Validator {
   const recorded = objectValidator({
     at: integerValidator(0, RUN_LIMITS.time),
     action: (value, name) => action(value, name.replace(/: action$/, '')),
+    by: optionalValidator(oneOfValidator(ACTION_SOURCES)),
+    joins: flag,
   } satisfies Checks<RecordedAction>);
   const actions = listValidator(recorded, RUN_LIMITS.actions, (_, i) => `action ${i + 1}`);
   return objectValidator({
     version: oneOfValidator([1]),
     seed: integerValidator(0, 0xffffffff),
-    config: objectValidator(configChecks(servers, most)),
+    config: refineValidator<RunConfig>(objectValidator(configChecks(servers, most)), connectsSites),
     actions: refineValidator<RecordedAction[]>(actions, inOrder),
     text: optionalValidator(
       refineValidator<string>(textValidator(RUN_LIMITS.scenario), (text) =>
         utf8Length(text) <= RUN_LIMITS.scenario ? null : `must have at most ${RUN_LIMITS.scenario} bytes`,
       ),
     ),
+    compiler: optionalValidator(integerValidator(1, RUN_LIMITS.compiler)),
   } satisfies Checks<Omit<Run, 'bookmarks'>>);
 }
 
-const span: Validator = refineValidator<DurationRange>(
-  objectValidator({
-    min: integerValidator(0, RUN_LIMITS.span),
-    max: integerValidator(0, RUN_LIMITS.span),
-  } satisfies Checks<DurationRange>),
-  ({ min, max }) => (min <= max ? null : 'must have a min that is not above its max'),
-);
+const rangeUpTo = (most: number): Validator =>
+  refineValidator<DurationRange>(
+    objectValidator({ min: integerValidator(0, most), max: integerValidator(0, most) } satisfies Checks<DurationRange>),
+    ({ min, max }) => (min <= max ? null : 'must have a min that is not above its max'),
+  );
+
+const span = rangeUpTo(RUN_LIMITS.span);
 
 const timer = integerValidator(RUN_LIMITS.timerLeast, RUN_LIMITS.timerMost);
 
@@ -174,6 +179,14 @@ const sites = (servers: number): Validator =>
     },
   );
 
+const site = integerValidator(0, RUN_LIMITS.sites - 1);
+const roundTrip: Checks<RoundTrip> = { one: site, other: site, time: rangeUpTo(2 * RUN_LIMITS.span) };
+
+const connectsSites = ({ sites = [], roundTrips = [] }: RunConfig): string | null =>
+  roundTrips.every(({ one, other }) => one < other && other < sites.length)
+    ? unique(roundTrips.map(({ one, other }) => `${one} ${other}`))
+    : 'must have each of its roundTrips go from one of its sites to a later one';
+
 function configChecks(servers: number, most: number): Checks<RunConfig> {
   return {
     servers: integerValidator(RUN_LIMITS.hostsLeast, RUN_LIMITS.serversMost),
@@ -189,6 +202,7 @@ function configChecks(servers: number, most: number): Checks<RunConfig> {
       timeout: timer,
       patience: timer,
       reads: oneOfValidator(['log', ...READ_MODES]),
+      isTrick: optionalValidator(booleanValidator),
     } satisfies Checks<RunConfig['clients']>),
     initial: nullableValidator(
       refineValidator<InitialServerState[]>(listValidator(initialServer(servers), RUN_LIMITS.serversMost), (all) =>
@@ -199,6 +213,7 @@ function configChecks(servers: number, most: number): Checks<RunConfig> {
     firstIndex: optionalValidator(integerValidator(1, RUN_LIMITS.index)),
     timerStops: optionalValidator(timerStops),
     sites: optionalValidator(sites(servers)),
+    roundTrips: optionalValidator(listValidator(objectValidator(roundTrip), RUN_LIMITS.sites ** 2)),
   };
 }
 
@@ -258,6 +273,8 @@ function actionFields(servers: number): {
     release: pair,
     setNetwork: { quality },
     setLink: { ...pair, quality },
+    resetLink: pair,
+    setRoundTrip: roundTrip,
     drop: flight,
     duplicate: flight,
     deliver: flight,
@@ -268,7 +285,10 @@ function actionFields(servers: number): {
       once: flag,
     },
     setClients: { interval, steady: flag },
+    setClientTimeout: { timeout: timer, patience: timer },
     setTiming: { timing },
+    resetTimeout: one,
+    awaitHeartbeats: {},
     setElectionMin: { ...one, electionMin: timer },
     setElectionTimeout: {
       ...one,
@@ -278,7 +298,7 @@ function actionFields(servers: number): {
     },
     retryRequest: { to: server(servers), client: integerValidator(1, RUN_LIMITS.clients) },
     alignTimers: {},
-    spreadTimers: {},
+    spreadTimers: { local: flag },
     setOptions: { options },
     addServer: {},
     changeMembers: { ...one, voters: voters(servers), joint: booleanValidator },

@@ -1,7 +1,7 @@
 /** Applies recorded actions to the cluster. An action that's impossible when its time comes does nothing. */
 
 import type { ServerId } from '../cluster-model';
-import { assertNever } from '../utils';
+import { assertNever, withoutKey } from '../utils';
 import {
   directedLinkIndex,
   type Flight,
@@ -18,6 +18,7 @@ import type { WorldContext } from './protocol-interface';
 import type { ProtocolActionOf, ProtocolTypes } from './protocol-types';
 import { WORLD_ACTION_TYPES, type WorldAction } from './run';
 import { crashClient, invokeOperation, restartClient, setClientInterval } from './simulated-clients';
+import { withRoundTrip } from './sites';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -59,6 +60,10 @@ function change<P extends ProtocolTypes>(world: WorldContext<P>, action: WorldAc
     case 'setNetwork':
       network.quality = action.quality;
       return;
+    case 'setRoundTrip':
+      if (action.one !== action.other && network.sites?.[Math.max(action.one, action.other)])
+        Object.assign(network, withRoundTrip(network, action));
+      return;
     case 'setTiming':
       cluster.timing = action.timing;
       world.protocol.retime?.();
@@ -79,6 +84,10 @@ function change<P extends ProtocolTypes>(world: WorldContext<P>, action: WorldAc
     }
     case 'setClients':
       for (const client of cluster.clients) setClientInterval(world, client, action.interval, action.steady);
+      return;
+    case 'setClientTimeout':
+      cluster.clientTimeouts = { timeout: action.timeout, patience: action.patience };
+      for (const client of cluster.clients) client.pending = client.pending.map((one) => ({ ...one, once: true }));
       return;
     case 'crashClient':
     case 'restartClient': {
@@ -160,6 +169,9 @@ function applyToLink<P extends ProtocolTypes>(
       return;
     case 'setLink':
       network.links = { ...network.links, [at]: action.quality };
+      return;
+    case 'resetLink':
+      network.links = withoutKey(network.links, at);
       return;
     default:
       assertNever(action);

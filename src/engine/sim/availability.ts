@@ -7,6 +7,7 @@ import {
   type ServerHost,
   type SimulatedCluster,
 } from './cluster-state';
+import { qualityOfLink } from './sites';
 
 /**
  * The leader that's up and can commit with a majority of its current configuration, or null if there's none. A server
@@ -31,6 +32,6 @@ export const canExchange = (network: NetworkState, one: ServerId, other: ServerI
 
 function delivers(network: NetworkState, from: ServerId, to: ServerId): boolean {
   const link = directedLinkIndex(from, to);
-  const { loss } = network.links[link] ?? network.quality;
+  const { loss } = qualityOfLink(network, from, to);
   return loss < 1_000_000 && !network.holds[link] && !isLinkCut(network, from, to);
 }

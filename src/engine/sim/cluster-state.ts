@@ -8,7 +8,17 @@ import type { DecisionAnswer } from '../raft';
 import type { KeyValueAnswer } from './key-value-store';
 import type { ClientCommandOf, HostStatus, ProtocolTypes } from './protocol-types';
 import type { RaftTypes } from './raft-types';
-import type { DurationRange, InitialServerState, LinkQuality, Microseconds, ProbabilityPpm, Timing } from './run';
+import type {
+  ClientConfig,
+  DurationRange,
+  InitialServerState,
+  LinkQuality,
+  Microseconds,
+  ProbabilityPpm,
+  RoundTrip,
+  Site,
+  Timing,
+} from './run';
 
 /** A transition's position in the run, counting from 1. The number 0 stands for the start of the run. */
 export type TransitionNumber = number;
@@ -44,6 +54,8 @@ export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
    */
   electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
   electionMins?: Readonly<Record<ServerId, Microseconds>>;
+  /** Set once an action has changed how long the clients wait. */
+  clientTimeouts?: Pick<ClientConfig, 'timeout' | 'patience'>;
   /** The servers that have ever lost their disk. Absent if there are none. Replace it instead of mutating it. */
   wiped?: readonly ServerId[];
 }
@@ -147,7 +159,11 @@ export interface Flight<P extends ProtocolTypes = RaftTypes> {
 }
 
 export interface NetworkState {
+  /** What links are like in general. For a particular link, ask `qualityOfLink`. */
   quality: LinkQuality;
+  /** Absent without sites. Like `roundTrips`, it's replaced as a whole. */
+  sites?: readonly Site[];
+  roundTrips?: readonly RoundTrip[];
   /** Links with their own quality, keyed by `directedLinkIndex`. Replaced as a whole. */
   links: Readonly<Record<number, LinkQuality>>;
   /** Each server's partition group. They're all equal if there's no partition. Index 0 is S1. */

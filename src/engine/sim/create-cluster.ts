@@ -11,7 +11,7 @@ import type { DurationRange, Timing } from './run';
 
 /** Creates a cluster of any protocol, with a fully connected network. */
 export function createCluster<P extends ProtocolTypes>(
-  { servers, clients, network }: WorldConfig,
+  { servers, clients, network, sites, roundTrips = [] }: WorldConfig,
   timing: Timing,
   options: P['options'],
   start: (id: number) => ServerHost<P>,
@@ -30,6 +30,7 @@ export function createCluster<P extends ProtocolTypes>(
     clients: Array.from({ length: clients.count }, (_, i) => createClient(i + 1, clients.interval)),
     network: {
       quality: network,
+      ...(sites && { sites, roundTrips }),
       links: {},
       groups: ids.map(() => 0),
       isolated: ids.map(() => false),

@@ -24,9 +24,13 @@ const SEEDS = 900;
 export function runOfRaftGroup<R extends AnyRun>(run: R, group: number): R {
   if ((run.config.groups ?? 1) === 1) return run;
   const seed = group === 1 ? run.seed : seededRandom(run.seed, SEEDS + group, 0);
-  const actions = (run.actions as readonly RecordedAction[]).flatMap((recorded): RecordedAction[] => {
+  // If a move begins with another group's action, this group's part of it begins with the next one.
+  let hasBegun = false;
+  const actions = (run.actions as readonly RecordedAction[]).flatMap(({ joins, ...recorded }): RecordedAction[] => {
     const action = actionIn(recorded.action, group);
-    return action === null ? [] : [{ at: recorded.at, action }];
+    const isJoined = hasBegun && joins;
+    hasBegun = action !== null || isJoined === true;
+    return action === null ? [] : [{ ...recorded, action, ...(isJoined && { joins }) }];
   });
   return { ...run, seed, actions };
 }

@@ -27,6 +27,7 @@ import {
   lossRandomStream,
 } from './random-streams';
 import type { LinkQuality, Microseconds } from './run';
+import { qualityOfLink } from './sites';
 
 const MILLION = 1_000_000;
 
@@ -43,7 +44,7 @@ export function transmitPacket<P extends ProtocolTypes>(
   // Client messages use the rows and columns of the table that no pair of servers uses.
   const at = between ? directedLinkIndex(packet.from, packet.to) : clientLink(packet);
   const n = network.sent[at]++;
-  const quality = (between ? network.links[at] : undefined) ?? network.quality;
+  const quality = between ? qualityOfLink(network, packet.from, packet.to) : network.quality;
   const dropReason = between ? doomOf(network, quality, seed, at, n, packet.from, packet.to) : null;
   return launch(cluster, packet, now, latencyOf(quality, seed, latencyRandomStream(at), at, n), dropReason, cause);
 }
@@ -57,7 +58,7 @@ export function maybeDuplicateFlight<P extends ProtocolTypes>(
   if (!isServerToServerPacket(packet)) return null;
   const { network } = cluster;
   const at = directedLinkIndex(packet.from, packet.to);
-  const quality = network.links[at] ?? network.quality;
+  const quality = qualityOfLink(network, packet.from, packet.to);
   const n = network.sent[at] - 1;
   if (quality.duplication === 0 || seededRandom(seed, duplicationRandomStream(at), n) % MILLION >= quality.duplication)
     return null;

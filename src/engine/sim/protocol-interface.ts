@@ -12,7 +12,7 @@ import type {
   WorldConfig,
 } from './protocol-types';
 import type { RaftTransitionEvent } from './raft-types';
-import type { Action, Bookmark, ClientConfig, Microseconds, WorldAction } from './run';
+import type { Action, Bookmark, ClientConfig, Microseconds, RecordedAction, WorldAction } from './run';
 import type { Transition, TransitionEvent } from './transition-types';
 
 /** The server state that history views need. The optional fields apply to protocols with a Raft-like log. */
@@ -92,10 +92,11 @@ export interface AnyRun {
   /** Absent for Raft. */
   readonly protocol?: string;
   readonly config: AnyConfig;
-  readonly actions: readonly { readonly at: Microseconds; readonly action: ProtocolActionOf<AnyProtocolTypes> }[];
+  readonly actions: readonly RecordedAction<ProtocolActionOf<AnyProtocolTypes>>[];
   readonly bookmarks?: readonly Bookmark[];
   /** See `Run`. Only Raft runs have this. */
   readonly text?: string;
+  readonly compiler?: number;
 }
 
 /** A protocol's event handlers. Each simulated world has its own instance. */

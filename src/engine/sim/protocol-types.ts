@@ -1,6 +1,15 @@
 /** The type parameters that make the simulator generic over protocols. */
 import type { ServerId } from '../cluster-model';
-import type { DurationRange, LinkQuality, Microseconds, Site, TimerStop, WorldAction } from './run';
+import type {
+  DurationRange,
+  LinkQuality,
+  Microseconds,
+  RecordedAction,
+  RoundTrip,
+  Site,
+  TimerStop,
+  WorldAction,
+} from './run';
 
 export type HostStatus = 'up' | 'paused' | 'crashed';
 
@@ -41,7 +50,7 @@ export interface MessageEnvelope {
 export interface BaseRunFields {
   readonly seed: number;
   readonly config: WorldConfig;
-  readonly actions: readonly { readonly at: Microseconds; readonly action: object }[];
+  readonly actions: readonly RecordedAction<object>[];
 }
 
 /** The parts of a run's config that the simulator needs. */
@@ -51,6 +60,7 @@ export interface WorldConfig {
   readonly disk: DurationRange;
   readonly names?: readonly string[];
   readonly sites?: readonly Site[];
+  readonly roundTrips?: readonly RoundTrip[];
   readonly firstIndex?: number;
   readonly timerStops?: readonly TimerStop[];
   readonly clients: {
@@ -58,6 +68,7 @@ export interface WorldConfig {
     readonly interval: Microseconds;
     readonly timeout: Microseconds;
     readonly patience: Microseconds;
+    readonly isTrick?: boolean;
   };
 }
 
@@ -65,7 +76,7 @@ export interface WorldConfig {
 export interface ProtocolRunOf<P extends ProtocolTypes> {
   readonly seed: number;
   readonly config: P['config'];
-  readonly actions: readonly { readonly at: Microseconds; readonly action: ProtocolActionOf<P> }[];
+  readonly actions: readonly RecordedAction<ProtocolActionOf<P>>[];
 }
 
 export type ProtocolActionOf<P extends ProtocolTypes> = WorldAction<P['operation']> | P['action'];

@@ -35,7 +35,7 @@ import {
   type Snapshot,
   stepServerInPlace,
 } from '../raft';
-import { assertNever } from '../utils';
+import { assertNever, withoutKey } from '../utils';
 import { crashHost } from './apply-action';
 import {
   type ClientAnswer,
@@ -44,7 +44,7 @@ import {
   type ServerHost,
   type SimulatedCluster,
 } from './cluster-state';
-import { rescheduleElectionTimers } from './election-timer-actions';
+import { lateFollowers, rescheduleElectionTimers } from './election-timer-actions';
 import {
   applyEntryToKeyValueStore,
   cloneKeyValueStore,
@@ -210,7 +210,11 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
         return;
       case 'alignTimers':
       case 'spreadTimers':
-        rescheduleElectionTimers(cluster, this.world.now, action.type);
+        rescheduleElectionTimers(cluster, this.world.now, action);
+        return;
+      case 'awaitHeartbeats':
+        for (const late of lateFollowers(cluster, this.world.now, this.world.run.config))
+          late.host.electionAt = late.deadline;
         return;
       case 'setElectionTimeout':
         cluster.electionTimeouts = { ...cluster.electionTimeouts, [action.server]: action.timeout };
@@ -219,6 +223,12 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
       case 'setElectionMin':
         cluster.electionMins = { ...cluster.electionMins, [action.server]: action.electionMin };
         if (host !== null) this.updateSettings(host);
+        return;
+      case 'resetTimeout':
+        cluster.electionTimeouts = withoutKey(cluster.electionTimeouts, action.server);
+        cluster.electionMins = withoutKey(cluster.electionMins, action.server);
+        if (host !== null) this.updateSettings(host);
+        if (host !== null && host.electionAt < NEVER) this.world.setTimer('election');
         return;
       case 'retryRequest':
         retryLatestOperation(this.world, action.client, action.to);

@@ -22,6 +22,8 @@ export interface Run {
   readonly bookmarks?: readonly Bookmark[];
   /** The source of the scenario that this run was compiled from. It doesn't affect the simulation. */
   readonly text?: string;
+  /** The version of the compiler that compiled `text`. Runs from before version 8 don't say. */
+  readonly compiler?: number;
 }
 
 /** A named time in a run. It doesn't affect the simulation. */
@@ -57,8 +59,16 @@ export interface RunConfig {
   readonly firstIndex?: LogIndex;
   /** The periods in which timers are stopped, in order of time; see timer-stops.ts. */
   readonly timerStops?: readonly TimerStop[];
-  /** The sites that the servers are in. They don't affect the simulation; see sites.ts. */
+  /** The sites that the servers are in. With sites, the latency in `network` applies only within a site. */
   readonly sites?: readonly Site[];
+  readonly roundTrips?: readonly RoundTrip[];
+}
+
+/** How long a message and its reply take between two different sites, given by their positions in `sites`. */
+export interface RoundTrip {
+  readonly one: number;
+  readonly other: number;
+  readonly time: DurationRange;
 }
 
 export interface Site {
@@ -113,6 +123,8 @@ export interface ClientConfig {
   readonly patience: Microseconds;
   /** How clients read by default: through the log or bypassing it. */
   readonly reads: 'log' | ReadMode;
+  /** Set if a script keeps its clients from retrying only to tell its story; see hand-over.ts. */
+  readonly isTrick?: boolean;
 }
 
 export interface InitialServerState {
@@ -142,9 +154,20 @@ export interface InitialServerState {
   readonly inMemory?: boolean;
 }
 
-export interface RecordedAction {
+/**
+ * Where an action comes from, if the reader didn't ask for it. A `script` action is part of a scenario's story.
+ * `setUp` only arranges things, like a scenario's settings. A `trick` is set-up that ends with the script.
+ */
+export const ACTION_SOURCES = ['script', 'setUp', 'trick'] as const;
+export type ActionSource = (typeof ACTION_SOURCES)[number];
+
+/** An action in a run. `by` and `joins` don't affect the simulation; see moves.ts. */
+export interface RecordedAction<A = Action> {
   readonly at: Microseconds;
-  readonly action: Action;
+  readonly action: A;
+  readonly by?: ActionSource;
+  /** Set if the action belongs to the same move as the one before it. */
+  readonly joins?: true;
 }
 
 /** An action on a cluster from outside. It records the action, not its result. */
@@ -219,6 +242,9 @@ export type WorldAction<Requested> =
   /** Changes the election timeouts and the heartbeat interval. */
   | { readonly type: 'setTiming'; readonly timing: Timing }
   | { readonly type: 'setLink'; readonly from: ServerId; readonly to: ServerId; readonly quality: LinkQuality }
+  /** Undoes `setLink`, so that the link is like the rest of the network again. */
+  | { readonly type: 'resetLink'; readonly from: ServerId; readonly to: ServerId }
+  | ({ readonly type: 'setRoundTrip' } & RoundTrip)
   // Messages in flight, by their flight key.
   | { readonly type: 'drop'; readonly message: number }
   | { readonly type: 'duplicate'; readonly message: number }
@@ -235,6 +261,8 @@ export type WorldAction<Requested> =
     }
   // With `steady`, automatic operations don't wait for requests that were sent `once`, which may never get a reply.
   | { readonly type: 'setClients'; readonly interval: Microseconds; readonly steady?: true }
+  /** Applies to later requests. Those that are still unanswered are never retried. */
+  | { readonly type: 'setClientTimeout'; readonly timeout: Microseconds; readonly patience: Microseconds }
   /** The client stops. After a restart it retries its pending operations with the same serials. */
   | { readonly type: 'crashClient'; readonly client: number }
   | { readonly type: 'restartClient'; readonly client: number };
@@ -258,12 +286,15 @@ export const WORLD_ACTION_TYPES: readonly string[] = [
   'release',
   'setNetwork',
   'setLink',
+  'resetLink',
+  'setRoundTrip',
   'setTiming',
   'drop',
   'duplicate',
   'deliver',
   'clientRequest',
   'setClients',
+  'setClientTimeout',
   'crashClient',
   'restartClient',
 ] satisfies readonly WorldAction<Operation>['type'][];
@@ -272,8 +303,13 @@ export const WORLD_ACTION_TYPES: readonly string[] = [
 export type RaftAction =
   /** All running election timers expire now, if there are at least two. */
   | { readonly type: 'alignTimers' }
-  /** The running election timers expire one after another, starting now and far enough apart that the first can win. */
-  | { readonly type: 'spreadTimers' }
+  /**
+   * The running election timers expire one after another, starting now and far enough apart that the first can win.
+   * With `local`, which only older runs have, the spacing ignores the distance between sites.
+   */
+  | { readonly type: 'spreadTimers'; readonly local?: true }
+  /** Gives followers time for the first heartbeat to arrive after timers were stopped; see `lateFollowers`. */
+  | { readonly type: 'awaitHeartbeats' }
   /** The server draws its election timeouts from this range, and restarts its election timer if that's running. */
   | { readonly type: 'setElectionTimeout'; readonly server: ServerId; readonly timeout: DurationRange }
   /**
@@ -281,6 +317,8 @@ export type RaftAction =
    * and how long a lease lasts. It doesn't change the range from which the server draws its election timeouts.
    */
   | { readonly type: 'setElectionMin'; readonly server: ServerId; readonly electionMin: Microseconds }
+  /** Undoes `setElectionTimeout` and `setElectionMin`, and restarts the server's election timer if that's running. */
+  | { readonly type: 'resetTimeout'; readonly server: ServerId }
   /** The client sends its latest unanswered request to this server, with the same serial (§8). */
   | { readonly type: 'retryRequest'; readonly client: number; readonly to: ServerId }
   /** A candidate sends its RequestVote to one server once more, in the same term (§5.1). */

@@ -120,7 +120,7 @@ function retry<P extends ProtocolTypes>(
   client: SimulatedClient<P>,
   pending: PendingOperation<P>,
 ): void {
-  const { patience } = world.run.config.clients;
+  const { patience } = world.cluster.clientTimeouts ?? world.run.config.clients;
   if (world.now - pending.invokedAt >= patience) {
     finish(world, client, pending, { status: 'unknown', target: pending.target, index: 0, value: null });
     return;
@@ -151,7 +151,8 @@ function sendRequest<P extends ProtocolTypes>(
   const command: ClientCommandOf<P> = { type: 'client', client: client.id, serial, oldest, operation };
   world.transmit({ type: 'ClientRequest', id: ++cluster.messageCount, from: client.id, to: target, command });
   const { pinned, once, attempts, invokedAt } = pending;
-  const { clients, timerStops } = run.config;
+  const { timerStops } = run.config;
+  const clients = cluster.clientTimeouts ?? run.config.clients;
   // A request that was sent `once` or while timers were stopped isn't retried. The client waits and then gives up.
   const wait = once || areTimersStopped(timerStops, invokedAt) ? clients.patience : clients.timeout;
   const retryAt = timerExpiry(timerStops, now, wait);

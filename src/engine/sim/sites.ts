@@ -1,24 +1,27 @@
-/**
- * Sites, such as data centers. A site is only a name for some servers. The distances between sites are ordinary link
- * latencies, so the simulator knows nothing about them.
- */
+/** Sites, such as data centers, and how long each link takes. */
 import type { ServerId } from '../cluster-model';
-import { directedLinkIndex, type NetworkState } from './cluster-state';
-import { type DurationRange, type LinkQuality, MILLISECOND, type Microseconds, type Run, type Site } from './run';
+import { DIRECTED_LINK_INDEX_STRIDE, directedLinkIndex, type NetworkState } from './cluster-state';
+import { type DurationRange, type LinkQuality, MILLISECOND, type Microseconds, type RoundTrip, type Site } from './run';
 
 /** The round trip within a site. Clients count as being in the site of the server that they ask. */
 export const LOCAL_ROUND_TRIP: Microseconds = MILLISECOND;
 
-type Links = Pick<NetworkState, 'links' | 'quality'>;
+type Links = Pick<NetworkState, 'links' | 'quality' | 'sites' | 'roundTrips'>;
 
 export const siteOf = (sites: readonly Site[] | undefined, id: ServerId): Site | undefined =>
   sites?.find(({ servers }) => servers.includes(id));
 
 /** The latency of each direction of a round trip. */
-export function halfOf(roundTrip: Microseconds): DurationRange {
-  const half = Math.round(roundTrip / 2);
-  return { min: half, max: half };
-}
+export const halfOf = ({ min, max }: DurationRange): DurationRange => ({
+  min: Math.round(min / 2),
+  max: Math.round(max / 2),
+});
+
+export const exactly = (time: Microseconds): DurationRange => ({ min: time, max: time });
+
+/** Every pair of different sites, by their positions in the list. */
+export const pairsOf = (sites: readonly Site[] = []): Omit<RoundTrip, 'time'>[] =>
+  sites.flatMap((_, one) => sites.flatMap((_, other) => (one < other ? { one, other } : [])));
 
 /** The links between two sites, or within one, in both directions. */
 export const linksBetween = (one: Site, other: Site): { from: ServerId; to: ServerId }[] =>
@@ -32,8 +35,36 @@ export const linksBetween = (one: Site, other: Site): { from: ServerId; to: Serv
     senders.servers.flatMap((from) => receivers.servers.flatMap((to) => (from === to ? [] : { from, to }))),
   );
 
-export const qualityOfLink = ({ links, quality }: Links, from: ServerId, to: ServerId): LinkQuality =>
-  links[directedLinkIndex(from, to)] ?? quality;
+/** The links that have settings of their own. */
+export const linksWithOwnQuality = ({ links }: Links): { from: ServerId; to: ServerId; quality: LinkQuality }[] =>
+  Object.entries(links).map(([at, quality]) => ({
+    from: Math.floor(Number(at) / DIRECTED_LINK_INDEX_STRIDE),
+    to: Number(at) % DIRECTED_LINK_INDEX_STRIDE,
+    quality,
+  }));
+
+function connects(sites: readonly Site[], { one, other }: RoundTrip, from: ServerId, to: ServerId): boolean {
+  const [here, there] = [sites[one].servers, sites[other].servers];
+  return (here.includes(from) && there.includes(to)) || (there.includes(from) && here.includes(to));
+}
+
+/** A link's own settings, or else the network's, with the latency of the round trip between its sites. */
+export function qualityOfLink({ links, quality, sites, roundTrips }: Links, from: ServerId, to: ServerId): LinkQuality {
+  const own = links[directedLinkIndex(from, to)];
+  if (own !== undefined || sites === undefined) return own ?? quality;
+  const trip = roundTrips?.find((one) => connects(sites, one, from, to));
+  return trip === undefined ? quality : { ...quality, latency: halfOf(trip.time) };
+}
+
+/** The network with a new round trip, which also overrides the latency of any link between those two sites. */
+export function withRoundTrip(network: Links, { one, other, time }: RoundTrip): Pick<Links, 'links' | 'roundTrips'> {
+  const { sites = [], roundTrips = [] } = network;
+  const trip = { one: Math.min(one, other), other: Math.max(one, other), time };
+  const links = { ...network.links };
+  for (const { from, to, quality } of linksWithOwnQuality(network))
+    if (connects(sites, trip, from, to)) links[directedLinkIndex(from, to)] = { ...quality, latency: halfOf(time) };
+  return { links, roundTrips: [...roundTrips.filter((old) => old.one !== trip.one || old.other !== trip.other), trip] };
+}
 
 /** The round trip between two sites, or within one. If their links differ, it's that of the fastest pair of servers. */
 export function roundTripBetween(network: Links, one: Site, other: Site): DurationRange {
@@ -46,34 +77,15 @@ export function roundTripBetween(network: Links, one: Site, other: Site): Durati
 }
 
 /**
- * A run that starts with its servers in these sites.
- *
- * @param latencyOf the one-way latency between two different sites, by their positions in the list
+ * How long a message takes to cross the cluster, which with sites is the latency between the two that are farthest
+ * apart. Use it to judge how long an election or a commit may take.
  */
-export function runAcrossSites(
-  run: Run,
-  sites: readonly Site[],
-  latencyOf: (one: number, other: number) => DurationRange,
-): Run {
-  const links = sites.flatMap((one, i) =>
-    sites.flatMap((other, k) =>
-      k <= i
-        ? []
-        : linksBetween(one, other).map((link) => ({
-            ...link,
-            quality: { ...run.config.network, latency: latencyOf(i, k) },
-          })),
-    ),
-  );
-  const actions = links.map((link, i) => ({ at: i + 1, action: { type: 'setLink' as const, ...link } }));
-  return { ...run, config: { ...run.config, sites }, actions };
+export function latencyAcross(network: Links): DurationRange {
+  const { sites = [], quality } = network;
+  const between = pairsOf(sites).map(({ one, other }) => halfOf(roundTripBetween(network, sites[one], sites[other])));
+  const within = sites.length > 1 && sites.every(({ servers }) => servers.length === 1) ? [] : [quality.latency];
+  return [...between, ...within].reduce((slowest, latency) => (latency.max > slowest.max ? latency : slowest));
 }
-
-/** Whether an action only lays out a run's sites, which isn't something that the reader did. */
-export const isSiteSetup = (
-  { config }: { readonly config: { readonly sites?: readonly Site[] } },
-  { at, action }: { readonly at: Microseconds; readonly action: { readonly type: string } },
-): boolean => config.sites !== undefined && action.type === 'setLink' && at < LOCAL_ROUND_TRIP / 2;
 
 /** The groups of a partition after a site is cut off from all other servers. The site's own servers stay connected. */
 export function groupsWithSiteApart(groups: readonly number[], site: readonly ServerId[]): ServerId[][] {

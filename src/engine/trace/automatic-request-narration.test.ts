@@ -28,10 +28,12 @@ test('while clients keep asking, the news changes only with news', () => {
   expect(told).toEqual(['stream', 'crash']);
 });
 
-test('what is arranged before anything happens is no news, and later it is', () => {
+test('a setting is no news if it’s set-up, but it is if the reader changed it', () => {
   const slow = { type: 'setDisk', server: 2, latency: { min: 9 * MS, max: 9 * MS } } as const;
   const quiet = createRaftRun(7, base);
-  expect(latestNotableEventAt(createTrace(withRecordedAction(quiet, MS, slow)), 2 * MS)).toBe(null);
+  expect(
+    latestNotableEventAt(createTrace({ ...quiet, actions: [{ at: MS, action: slow, by: 'setUp' }] }), 2 * MS),
+  ).toBe(null);
   const later = createTrace(withRecordedAction(quiet, 400 * MS, slow));
   expect(latestNotableEventAt(later, 401 * MS)?.action).toEqual(slow);
 });

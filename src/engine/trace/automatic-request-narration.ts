@@ -2,7 +2,7 @@
  * Automatic client requests come too fast to read. During playback they are narrated as one stream, and other events
  * take precedence.
  */
-import type { Microseconds, Transition } from '../sim';
+import { isSetUp, type Microseconds, type Transition } from '../sim';
 import { commitIndexAdvance } from './explain/detect-server-changes';
 import { TOPIC_HOLD_DURATIONS } from './explain/topic-priorities';
 import {
@@ -31,7 +31,7 @@ export function latestNotableEventAt(trace: RaftTrace, time: Microseconds): Tran
   const commit = recent.findLast((transition) => isCommitOfAutomaticRequests(trace, transition));
   if (commit === undefined) {
     const found = mostNotableTransitionAt(trace, time);
-    return found !== null && isArranged(trace, found) ? null : found;
+    return found !== null && isSetUpAt(trace, found) ? null : found;
   }
   return (
     mostNotableTransition(
@@ -41,12 +41,8 @@ export function latestNotableEventAt(trace: RaftTrace, time: Microseconds): Tran
   );
 }
 
-/**
- * Whether this transition changes a setting, such as a link's delay, and nothing but actions has happened in the run so
- * far.
- */
-const isArranged = (trace: RaftTrace, { at, action }: Transition): boolean =>
-  action?.type.startsWith('set') === true && transitionsBetween(trace, -1, at).every((one) => one.action !== null);
+const isSetUpAt = ({ run }: RaftTrace, { at, action }: Transition): boolean =>
+  action !== null && isSetUp(run.actions.findLast((recorded) => recorded.at <= at) ?? {});
 
 /**
  * Whether a leader commits automatic client requests. It's always false with a rule off, because then any commit may
@@ -61,5 +57,6 @@ export function isCommitOfAutomaticRequests(trace: RaftTrace, transition: Transi
 
 function isNews(trace: RaftTrace, transition: Transition): boolean {
   if (isRoutineTransition(transition)) return concernsManualRequest(trace, transition);
+  if (isSetUpAt(trace, transition)) return false;
   return transition.action !== null || (TOPIC_HOLD_DURATIONS[explanationTopicOf(transition)] ?? 0) >= MIN_NOTABLE_HOLD;
 }

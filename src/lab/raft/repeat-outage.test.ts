@@ -33,8 +33,8 @@ test.each<ActionAt>([
   crash(1033),
   [1047, { type: 'isolate', server: 1 }],
   [1010, { type: 'pause', server: 1 }],
-])('the first outcome is the run itself, and the others draw new timeouts: %i %j', (...fault) => {
-  const { outage, outcomes, lengths } = repeat([fault]);
+])('the first outcome is the run itself, and the others draw new timeouts: %i %j', (at, fault) => {
+  const { outage, outcomes, lengths } = repeat([[at, fault]]);
   expect(outcomes[0].length).toBe(outage.to! - outage.from);
   // Had the timeouts been drawn already, the outcomes without a split vote would differ only by message delays.
   const clean = lengths.filter((_, i) => !outcomes[i].isSplit);

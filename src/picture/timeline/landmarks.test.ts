@@ -1,16 +1,20 @@
 import { pairs } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Action, createRaftRun, MILLISECOND, withRecordedAction } from '../../engine/sim';
+import { type Action, createRaftRun, MILLISECOND, withActions } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import type { ActionAt } from '../../testing/runs/led-trace';
 import { placeLandmarks } from './landmarks';
 
 const ms = (time: number) => time * MILLISECOND;
 const write: Action = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '1' }, to: null };
 
-function landmarksOf(actions: readonly (readonly [number, Action])[], from: number, to: number, width: number) {
+function landmarksOf(actions: readonly ActionAt[], from: number, to: number, width: number) {
   const trace = createTrace(
-    actions.reduce((run, [at, action]) => withRecordedAction(run, ms(at), action), createRaftRun(3)),
+    actions.reduce(
+      (run, [at, action, marks]) => withActions(run, [{ at: ms(at), action, ...marks }]),
+      createRaftRun(3),
+    ),
   );
   extendTrace(trace, ms(to));
   const placed = placeLandmarks(trace, { from: ms(from), to: ms(to), left: 20, right: 20 + width }, ms(to));
@@ -20,7 +24,7 @@ function landmarksOf(actions: readonly (readonly [number, Action])[], from: numb
   };
 }
 
-const DEMO: readonly (readonly [number, Action])[] = [
+const DEMO: readonly ActionAt[] = [
   [20, { type: 'expireTimer', server: 1 }],
   [400, { type: 'partition', groups: [[1, 2]] }],
   [900, write],
@@ -47,7 +51,7 @@ test('a cut link has one marker, and so has an action that is no key moment', ()
   const { actions } = landmarksOf(
     [
       [300, { type: 'cut', from: 1, to: 3 }],
-      [300.001, { type: 'cut', from: 3, to: 1 }],
+      [300.001, { type: 'cut', from: 3, to: 1 }, { joins: true }],
       [700, { type: 'setClients', interval: ms(100) }],
     ],
     0,
@@ -78,9 +82,9 @@ test('markers stay in order, on the scrubber, and a finger apart', async () => {
 
 test('the actions that keep two requests in order get no landmarks, because the reader only sent a request', () => {
   const actions = [
-    [600, { type: 'retryRequest', client: 1, to: 2 }],
-    [600.001, write],
-    [600.002, { type: 'deliver', message: 41 }],
+    [600, { type: 'retryRequest', client: 1, to: 2 }, { by: 'setUp' }],
+    [600.001, { type: 'deliver', message: 41 }, { by: 'setUp', joins: true }],
+    [600.002, write, { joins: true }],
   ] as const;
   expect(landmarksOf(actions, 0, 1000, 900).actions.map(({ mark, others }) => [mark.kind, others])).toEqual([
     ['request', 0],

@@ -1,6 +1,6 @@
 /** Places the markers on a compact timeline, with the run's actions in one row and new leaders in another. */
 import { bisector, sort } from 'd3';
-import { isSiteSetup } from '../../engine/sim';
+import { type Move, movesOf } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { type TimeAxis, timeToX } from './time-axis';
@@ -24,29 +24,20 @@ const repeatsStart = ({ kind, at, server, term }: TimelineMarker, all: readonly 
   term === null &&
   all.some((one) => one.kind === kind && one.server === server && one.at < at && at - one.at < STARTUP);
 
-type TimedAction = Trace['run']['actions'][number];
-
-/** Whether the sandbox added this action to a request, so that an earlier request of the same client arrives first. */
-const keepsOrder = ({ at, action }: TimedAction, before?: TimedAction, after?: TimedAction) =>
-  (action.type === 'retryRequest' && after?.action.type === 'clientRequest' && after.at === at + 1) ||
-  (action.type === 'deliver' && before?.action.type === 'clientRequest' && before.at === at - 1);
-
-/** The markers for some of a run's actions, except for those that the reader didn't ask for. */
-export const actionMarkers = ({ marks, run }: Trace, actions: readonly TimedAction[]): TimelineMarker[] =>
-  actions
-    .filter((one, i) => !isSiteSetup(run, one) && !keepsOrder(one, actions[i - 1], actions[i + 1]))
-    .map(({ at, action }) => {
-      const moment = marks[byTime.left(marks, at)];
-      // In a recording, a server can start without having been seen to stop, which leaves no key moment.
-      const plain = action.type === 'restart' ? { ...action, term: null } : undefined;
-      const { type = 'action', server = null, term = null } = moment?.at === at ? moment : (plain ?? {});
-      return { kind: action.type === 'cut' ? 'link' : type, at, server, term, from: 0, to: 0 };
-    });
+/** One marker for each of these moves. */
+export const moveMarkers = ({ marks }: Trace, moves: readonly Move[]): TimelineMarker[] =>
+  moves.map(({ actions: [{ at, action }] }) => {
+    const moment = marks[byTime.left(marks, at)];
+    // In a recording, a server can start without having been seen to stop, which leaves no key moment.
+    const plain = action.type === 'restart' ? { ...action, term: null } : undefined;
+    const { type = 'action', server = null, term = null } = moment?.at === at ? moment : (plain ?? {});
+    return { kind: action.type === 'cut' ? 'link' : type, at, server, term, from: 0, to: 0 };
+  });
 
 /** Places the actions and new leaders up to the time `known`, from left to right. */
 export function placeLandmarks(trace: Trace, axis: TimeAxis, known: number): PlacedTimelineMarker[] {
   const { run, marks } = trace;
-  const actions = actionMarkers(trace, around(run.actions, axis, known));
+  const actions = moveMarkers(trace, around(movesOf(run), axis, known));
   const leaders = around(marks, axis, known).flatMap(({ type: kind, at, server, term }) =>
     kind === 'leader' ? { kind, at, server, term, from: 0, to: 0 } : [],
   );
@@ -60,12 +51,6 @@ export function placeLandmarks(trace: Trace, axis: TimeAxis, known: number): Pla
 const MAX_AT_EDGE = 4;
 
 /**
- * Consecutive markers of the same kind count as one if they're less than this many microseconds apart, such as the cuts
- * of a link's two directions.
- */
-const AT_ONCE = 100;
-
-/**
  * A phone's scrubber is too short to give each marker its exact place, and a marker that's hidden can't be tapped. So
  * close markers move apart, and those outside the window wait at its edge. A full row keeps the most important ones.
  */
@@ -74,7 +59,6 @@ function placeRow(row: readonly TimelineMarker[], axis: TimeAxis, known: number)
   const groups: { mark: TimelineMarker; x: number; others: number }[] = [];
   for (const mark of row) {
     const last = groups.at(-1);
-    if (last?.mark.kind === mark.kind && mark.at - last.mark.at < AT_ONCE) continue;
     const isBurst = mark.kind === 'request' && last?.mark.kind === 'request' && xOf(mark.at) - last.x < MIN_MARKER_GAP;
     if (isBurst) last.others++;
     else groups.push({ mark, x: xOf(mark.at), others: 0 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { READY_LECTURES } from '../../content/tours/catalog';
 import { decodeRun, encodeRun } from '../../engine/share/run-link';
-import { type Action, type Run, SECOND, withRecordedAction } from '../../engine/sim';
+import { type Action, lastActionTime, type Run, SECOND, withMove, withRecordedAction } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
 import { minorityPartition } from '../../engine/trace/minority-partition';
@@ -24,11 +24,8 @@ const crashLeader = (frame: Frame): Action => ({ type: 'crash', server: leadersO
 
 /** Changes a slide, and presses Next until it would return to the lecture. */
 function playOut(slide: SlideStep, change: (frame: Frame) => Action) {
-  const start = slide.time + 1;
-  let next: { run: Run; until: number } | null = {
-    run: withRecordedAction(slide.run as Run, start, change(frameOf(slide))),
-    until: start,
-  };
+  const changed = withMove(slide.run as Run, slide.time + 1, [change(frameOf(slide))]);
+  let next: { run: Run; until: number } | null = { run: changed, until: lastActionTime(changed) };
   const stops = [];
   while (next !== null && stops.length < 30) {
     const { run, until }: { run: Run; until: number } = next;

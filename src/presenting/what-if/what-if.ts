@@ -7,7 +7,6 @@ import { type Action, type Microseconds, type Run, withRecordedAction } from '..
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { LECTURE_TEXTS } from '../../i18n';
-import { usualTimes } from '../../steps/lesson-story';
 import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 import type { Step } from '../../steps/step';
 import { consequencesOf, type Moment } from './consequences';
@@ -27,7 +26,7 @@ export const takesMoves = ({ kit, run, source }: Trace): boolean =>
 function ownActions({ actions, config }: Run, { run, time }: Step): Run['actions'] {
   const freeFrom = config.timerStops?.at(-1)?.to ?? 0;
   const isScripted = (at: Microseconds) => at <= time && run.actions.some((one) => one.at === at);
-  return actions.filter(({ at }) => at >= freeFrom && !isScripted(at));
+  return actions.filter(({ at, by }) => by === undefined && at >= freeFrom && !isScripted(at));
 }
 
 const isSetting = ({ action }: Run['actions'][number]) => action.type.startsWith('set');
@@ -56,23 +55,11 @@ export function momentsOf(run: Run, slide: Step, slides: readonly Step[]): reado
 export function nextConsequence(run: Run, slide: Step, slides: readonly Step[], time: Microseconds) {
   const outcome = momentsOf(run, slide, slides).at(-1);
   if (outcome === undefined) return null;
-  const actions = time < outcome.at ? unscriptedTiming(run, slide) : followUp(outcome, run, slide);
+  const actions = time < outcome.at ? [] : followUp(outcome, run, slide);
   const now = Math.max(Math.floor(time), run.actions.at(-1)?.at ?? 0);
   const next = actions.reduce<Run>((before, action, i) => withRecordedAction(before, now + 1 + i, action), run);
   const until = momentsOf(next, slide, slides).find(({ at }, i) => i > 0 && at > time)?.at;
   return until === undefined ? null : { run: next, until, isWrite: time >= outcome.at };
-}
-
-/**
- * Actions that restore the default timing. A lesson fixes timeouts to script its story, so two candidates could tie
- * forever.
- */
-function unscriptedTiming(run: Run, slide: Step): Action[] {
-  if (run.config.timerStops === undefined || ownActions(run, slide).some(isSetting)) return [];
-  return usualTimes(
-    run.config,
-    run.actions.map(({ action }) => action),
-  );
 }
 
 /** A leader can commit an entry from an earlier term only along with a new one, so a client sends another write. */

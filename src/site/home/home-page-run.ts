@@ -25,10 +25,10 @@ type WordAction = Extract<Action, { type: 'clientRequest' }>;
 
 /** The same run with each write changed. */
 export function withWrites(run: Run, change: (word: string, key: string) => readonly [word: string, key: string]): Run {
-  const actions = run.actions.map(({ at, action }) => {
-    if (action.type !== 'clientRequest' || action.operation.type !== 'put') return { at, action };
+  const actions = run.actions.map(({ action, ...recorded }) => {
+    if (action.type !== 'clientRequest' || action.operation.type !== 'put') return { ...recorded, action };
     const [value, key] = change(action.operation.value, action.operation.key);
-    return { at, action: { ...action, operation: { ...action.operation, key, value } } };
+    return { ...recorded, action: { ...action, operation: { ...action.operation, key, value } } };
   });
   return { ...run, actions };
 }
@@ -53,6 +53,7 @@ export function createHomePageRun(words: readonly string[], isStill = true): Run
     actions: TOLD_AT.map((at, i) => ({
       at: isStill || i < TOLD_AT.length - 1 ? at * MILLISECOND : HOME_PAGE_RUN_START_TIME,
       action: storeWordAction(words[i], i + 1),
+      by: 'script',
     })),
   };
 }

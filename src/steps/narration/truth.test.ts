@@ -90,7 +90,7 @@ test.each([
   const taking = (time: number) => ({ ...defaultRunConfig().network, latency: { min: time * MS, max: time * MS } });
   const trace = ledTrace(
     [200, { type: 'setLink', from: 1, to: 2, quality: taking(90) }],
-    [at, { type: 'setLink', from: 2, to: 1, quality: taking(latency) }],
+    [at, { type: 'setLink', from: 2, to: 1, quality: taking(latency) }, at < 250 ? { joins: true } : {}],
   );
   expect(narrationAt(trace, (at + 1) * MS).says).toContain(phrase);
 });

@@ -12,6 +12,7 @@ import { pause, pauseAtScenarioClimax, playIntoClimax, seek } from '../playback/
 import { movePlayheadTo } from '../playback/playhead';
 import { showRaftGroup } from '../raft-groups';
 import { ALGORITHM_ADDRESS, SANDBOX_ADDRESS } from '../route';
+import { playsTheSame } from '../run-relations';
 import { openNewCluster, replaceRun } from '../session-actions';
 import {
   patchAppState,
@@ -69,7 +70,7 @@ function openAddress(core: StoreInternals): void {
       const line = /&line=(\w+)/.exec(hash)?.[1];
       patchAppState(core, 'view', { line: line === undefined ? null : { id: line, at: time } });
       const found = scenario === null ? null : core.environment.findScenario(scenario);
-      const isScenario = found !== null && core.links?.encodeRun(found.run) === core.links?.encodeRun(run);
+      const isScenario = found !== null && playsTheSame(found.run, run) && run.bookmarks === undefined;
       if (isSameRun && (!isScenario || state.session.scenario === (found.id ?? scenario))) {
         // A lecture's Exit link doesn't know which side view the reader left open.
         if (compared === undefined) patchAppState(core, 'view', { sideView: sideViewOf(hash) ?? state.view.sideView });

@@ -208,7 +208,7 @@ export const runUiCommands = [
     'run',
     'timing',
     'timing',
-    ['setTiming', 'setNetwork', 'setClients', 'setLink', 'cut', 'repair', 'hold', 'release'],
+    ['setTiming', 'setNetwork', 'setClients', 'setLink', 'setRoundTrip', 'cut', 'repair', 'hold', 'release'],
     ['o'],
   ),
   plain(

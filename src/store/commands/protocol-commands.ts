@@ -1,6 +1,6 @@
 /** Commands for membership, leadership, snapshots and the protocol's rules. */
 import { isMember, membersOf, type ServerId } from '../../engine/cluster-model';
-import type { Action } from '../../engine/sim';
+import { type Action, readersLastMove } from '../../engine/sim';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
@@ -50,7 +50,9 @@ export function waitingJoin(context: Pick<UiCommandContext, 'store'>, id: Server
   const hasJoined = () => isIn(leaderOf(context), id);
   const isReady = (action = join()) => hasJoined() || (action !== null && store.refusal(action) === null);
   const perform = (action = join()) => {
-    if (action !== null && !hasJoined()) store.act(action, true);
+    // The reader may have made other moves while this waited.
+    const isLatest = readersLastMove(store.getState().session.run)?.actions.at(-1)?.action.type === 'addServer';
+    if (action !== null && !hasJoined()) store.act(action, { sequel: isLatest ? 'joins' : 'waited' });
   };
   return { server: id, isReady, perform };
 }

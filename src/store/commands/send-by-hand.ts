@@ -1,6 +1,6 @@
 /** Sends the reader's writes and reads. */
 import { type Operation, READ_MODES, type ServerId } from '../../engine/cluster-model';
-import { allMessagesInFlight } from '../../engine/sim';
+import { type Action, allMessagesInFlight } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
@@ -30,7 +30,7 @@ export function sendByHand(store: AppStore, operation: Operation, chosen: Server
 export const waitingRequest = (store: AppStore, request: Request) => ({
   ...request,
   isReady: () => !isBlocked(store, request.client) && requestsInFlight(store).length === 0,
-  perform: () => send(store, request, true),
+  perform: () => send(store, request, 'waited'),
 });
 
 /** Whether a client has a request that's still looking for a leader, and there's no leader to send the next one to. */
@@ -55,24 +55,19 @@ interface Request {
  * Sends a request now. If it goes to a leader while an earlier request is still looking for one, the earlier request is
  * sent first, so that it can't overwrite this one later.
  */
-function send(store: AppStore, { client, operation, server }: Request, continued = false): boolean {
-  const { session, playback } = store.getState();
+function send(store: AppStore, { client, operation, server }: Request, sequel?: 'waited'): boolean {
+  const { session } = store.getState();
   const request = requestByHand(session.trace, store.frame(), client, operation, server);
   const { pending = [], interval } = store.frame().clients[client - 1] ?? {};
   const waiting = pending.at(-1);
   const to = request.type === 'clientRequest' && request.once ? request.to : null;
   const isBehind = to !== null && interval === 0 && waiting !== undefined && !waiting.once;
   if (!isBehind || logIndexOfOperation(store.frame().servers[to - 1].log, client, waiting.serial) > 0)
-    return store.act(request, continued).ok;
-  const newest = () => requestsInFlight(store).reduce((a, b) => (b.key > a.key ? b : a));
-  const resumes = !playback.playing && !store.isHeld();
-  if (resumes) store.hold();
-  const first = store.act({ type: 'retryRequest', client, to }, continued).ok ? newest() : null;
-  const isSent = store.act(request, continued || first !== null).ok;
-  if (isSent && first !== null && newest().arrivesAt <= first.arrivesAt)
-    store.act({ type: 'deliver', message: first.key }, true);
-  if (resumes) store.play();
-  return isSent;
+    return store.act(request, { sequel }).ok;
+  const retry: Action = { type: 'retryRequest', client, to };
+  const [second, first] = allMessagesInFlight(store.clusterAfter([retry, request])).sort((a, b) => b.key - a.key);
+  const hurry: Action[] = first && second.arrivesAt <= first.arrivesAt ? [{ type: 'deliver', message: first.key }] : [];
+  return store.act(request, { setUp: [retry, ...hurry], sequel }).ok;
 }
 
 /** Reads go through the log like a write, or use one of the faster modes. */

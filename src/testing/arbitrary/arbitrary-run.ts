@@ -3,6 +3,7 @@ import * as fc from 'fast-check';
 import { type Operation, READ_MODES, type ServerId } from '../../engine/cluster-model';
 import { defaultRaftOptions, type RaftOptions, RULE_SWITCHES } from '../../engine/raft';
 import {
+  ACTION_SOURCES,
   type Action,
   type Bookmark,
   type DurationRange,
@@ -161,6 +162,11 @@ function plainByType(servers: number): {
     release: onLink('release'),
     setNetwork: fc.record({ type: fc.constant('setNetwork'), quality }),
     setLink: fc.record({ type: fc.constant('setLink'), from: server, to: server, quality }),
+    resetLink: onLink('resetLink'),
+    setRoundTrip: fc.record({ type: fc.constant('setRoundTrip'), one: fc.nat(4), other: fc.nat(4), time: span }),
+    resetTimeout: atServer('resetTimeout'),
+    setClientTimeout: fc.record({ type: fc.constant('setClientTimeout'), timeout: timer, patience: timer }),
+    awaitHeartbeats: fc.constant({ type: 'awaitHeartbeats' }),
     drop: onMessage('drop'),
     duplicate: onMessage('duplicate'),
     deliver: onMessage('deliver'),
@@ -185,7 +191,7 @@ function plainByType(servers: number): {
     setTiming: fc.record({ type: fc.constant('setTiming'), timing }),
     setOptions: fc.record({ type: fc.constant('setOptions'), options }),
     alignTimers: fc.constant({ type: 'alignTimers' }),
-    spreadTimers: fc.constant({ type: 'spreadTimers' }),
+    spreadTimers: fc.constantFrom({ type: 'spreadTimers' }, { type: 'spreadTimers', local: true }),
     addServer: fc.constant({ type: 'addServer' }),
     changeMembers: fc.record({
       type: fc.constant('changeMembers'),
@@ -236,11 +242,13 @@ function actions(servers: number, most: number): fc.Arbitrary<RecordedAction[]> 
     fc.integer({ min: 1, max: 5000 }).map((n) => n * 1000),
   );
   const action = fc.oneof(...(Object.values(actionsByType(servers)) as fc.Arbitrary<Action>[]));
-  return fc.array(fc.record({ gap, action }), { maxLength: most }).map((list) => {
+  const marks = { by: fc.constantFrom(...ACTION_SOURCES), joins: fc.constant(true as const) };
+  const recorded = fc.record({ gap, action, ...marks }, { requiredKeys: ['gap', 'action'] });
+  return fc.array(recorded, { maxLength: most }).map((list) => {
     let at = -1;
-    return list.map((item) => {
-      at += item.gap;
-      return { at, action: item.action };
+    return list.map(({ gap, ...item }) => {
+      at += gap;
+      return { at, ...item };
     });
   });
 }

@@ -14,6 +14,7 @@ import { runFromText } from '../../engine/share/parse-run-text';
 import { parseRoute } from '../../store/route';
 import { linkOfTrace } from '../../tools/files/open-file';
 import { currentStepId } from '../../upgrade/renamed-steps';
+import { unmarked } from '../runs/unmarked';
 
 const pathOf = (name: string) => join(import.meta.dirname, name);
 const rowsOf = (name: string) =>
@@ -24,7 +25,8 @@ const rowsOf = (name: string) =>
 
 test.each(rowsOf('runs.txt'))('saved run %# opens whole, as a link and as a file', (link, json) => {
   const run = { ...JSON.parse(json), version: 1 };
-  expect(decodeAnyRun(link)).toEqual({ ok: true, value: run });
+  const read = decodeAnyRun(link);
+  expect(read.ok && unmarked(read.value)).toEqual(run);
   expect(runFromText(json)).toMatchObject({ ok: true, value: { run } });
 });
 

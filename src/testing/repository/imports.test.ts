@@ -67,6 +67,9 @@ function mayImport(file: string, from: string): boolean {
   const [other, otherPage] = from.split('/');
   if (file.startsWith('engine/raft/')) return RAFT.some((path) => from === path || from.startsWith(`${path}/`));
   if (other === '..') return true;
+  // Whatever reads a link or a file converts an older run, so that no caller can forget to.
+  if (from === 'upgrade/runs' && folder === 'engine') return true;
+  if (file === 'upgrade/runs.ts') return from === 'engine/sim';
   if (other !== folder) return FOLDERS[folder]?.includes(other) ?? true;
   const isInPage = folder === 'site' && file.split('/').length > 2;
   return !isInPage || otherPage === page || SITE_PARTS.includes(otherPage);

@@ -86,7 +86,7 @@ test('a link’s bad luck always adds the same actions, however far the run has 
       "absent AUD6kJPneHcvxgIZYywRsNzD lostWrite",
       "down AYBiohCR-9iB8YCGuqMRwC8z lostWrite",
       "cutOff AUD6kHPnfxIB8YCGalw6xg lostWrite",
-      "blip AUD6kIF__1D9OCM2A5__JA7AhEU twoLeaders",
+      "blip BwAAAQABQPqQgX__UP04IzYDn_8kDsAZGw twoLeaders",
     ]
   `);
 });

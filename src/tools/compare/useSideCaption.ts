@@ -1,9 +1,10 @@
+import { movesOf } from '../../engine/sim';
 import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { DIALOG_TEXTS, EXPLANATION_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
-import { actionMarkers } from '../../picture/timeline/landmarks';
+import { moveMarkers } from '../../picture/timeline/landmarks';
 import { useNarrator } from '../../views/explain/load-narrator';
 import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
 import { outcomeOf } from './outcome';
@@ -53,6 +54,6 @@ function lastUnsharedAction(trace: Trace, other: Trace, time: number) {
   const key = ({ at, action }: Trace['run']['actions'][number]) =>
     `${at} ${action.type} ${'server' in action && action.server}`;
   const shared = new Set(other.run.actions.map(key));
-  const own = trace.run.actions.filter((one) => one.at <= time && !shared.has(key(one)));
-  return actionMarkers(trace, own).at(-1);
+  const own = movesOf(trace.run).filter(({ at, actions }) => at <= time && !shared.has(key(actions[0])));
+  return moveMarkers(trace, own).at(-1);
 }

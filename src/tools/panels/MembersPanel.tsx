@@ -33,9 +33,7 @@ export function MembersPanel() {
   const starts = Array<Action>(Math.max(count, ...voters) - count).fill({ type: 'addServer' });
   const why = useFrameSelector(() => (leader === 0 || changes === 0 ? null : store.refusal(action, starts)));
   const submit = () => {
-    // Start no servers for a change that will be refused.
-    if (store.refusal(action, starts) === null) store.actTogether(starts);
-    if (!store.act(action, starts.length > 0).ok) return;
+    if (!store.act(action, { setUp: starts }).ok) return;
     setEdits({});
     setMethod(null);
   };

@@ -2,10 +2,12 @@
  * Converts a frozen chapter to a `Story`. The JSON files never change, so when `Step` does, adapt this conversion.
  */
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
+import { asScript } from '../../engine/sim';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { CHAPTER_LIST_TEXTS, type Language, loadTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/scene/decision-to-show';
 import type { Step, StepPicture, Story } from '../../steps/step';
+import { upgradeRun } from '../runs';
 
 interface FrozenChapter extends Pick<Story, 'tryIt'>, Pick<StepPicture, 'words'> {
   readonly id: string;
@@ -45,11 +47,12 @@ export async function loadFrozenChapter(language: Language, file: string): Promi
     CHAPTER_LIST_TEXTS.load(language),
     loadTexts(language),
   ]);
+  const upgraded = runs.map((one) => ({ ...one, run: asScript(upgradeRun(one.run)) }));
   const convert = (step: FrozenStep): Step => {
     const { run, look, selected = null, section, details, say, question, options = [], answer, figure, ...same } = step;
     return {
       ...same,
-      ...runs[run],
+      ...upgraded[run],
       picture: { ...look, words },
       point: () => selected,
       sentence: parseSentence(say),

@@ -118,10 +118,10 @@ export const deposedLeaderChallenge: Challenge = {
       actions: toRecordedActions(
         [20, act.expireTimer(leader)],
         [110, act.put('x', '1', { to: leader })],
-        [190, act.linkLatency(one_, leader, slow[0])],
-        [190, act.linkLatency(two, leader, slow[1])],
+        [190, act.linkLatency(one_, leader, slow[0]), 'trick'],
+        [190, act.linkLatency(two, leader, slow[1]), 'trick'],
         ...others.map((id) => [191, act.cut(leader, id)] as const),
-        ...others.map((id) => [191, act.linkLatency(id, leader, 170)] as const),
+        ...others.map((id) => [191, act.linkLatency(id, leader, 170), 'trick'] as const),
         ...(isAlone ? [[191, act.cut(leader, two)] as const] : []),
         [200, act.put('y', '2', { to: leader })],
         [252, act.expireTimer(next)],
@@ -173,12 +173,12 @@ export const deposedLeaderChallenge: Challenge = {
 
 /** Renumbers the servers in a run's actions. */
 function renamed(run: Run, name: (id: number) => number): Run {
-  const actions = run.actions.map(({ at: time, action }) => {
+  const actions = run.actions.map(({ action, ...recorded }) => {
     const changed: Record<string, unknown> = { ...action };
     if ('server' in action) changed.server = name(action.server);
     if ('groups' in action) changed.groups = action.groups.map((group) => group.map(name));
     if ('to' in action && action.to !== null) changed.to = name(action.to);
-    return { at: time, action: changed as unknown as Action };
+    return { ...recorded, action: changed as unknown as Action };
   });
   return { ...run, actions };
 }
@@ -322,8 +322,8 @@ export const whoseAckCommitsChallenge: Challenge = {
       actions: toRecordedActions(
         [20, act.expireTimer(leader)],
         ...followers.flatMap((id, i) => [
-          [150, act.linkLatency(leader, id, trips[i])] as const,
-          [150, act.linkLatency(id, leader, trips[i])] as const,
+          [150, act.linkLatency(leader, id, trips[i]), 'trick'] as const,
+          [150, act.linkLatency(id, leader, trips[i]), 'trick'] as const,
         ]),
         ...down.map((id) => [320, act.crash(id)] as const),
         [450, act.put('x', '1', { to: leader })],

@@ -281,9 +281,9 @@ export const reorderedAppendEntriesChallenge: Challenge = {
       ...createRaftRun(random.runSeed, randomTimeoutConfig(3, { off: isOff ? ['overTruncate'] : [] })),
       actions: toRecordedActions(
         [20, act.expireTimer(leader)],
-        [95, act.linkLatency(leader, follower, 150)],
+        [95, act.linkLatency(leader, follower, 150), 'trick'],
         [100, act.put('x', '1', { to: leader })],
-        [125, act.linkLatency(leader, follower, 5)],
+        [125, act.linkLatency(leader, follower, 5), 'trick'],
         ...Array.from({ length: more }, (_, i) => [130 + 4 * i, act.put('y', String(i + 2), { to: leader })] as const),
       ),
     };

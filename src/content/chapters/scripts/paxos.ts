@@ -10,7 +10,7 @@ import type { ClusterAtStep } from '../cluster-at-step';
 registerProtocolKit(PAXOS);
 
 const PAPER = 'Lamport (2001)';
-const CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000 };
+const CLIENTS = { count: 2, interval: 0, timeout: 5_000_000, patience: 30_000_000, isTrick: true };
 const one = (off: readonly string[] = []) => ({
   ...CONSTANT_LATENCY_CONFIG,
   clients: CLIENTS,

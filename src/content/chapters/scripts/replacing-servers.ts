@@ -18,7 +18,7 @@ const WITH_LOGS: ChapterLook = { stage: 'logs', shows: ['logs'] };
 /** In the scenario, S2 has always voted for itself by the time S3 asks, so it never gets to compare their logs. */
 const S3_ASKS_FIRST: Run = {
   ...allMembersLeaveScenario.run,
-  actions: [...allMembersLeaveScenario.run.actions, { at: ms(1000), action: act.expireTimer(3) }],
+  actions: [...allMembersLeaveScenario.run.actions, { at: ms(1000), action: act.expireTimer(3), by: 'script' }],
 };
 
 export const chapter: Chapter = {

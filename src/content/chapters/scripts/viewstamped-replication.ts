@@ -8,7 +8,7 @@ import { logCells } from '../step-builders';
 registerProtocolKit(VIEWSTAMPED_REPLICATION);
 
 const PAPER = 'Liskov & Cowling (2012)';
-const CLIENTS = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000 };
+const CLIENTS = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000, isTrick: true };
 const EVERYBODY = [1, 2, 3, 4, 5];
 
 export const chapter: Chapter = {

@@ -10,7 +10,7 @@ registerProtocolKit(ZAB);
 
 const PAPER = 'Junqueira et al. (2011)';
 const THESIS = 'Medeiros (2012)';
-const CLIENTS = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000 };
+const CLIENTS = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000, isTrick: true };
 
 export const chapter: Chapter = {
   id: 'zab',

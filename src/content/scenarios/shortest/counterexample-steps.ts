@@ -88,7 +88,7 @@ export function counterexampleStepsToActions(
   let at = EXCHANGE_MS - NETWORK_LEAD_MS;
   let last = 0;
   const note = (action: Action, time = at): void => {
-    recorded.push({ at: time * MILLISECOND, action });
+    recorded.push({ at: time * MILLISECOND, action, by: 'script' });
     last = time;
     world.follow(action);
   };

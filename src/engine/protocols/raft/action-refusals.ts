@@ -18,6 +18,7 @@ export function raftActionRefusalReason(
       return hostsWithElectionTimer(cluster).length < 2 ? 'fewTimers' : null;
     case 'retryRequest':
       return cluster.clients[action.client - 1]?.pending.length ? null : 'noChange';
+    case 'awaitHeartbeats':
     case 'inGroup':
       return 'noChange';
     default:
@@ -44,6 +45,7 @@ function refuseServer(
       return server.lastApplied > snapshotLastIndex(server) ? null : 'nothingToCompact';
     case 'setElectionTimeout':
     case 'setElectionMin':
+    case 'resetTimeout':
       return null;
     case 'wipe':
       return server.currentTerm === 0 && server.log.index === 0 ? 'noChange' : null;

@@ -67,6 +67,8 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
     'setElectionTimeout',
     'retryRequest',
     'setElectionMin',
+    'resetTimeout',
+    'awaitHeartbeats',
     'wipe',
     'askVote',
   ],

@@ -115,9 +115,9 @@ export class GoalRunner {
   private withoutPreVote(work: () => void): void {
     const { recorder } = this;
     const { options } = recorder.cluster;
-    if (options.preVote) recorder.act({ type: 'setOptions', options: { ...options, preVote: false } });
+    if (options.preVote) recorder.setUp({ type: 'setOptions', options: { ...options, preVote: false } }, 'trick');
     work();
-    if (options.preVote) recorder.act({ type: 'setOptions', options });
+    if (options.preVote) recorder.setUp({ type: 'setOptions', options });
   }
 
   private nonVoters(id: ServerId, hears: (id: ServerId) => boolean): NonVoter[] {
@@ -147,12 +147,12 @@ export class GoalRunner {
     };
     const { options } = recorder.cluster;
     // Send one entry per message, so that the copy can stop at any index.
-    if (last < log.index) recorder.act({ type: 'setOptions', options: { ...options, batchMax: 1 } });
+    if (last < log.index) recorder.setUp({ type: 'setOptions', options: { ...options, batchMax: 1 } }, 'trick');
     this.recorder.fire(
       id,
       this.disks.endingEarly(watch, () => followers.every(hasEnough)),
     );
-    if (last < log.index) recorder.act({ type: 'setOptions', options });
+    if (last < log.index) recorder.setUp({ type: 'setOptions', options });
     const missed = followers.filter((other) => this.servers.silenceOf(id, other) || !hasEnough(other));
     if (missed.length === 0) return;
     const [leader, other] = [id, missed[0]].map(this.servers.name);

@@ -1,48 +1,58 @@
 /** Carries out the lines that set a duration or another number, such as a link's delay or a server's clock rate. */
-import { DIRECTED_LINK_INDEX_STRIDE, qualityOfLink } from '../../sim';
+import { type Action, type ActionSource, linksWithOwnQuality, pairsOf, qualityOfLink } from '../../sim';
 import type { TimingInstruction } from '../scenario-types';
 import type { RunRecorder } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
 
-export function carryOutTiming(line: TimingInstruction, recorder: RunRecorder, servers: ScenarioServers): void {
+/** @param by how to mark the line's actions, or undefined if the line is a move of the reader's */
+export function carryOutTiming(
+  line: TimingInstruction,
+  recorder: RunRecorder,
+  servers: ScenarioServers,
+  by: ActionSource | undefined,
+): void {
   const { network, timing, hosts, options } = recorder.cluster;
+  const set = (action: Action) => (by ? recorder.setUp(action, by) : recorder.act(action));
   if (line.type === 'heartbeatInterval') {
-    recorder.act({ type: 'setTiming', timing: { ...timing, heartbeat: line.duration } });
+    set({ type: 'setTiming', timing: { ...timing, heartbeat: line.duration } });
   } else if ('links' in line) {
+    if (line.type === 'delay' && recorder.version >= 8) {
+      const time = { min: 2 * line.duration.min, max: 2 * line.duration.max };
+      const pairs = line.sites ? [line.sites] : line.links === null ? pairsOf(network.sites) : [];
+      for (const pair of pairs) recorder.setRoundTrip({ ...pair, time }, by);
+      if (line.sites) return;
+    }
     const change = line.type === 'delay' ? { latency: line.duration } : { [line.type]: line.rate };
-    const given = Object.keys(network.links)
-      .map(Number)
-      .map((at) => [Math.floor(at / DIRECTED_LINK_INDEX_STRIDE), at % DIRECTED_LINK_INDEX_STRIDE]);
-    if (line.links === null) recorder.act({ type: 'setNetwork', quality: { ...network.quality, ...change } });
+    const given = linksWithOwnQuality(network).map(({ from, to }) => [from, to]);
+    if (line.links === null) set({ type: 'setNetwork', quality: { ...network.quality, ...change } });
     for (const link of line.links ?? given) {
       const [from, to] = link.map((ref) => servers.id(ref));
-      const quality = { ...qualityOfLink(network, from, to), ...change };
-      recorder.act({ type: 'setLink', from, to, quality });
+      set({ type: 'setLink', from, to, quality: { ...qualityOfLink(network, from, to), ...change } });
     }
   } else if ('value' in line) {
     const ids = servers.ids(line.servers);
     if (line.type === 'priority') {
       const priorities = hosts.map(({ id }) => (ids.includes(id) ? line.value : (options.priorities[id - 1] ?? 1)));
-      recorder.act({ type: 'setOptions', options: { ...options, priorities } });
+      set({ type: 'setOptions', options: { ...options, priorities } });
       return;
     }
     for (const server of ids) {
       const { clockRate, clockOffset } = servers.host(server);
       const [rate, offset] = line.type === 'clockRate' ? [line.value, clockOffset] : [clockRate, line.value];
-      recorder.act({ type: 'setClock', server, rate, offset });
+      set({ type: 'setClock', server, rate, offset });
     }
   } else if (line.type === 'disk') {
     for (const server of servers.ids(line.servers ?? hosts.map(({ id }) => id)))
-      recorder.act({ type: 'setDisk', server, latency: line.duration });
+      set({ type: 'setDisk', server, latency: line.duration });
   } else {
     const { min: electionMin, max: electionMax } = line.duration;
     const ids = servers.ids(line.servers ?? hosts.map(({ id }) => id));
-    for (const server of ids) recorder.act({ type: 'setElectionTimeout', server, timeout: line.duration });
+    for (const server of ids) set({ type: 'setElectionTimeout', server, timeout: line.duration });
     if (recorder.isLegacy) return;
-    if (line.servers === null) recorder.act({ type: 'setTiming', timing: { ...timing, electionMin, electionMax } });
+    if (line.servers === null) set({ type: 'setTiming', timing: { ...timing, electionMin, electionMax } });
     if (!options.preVote && !options.checkQuorum) return;
     for (const server of ids.filter((id) => servers.host(id).server.electionMin !== electionMin)) {
-      recorder.act({ type: 'setElectionMin', server, electionMin });
+      set({ type: 'setElectionMin', server, electionMin });
     }
   }
 }

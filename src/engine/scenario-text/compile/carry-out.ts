@@ -26,6 +26,8 @@ import { UnsyncedDisks } from './unsynced-disks';
 /** The pause between two lines, so that the effect of each can be seen separately. */
 const GAP = 8 * MILLISECOND;
 
+const TRICKS: readonly Instruction['type'][] = ['delay', 'electionTimeout', 'heartbeatInterval'];
+
 type StatusChange = 'crash' | 'restart' | 'pause' | 'resume' | 'snapshot' | 'wipe';
 
 const STATUS_BEFORE: Readonly<Record<StatusChange, readonly ServerHost['status'][]>> = {
@@ -48,6 +50,8 @@ export class InstructionRunner {
   readonly goals: GoalRunner;
   readonly disks: UnsyncedDisks;
   readonly notes: Omit<ReadingNote, 'line'>[] = [];
+  /** Whether the lines that fix a delay, a timeout, or the heartbeat interval are there only to tell the story. */
+  hasTricks = false;
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
   private readonly ends: LineEnds;
@@ -66,7 +70,11 @@ export class InstructionRunner {
 
   carryOut(instruction: Instruction): void {
     const { recorder } = this;
-    if (!instruction.type.startsWith('wait') && !this.isExact && recorder.isQuiet) recorder.idle(GAP);
+    const waits = instruction.type.startsWith('wait');
+    if (!waits && !this.isExact && recorder.isQuiet) recorder.idle(GAP);
+    if (waits) recorder.awaitHeartbeats();
+    if (instruction.type === 'delay') recorder.isRetimed = true;
+    else if ('lost' in instruction || ['elect', 'copy'].includes(instruction.type)) recorder.isRetimed = false;
     this.exchanges.beginLine(instruction);
     if (instruction.type === 'request') this.noteRefusal(instruction);
     if ('lost' in instruction) {
@@ -106,7 +114,9 @@ export class InstructionRunner {
         const off = [...new Set([...options.off, instruction.rule])];
         const next = recorder.version >= 7 ? optionsWithout(off, options) : { ...options, off };
         const actions = actionsToSet(next, recorder.cluster);
-        for (const action of recorder.version >= 6 ? actions : actions.slice(0, 1)) recorder.act(action);
+        for (const action of recorder.version >= 6 ? actions : actions.slice(0, 1))
+          if (recorder.by) recorder.setUp(action);
+          else recorder.act(action);
         return;
       }
       case 'delay':
@@ -117,9 +127,11 @@ export class InstructionRunner {
       case 'clockRate':
       case 'clockOffset':
       case 'electionTimeout':
-      case 'heartbeatInterval':
-        carryOutTiming(instruction, recorder, this.servers);
+      case 'heartbeatInterval': {
+        const isTrick = this.hasTricks && TRICKS.includes(instruction.type) && !('sites' in instruction);
+        carryOutTiming(instruction, recorder, this.servers, recorder.by && (isTrick ? 'trick' : 'setUp'));
         return;
+      }
       case 'wait':
         if (this.isExact) recorder.runTimers(recorder.now + instruction.duration + TIE, {});
         else recorder.wait(instruction.duration);
@@ -136,7 +148,10 @@ export class InstructionRunner {
         const absence = crashesFirst ? this.servers.absenceAmong(ids) : null;
         if (absence?.type === 'down') refuse({ ...absence, isWrongLine: true });
         for (const [i, id] of ids.entries()) this.changeStatus(crashesFirst ? 'crash' : type, id, ids.slice(i));
-        if (crashesFirst) this.carryOut({ type, servers: ids });
+        if (!crashesFirst) return;
+        // In a script, the restart is a move of its own, as it would be on a line of its own.
+        recorder.joins &&= recorder.by === undefined;
+        this.carryOut({ type, servers: ids });
       }
     }
   }

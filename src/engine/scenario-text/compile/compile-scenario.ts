@@ -1,4 +1,5 @@
 /** Compiles a scenario's text into a run and a list of steps, each at a point in that run. */
+import { withSitesInConfig } from '../../../upgrade/runs';
 import { hasImpossibleStart } from '../../log-questions/impossible-start';
 import { diskWithout, optionsWithout, stateWithout } from '../../protocols/raft/without-rule';
 import type { RuleSwitch } from '../../raft';
@@ -7,6 +8,7 @@ import {
   type AnyRun,
   createRaftRun,
   defaultRunConfig,
+  exactly,
   halfOf,
   LOCAL_ROUND_TRIP,
   MILLISECOND,
@@ -55,9 +57,14 @@ const EXACT: readonly Instruction['type'][] = [
   'waitUntilTime',
 ];
 
-/** Compiles a lesson deterministically. Each scene's run stores the lesson's full source. Never throws. */
-export function compileLesson(text: string): ScenarioResult<Lesson> {
-  const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0]));
+/**
+ * Compiles a lesson deterministically. Each scene's run stores the lesson's full source. Never throws.
+ *
+ * @param hasTricks whether the lesson fixes delays and timeouts only to tell its story, as our tours do. A scene with a
+ * range of timeouts is about timing, so it keeps its settings.
+ */
+export function compileLesson(text: string, hasTricks = false): ScenarioResult<Lesson> {
+  const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0], hasTricks));
   const result = compile(text);
   // A published figure must keep playing, even if it relies on a write that a crash would now lose.
   let released = result;
@@ -95,11 +102,21 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
       config.timerStops?.map(({ from, to }) => [from, to]),
       (config as Run['config']).initial?.map(({ votedFor, inMemory }) => [votedFor, inMemory]),
     ].join(' ');
-  for (const version of COMPILER_VERSIONS) {
+  for (const version of compilersOf(run as Run)) {
     const lesson = attempt(() => lessonOf(text, version));
     if (lesson.ok && lesson.value.scenes.some((scene) => courseOf(scene.run) === courseOf(run))) return lesson.value;
   }
   return null;
+}
+
+/**
+ * The compilers that may have made a run, likeliest first. A run pins only its own scene, so the others depend on this
+ * order. Older runs don't name their compiler. Compiler 7 comes last, because it was in only one release, and it
+ * changed what the lessons of all earlier ones show without fsync. It's also the first that had sites.
+ */
+function compilersOf({ compiler, config }: Run): readonly CompilerVersion[] {
+  if (compiler !== undefined) return COMPILER_VERSIONS.filter((version) => version === compiler);
+  return config.sites ? [7] : [6, 5, 4, 3, 2, 1, 7];
 }
 
 /**
@@ -122,7 +139,7 @@ export function sceneWithout(rule: RuleSwitch, run: Run): { run: Run; typedUntil
   return partial.ok ? { run: partial.value, typedUntil } : null;
 }
 
-function lessonOf(typed: string, requested: CompilerVersion): Lesson {
+function lessonOf(typed: string, requested: CompilerVersion, hasTricks = false): Lesson {
   // Links are UTF-8, which cannot encode a lone surrogate.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
   // A game's link stores only its moves, so puzzles use a pinned compiler version to keep their starting state the
@@ -131,8 +148,12 @@ function lessonOf(typed: string, requested: CompilerVersion): Lesson {
   let events = 0;
   const scenes = lesson.scenes.map((scene) =>
     withTurns(scene, (steps) => {
-      const recorder = new RunRecorder({ ...runOf(scene, version), text: lesson.text }, 0, version);
-      const compiled = compileScene(scene, steps, recorder);
+      const recorder = new RunRecorder(
+        { ...runOf(scene, version), text: lesson.text, compiler: requested },
+        0,
+        version,
+      );
+      const compiled = compileScene(scene, steps, recorder, hasTricks);
       events += recorder.cluster.transitions;
       atLine(scene.line, () => withinLimit('events', events));
       if (isLuckyScene(compiled)) return { ...compiled, isLucky: true };
@@ -181,10 +202,14 @@ const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruc
   ...linesOfSteps(steps.flatMap((step) => [step, ...(step.turn?.detours ?? [])])),
 ];
 
+const isRangeOfTimeouts = (line: Instruction) =>
+  line.type === 'electionTimeout' && line.duration.min < line.duration.max;
+
 function compileScene(
   scene: ParsedScenario,
   parsedSteps: readonly ParsedStep[],
   recorder: RunRecorder,
+  hasTricks = false,
 ): CompiledScenario {
   const { line, title, table, names, timing, setup, buttons, figure } = scene;
   const types = linesOfScene(scene).map(({ instruction }) => instruction.type);
@@ -192,11 +217,13 @@ function compileScene(
   const isTimed = isExact || types.includes('waitUntil');
   const later = [...[...timing, ...setup].map(({ instruction }) => instruction), ...instructionsUpToTurn(parsedSteps)];
   const runner = new InstructionRunner(recorder, names, isExact);
+  runner.hasTricks = hasTricks && !linesOfScene(scene).some(({ instruction }) => isRangeOfTimeouts(instruction));
   const notes = [...scene.notes, ...arithmeticNotesIn(scene, linesOfScene(scene))];
   const decisions = new DecisionNotes(recorder, names);
   const play = (lines: readonly NumberedInstruction[]) => {
     for (const [i, { line, instruction }] of lines.entries()) {
       later.shift();
+      recorder.joins = false;
       atLine(line, () => {
         const carryOut = () => runner.disks.watch(line, instruction, later, () => runner.carryOut(instruction));
         decisions.watch(lines, i, carryOut);
@@ -206,7 +233,10 @@ function compileScene(
     }
     return { now: recorder.now, halfWay: runner.exchanges.halfWay };
   };
+  recorder.isLayingOut = true;
   play(timing);
+  recorder.isLayingOut = false;
+  recorder.joins = false;
   runner.goals.nominate(table.rows.flatMap(({ candidate, down }, i) => (candidate && !down ? i + 1 : [])));
   const tableAt = recorder.now;
   const stops = [play(setup)];
@@ -235,7 +265,9 @@ function compileScene(
   const goesOn = isInteractive || parsedSteps.some(({ goal }) => goal);
   const lastLine = [...setup, ...linesOfSteps(parsedSteps)].at(-1);
   if (!goesOn) notes.push(...unsettledEnding(lastLine, new ScenarioServers(recorder, names)));
-  const run = recorder.finish();
+  recorder.joins = false;
+  recorder.awaitHeartbeats();
+  const run = withSitesInConfig(recorder.finish());
   notes.push(...decisions.notesAt(run, end, goesOn), ...lateCaptions(scene), ...runner.disks.notes);
   // If `until sent` took no time, the step still stops with the messages in flight, before the next line acts.
   const instants = stops.map(({ now, halfWay }) => {
@@ -271,11 +303,18 @@ export interface ContinuedRun {
   readonly end: Microseconds;
 }
 
-/** Runs one more instruction at `time` in a Raft run, discarding everything after that time. Never throws. */
-export function continueRun(run: Run, time: Microseconds, line: string): ScenarioResult<ContinuedRun> {
+/**
+ * Runs one more instruction at `time` in a Raft run, as a move of the reader's, and discards everything after that
+ * time. Never throws.
+ *
+ * @param joins whether the line continues the latest move
+ */
+export function continueRun(run: Run, time: Microseconds, line: string, joins = false): ScenarioResult<ContinuedRun> {
   return attempt(() => {
     withinLimit('characters', line.length);
     const recorder = new RunRecorder(run, Math.floor(time));
+    recorder.by = undefined;
+    recorder.joins = joins;
     const text = normalize(line);
     const names = namesAfter(
       text,
@@ -318,12 +357,12 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
     voters: rows.length < servers ? rows.length : 0,
     options,
     timing: { ...usual.timing, heartbeat },
-    network: { ...usual.network, latency: sites ? halfOf(LOCAL_ROUND_TRIP) : LATENCY },
-    clients: { ...usual.clients, count: Math.max(1, ...clients) },
+    network: { ...usual.network, latency: sites ? halfOf(exactly(LOCAL_ROUND_TRIP)) : LATENCY },
+    clients: { ...usual.clients, count: Math.max(1, ...clients), ...(version >= 8 && { isTrick: true }) },
     disk: diskWithout(options, { min: 0, max: 0 }),
     initial: Array.from({ length: servers }, (_, i) => states[i] ?? { currentTerm: 0, votedFor: null, log: [] }),
     ...ownNames(names),
-    ...(sites && { sites }),
+    ...(sites && { sites, ...(version >= 8 && { roundTrips: [] }) }),
     ...(firstIndex > 1 && { firstIndex }),
   });
 }

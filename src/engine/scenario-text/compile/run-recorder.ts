@@ -6,7 +6,9 @@ import type { ServerId } from '../../cluster-model';
 import { RUN_LIMITS } from '../../share/run-limits';
 import {
   type Action,
+  type ActionSource,
   advanceCluster,
+  lateFollowers,
   limitReachedBy,
   type Microseconds,
   messageLossTime,
@@ -14,11 +16,13 @@ import {
   nextTransitionTime,
   type Packet,
   type RecordedAction,
+  type RoundTrip,
   type Run,
   type SimulatedCluster,
   simulateRaftRun,
   type Transition,
   timerStopsBefore,
+  withRoundTrip,
 } from '../../sim';
 import { refuse, SCENARIO_LIMITS, withinLimit } from '../scenario-errors';
 
@@ -51,10 +55,10 @@ export interface Watch {
 
 /**
  * The compiler's versions, newest first. Released links hold runs from older versions, bugs included, and recovering
- * their steps needs the same behavior. Versions 1 to 6 were last used in 536c8a58, 9b781bf4, c71ab2ec, 3a2c1ca2,
- * 1575834f, and 935d29b4.
+ * their steps needs the same behavior. Versions 1 to 7 were last used in 536c8a58, 9b781bf4, c71ab2ec, 3a2c1ca2,
+ * 1575834f, 935d29b4, and 18cd5c239.
  */
-export const COMPILER_VERSIONS = [7, 6, 5, 4, 3, 2, 1] as const;
+export const COMPILER_VERSIONS = [8, 7, 6, 5, 4, 3, 2, 1] as const;
 export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
 
 export class RunRecorder {
@@ -65,6 +69,14 @@ export class RunRecorder {
   now: Microseconds;
   /** The keys of the flights that were lost through `Watch.losesUnasked`. */
   readonly unaskedLosses: number[] = [];
+  /** Who the lines come from, or undefined if they're the reader's. */
+  by: 'script' | undefined = 'script';
+  /** Whether the next action continues the latest move. */
+  joins = false;
+  /** Whether nothing has happened yet, so that round trips go into the config. */
+  isLayingOut = false;
+  /** Whether a delay has changed since the last message, in which case the author may want a server to time out. */
+  isRetimed = false;
   private run: Run;
   private readonly actions: RecordedAction[];
   /** The drops that are still to come, in order of time. */
@@ -115,6 +127,27 @@ export class RunRecorder {
     return this.record({ at: this.now + 1, action }, watch);
   }
 
+  /** Carries out an action that only arranges things. */
+  setUp(action: Action, by: ActionSource = 'setUp'): void {
+    this.record({ at: this.now + 1, action, by }, {});
+  }
+
+  setRoundTrip(trip: RoundTrip, by: ActionSource | undefined): void {
+    const { network } = this.cluster;
+    if (!this.isLayingOut || Object.keys(network.links).length > 0) {
+      this.record({ at: this.now + 1, action: { type: 'setRoundTrip', ...trip }, by }, {});
+      return;
+    }
+    const { roundTrips } = Object.assign(network, withRoundTrip(network, trip));
+    this.run = { ...this.run, config: { ...this.run.config, roundTrips } };
+  }
+
+  /** Call this before timers run, so that a distant follower doesn't depose a healthy leader. */
+  awaitHeartbeats(): void {
+    if (this.version < 8 || this.isRetimed) return;
+    if (lateFollowers(this.cluster, this.now, this.run.config).length > 0) this.setUp({ type: 'awaitHeartbeats' });
+  }
+
   /** Expires the server's timer and simulates the consequences. Returns whether the line ended early. */
   fire(id: ServerId, watch: Watch): boolean {
     return this.act({ type: 'expireTimer', server: id }, watch) || this.settle(watch);
@@ -160,8 +193,8 @@ export class RunRecorder {
     const timerStops = timerStopsBefore(this.run.config.timerStops, this.now + 1);
     while (this.now < this.lossesEnd) this.wait(this.lossesEnd - this.now);
     const actions = this.actions.slice();
-    for (const { at, action } of this.drops) {
-      actions.push({ at: Math.max(at, this.now + 1, (actions.at(-1)?.at ?? 0) + 1), action });
+    for (const { at, ...drop } of this.drops) {
+      actions.push(this.marked({ at: Math.max(at, this.now + 1, (actions.at(-1)?.at ?? 0) + 1), ...drop }));
     }
     return { ...this.run, actions, config: { ...this.run.config, timerStops } };
   }
@@ -182,9 +215,15 @@ export class RunRecorder {
     return { ...run, actions: this.actions, config: { ...run.config, timerStops } };
   }
 
+  private marked({ at, action, by = this.by }: RecordedAction): RecordedAction {
+    const { joins } = this;
+    this.joins = true;
+    return { at, action, ...(by && { by }), ...(joins && { joins }) };
+  }
+
   private record(recorded: RecordedAction, watch: Watch): boolean {
     // Leaves room in the run for what the reader does.
-    const count = this.actions.push(recorded);
+    const count = this.actions.push(this.marked(recorded));
     if (count - this.actionsBefore > RUN_LIMITS.actions * 0.75 || count > RUN_LIMITS.actions) this.refuseMore();
     return this.advance(recorded.at, watch);
   }
@@ -205,7 +244,11 @@ export class RunRecorder {
         if (lasts && !isAsked && dropReason === null) this.lossesEnd = Math.max(this.lossesEnd, arrivesAt + TIE);
         if (dropReason !== null || !(isAsked || losesUnasked?.(packet))) continue;
         if (!isAsked) this.unaskedLosses.push(key);
-        this.drops.push({ at: messageLossTime(sentAt, arrivesAt), action: { type: 'drop', message: key } });
+        this.drops.push({
+          at: messageLossTime(sentAt, arrivesAt),
+          action: { type: 'drop', message: key },
+          by: 'setUp',
+        });
         this.drops.sort((a, b) => a.at - b.at);
       }
       hasEnded ||= ends?.(transition) ?? false;

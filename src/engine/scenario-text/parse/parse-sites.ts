@@ -1,6 +1,6 @@
 /** Parses the lines that put servers in sites and give the round trips between them. */
 import { RUN_LIMITS } from '../../share/run-limits';
-import { halfOf, linksBetween, type Site } from '../../sim';
+import { exactly, halfOf, linksBetween, type Site } from '../../sim';
 import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { NumberedInstruction, TimingInstruction } from '../scenario-types';
 import { findServer, meansAll, namesIn, type ServerNames, serverNamed, siteNamed } from '../syntax/words';
@@ -61,7 +61,8 @@ export function roundTripOf(who: string, roundTrip: number, { sites = [] }: Serv
       const ways = ['', 'to', 'and', '到', '和', '与'].map((word) => one.name + word + other.name);
       if (![...ways, ...(one === other ? [one.name] : [])].some((way) => squeezed(way) === typed)) continue;
       const links = linksBetween(one, other).map(({ from, to }) => [from, to] as const);
-      return { type: 'delay', links, duration: halfOf(roundTrip) };
+      const pair = one !== other && { sites: { one: sites.indexOf(one), other: sites.indexOf(other) } };
+      return { type: 'delay', links, duration: halfOf(exactly(roundTrip)), ...pair };
     }
   }
   return refuse({ type: 'unknownSites', text: excerpt(who), names: sites.map(({ name }) => name) });

@@ -30,10 +30,10 @@ export function withRuleSwitched(run: AnyRun, rule: string, trace: Trace): Other
   const setOptions = (options: Options) => ({ type: 'setOptions', options: switched(options) }) as AnyAction;
   // A scenario's run gets what a `without` line would change, too.
   const asTyped = !isOn && run.text !== undefined;
-  const actions = run.actions.map(({ at, action }) => {
-    if (action.type === 'setOptions') return { at, action: setOptions(action.options) };
+  const actions = run.actions.map(({ action, ...recorded }) => {
+    if (action.type === 'setOptions') return { ...recorded, action: setOptions(action.options) };
     const jumps = asTyped && rule === 'configJump' && action.type === 'changeMembers';
-    return { at, action: jumps ? { ...action, joint: false } : action };
+    return { ...recorded, action: jumps ? { ...action, joint: false } : action };
   });
   const config = asTyped ? tableWithout(rule, run as Run) : run.config;
   // A rule that was off all along may have done its damage before the first action.

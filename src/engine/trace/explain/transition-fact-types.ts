@@ -54,6 +54,9 @@ export interface TransitionFacts {
   /** The new servers that catch up before they can vote. `round` is the current round of catching up. */
   readonly newcomers: readonly ServerId[];
   readonly round: number;
+  /** The names of the two sites whose round trip changes. */
+  readonly site: string;
+  readonly otherSite: string;
   /** The server that leadership is transferred to. */
   readonly target: ServerId;
   /** The priorities of the target and of the server itself. */
@@ -179,6 +182,8 @@ export const EMPTY_TRANSITION_FACTS: TransitionFacts = {
   nextMajority: 0,
   oldVoters: [],
   newcomers: [],
+  site: '',
+  otherSite: '',
   round: 0,
   target: 0,
   priority: 0,

@@ -5,6 +5,7 @@ import {
   hostsWithElectionTimer,
   MILLISECOND,
   type Microseconds,
+  moveAt,
   type Packet,
   type Run,
   type SimulatedCluster,
@@ -136,9 +137,20 @@ function actionFacts(
     case 'setNetwork':
       return { quality: action.quality };
     case 'setLink':
-      return { server: action.from, other: action.to, quality: action.quality, isBothWays: isBothWays(run, at) };
+      return {
+        server: action.from,
+        other: action.to,
+        quality: action.quality,
+        isBothWays: isBothWays(run, at, action),
+      };
     case 'repair':
-      return { server: action.from, other: action.to, isBothWays: isBothWays(run, at) };
+      return { server: action.from, other: action.to, isBothWays: isBothWays(run, at, action) };
+    case 'setRoundTrip': {
+      const [site, otherSite] = [action.one, action.other].map((i) => cluster.network.sites?.[i]?.name ?? '');
+      return { site, otherSite, latency: action.time };
+    }
+    case 'setClientTimeout':
+      return { interval: action.timeout };
     case 'setTiming':
       return { timing: action.timing };
     case 'setDisk':
@@ -158,7 +170,7 @@ function actionFacts(
       if (waiting.length < 2) return {};
       return {
         server: waiting[0].id,
-        count: Math.round(timerExpirySpacing(cluster, action.type) / MILLISECOND),
+        count: Math.round(timerExpirySpacing(cluster, action) / MILLISECOND),
         because: 'forced',
       };
     }
@@ -173,12 +185,10 @@ function actionFacts(
   }
 }
 
-/** One command changes both directions of a link with two actions in a row. This detects the second one. */
-function isBothWays(run: Run | null, time: Microseconds): boolean {
-  const [first, second] = run?.actions.filter(({ at }) => time - MILLISECOND < at && at <= time).slice(-2) ?? [];
-  if (second === undefined || !('from' in first.action)) return false;
-  const reversed = { ...first.action, from: first.action.to, to: first.action.from };
-  return JSON.stringify(reversed) === JSON.stringify(second.action);
+/** Whether the move that changes this link does the same to its other direction. */
+function isBothWays(run: Run | null, time: Microseconds, link: { from: ServerId; to: ServerId }): boolean {
+  const reversed = JSON.stringify({ ...link, from: link.to, to: link.from });
+  return run !== null && moveAt(run, time)?.actions.some(({ action }) => JSON.stringify(action) === reversed) === true;
 }
 
 /** The reason to give if a request to this server had no effect. */

@@ -184,6 +184,31 @@ export const simulatorEventExplanations = {
     (f) => `Messages ${ways(f)} ${travel(f)}`,
     (f) => `Messages ${ways(f)} ${briefTravel(f)}`,
   ),
+  resetLink: words(
+    (f) => `What are the conditions on the link ${ways(f)} now?`,
+    (f) => `The link ${ways(f)} is like the rest of the network again.`,
+    (f) => `The link ${ways(f)} is back to normal`,
+  ),
+  setRoundTrip: words(
+    ({ site, otherSite }) => `How far is ${site} from ${otherSite} now?`,
+    ({ site, otherSite, latency }) => `A round trip between ${site} and ${otherSite} now takes ${range(latency)}.`,
+    ({ site, otherSite, latency }) => `A round trip between ${site} and ${otherSite} now takes ${range(latency)}`,
+  ),
+  setClientTimeout: words(
+    () => 'How long do clients wait?',
+    (f) => `From now on, a client retries a new request after ${formatDuration(f.interval)} without a reply.`,
+    () => 'The clients’ timeout was changed',
+  ),
+  resetTimeout: words(
+    (f) => `How long does ${me(f)} wait?`,
+    (f) => `${me(f)} now picks its election timeouts from the same range as the other servers.`,
+    (f) => `${me(f)} uses the cluster’s timeouts again`,
+  ),
+  awaitHeartbeats: words(
+    () => 'What happens when the timers start?',
+    () => 'The timers are about to run. A follower far from the leader allows for the first heartbeat’s trip.',
+    () => 'The timers are about to run',
+  ),
   drop: words(
     () => 'What happened to the message?',
     () => 'A message was dropped. Raft handles this by resending anything important.',

@@ -171,6 +171,31 @@ export const simulatorEventExplanations: typeof en = {
     (f) => `${ways(f)}的消息${travel(f)}`,
     (f) => `${ways(f)}的消息${briefTravel(f)}`,
   ),
+  resetLink: words(
+    (f) => `${ways(f)}的链路现在状况如何？`,
+    (f) => `${ways(f)}的链路恢复成和网络其余部分一样。`,
+    (f) => `${ways(f)}的链路恢复正常`,
+  ),
+  setRoundTrip: words(
+    ({ site, otherSite }) => `${site} 和 ${otherSite} 现在相隔多远？`,
+    ({ site, otherSite, latency }) => `${site} 和 ${otherSite} 之间的往返时间现在是 ${range(latency)}。`,
+    ({ site, otherSite, latency }) => `${site} 和 ${otherSite} 之间的往返时间现在是 ${range(latency)}`,
+  ),
+  setClientTimeout: words(
+    () => '客户端要等多久？',
+    (f) => `从现在起，新的请求如果 ${formatChineseDuration(f.interval)}内没有回复，客户端就会重试。`,
+    () => '客户端的超时改变',
+  ),
+  resetTimeout: words(
+    (f) => `${me(f)} 要等多久？`,
+    (f) => `${me(f)} 现在和其他节点一样，从同一个范围里随机选取选举超时。`,
+    (f) => `${me(f)} 改用集群的选举超时`,
+  ),
+  awaitHeartbeats: words(
+    () => '定时器开始运行时会怎样？',
+    () => '定时器即将开始运行。离领导者较远的跟随者会把第一个心跳在路上的时间也算进去。',
+    () => '定时器即将开始运行',
+  ),
   drop: words(
     () => '这条消息怎么了？',
     () => '一条消息被丢弃。Raft 能应对：重要的内容会重新发送。',

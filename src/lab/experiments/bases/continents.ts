@@ -1,5 +1,5 @@
 /** A server on each of five continents. */
-import { createRaftCluster, createRaftRun, LOCAL_ROUND_TRIP, MILLISECOND, runAcrossSites } from '../../../engine/sim';
+import { createRaftCluster, createRaftRun, LOCAL_ROUND_TRIP, MILLISECOND, pairsOf } from '../../../engine/sim';
 import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-setup';
 
 /** The regions of S1 to S5: Amazon's us-east-1, sa-east-1, eu-west-1, ap-northeast-1 and ap-southeast-2. */
@@ -42,15 +42,17 @@ export const continentsTrialSetup: TrialSetup = {
       duplication: 0,
     } as const;
     const clients = { ...config.clients, count: 1, interval: WRITE_EVERY, timeout: secondsToMicroseconds(5) };
+    const roundTrips = pairsOf(SITES).map((pair) => {
+      const { min, max } = latencyOf(ROUND_TRIPS[pair.one][pair.other]);
+      return { ...pair, time: { min: 2 * min, max: 2 * max } };
+    });
+    // The first microseconds are unused, which keeps the results that were measured with these seeds.
+    const start = { at: 2 * roundTrips.length + 1, action: { type: 'expireTimer', server: settings.leader } } as const;
     return (seed) => {
-      const spread = runAcrossSites(createRaftRun(seed, { ...config, network, clients }), SITES, (one, other) =>
-        latencyOf(ROUND_TRIPS[one][other]),
-      );
-      const start = {
-        at: spread.actions.length + 1,
-        action: { type: 'expireTimer', server: settings.leader },
-      } as const;
-      const run = { ...spread, actions: [...spread.actions, start] };
+      const run = {
+        ...createRaftRun(seed, { ...config, network, clients, sites: SITES, roundTrips }),
+        actions: [start],
+      };
       return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
     };
   },
