@@ -46,7 +46,6 @@ import {
   attachTraceObserver,
   clusterAt,
   createTrace,
-  extendTrace,
   forkTrace,
   isImportedRecording,
   traceObserverAt,
@@ -310,7 +309,9 @@ class Player implements Simulation {
     const checked = orThrow(validateAction(action, this.now.servers.length)) as UngroupedAction;
     const at = this.time + 1;
     const run = withRecordedAction(this.run, at, toRaftGroupAction(checked, this.group) as Action);
-    this.trace = forkTrace(this.trace, runOfRaftGroup(run, this.group));
+    const trace = forkTrace(this.trace, runOfRaftGroup(run, this.group));
+    extendOrThrow(trace, at);
+    this.trace = trace;
     this.run = run;
     return this.seek(at);
   }
@@ -321,7 +322,6 @@ class Player implements Simulation {
   }
 
   violations(): readonly Violation[] {
-    extendTrace(this.trace, this.time);
     if (this.trace.companion === null) attachTraceObserver(this.trace, createSafetyMonitor);
     const named = (text: string) => text.replace(/\bS(\d)\b/g, (usual, id) => this.run.config.names?.[id - 1] ?? usual);
     const found = (traceObserverAt(this.trace, this.time) as SafetyMonitor).violations();

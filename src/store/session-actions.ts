@@ -111,9 +111,9 @@ export interface MoveOptions {
 /** Runs an action on the cluster at the play head, or shows why it's refused. */
 export function performAction(core: StoreInternals, action: AnyAction, options: MoveOptions = {}): Result<void> {
   const reason = action.type === 'inGroup' ? 'noChange' : refusalOfMove(core, action, options);
-  if (reason === null) recordMove(core, [action], options);
-  else showNotice(core, { type: 'refused', reason, action });
-  return reason === null ? okResult(undefined) : errorResult(reason);
+  if (reason === null) return recordMove(core, [action], options);
+  showNotice(core, { type: 'refused', reason, action });
+  return errorResult(reason);
 }
 
 /** Runs those of the actions that are possible, as one move. The first of them names it. */
@@ -129,7 +129,11 @@ function refusalOfMove(core: StoreInternals, action: AnyAction, { setUp = [] }: 
   return reason === 'noChange' && setUp.length > 0 && isSupported ? null : reason;
 }
 
-function recordMove(core: StoreInternals, actions: readonly AnyAction[], { setUp = [], sequel }: MoveOptions): void {
+function recordMove(
+  core: StoreInternals,
+  actions: readonly AnyAction[],
+  { setUp = [], sequel }: MoveOptions,
+): Result<void> {
   const { playhead } = core;
   const [action] = actions;
   playhead.goal = null;
@@ -143,12 +147,16 @@ function recordMove(core: StoreInternals, actions: readonly AnyAction[], { setUp
   const from = timeToAct(core, session.run);
   const run = withMove(session.run, from, actions, { setUp, joins: sequel === 'joins', group: session.group });
   const time = lastActionTime(run);
+  const trace = forkTrace(playhead.trace, runOfRaftGroup(run, session.group));
+  const limit = extendTrace(trace, time);
+  if (limit !== null) {
+    showNotice(core, { type: 'overBudget', limit });
+    return errorResult('overBudget');
+  }
   // Always keep a future that contains the scenario's climax, however short it is.
   const hasPoint = climax?.hasTriedSuggestion === false && from < climax.at && climax.at <= horizon;
   const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, from);
   const kept = isWorthKeeping ? branchesAfterChange(core, run) : session;
-  const trace = forkTrace(playhead.trace, runOfRaftGroup(run, session.group));
-  extendTrace(trace, time);
   if (!sequel) core.past = undoStackWithCurrent(core);
   const waiting = session.waiting.filter(({ at }) => at <= playhead.time);
   replaceSession(core, { ...session, ...kept, run, trace, waiting }, time);
@@ -177,6 +185,7 @@ function recordMove(core: StoreInternals, actions: readonly AnyAction[], { setUp
   if (isAnswered && !isSteady) playToAnswer(core, waits);
   else if (resumes) play(core);
   else if (!waits && (isAnswered || hasTask)) playUnlessStill(core);
+  return okResult(undefined);
 }
 
 /**

@@ -25,15 +25,19 @@ import {
   type TimerView,
 } from './frame-types';
 import type { ProtocolKit } from './protocol-kit';
-import { clusterAt, transitionsBetween } from './trace-operations';
+import { clusterAt, extendTrace, transitionsBetween } from './trace-operations';
 import type { Trace } from './trace-types';
 
 const NEVER = Number.POSITIVE_INFINITY;
 const NOBODY: Frame['wiped'] = [];
 
-/** Everything visible at a time: a pure function of the trace's run and the time. */
-export function frameAt(trace: Trace, time: Microseconds): Frame {
+/**
+ * Everything visible at a time: a pure function of the trace's run and the time. If that time is beyond the simulator's
+ * budget, this is the frame at which the trace ends, and its `time` says so.
+ */
+export function frameAt(trace: Trace, wanted: Microseconds): Frame {
   const { kit } = trace;
+  const time = extendTrace(trace, wanted) === null ? wanted : trace.horizon;
   const cluster = clusterAt(trace, time);
   const servers = cluster.hosts.map((host) => viewServer(kit, trace.run.config, cluster, host, time));
   const recent = transitionsBetween(trace, time - EVENT_HIGHLIGHT_DURATION, time);

@@ -28,13 +28,13 @@ function repeat(
 
 const crash = (at: number, server = 1): ActionAt => [at, { type: 'crash', server }];
 
-test.each<ActionAt>([
-  crash(1000),
-  crash(1033),
-  [1047, { type: 'isolate', server: 1 }],
-  [1010, { type: 'pause', server: 1 }],
-])('the first outcome is the run itself, and the others draw new timeouts: %i %j', (at, fault) => {
-  const { outage, outcomes, lengths } = repeat([[at, fault]]);
+test.each([
+  [1000, 'crash'],
+  [1033, 'crash'],
+  [1047, 'isolate'],
+  [1010, 'pause'],
+] as const)('the first outcome is the run itself, and the others draw new timeouts: %i %s', (at, type) => {
+  const { outage, outcomes, lengths } = repeat([[at, { type, server: 1 }]]);
   expect(outcomes[0].length).toBe(outage.to! - outage.from);
   // Had the timeouts been drawn already, the outcomes without a split vote would differ only by message delays.
   const clean = lengths.filter((_, i) => !outcomes[i].isSplit);

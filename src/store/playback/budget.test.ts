@@ -6,6 +6,7 @@ import { drawRun } from '../../cli/draw-run';
 import { compileLesson } from '../../engine/scenario-text';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { PREVIEW_EVENTS, type Run, SECOND, SLICE_EVENTS } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { seededRandom } from '../../engine/utils';
 import { linkTo, readRun, simulate, writeTrace } from '../../index';
@@ -164,4 +165,25 @@ test('a step that is days ahead leaves the rest of its seek to later frames', ()
   store.openRun(CALM, 0);
   expect(countTransitions()(() => seekSynchronously(store, TEN_DAYS / 10))).toBeLessThanOrEqual(50_000);
   expect(store.goal()).toBe(TEN_DAYS / 10);
+});
+
+test('a frame past the budget has the time at which the trace ends', () => {
+  const trace = createTrace(FLOOD);
+  expect(frameAt(trace, 4 * SECOND).time).toBe(trace.horizon);
+  expect(trace.horizon).toBeLessThan(4 * SECOND);
+});
+
+test('an action at the limit is refused, and isn’t kept', () => {
+  const crash = { type: 'crash', server: 1 } as const;
+  const { time } = frameAt(createTrace(FLOOD), 4 * SECOND);
+  const simulation = simulate(FLOOD);
+  simulation.seek(time);
+  expect(() => simulation.act(crash)).toThrow(RangeError);
+  expect(simulation.run.actions).toEqual(FLOOD.actions);
+
+  const { store } = createFakeEnvironment();
+  store.openRun(FLOOD, 0);
+  seekSynchronously(store, time);
+  expect([store.time(), store.act(crash).ok]).toEqual([time, false]);
+  expect(store.getState()).toMatchObject({ session: { run: FLOOD }, view: { notice: { type: 'overBudget' } } });
 });
