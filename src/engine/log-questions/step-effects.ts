@@ -7,6 +7,7 @@ import {
   isLinkCut,
   isServerToServerPacket,
   type Microseconds,
+  moveAt,
   type Transition,
 } from '../sim';
 import { clientDeedsIn, type Deed, deedsIn } from './happenings';
@@ -52,11 +53,9 @@ export function stepEffectsOf(
   advanceCluster(cluster, run, to, (transition) => {
     const { action, at } = transition;
     if (action?.type === 'drop' && unaskedLosses.includes(action.message)) return;
-    // One line can change several links, a microsecond apart. Only the end result is worth reporting.
-    if (
-      action !== null &&
-      !run.actions.some((next) => next.at === at + 1 && next.at <= to && next.action.type === action.type)
-    ) {
+    // One line can change several links. Only the end result is worth reporting.
+    const rest = action && moveAt(run, at)?.actions.filter((next) => at < next.at && next.at <= to);
+    if (action !== null && !rest?.length) {
       for (const [id, effect] of linkEffects(cuts, cutsNow(), nameOf)) tell(id, effect);
       cuts = cutsNow();
     }

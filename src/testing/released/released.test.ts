@@ -26,7 +26,9 @@ const rowsOf = (name: string) =>
 test.each(rowsOf('runs.txt'))('saved run %# opens whole, as a link and as a file', (link, json) => {
   const run = { ...JSON.parse(json), version: 1 };
   const read = decodeAnyRun(link);
-  expect(read.ok && unmarked(read.value)).toEqual(run);
+  // Older versions don't store their moves, which are added when they're read.
+  const hasMoves = JSON.parse(json).version > 10;
+  expect(read.ok && (hasMoves ? read.value : unmarked(read.value))).toEqual(run);
   expect(runFromText(json)).toMatchObject({ ok: true, value: { run } });
 });
 

@@ -124,7 +124,9 @@ function compilersOf({ compiler, config }: Run): readonly CompilerVersion[] {
  * text that compiles. The run follows its text before `typedUntil`, and the reader's own actions from then on.
  */
 export function sceneWithout(rule: RuleSwitch, run: Run): { run: Run; typedUntil: Microseconds } | null {
-  const lesson = compileLesson(run.text ?? '');
+  // Compiler 7 spent a few microseconds on laying out sites, so its runs have other times than a newer one's.
+  const version = run.compiler === undefined && run.config.sites ? 7 : COMPILER_VERSIONS[0];
+  const lesson = version === 7 ? attempt(() => lessonOf(run.text ?? '', version)) : compileLesson(run.text ?? '');
   if (!lesson.ok) return null;
   const partings = lesson.value.scenes.map(({ run: { config, actions } }) => {
     if (String(config.initial?.map(({ log }) => log)) !== String(run.config.initial?.map(({ log }) => log))) return 0;
@@ -133,7 +135,7 @@ export function sceneWithout(rule: RuleSwitch, run: Run): { run: Run; typedUntil
   const typedUntil = Math.max(...partings);
   const parsed = readLesson(lesson.value.text).scenes[partings.indexOf(typedUntil)];
   const scene = { ...parsed, options: { ...parsed.options, off: [...parsed.options.off, rule] } };
-  const recorder = new RunRecorder(runOf(scene, COMPILER_VERSIONS[0]), 0);
+  const recorder = new RunRecorder(runOf(scene, version), 0, version);
   const played = attempt(() => compileScene(scene, scene.steps, recorder).run);
   const partial = played.ok ? played : attempt(() => recorder.finish());
   return partial.ok ? { run: partial.value, typedUntil } : null;
