@@ -43,7 +43,14 @@ export interface OutageRepeats {
 export const outcomeLimit = ({ electionMax }: Timing): Microseconds => 100 * electionMax;
 
 /** `settings` replaces these, and a message's key would mean another message under another seed. */
-const NOT_REPEATED: readonly Action['type'][] = ['setTiming', 'setNetwork', 'setLink', 'drop', 'duplicate', 'deliver'];
+export const NOT_REPEATED: readonly Action['type'][] = [
+  'setTiming',
+  'setNetwork',
+  'setLink',
+  'drop',
+  'duplicate',
+  'deliver',
+];
 
 export function* repeatOutage(input: OutageRepeats): Generator<null, OutageOutcome[], void> {
   const { run, outage, settings, first, count } = input;

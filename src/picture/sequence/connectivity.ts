@@ -4,13 +4,13 @@ import type { Connectivity, SequenceNote, SequenceWording } from './sequence-typ
 import { trafficChanges } from './setting-changes';
 
 export function connectivityOf({ hosts, network }: AnyCluster): Connectivity {
-  const { groups, isolated, cuts, quality, links, holds } = network;
+  const { groups, isolated, cuts, quality, links, holds, sites, roundTrips } = network;
   const ids = hosts.map(({ id }) => id);
   const sides = ids.map((id) => (isolated[id - 1] ? `only ${id}` : groups[id - 1]));
   return {
     sides: sides.map((side) => sides.indexOf(side) + 1),
     cuts: ids.flatMap((from) => ids.filter((to) => cuts[directedLinkIndex(from, to)]).map((to) => [from, to] as const)),
-    traffic: { quality, links, holds },
+    traffic: { quality, links, holds, sites, roundTrips },
   };
 }
 
@@ -65,7 +65,11 @@ export function connectivityNote(
 /** Describes a network from scratch. Its usual delay goes without saying. */
 export function networkNote(links: Connectivity, wording: SequenceWording): SequenceNote | null {
   const quality = { ...links.traffic.quality, loss: 0, duplication: 0 };
-  return connectivityNote({ sides: [], cuts: [], traffic: { quality, links: {}, holds: [] } }, links, wording);
+  return connectivityNote(
+    { sides: [], cuts: [], traffic: { ...links.traffic, quality, links: {}, holds: [] } },
+    links,
+    wording,
+  );
 }
 
 /** The position, between two columns, of the partition that stops a message. Null if none separates its servers. */

@@ -197,7 +197,7 @@ export class SequenceReader {
     const links = connectivityOf(this.cluster);
     const { at, action } = transition;
     const common = { type: 'band', at, links, kind: 'plain' } as const;
-    const options = action?.type === 'setOptions' ? optionsNote(this.trace.run as Run, action, at, wording) : null;
+    const options = action?.type === 'setOptions' ? optionsNote(this.trace.run as Run, action, wording) : null;
     if (options !== null) events.push({ ...common, ...options });
     if (links.sides.length > this.links.sides.length)
       events.push({ ...common, text: wording.texts.band.added(wording.nameOf(links.sides.length)) });

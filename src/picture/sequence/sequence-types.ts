@@ -129,7 +129,7 @@ export interface Connectivity {
   /** Each server's side of the partition, starting with S1. A side is named after its first server. */
   readonly sides: readonly number[];
   readonly cuts: readonly (readonly [from: number, to: number])[];
-  readonly traffic: Pick<NetworkState, 'quality' | 'links' | 'holds'>;
+  readonly traffic: Pick<NetworkState, 'quality' | 'links' | 'holds' | 'sites' | 'roundTrips'>;
 }
 
 export type Lifeline = Pick<AnyServerSummary, 'status' | 'role' | 'currentTerm' | 'log' | 'snapshot'>;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Action, MILLISECOND as MS, type Run } from '../../engine/sim';
+import { type AnyAction, MILLISECOND as MS, moveAt, movesOf, type Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -15,7 +15,7 @@ import { situationWithoutEventsAt } from './situation';
 import { holds } from './writes';
 
 /** Whether a sentence is about an action. Null for actions that are narrated through their consequences. */
-function isAbout(action: Action, told: NarratedSituation['situation']): boolean | null {
+function isAbout(action: AnyAction, told: NarratedSituation['situation']): boolean | null {
   const names = (id: number) =>
     'servers' in told ? told.servers.includes(id) : 'server' in told && told.server === id;
   switch (action.type) {
@@ -59,7 +59,7 @@ test.each(sampleUnlessFull(THEME_NAMES, 3))(
     for (const run of seedsOfTest(IS_FULL_TEST ? 20 : 1).map((seed) => readerRun(theme, seed))) {
       const trace = createTrace(run) as Trace;
       for (const { time, paused, playing } of readAlong(run, READER_RUN_LENGTH)) {
-        const last = run.actions.findLast(({ at }) => at <= time);
+        const last = moveAt(run, time)?.actions[0];
         if (last === undefined || time > last.at + 15 * MS) continue;
         if (hasOutcome(trace, last.at, time)) continue;
         for (const { situation, says } of [paused, playing])
@@ -72,8 +72,8 @@ test.each(sampleUnlessFull(THEME_NAMES, 3))(
 test('so it does in a live figure', () => {
   const run = readerRun('calm', seedsOfTest(1)[0]);
   const trace = createTrace(run) as Trace;
-  for (const { at, action } of run.actions)
-    expect(isAbout(action, situationWithoutEventsAt(trace, frameAt(trace, at)))).not.toBe(false);
+  for (const { to, actions } of movesOf(run))
+    expect(isAbout(actions[0].action, situationWithoutEventsAt(trace, frameAt(trace, to)))).not.toBe(false);
 });
 
 test('it stays on the screen until it has been read, although an election begins', () => {
@@ -91,7 +91,7 @@ test('servers that one command restarts share a sentence', () => {
     [100, { type: 'crash', server: 2 }],
     [110, { type: 'crash', server: 4 }],
     [200, { type: 'restart', server: 2 }],
-    [200.001, { type: 'restart', server: 4 }],
+    [200.001, { type: 'restart', server: 4 }, { joins: true }],
   );
   expect(narrationAt(trace, 201 * MS).situation).toMatchObject({ type: 'back', servers: [2, 4] });
 });

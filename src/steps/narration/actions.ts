@@ -1,6 +1,6 @@
 /** Chooses the sentence that responds to the reader's action. */
 import type { ServerId } from '../../engine/cluster-model';
-import { isServerToServerPacket, type Microseconds } from '../../engine/sim';
+import { isServerToServerPacket, moveAt } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -8,17 +8,13 @@ import type { Situation } from '../../i18n/situation-text-params';
 import { type ActionOfRun, frameBefore } from './per-action';
 import { brokenLink, routine, withoutOneLeader } from './standing';
 
-/** Actions this close together count as one command, such as restarting every server. */
-const AT_ONCE: Microseconds = 1000;
-
 const standingOf = (trace: Trace, frame: Frame) => withoutOneLeader(trace, frame) ?? routine(trace, frame);
 
-/** The servers whose status changed from `was` to `is` since the command at `at`. */
-const newlyIn = ({ spans }: Trace, { time }: Frame, at: Microseconds, was: string, is: string): ServerId[] =>
-  spans.flatMap((own) => {
-    const [before, after] = [at - AT_ONCE, time].map((end) => own.findLast(({ from }) => from <= Math.max(0, end)));
-    return before?.status === was && after?.status === is ? after.server : [];
-  });
+/** The servers to which a move has done the same as its first action, so far. */
+const serversOfMove = ({ run }: Trace, { time }: Frame, first: ActionOfRun): ServerId[] =>
+  (moveAt(run, first.at)?.actions ?? []).flatMap(({ at, action }) =>
+    at <= time && action.type === first.action.type && 'server' in action ? action.server : [],
+  );
 
 /**
  * The situation that describes an action, or null if none does. For a crash, pause, partition, or isolation, the
@@ -31,17 +27,18 @@ export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOf
     case 'crash':
     case 'pause': {
       const { id, status } = frame.servers[action.server - 1];
+      if (status === 'up') return null;
       const now = standingOf(trace, frame);
       const isNamed =
         now.type === 'tooFewUp' ||
-        (now.type === 'leaderless' && now.fallen === id) ||
+        (now.type === 'leaderless' && serversOfMove(trace, frame, recorded).includes(now.fallen ?? 0)) ||
         (now.type === 'away' && now.how === status && now.servers.length <= 3 && now.servers.includes(id));
       return isNamed ? now : { type: 'stopped', server: id, isPaused: status === 'paused' };
     }
     case 'restart': {
-      if (frameBefore(trace, recorded).servers[action.server - 1].status !== 'crashed') return null;
-      const servers = [...new Set([...newlyIn(trace, frame, at, 'crashed', 'up'), action.server])].sort();
-      return { type: 'back', servers, decidedAt: at };
+      const before = frameBefore(trace, recorded).servers;
+      const servers = serversOfMove(trace, frame, recorded).filter((id) => before[id - 1]?.status === 'crashed');
+      return servers.length > 0 ? { type: 'back', servers: servers.sort(), decidedAt: at } : null;
     }
     case 'partition':
     case 'isolate': {

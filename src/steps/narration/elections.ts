@@ -4,7 +4,7 @@ import { isMember, type ServerId, type Term } from '../../engine/cluster-model';
 import { isOptionOn } from '../../engine/protocols/raft/effective-options';
 import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
-import { isLinkCut, type Microseconds } from '../../engine/sim';
+import { isLinkCut, latencyAcross, type Microseconds } from '../../engine/sim';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from '../../engine/trace/reach';
@@ -18,7 +18,7 @@ import { frameBeforeSpan } from './per-action';
 export const shortTimeoutOf = ({ timing }: Frame) => Math.max(timing.electionMin, timing.electionMax / 4);
 
 /** Whether an average round trip takes longer than a short timeout. */
-export const isSlow = (frame: Frame, { min, max } = frame.network.quality.latency): boolean =>
+export const isSlow = (frame: Frame, { min, max } = latencyAcross(frame.network)): boolean =>
   min + max >= shortTimeoutOf(frame);
 
 /** The period in which each server was last the leader, newest term first. */
@@ -195,7 +195,7 @@ export function election(trace: Trace, frame: Frame): Situation | null {
   const refusedAt = standing.length === 1 ? refusalOfStaleLog(trace, frame, first, decidedAt) : undefined;
   if (refusedAt !== undefined) return { type: 'staleCandidate', server: first.id, term, deposed, decidedAt: refusedAt };
   const isOver = (one: ServerView) =>
-    one.writing === null && frame.time - beganAt(one) > 3 * frame.network.quality.latency.max;
+    one.writing === null && frame.time - beganAt(one) > 3 * latencyAcross(frame.network).max;
   if (standing.every(isOver)) return { type: 'awaitingVotes', candidates, term };
   return { type: 'election', candidates, term, deposed, isAfterTie: followsTie(trace, first), decidedAt };
 }

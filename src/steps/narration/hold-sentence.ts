@@ -1,10 +1,11 @@
 /** During playback, a sentence stays long enough to be read, unless it may have become false. */
+import { moveAt } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import { truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { NarratedSituation } from './narrated-situation';
-import { type ActionOfRun, readersLastAction } from './per-action';
+import type { ActionOfRun } from './per-action';
 
 /** The time to read one word, in real milliseconds. A Chinese character takes half as long. */
 const WORD_MS = 220;
@@ -92,7 +93,7 @@ export function holdSentence(
   frame: Frame,
   now: number,
 ): HeldSentence {
-  const action = readersLastAction(trace, frame.time);
+  const action = moveAt(trace.run, frame.time)?.actions.findLast(({ at }) => at <= frame.time);
   const servers = serversIn(frame);
   if (held?.trace === trace && held.action === action) {
     if (held.told === present ? held.servers === servers : now < held.until && mayStay(held, present, frame))

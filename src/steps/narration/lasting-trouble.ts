@@ -1,12 +1,21 @@
 /** When trouble persists, this names the setting behind it instead of narrating one failed election after another. */
-import { type Action, defaultRunConfig, directedLinkIndex, isLinkCut, isServerToServerPacket } from '../../engine/sim';
+import {
+  type Action,
+  defaultRunConfig,
+  directedLinkIndex,
+  isLinkCut,
+  isServerToServerPacket,
+  latencyAcross,
+  moveAt,
+  movesOf,
+  qualityOfLink,
+} from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, missingHalfOf, reachesMajority } from '../../engine/trace/reach';
 import { clusterAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
 import { firstSpan, isSlow, shortTimeoutOf, troublemaker } from './elections';
-import { readersLastAction } from './per-action';
 import { justDone, newsSince, type RecentEvent, situationAt } from './situation';
 
 type Usual = Situation | RecentEvent;
@@ -78,12 +87,12 @@ function oneMajority(frame: Frame, usual: Usual): Trouble | null {
  */
 function shakyLeader(frame: Frame, usual: Usual): Trouble | null {
   if (usual.type !== 'heartbeats') return null;
-  const { quality, links, holds } = frame.network;
-  const isShaky = ({ latency, loss }: typeof quality) =>
+  const { network } = frame;
+  const isShaky = ({ latency, loss }: typeof network.quality) =>
     loss >= LOSS.harmful || frame.timing.heartbeat + latency.max - latency.min > shortTimeoutOf(frame);
   const isAtRisk = frame.servers.some(({ id }) => {
     const link = directedLinkIndex(usual.leader, id);
-    return id !== usual.leader && (holds[link] || isShaky(links[link] ?? quality));
+    return id !== usual.leader && (network.holds[link] || isShaky(qualityOfLink(network, usual.leader, id)));
   });
   return isAtRisk ? { type: 'trouble', cause: 'shakyLeader', leader: usual.leader } : null;
 }
@@ -130,15 +139,16 @@ function lostReplies(frame: Frame, usual: Usual): Trouble | null {
 /** Finds the setting to blame while one election follows another. */
 function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble | null {
   const { timing, network, time } = frame;
-  const { latency, loss } = network.quality;
-  const last = readersLastAction(trace, time);
-  const hasJustActed = last !== undefined && !last.action.type.startsWith('set') && last.at >= newsSince(trace, frame);
-  if (hasJustActed) return null;
+  const { loss } = network.quality;
+  const latency = latencyAcross(network);
+  const last = moveAt(trace.run, time);
+  if (last !== undefined && last.at >= newsSince(trace, frame)) return null;
   const leader = ableLeaderOf(frame);
   if (leader && time - (firstSpan(trace, leader, 'leader')?.from ?? 0) > 2 * (timing.electionMax + latency.max))
     return null;
   const roundTrip = latency.min + latency.max;
-  const changedAt = readersLastAction(trace, time, 'clientRequest')?.at ?? 0;
+  const changedAt =
+    movesOf(trace.run).findLast(({ at, actions }) => at <= time && actions[0].action.type !== 'clientRequest')?.at ?? 0;
   const since = Math.max(changedAt, time - 4 * (timing.electionMax + roundTrip));
   const able = frame.servers.filter((one) => reachesMajority(frame, one));
   if (keepsElecting(trace, frame, able, since)) {

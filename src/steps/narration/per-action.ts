@@ -1,4 +1,3 @@
-import type { Microseconds } from '../../engine/sim';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -6,8 +5,6 @@ import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 
 export type ActionOfRun = Trace['run']['actions'][number];
 export type ActionKind = ActionOfRun['action']['type'];
-
-const SET_UP: Microseconds = 1000;
 
 /** Caches a computation about an action, separately for each trace. */
 export function perAction<Result>(compute: (trace: Trace, action: ActionOfRun) => Result) {
@@ -29,19 +26,6 @@ export function frameBeforeSpan(trace: Trace, span: ServerRolePeriod): Frame {
   const frame = framesBefore.get(span) ?? frameAt(trace, Math.max(0, span.from - 1));
   framesBefore.set(span, frame);
   return frame;
-}
-
-/**
- * The reader's last action up to a given time. Settings made at the start, or by the end of the run's last timer stop,
- * only set the scene and don't count.
- *
- * @param except a type of action to skip
- */
-export function readersLastAction({ run }: Trace, time: Microseconds, except?: ActionKind) {
-  const setUpAt = Math.max(SET_UP, run.config.timerStops?.at(-1)?.to ?? 0);
-  return run.actions.findLast(
-    ({ at, action: { type } }) => at <= time && type !== except && (at > setUpAt || !type.startsWith('set')),
-  );
 }
 
 /** Whether Raft's guarantees still hold. Turning a rule back on doesn't undo what happened while it was off. */

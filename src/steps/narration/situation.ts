@@ -1,7 +1,7 @@
 /** Works out what's going on in a Raft run, from the cluster's current state and its recent events. */
 import { isMember } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
-import type { Microseconds, Transition } from '../../engine/sim';
+import { type Microseconds, moveAt, type Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import { leaderSteppedDown, truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import { type ExplanationTopic, TOPIC_HOLD_DURATIONS } from '../../engine/trace/explain/topic-priorities';
@@ -14,7 +14,7 @@ import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { situationOfAction } from './actions';
 import { disruption, election, newCrown, recovery, troublemaker } from './elections';
 import { changeInProgress, completedChange, newcomer } from './membership';
-import { type ActionKind, type ActionOfRun, followsRules, frameBefore, readersLastAction } from './per-action';
+import { type ActionKind, type ActionOfRun, followsRules, frameBefore } from './per-action';
 import { readResult, readUnderWay } from './reads';
 import { onlyBrokenLink, routine, withoutOneLeader } from './standing';
 import { holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
@@ -49,7 +49,7 @@ const FAULTS: readonly ActionKind[] = [...RETURNS, 'crash', 'pause', 'partition'
 
 /** The failure or repair that the reader has just caused, until a server deletes entries or a repair deposes a leader. */
 function freshFault(trace: Trace, frame: Frame): ActionOfRun | undefined {
-  const last = readersLastAction(trace, frame.time);
+  const last = moveAt(trace.run, frame.time)?.actions[0];
   if (!last || last.at < newsSince(trace, frame, FIRST) || !FAULTS.includes(last.action.type)) return undefined;
   const isOvertaken = transitionsBetween(trace, last.at, frame.time).some(
     (one) =>
@@ -86,7 +86,7 @@ function contextOf<Event extends RecentEvent>(
   frame: Frame,
   jumps: boolean,
 ) {
-  const action = readersLastAction(trace, frame.time);
+  const action = moveAt(trace.run, frame.time)?.actions[0];
   const since = newsSince(trace, frame);
   const isRecent = action !== undefined && action.at >= since;
   const standing = withoutOneLeader(trace, frame);

@@ -84,7 +84,7 @@ test('every claim about an event is checked, and is true', () => {
 
 test.each([
   [200.001, 90, 'between S1 and S2'],
-  [200.001, 40, 'from S2 to S1'],
+  [200.001, 40, 'from S1 to S2'],
   [250, 90, 'from S2 to S1'],
 ])('if the way back is slowed at %d ms to %i ms, the sentence says “%s”', (at, latency, phrase) => {
   const taking = (time: number) => ({ ...defaultRunConfig().network, latency: { min: time * MS, max: time * MS } });

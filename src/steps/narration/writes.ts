@@ -1,7 +1,7 @@
 /** Finds what to narrate about writes: the progress of the reader's requests, and entries that were lost. */
 
 import { type Entry, entriesBetween, type Log, type Operation, type ServerId } from '../../engine/cluster-model';
-import { type Action, allMessagesInFlight, type Microseconds } from '../../engine/sim';
+import { type Action, allMessagesInFlight, latencyAcross, type Microseconds, movesOf } from '../../engine/sim';
 import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
@@ -38,7 +38,7 @@ export function lostCommitAt(trace: Trace, frame: Frame): { readonly entry: Entr
   return entry === undefined ? null : { entry, leader: leader.id };
 }
 
-/** A request still counts as the last action if only these actions follow it. */
+/** A request still counts as the last action if only these moves follow it. */
 const HELPING: readonly ActionKind[] = ['retryRequest', 'deliver'];
 
 const invocationOf = perAction((trace, { at }) => transitionAt(trace, at)?.events.find((one) => one.type === 'invoke'));
@@ -59,8 +59,9 @@ export function latestRequest(trace: Trace, { time, clients }: Frame) {
     write: isReadOperation(operation) ? null : formatOperation(operation),
     open: pending.find(isIt),
     done: recent.find(isIt),
-    isLastAction:
-      request === trace.run.actions.findLast(({ at, action }) => at <= time && !HELPING.includes(action.type)),
+    isLastAction: movesOf(trace.run).every(
+      ({ at, actions: [{ action }] }) => at <= request.at || at > time || HELPING.includes(action.type),
+    ),
   };
 }
 
@@ -104,7 +105,7 @@ export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): 
     };
   }
   if (receiver === ableLeaderOf(frame)) return { type: 'copying', write, server };
-  const isNews = isLastAction && request.at + frame.network.quality.latency.max >= since;
+  const isNews = isLastAction && request.at + latencyAcross(frame.network).max >= since;
   const isRetried = frame.servers.some(
     ({ log }) => logIndexOfOperation(log, client, latest.serial) > 0 && entry !== null && !holds(log, entry),
   );

@@ -9,8 +9,9 @@ import {
   defaultRunConfig,
   MILLISECOND as MS,
   type Run,
+  recordedTogether,
   type SimulatedCluster,
-  withRecordedAction,
+  withActions,
 } from '../../engine/sim';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { seededRandomBetween } from '../../engine/utils';
@@ -178,9 +179,10 @@ export function readerRun(theme: Theme, seed: number): Run {
   const longest = theme === 'calm' ? 900 : pick([120, 300, 600]);
   for (let time = between(200, 500) * MS; time < READER_RUN_LENGTH - 600 * MS; time += between(2 * MS, longest * MS)) {
     advanceCluster(cluster, run, time);
+    const before = run.actions.length;
     for (const action of actionsOf(pick(THEMES[theme]), cluster, String(run.actions.length + 10), dice)) {
       if (actionRefusalReason(kit as never, cluster as never, action, null) !== null) continue;
-      run = withRecordedAction(run, ++time, action);
+      run = withActions(run, recordedTogether(++time, [{ action }], run.actions.length > before));
       advanceCluster(cluster, run, time);
     }
   }

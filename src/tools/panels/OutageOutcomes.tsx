@@ -1,8 +1,14 @@
 import { useCallback, useEffect, useMemo, useRef } from 'react';
-import type { Run } from '../../engine/sim';
+import { movesOf, type Run } from '../../engine/sim';
 import type { Outage } from '../../engine/trace/service-record';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { OUTCOME_COUNT, type OutageRepeats, type OutageSettings, outcomeLimit } from '../../lab/raft/repeat-outage';
+import {
+  NOT_REPEATED,
+  OUTCOME_COUNT,
+  type OutageRepeats,
+  type OutageSettings,
+  outcomeLimit,
+} from '../../lab/raft/repeat-outage';
 import { OutcomeDots } from '../../picture/timeline/OutcomeDots';
 import { useAppState } from '../../store';
 import { useSize } from '../../ui';
@@ -27,7 +33,8 @@ export function OutageOutcomes({ outage, settings }: OutageOutcomesProps) {
   const [height, lines] = usePageLayout().form === 'narrow' ? [76, 2] : [130, 3];
   const request = useMemo(() => ({ run, outage, settings }), [run, outage, settings]);
   const found = useOutcomes(request, useWorker());
-  const later = run.actions.filter(({ at }) => outage.from < at && at <= (outage.to ?? at));
+  const later = movesOf(run).filter(({ at }) => outage.from < at && at <= (outage.to ?? at));
+  const repeatsMoves = later.some(({ actions }) => !NOT_REPEATED.some((type) => type === actions[0].action.type));
   const own = outage.to === null ? null : outage.to - outage.from;
   const isStale = found === null || JSON.stringify(found.request.settings) !== JSON.stringify(settings);
   return (
@@ -43,7 +50,7 @@ export function OutageOutcomes({ outage, settings }: OutageOutcomesProps) {
           />
         )}
       </div>
-      {later.some(({ action }) => !action.type.startsWith('set')) && <p className="quiet">{texts.laterActions}</p>}
+      {repeatsMoves && <p className="quiet">{texts.laterActions}</p>}
     </section>
   );
 }

@@ -25,7 +25,7 @@ const message = (facts: TransitionFacts): string =>
   facts.heartbeat ? commonPhrases.heartbeat : commonPhrases.message[facts.message];
 const way = (facts: TransitionFacts): string => `from ${me(facts)} to ${you(facts)}`;
 const ways = (facts: TransitionFacts): string =>
-  facts.isBothWays ? `between ${you(facts)} and ${me(facts)}` : way(facts);
+  facts.isBothWays ? `between ${servers([facts.server, facts.other].sort())}` : way(facts);
 
 const REASONS = {
   cut: 'the link is cut',

@@ -196,6 +196,7 @@ export const sequenceDiagramTexts = {
     link: (from: string, to: string, isBothWays: boolean): string =>
       isBothWays ? `between ${from} and ${to}` : `from ${from} to ${to}`,
     where: list,
+    withinSite: 'within a site',
     latency: (where: string, min: number, max: number): string =>
       `Messages${on(where)} take ${min === max ? '' : `${formatDuration(min)} to `}${formatDuration(max)}`,
     shape: (where: string, shape: LatencyShape): string => `Delays${on(where)} ${SHAPES[shape]}`,

@@ -26,7 +26,7 @@ const message = (facts: TransitionFacts): string =>
   facts.heartbeat ? commonPhrases.heartbeat : commonPhrases.message[facts.message];
 const way = (facts: TransitionFacts): string => `${me(facts)} 到 ${you(facts)} 的链路`;
 const ways = (facts: TransitionFacts): string =>
-  facts.isBothWays ? `${you(facts)} 和 ${me(facts)} 之间` : `${me(facts)} 到 ${you(facts)} `;
+  facts.isBothWays ? `${servers([facts.server, facts.other].sort())} 之间` : `${me(facts)} 到 ${you(facts)} `;
 
 const REASONS = {
   cut: '链路已切断',

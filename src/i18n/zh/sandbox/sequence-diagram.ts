@@ -162,6 +162,7 @@ export const sequenceDiagramTexts: typeof en = {
   traffic: {
     link: (from, to, isBothWays) => (isBothWays ? `${from} 与 ${to} 之间` : `${from} 到 ${to} 方向`),
     where: (links) => `${links.join('、')}的`,
+    withinSite: '机房内',
     latency: (where, min, max) =>
       `${where}消息延迟为 ${min === max ? '' : `${formatDuration(min)} 到 `}${formatDuration(max)}`,
     shape: (where, shape) => `${where}消息延迟${SHAPES[shape]}`,
