@@ -72,7 +72,7 @@ export async function main(argv: string[]): Promise<number> {
   if (kind === 'mermaid' && out !== undefined && !/\.mmd$/i.test(out))
     return refuse('for Mermaid text, --out must name a file that ends in .mmd');
   if (kind !== 'mermaid' && out !== undefined && !/\.(?:svg|png)$/i.test(out))
-    return refuse('--out must name a file that ends in .svg or .png');
+    return refuse('--out must name a file that ends in .svg or .png, unless you pass --as mermaid');
   if (step === 'each' && out === undefined) return refuse('--step each needs --out, such as --out slide.svg');
   if (positionals.length !== 1) return refuse('specify one link or file, or - for standard input');
   const input = readLinkOrFile(positionals[0], 'the link');

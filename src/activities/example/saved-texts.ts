@@ -83,9 +83,13 @@ const titleOf = (text: string): string =>
 
 /** Texts with the same title are numbered. */
 export function withTitles(texts: readonly SavedText[]): readonly (SavedText & { readonly title: string })[] {
-  const titles = texts.map(({ text }) => titleOf(text));
-  return texts.map((saved, i) => {
-    const count = titles.slice(0, i + 1).filter((title) => title === titles[i]).length;
-    return { ...saved, title: count === 1 ? titles[i] : `${titles[i]} (${count})` };
-  });
+  const titles = numbered(texts.map(({ text }) => titleOf(text)));
+  return texts.map((saved, i) => ({ ...saved, title: titles[i] }));
 }
+
+/** Tells equal titles apart by adding “(2)”, “(3)”, and so on. */
+export const numbered = (titles: readonly string[]): string[] =>
+  titles.map((title, i) => {
+    const count = titles.slice(0, i + 1).filter((other) => other === title).length;
+    return count === 1 ? title : `${title} (${count})`;
+  });

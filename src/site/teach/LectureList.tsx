@@ -1,6 +1,7 @@
 import { useEffect, useRef, useState } from 'react';
 import {
   followSavedTexts,
+  numbered,
   removeText,
   restoreText,
   savedTexts,
@@ -45,6 +46,7 @@ export function LectureList() {
     setRemoval({ undo });
     tools.say(texts.removed(name));
   };
+  const names = numbered(all.map(({ lecture }) => lecture.name));
   const file = useRef<HTMLInputElement>(null);
   const open = async (chosen: File | undefined) => {
     if (chosen === undefined) return;
@@ -85,6 +87,7 @@ export function LectureList() {
             <li key={kept.id}>
               <Row
                 kept={kept}
+                name={names[all.indexOf(kept)]}
                 tools={tools}
                 onRemove={() => {
                   shelf.remove(kept.id);
@@ -152,15 +155,16 @@ export function lectureFileErrorText({ code, detail, position }: StepsFault, { f
 
 interface RowProps {
   readonly kept: SavedLecture;
+  readonly name: string;
   readonly tools: LectureFileActions;
   readonly onRemove: () => void;
 }
 
-function Row({ kept: { id, lecture, changed, origin }, tools, onRemove }: RowProps) {
+function Row({ kept: { id, lecture, changed, origin }, name, tools, onRemove }: RowProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { download } = useTexts(TEACH_PAGE_TEXTS);
   const [isDownloading, setDownloading] = useState(false);
-  const { name, steps } = lecture;
+  const { steps } = lecture;
   const item = (key: string, label: string, onSelect: () => void): MenuItem => ({
     type: 'item',
     id: key,

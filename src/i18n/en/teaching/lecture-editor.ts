@@ -12,7 +12,7 @@ export const lectureEditorTexts = {
     'Your work is stored only in this browser, which may delete it after as little as a week without a visit. Save it as a file to keep it.',
   notKept: 'This browser can’t store your work. Save your lectures as files before you close the page.',
   emptyInClass: (address: string) =>
-    `No lectures are saved at ${address}. Your browser keeps work separately for each address, so a lecture that you made under “npm start” or on another site isn’t listed. Save it there as a file, and then choose “Open a file” here.`,
+    `No lectures are saved at ${address}. Your browser keeps work separately for each address, so a lecture that you made under “npm start” or on another site isn’t listed. Save it there as a file and choose “Open a file” here, or bring everything over in a backup.`,
   backup: 'A backup takes all your work to another browser or computer.',
   new: 'New lecture',
   open: 'Open a file',
@@ -50,7 +50,8 @@ export const lectureEditorTexts = {
     comment: 'This file has a comment, which JSON doesn’t allow. Remove it and try again.',
     tooDeep: `This file’s JSON is nested more than ${MAX_JSON_DEPTH} levels deep, so it can’t be a lecture or a run.`,
     colorCodes: 'This file contains terminal color codes. Save it again with colors turned off.',
-    notALecture: 'This file isn’t a Raftarium lecture or run.',
+    notALecture:
+      'This file isn’t a Raftarium lecture or run. If it’s a backup, choose “Open backup” on the Teach page.',
     newer: 'This lecture was made by a newer version of Raftarium.',
     damaged: 'This link is damaged. Part of it is missing or has been changed.',
     tooLong: 'This is too large to open as a lecture. A file can hold 8 million characters, and a link 200,000.',

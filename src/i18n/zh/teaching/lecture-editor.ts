@@ -11,7 +11,7 @@ export const lectureEditorTexts: typeof english = {
   about: '你的课只保存在当前浏览器中，一周以上不访问就可能被浏览器清除。要长期保留，请存为文件。',
   notKept: '这个浏览器不保存任何内容：关闭页面之前，请把课存成文件。',
   emptyInClass: (address) =>
-    `${address} 这个地址下还没有保存过课。浏览器按地址分开保存内容，所以用“npm start”或在其他网站上做的课不会出现在这里。请先在那边把课存为文件，再回到这里选择“打开文件”。`,
+    `${address} 这个地址下还没有保存过课。浏览器按地址分开保存内容，所以用“npm start”或在其他网站上做的课不会出现在这里。请先在那边把课存为文件，再回到这里选择“打开文件”；也可以用备份把全部内容带过来。`,
   backup: '换浏览器或电脑时，可以用备份带走你的全部内容。',
   new: '新建一堂课',
   open: '打开文件',
@@ -47,7 +47,7 @@ export const lectureEditorTexts: typeof english = {
     comment: '这个文件里有注释，而 JSON 不允许注释。请删掉后再试。',
     tooDeep: `这个文件的 JSON 嵌套超过了 ${MAX_JSON_DEPTH} 层，无法打开。`,
     colorCodes: '这个文件含有终端的颜色代码。请关闭彩色输出后重新保存。',
-    notALecture: '这个文件不是 Raftarium 的课，也不是运行记录。',
+    notALecture: '这个文件不是 Raftarium 的课，也不是运行记录。如果它是备份，请在教学页面选择“打开备份”。',
     newer: '这堂课是用更高版本的 Raftarium 做的。',
     damaged: '链接已损坏：缺了一部分，或者被改动过。',
     tooLong: '内容太长，无法作为一堂课打开。文件最多 800 万个字符，链接最多 20 万个。',
