@@ -180,7 +180,7 @@ const GRID = 5 * MILLISECOND;
 const PAIRS_MOST = 24;
 
 function moved(actions: readonly RecordedAction[], from: number, by: number): RecordedAction[] {
-  return actions.map(({ at, action }, i) => ({ at: i >= from ? at + by : at, action }));
+  return actions.map((recorded, i) => (i < from ? recorded : { ...recorded, at: recorded.at + by }));
 }
 
 /** Creates the default configuration of a cluster, which a shrunk run uses where it can. */

@@ -7,11 +7,14 @@ import type { MessageSymbol } from '../cluster-model';
 import {
   type AnyCluster,
   type AnyTransition,
+  type DurationRange,
   isLinkCut,
   isServerToServerPacket,
+  latencyAcross,
   MILLISECOND,
   type Microseconds,
   SLICE_EVENTS,
+  type Timing,
 } from '../sim';
 import { clamp } from '../utils';
 import { actionsOfType } from './actions-of-type';
@@ -21,6 +24,7 @@ import type { ProtocolKit } from './protocol-kit';
 import { keyMomentOf, rolePeriodAt } from './record-key-moments';
 import { clusterAt, isImportedRecording, transitionsBetween } from './trace-operations';
 import type { KeyMomentType, Trace } from './trace-types';
+import { usualLatencyOf } from './usual-latency';
 
 /** A moment worth slowing down for. */
 interface DecisiveMoment {
@@ -142,37 +146,35 @@ interface Pacing {
   readonly fast: number;
   /** The latency relative to the default. Slowdowns are scaled by it. */
   readonly grain: number;
+  /** The latency of a client's messages, which don't cross sites. */
+  readonly clientLatency: Microseconds;
   /** Picks the moments to slow down for. */
   select(moments: readonly DecisiveMoment[]): readonly DecisiveMoment[];
 }
 
 /** Chooses the pacing. Recordings, and protocols that are narrated in rounds, play fast between events. */
 function pacingAt(trace: Trace, time: Microseconds, hurries = false): Pacing {
+  const { timing, network } = clusterAt(trace, Math.min(Math.floor(time), trace.horizon));
+  const { quality } = network;
+  const latency = meanOf(latencyAcross(network));
   const inGear = (gear: Gear): Pacing => ({
     gear,
     fast: clamp(gear.calm * tempoOf(trace, isLedAt(trace, time)), MIN_SPEED, MAX_SPEED),
     grain: grainOf(trace),
+    clientLatency: meanOf(quality.latency),
     select: (moments) => moments,
   });
   if (hurries || isImportedRecording(trace) || isNarratedInRounds(trace.kit)) return inGear(HURRYING);
   const [hasLoad, isTied] = [hasSteadyLoad(trace, time), isTiedAt(trace, time)];
   const [start] = trace.keyframes;
-  const { timing, quality } = settingsAt(trace, time);
-  const isTuned = JSON.stringify([timing, quality]) !== JSON.stringify([start.timing, start.network.quality]);
+  const isTuned =
+    latency !== meanOf(usualLatencyOf(trace)) ||
+    JSON.stringify([timing, quality]) !== JSON.stringify([start.timing, start.network.quality]);
   if (!hasLoad && !isTuned) return inGear(isTied ? TIED : isOpeningAt(trace, time) ? OPENING : WATCHING);
-  return steadied(inGear(hasLoad || isTied ? BUSY : WATCHING), trace, time);
+  return steadied(inGear(hasLoad || isTied ? BUSY : WATCHING), trace, time, timing, latency);
 }
 
-/**
- * The timing and network settings at a time. It reads the actions instead of the cluster, so that it never extends the
- * trace.
- */
-function settingsAt({ run, keyframes: [start] }: Trace, time: Microseconds) {
-  return {
-    timing: actionsOfType(run, 'setTiming').findLast(({ at }) => at <= time)?.action.timing ?? start.timing,
-    quality: actionsOfType(run, 'setNetwork').findLast(({ at }) => at <= time)?.action.quality ?? start.network.quality,
-  };
-}
+const meanOf = ({ min, max }: DurationRange): Microseconds => (min + max) / 2;
 
 /** The minimum real time for an average flight, a heartbeat interval, and the longest timeout, in milliseconds. */
 const SHORTEST = { flight: 200, heartbeat: 150, timeout: 2000 };
@@ -185,10 +187,8 @@ const MAX_GRAIN_GROWTH = 4;
 const EVERYDAY: readonly DecisiveMoment['mark'][] = [null, 'vote', 'refusal', 'commitAlone'];
 
 /** An even speed at which messages stay visible, for a cluster under load or with changed settings. */
-function steadied(usual: Pacing, trace: Trace, time: Microseconds): Pacing {
-  const { timing, quality } = settingsAt(trace, time);
+function steadied(usual: Pacing, trace: Trace, time: Microseconds, timing: Timing, latency: Microseconds): Pacing {
   const [start] = trace.keyframes;
-  const latency = (quality.latency.min + quality.latency.max) / 2;
   const grain = clamp(latency / LATENCY, 1 / 20, MAX_GRAIN_GROWTH * usual.grain);
   const isLed = isLedAt(trace, time);
   const wait = Math.min(
@@ -203,6 +203,7 @@ function steadied(usual: Pacing, trace: Trace, time: Microseconds): Pacing {
   const isSilent =
     wait > 1 && !isLed && !hasSteadyLoad(trace, time) && !hasRoleAt(trace, time, ['candidate', 'precandidate']);
   return {
+    ...usual,
     gear: { ...usual.gear, inVain: visible / grain },
     fast: clamp(isSilent ? wanted : Math.min(wanted, visible), leastOf(grain), MAX_SPEED),
     grain,
@@ -256,10 +257,7 @@ function hasRoleAt({ spans }: Trace, time: Microseconds, roles: readonly string[
 }
 
 /** The run's mean latency relative to the default. Speeds are scaled by it. */
-function grainOf({ run }: Trace): number {
-  const { min, max } = run.config.network.latency;
-  return clamp((min + max) / 2 / LATENCY, 1 / 20, 20);
-}
+const grainOf = (trace: Trace): number => clamp(meanOf(usualLatencyOf(trace)) / LATENCY, 1 / 20, 20);
 
 /** How far before and after the current time a moment can affect the speed. */
 function reachOf(trace: Trace, { grain }: Pacing): { readonly before: Microseconds; readonly after: Microseconds } {
@@ -271,16 +269,12 @@ function reachOf(trace: Trace, { grain }: Pacing): { readonly before: Microsecon
 }
 
 /** The speed at `time`, given the moments around it, as virtual time divided by real time. It's at most 10. */
-function paceOf(
-  moments: readonly DecisiveMoment[],
-  time: Microseconds,
-  trace: Trace,
-  { gear, fast, grain }: Pacing,
-): number {
+function paceOf(moments: readonly DecisiveMoment[], time: Microseconds, trace: Trace, pacing: Pacing): number {
+  const { fast, grain } = pacing;
   let pace = fast;
   for (const moment of moments) {
     if (moment.weight === 0) continue;
-    const { until, slowest } = watchOf(moment, moments, grain, gear);
+    const { until, slowest } = watchOf(moment, moments, pacing);
     const ahead = (moment.at - time) / grain;
     const behind = (time - until) / grain;
     const closeness = ahead > 0 ? falloff(ahead, ARRIVED, APPROACH) : falloff(behind, LINGER, LEFT);
@@ -309,10 +303,11 @@ function readingPace(moments: readonly DecisiveMoment[], time: Microseconds, tra
 }
 
 /** When the election or request that starts at this moment ends, and the speed until then. */
-function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly DecisiveMoment[], grain: number, gear: Gear) {
+function watchOf({ at, mark, weight }: DecisiveMoment, moments: readonly DecisiveMoment[], pacing: Pacing) {
+  const { gear, grain, clientLatency } = pacing;
   if (mark === 'request') {
     // A reply that arrives sooner than the network allows belongs to a different request.
-    const isOwn = (other: DecisiveMoment) => other.at > at + LATENCY * grain && other.at <= at + MAX_REQUEST * grain;
+    const isOwn = (other: DecisiveMoment) => other.at > at + clientLatency && other.at <= at + MAX_REQUEST * grain;
     const done = moments.find((other) => (other.mark === 'answer' || other.mark === 'commitAlone') && isOwn(other));
     // Slow down only around the request itself if no answer comes in time, or if a commit that no incoming message
     // triggered comes first.

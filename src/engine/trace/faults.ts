@@ -1,6 +1,7 @@
-import type { AnyRun } from '../sim';
+import { type AnyRun, type Move, movesOf } from '../sim';
 
 export const FAULTS: readonly string[] = ['crash', 'pause', 'partition', 'isolate', 'cut'];
 
-/** Whether an action stops a server or breaks the network. */
-export const isFault = ({ action }: AnyRun['actions'][number]): boolean => FAULTS.includes(action.type);
+/** The first move that stops a server or breaks the network. */
+export const firstFaultOf = (run: AnyRun): Move | undefined =>
+  movesOf(run).find(({ actions }) => actions.some(({ action }) => FAULTS.includes(action.type)));

@@ -5,6 +5,7 @@ import {
   earliestDivergenceTime,
   lastActionTime,
   type Microseconds,
+  movesOf,
   type Run,
   runOfRaftGroup,
   SECOND,
@@ -64,17 +65,14 @@ const PARENTS: Readonly<Partial<Record<string, SafetyRule>>> = {
 
 export function* findNeededRules({ run, group, seen, rules }: NeededRulesInput): Generator<null, NeededRules, void> {
   const start = createTrace(runOfRaftGroup(run, group), createSafetyMonitor) as Trace;
-  const firstAction = run.actions[0]?.at ?? 0;
-  while (
-    start.horizon < firstAction - 2 &&
-    extendTrace(start, Math.min(firstAction - 2, start.horizon + SECOND)) === null
-  )
+  const firstMove = movesOf(run)[0]?.from ?? 0;
+  while (start.horizon < firstMove - 2 && extendTrace(start, Math.min(firstMove - 2, start.horizon + SECOND)) === null)
     yield null;
   const own = forkTrace(start, start.run);
   const acted = lastActionTime(run);
-  replay(own, firstAction, acted);
+  replay(own, firstMove, acted);
   const wanted = Math.max(seen, acted + aftermathOf(own));
-  const until = replay(own, firstAction, wanted);
+  const until = replay(own, firstMove, wanted);
   const part = { ...run, actions: run.actions.filter(({ at }) => at <= until) };
   const tried = rules ?? [...SAFETY_RULES, ...LEADER_RULES];
   const contrastWith = (rule: string) =>

@@ -6,7 +6,9 @@ import {
   type ClientResponse,
   type Flight,
   isServerToServerPacket,
+  latencyAcross,
   type Microseconds,
+  moveAt,
   type Run,
 } from '../../engine/sim';
 import { commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
@@ -38,7 +40,7 @@ import {
 import { createNoteTaker } from './server-notes';
 import { optionsNote } from './setting-changes';
 
-/** Changes to the network that are this close together share a band, like the two directions of a cut link. */
+/** A recording has no moves, so its changes to the network share a band if they're this close together. */
 const SAME_MOMENT: Microseconds = 100;
 
 const WATCHED = ['role', 'currentTerm', 'votedFor', 'log'] as const;
@@ -136,7 +138,7 @@ export class SequenceReader {
     const { at, before, after } = transition;
     this.addCaptions(at);
     if (transition.action?.type === 'expireTimer') this.expiries.add(transition.seq);
-    this.slow = Math.max(this.slow, 3 * this.cluster.network.quality.latency.max);
+    this.slow = Math.max(this.slow, 3 * latencyAcross(this.cluster.network).max);
     if (transition.action !== null || (transition.recorded && transition.flight === null)) this.readBands(transition);
     const arrived = transition.kind === 'deliver' ? this.byFlight.get(transition.flight?.key) : undefined;
     const notes = this.notesOn(transition);
@@ -207,7 +209,10 @@ export class SequenceReader {
     if (latestChange !== null && latestChange.band === events.at(-1)) {
       // A network that heals in quick stages gets one band, as long as nothing happens in between.
       const isHealing = onlyReconnects(latestChange.before, before) && onlyReconnects(before, links);
-      if (at - latestChange.band.at < (isHealing ? this.slow : SAME_MOMENT)) {
+      const { run } = this.trace;
+      const since = latestChange.band.at;
+      const isTogether = transition.recorded ? at - since < SAME_MOMENT : moveAt(run, since) === moveAt(run, at);
+      if (isTogether || (isHealing && at - since < this.slow)) {
         before = latestChange.before;
         events.pop();
       }

@@ -87,8 +87,8 @@ function Experiment({ onFinding, onDraw, onRunning }: ProposalProps & { readonly
     tried.add(id);
     const { session, playback } = store.getState();
     store.hold();
-    const planned = rehearse(id, session.trace, store.time(), (action) => {
-      store.act(action);
+    const planned = rehearse(id, session.trace, store.time(), (actions) => {
+      store.actTogether(actions);
       return store.getState().session.trace;
     });
     store.amend(planned.run);

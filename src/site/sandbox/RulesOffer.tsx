@@ -1,5 +1,5 @@
 import { useCallback } from 'react';
-import { isFault } from '../../engine/trace/faults';
+import { firstFaultOf } from '../../engine/trace/faults';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, leadersOf } from '../../engine/trace/reach';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -12,9 +12,9 @@ const RECOVERIES: readonly string[] = ['leader', 'heal', 'restart'];
 
 /** Whether the cluster has come through a failure and has one working leader again. */
 function hasRecovered({ run, marks }: Trace, frame: Frame): boolean {
-  const fault = run.actions.find(isFault);
+  const fault = firstFaultOf(run);
   if (fault === undefined || leadersOf(frame).length !== 1 || ableLeaderOf(frame) === undefined) return false;
-  return marks.some(({ type, at }) => at > fault.at && at <= frame.time && RECOVERIES.includes(type));
+  return marks.some(({ type, at }) => at > fault.to && at <= frame.time && RECOVERIES.includes(type));
 }
 
 /** After the cluster recovers from a failure, offers to show which rules it needed. */

@@ -1,7 +1,9 @@
 /** The line whose details are open, and the search for a step that runs it. */
+
 import { useEffect, useRef, useState } from 'react';
 import { findStepRunning, type LineSearchResult } from '../../engine/listing/find-steps';
 import type { ListingStep } from '../../engine/listing/listing-step';
+import { readersLastMove } from '../../engine/sim';
 import { useAppState, useAppStore } from '../../store';
 import { useLatest } from '../../ui/useLatest';
 import { showStep } from './algorithm-actions';
@@ -48,7 +50,7 @@ export function useSelectedLine(staysOpen: boolean): LineSelection {
     const { run } = store.getState().session;
     const { config, actions } = lastRun.current;
     lastRun.current = run;
-    const hasActed = run.config === config && run.actions.slice(-1).some((action) => !actions.includes(action));
+    const hasActed = run.config === config && readersLastMove(run)?.actions.some((one) => !actions.includes(one));
     // Undo, another run, or another Raft group ends the search, which would otherwise start playback unasked.
     if (!hasActed) setState(at(id));
     else if (isArmed && id !== null && findStepRunning(trace, store.time(), 1, id).step !== undefined) search(1);

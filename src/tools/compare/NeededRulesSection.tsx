@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react';
-import { isFault } from '../../engine/trace/faults';
+import { firstFaultOf } from '../../engine/trace/faults';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { useAppState } from '../../store';
 import { ComparisonLink } from '../../views/ComparisonLink';
@@ -17,7 +17,7 @@ export function NeededRulesSection({ found, names, children }: NeededRulesSectio
   const { needed: texts, nearMiss: luck, sentences } = useTexts(DIALOG_TEXTS).comparison;
   const { labeled, list } = useTexts().common;
   const { sentence } = useTexts().stage.verdicts.spoken;
-  const hasFaults = useAppState(({ session }) => session.run.actions.some(isFault));
+  const hasFaults = useAppState(({ session }) => firstFaultOf(session.run) !== undefined);
   const isEmpty = names.length === 0;
   const { nearMiss = null, broken = null, cutAt = null } = found.phase === 'done' ? found : {};
   // If nothing has failed, the question has no point unless a rule turns up anyway.

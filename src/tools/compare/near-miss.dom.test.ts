@@ -81,12 +81,12 @@ test('a link’s bad luck always adds the same actions, however far the run has 
   });
   expect(shown).toMatchInlineSnapshot(`
     [
-      "tie AUH0EEjVuECPC0MgbPE twoLeaders",
-      "behind AUD6kKhygZj4wFE7NdcHMYHkgABZAfOyG54 missingEntry",
-      "absent AUD6kJPneHcvxgIZYywRsNzD lostWrite",
-      "down AYBiohCR-9iB8YCGuqMRwC8z lostWrite",
-      "cutOff AUD6kHPnfxIB8YCGalw6xg lostWrite",
-      "blip BwAAAQABQPqQgX__UP04IzYDn_8kDsAZGw twoLeaders",
+      "tie BwAAAoFAAUH0EEjVuECPC0MgZmA twoLeaders",
+      "behind BwAAArAUAUD6kKhygZj4wFE7NdcHMYHkgABZAfOydag missingEntry",
+      "absent BwAAA6FRQAFA-pCT53h3L8YCGWMsEbCoYw lostWrite",
+      "down BwAAAqFAAYBiohCR-9iB8YCGuqMRwP1O lostWrite",
+      "cutOff BwAAAoFAAUD6kHPnfxIB8YCGalxGlQ lostWrite",
+      "blip BwAAApFAAUD6kIF__1D9OCM2A5__JA7A5c8 twoLeaders",
     ]
   `);
 });

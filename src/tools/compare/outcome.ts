@@ -1,6 +1,6 @@
 /** Says how each side of a comparison turned out. */
 import { entriesBetween, type Operation, type ServerId, type Term } from '../../engine/cluster-model';
-import { SECOND } from '../../engine/sim';
+import { movesOf, SECOND } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import { protectsLeader } from '../../engine/trace/compare/contrast';
@@ -99,7 +99,7 @@ function spared(harm: RunHarm, runs: ComparedRuns, side: number, frame: Frame, t
         ({ server, from, to }) => server === harm.survivor && from <= harm.at && frame.time < to,
       );
       if (reign?.status !== 'up') return '';
-      const since = Math.max(reign.from, trace.run.actions[0]?.at ?? 0);
+      const since = Math.max(reign.from, movesOf(trace.run)[0]?.from ?? 0);
       const until = Math.min(frame.time, harm.at + LATEST_ATTEMPT);
       return say.stillLeader(reign.server, whyUndisturbed(trace, reign.server, harm.by, since, until), harm.by);
     }

@@ -1,6 +1,6 @@
 /** Decides how each side of a comparison is drawn, and how its harm is marked. */
 import { entryAt } from '../../engine/cluster-model';
-import type { Microseconds } from '../../engine/sim';
+import { type Microseconds, moveAt } from '../../engine/sim';
 import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import { isInTheLogs } from '../../engine/trace/compare/contrast';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -23,7 +23,7 @@ const hasRequestsSince = ({ traces }: ComparedRuns, time: Microseconds): boolean
 /** Whether the difference, or a request that came after it, shows in the logs rather than in who is the leader. */
 function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
   const { harms, scene } = runs.contrast;
-  const latest = runs.traces[0].run.actions.findLast(({ at }) => at <= time);
+  const latest = moveAt(runs.traces[0].run, time)?.actions[0];
   if (scene !== null && latest?.action.type === 'clientRequest' && latest.at >= scene.end) return true;
   const harm = harms[1] ?? harms[0];
   if (harm !== null) return harm.type !== 'twoLeaders' && harm.type !== 'deposed';

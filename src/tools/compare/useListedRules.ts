@@ -1,12 +1,14 @@
 import { useMemo, useState } from 'react';
 import { isRuleOn } from '../../engine/protocols/rule-state';
-import type { AnyRun } from '../../engine/sim';
+import { type AnyRun, movesOf } from '../../engine/sim';
 import { useAppState } from '../../store';
 import { useNeededRules } from './useNeededRules';
 
-/** Identifies a run apart from the actions that a switch in the Rules panel adds. */
-const storyOf = ({ seed, config, actions }: AnyRun): string =>
-  JSON.stringify([seed, config, actions.filter(({ action }) => !['setOptions', 'setDisk'].includes(action.type))]);
+/** Identifies a run apart from the moves that only switch rules. */
+function storyOf(run: AnyRun): string {
+  const moves = movesOf(run).filter(({ actions }) => actions.some(({ action }) => action.type !== 'setOptions'));
+  return JSON.stringify([run.seed, run.config, moves]);
+}
 
 /**
  * The rules that the run depended on or, if it violates safety, the ones that are off. A rule stays listed after the

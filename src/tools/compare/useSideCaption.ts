@@ -19,7 +19,7 @@ export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Fram
     const trace = runs.traces[side];
     const since = runs.contrast.scene?.end ?? 0;
     // A reader who acts after the outcome wants to know what their action does.
-    const hasMovedOn = runs.traces[0].run.actions.some(({ at }) => at > since && at <= frame.time);
+    const hasMovedOn = movesOf(runs.traces[0].run).some(({ at }) => at > since && at <= frame.time);
     const outcome = hasMovedOn ? '' : outcomeOf(runs, side, frame, { comparison, safety });
     if (outcome !== '') return outcome;
     if (hasSituations(trace))

@@ -3,14 +3,16 @@ import {
   createRaftRun,
   defaultRunConfig,
   MILLISECOND as MS,
+  movesOf,
   type Run,
   SECOND,
-  withRecordedAction,
+  withMove,
 } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace, forkTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { ProposalId } from '../../i18n/situation-text-params';
+import { createNewClusterRun } from '../../store/new-cluster-run';
 import { isBacked, isWin, requestsIn, runs, sentIn, serverOf } from '../../testing/narration/facts';
 import { HARD_CASES } from '../../testing/narration/hard-cases';
 import { entriesOf, historyOf, leadersIn, type RunPast } from '../../testing/narration/history';
@@ -22,7 +24,7 @@ import { isReadyForProposals, PROPOSALS, rehearse } from './proposals';
 const IDS = Object.keys(PROPOSALS) as ProposalId[];
 
 const planOf = (id: ProposalId, trace: Trace, time: number) =>
-  rehearse(id, trace, time, (action) => forkTrace(trace, withRecordedAction(trace.run, time, action)));
+  rehearse(id, trace, time, (actions) => forkTrace(trace, withMove(trace.run, time, actions)));
 
 /**
  * For each proposal, the actions that its label promises, and a check that the experiment had the promised result.
@@ -50,7 +52,7 @@ const PROMISES: Record<ProposalId, readonly [actions: RegExp, finding: (past: Ru
       return read?.step.flight?.packet.from === id && newer?.status === 'ok' && read.value !== newer.value;
     },
   ],
-  slowDown: [/^setNetwork setNetwork$/, ({ steps }) => !steps.some(isWin)],
+  slowDown: [/^((setRoundTrip )*setNetwork ?){2}$/, ({ steps }) => !steps.some(isWin)],
   cutLink: [/^cut cut heal$/, ({ steps }, id) => steps.find(({ kind }) => kind === 'electionTimeout')?.server === id],
   crashMajority: [
     /^(crash )+clientRequest( restart)+$/,
@@ -98,6 +100,29 @@ test('so it does without no-ops, and with a constant latency', () => {
   for (const id of IDS) expectKept(id, trace, 2 * SECOND);
 });
 
+test.each([
+  [[1, 2], [3, 4], [5]],
+  [
+    [1, 2, 3],
+    [4, 5],
+  ],
+  [[1], [2], [3]],
+])('so it does across sites, the first of which has the servers %j', (...groups) => {
+  const sites = groups.map((servers, i) => ({ name: `Site ${i}`, servers }));
+  for (const seed of seedsOfTest(4)) {
+    const trace = createTrace(
+      createNewClusterRun(groups.flat().length, seed, () => 0, { sites, isQuiet: true }),
+    ) as Trace;
+    expect(isReadyForProposals(frameAt(trace, 2 * SECOND))).toBe(true);
+    for (const id of IDS) expectKept(id, trace, 2 * SECOND);
+    const { run, end } = planOf('slowDown', trace, 2 * SECOND);
+    expect(frameAt(forkTrace(trace, run), end).network).toMatchObject({
+      quality: run.config.network,
+      roundTrips: run.config.roundTrips,
+    });
+  }
+});
+
 test('so it does wherever it is offered in a messy run', () => {
   for (const [i, theme] of THEME_NAMES.entries()) {
     for (const seed of seedsOfTest(IS_FULL_TEST ? 16 : 1)) {
@@ -107,6 +132,11 @@ test('so it does wherever it is offered in a messy run', () => {
       if (time !== undefined) expectKept(IDS[(i + seed) % IDS.length], trace, time);
     }
   }
+});
+
+test('crashing or restarting several servers is one move', () => {
+  const { run } = planOf('crashMajority', ledTrace(), SECOND);
+  expect(movesOf(run).flatMap(({ at, actions }) => (at < SECOND ? [] : actions.length))).toEqual([3, 1, 3]);
 });
 
 test('the offer doesn’t flicker between heartbeats', () => {

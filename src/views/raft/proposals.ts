@@ -5,17 +5,22 @@
 import type { Operation, ServerId } from '../../engine/cluster-model';
 import {
   type Action,
+  type DurationRange,
   type LinkQuality,
+  lastActionTime,
   MILLISECOND,
   type Microseconds,
+  pairsOf,
+  qualityOfLink,
+  roundTripBetween,
   SECOND,
-  withRecordedAction,
+  withMove,
 } from '../../engine/sim';
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp, talksTo } from '../../engine/trace/reach';
-import { forkTrace, transitionAt } from '../../engine/trace/trace-operations';
+import { forkTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { ProposalId, Situation, Trouble } from '../../i18n/situation-text-params';
 import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
@@ -23,10 +28,8 @@ import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 const STRIDE = 5 * MILLISECOND;
 const PATIENCE = 3 * SECOND;
 
-/**
- * Performs an experiment's first action in the real store, so that the reader can undo it, and returns the new trace.
- */
-type Begin = (action: Action) => Trace;
+/** Makes an experiment's first move in the real store, so that the reader can undo it, and returns the new trace. */
+type Begin = (actions: readonly Action[]) => Trace;
 
 /** Runs an experiment's actions on a copy of the trace, ahead of the play head. */
 class Rehearsal {
@@ -46,18 +49,14 @@ class Rehearsal {
     return frameAt(this.trace, this.time);
   }
 
+  /** Makes one move. */
   act(...actions: Action[]): void {
-    for (const action of actions) {
-      if (this.begin === null) {
-        do this.time += 100;
-        while (transitionAt(this.trace, this.frame.time)?.at === this.time);
-        this.trace = forkTrace(this.trace, withRecordedAction(this.trace.run, this.time, action));
-      } else {
-        this.trace = createLookaheadTrace(this.begin(action));
-        this.time = this.trace.run.actions.at(-1)?.at ?? this.time;
-        this.begin = null;
-      }
-    }
+    const { trace, time, begin } = this;
+    this.trace = begin
+      ? createLookaheadTrace(begin(actions))
+      : forkTrace(trace, withMove(trace.run, time + 1, actions));
+    this.time = lastActionTime(this.trace.run);
+    this.begin = null;
   }
 
   until(isReached: (frame: Frame) => boolean): void {
@@ -145,10 +144,23 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
     play(run, { leader, term }) {
       const { network, timing } = run.frame;
       const latency = { min: timing.electionMax, max: timing.electionMax + timing.heartbeat };
-      run.act({ type: 'setNetwork', quality: { ...network.quality, latency } });
+      const { sites = [], quality } = network;
+      const roundTrips = (time?: DurationRange) =>
+        pairsOf(sites).map(
+          ({ one, other }): Action => ({
+            type: 'setRoundTrip',
+            one,
+            other,
+            time: time ?? roundTripBetween(network, sites[one], sites[other]),
+          }),
+        );
+      run.act(...roundTrips({ min: 2 * latency.min, max: 2 * latency.max }), {
+        type: 'setNetwork',
+        quality: { ...quality, latency },
+      });
       run.until(({ servers }) => servers.some((one) => one.term > term + 2));
       run.rest();
-      run.act({ type: 'setNetwork', quality: network.quality });
+      run.act(...roundTrips(), { type: 'setNetwork', quality });
       return leader;
     },
   },
@@ -201,11 +213,9 @@ export const PROPOSALS: Readonly<Record<ProposalId, Proposal>> = {
   },
 };
 
-const qualitiesOf = ({ network }: Frame): LinkQuality[] => [network.quality, ...Object.values(network.links)];
-
 /** Whether a follower will hear from the leader before it times out. Just after a repair, it may not. */
 function hearsLeaderInTime(frame: Frame, { id, timer }: ServerView, leader: ServerView): boolean {
-  const latency = Math.max(...qualitiesOf(frame).map((quality) => quality.latency.max));
+  const latency = qualityOfLink(frame.network, leader.id, id).latency.max;
   const arrivals = frame.messages
     .filter(({ from, to, dropReason }) => from === leader.id && to === id && dropReason === null)
     .map(({ arrivesAt }) => arrivesAt - frame.time);
@@ -229,7 +239,7 @@ export function isReadyForProposals(frame: Frame): boolean {
     one.membership === 'voter' &&
     (one === leader || hearsLeaderInTime(frame, one, leader)) &&
     one.clockRate === 1_000_000 &&
-    servers.every(({ id }) => talksTo(frame, one.id, id));
+    servers.every(({ id }) => talksTo(frame, one.id, id) && isQuick(qualityOfLink(network, one.id, id)));
   // A request that a follower turned away stays pending for seconds, although it won't reach the log unless it's resent.
   const isTurnedAway = ({ once, attempts, invokedAt }: Frame['clients'][number]['pending'][number]) =>
     once && attempts === 1 && time - invokedAt > electionMin;
@@ -240,7 +250,6 @@ export function isReadyForProposals(frame: Frame): boolean {
     clients[0]?.crashed === false &&
     clients.every(({ interval, pending }) => interval === 0 && pending.every(isTurnedAway)) &&
     !network.holds.includes(true) &&
-    qualitiesOf(frame).every(isQuick) &&
     6 * electionMax <= PATIENCE &&
     !(options.off.length || options.priorities?.length || options.snapshotEvery) &&
     !(options.preVote || options.stickyLeader || options.checkQuorum)

@@ -1,9 +1,9 @@
 /** The small piece of bad luck that a near miss adds to a run. */
 import type { ServerId } from '../../cluster-model';
 import { formatLinkTime } from '../../share/link-time-format';
-import type { Action, Microseconds, Run } from '../../sim';
+import type { Microseconds, RecordedAction, Run } from '../../sim';
 import type { RaftTrace } from '../trace-types';
-import { type OtherRun, withSharedActions } from './shared-actions';
+import { mergedActions, type OtherRun, withSharedActions } from './shared-actions';
 
 /** The server's election timer runs out, a client sends it a write, or it restarts. */
 export interface Mishap {
@@ -29,14 +29,17 @@ export function unluckyWrite({ actions }: Run) {
 /** The run with the mishaps added. The reader's later actions still happen. */
 export function withBadLuck(trace: RaftTrace, mishaps: readonly Mishap[]): OtherRun {
   const { run } = trace;
-  const added = mishaps.map(({ type, server, at }): { at: Microseconds; action: Action } => ({
-    at,
-    action:
-      type === 'write'
-        ? { type: 'clientRequest', client: 1, operation: unluckyWrite(run), to: server, once: true }
-        : { type: type === 'timeout' ? 'expireTimer' : type, server },
-  }));
-  const all = [...run.actions, ...added].sort((a, b) => a.at - b.at);
-  const next = all.indexOf(added[0]) + 1;
+  const added = mishaps.map(
+    ({ type, server, at }): RecordedAction => ({
+      at,
+      by: 'script',
+      action:
+        type === 'write'
+          ? { type: 'clientRequest', client: 1, operation: unluckyWrite(run), to: server, once: true }
+          : { type: type === 'timeout' ? 'expireTimer' : type, server },
+    }),
+  );
+  const all = mergedActions(run.actions, added);
+  const next = all.findIndex(({ at }) => at === mishaps[0].at) + 1;
   return withSharedActions({ ...run, actions: all.slice(0, next) }, all.slice(next), run, trace, true);
 }

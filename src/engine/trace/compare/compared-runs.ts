@@ -1,5 +1,5 @@
 import { isRuleOn } from '../../protocols/rule-state';
-import { type AnyRun, type Run, runOfRaftGroup } from '../../sim';
+import { type AnyRun, latencyAcross, type Run, runOfRaftGroup } from '../../sim';
 import { formatOperation } from '../../sim/operation-text';
 import { createLookaheadTrace } from '../find-transitions';
 import { clusterAt, forkTrace } from '../trace-operations';
@@ -58,6 +58,6 @@ export function compareWithBadLuck(trace: Trace, rule: string, { mishaps, story:
   // The scene begins early enough to show the bad luck itself.
   const { at } = mishaps.find(({ type }) => type === 'timeout') ?? mishaps[0];
   const { scene } = runs.contrast;
-  const start = Math.max(0, Math.min(at, scene?.decidedAt ?? at) - clusterAt(own, at).network.quality.latency.max);
+  const start = Math.max(0, Math.min(at, scene?.decidedAt ?? at) - latencyAcross(clusterAt(own, at).network).max);
   return { ...runs, nearMiss, contrast: { ...runs.contrast, harms, scene: scene && { ...scene, start } } };
 }

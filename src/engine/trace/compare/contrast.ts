@@ -2,7 +2,13 @@
 
 import { isRuleOn } from '../../protocols/rule-state';
 import { RUN_LIMITS } from '../../share/run-limits';
-import { type AnyTransition, earliestDivergenceTime, lastActionTime, type Microseconds } from '../../sim';
+import {
+  type AnyTransition,
+  earliestDivergenceTime,
+  lastActionTime,
+  latencyAcross,
+  type Microseconds,
+} from '../../sim';
 import type { RunHarm } from '../harm';
 import { clusterAt, forkTrace, transitionsBetween } from '../trace-operations';
 import type { Trace } from '../trace-types';
@@ -77,7 +83,7 @@ function contrastUntil(
   const parting = harm === null ? partings[0] : (partings.at(-1) ?? harm.at);
   if (parting === undefined) return { harms, decisions: [null, null], scene: null, comparedUntil };
   const timeout = timeoutAt(own, parting);
-  const { latency } = clusterAt(own, parting).network.quality;
+  const latency = latencyAcross(clusterAt(own, parting).network);
   // Entries that are still in flight would cover the logs that show the harm.
   const landing = isInTheLogs(harm) ? latency.max - latency.min : 0;
   const end = harm ? harm.at + landing : Math.min(comparedUntil, Math.max(parting, acted) + 2 * timeout);

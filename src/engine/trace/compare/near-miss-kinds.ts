@@ -4,7 +4,7 @@
  */
 import { entriesBetween, type Log, type ServerId } from '../../cluster-model';
 import { isUpToDate } from '../../raft/log';
-import { lastActionTime, MILLISECOND, type Microseconds } from '../../sim';
+import { lastActionTime, latencyAcross, MILLISECOND, type Microseconds } from '../../sim';
 import { hostsWithElectionTimer } from '../../sim/election-timer-actions';
 import { FAULTS } from '../faults';
 import { frameAt } from '../frame-at';
@@ -55,10 +55,14 @@ export type TestedRule = (typeof NEAR_MISS_KINDS)[number]['rule'];
 /** The bad luck that a link names, or null if it isn't a near miss of this run. */
 export function badLuckNamed(luck: string, trace: RaftTrace): BadLuck | null {
   if ((trace.run.config.groups ?? 1) > 1) return null;
-  for (const { propose } of NEAR_MISS_KINDS)
-    for (const one of propose(trace)) if (formatLuck(one.mishaps) === luck) return one;
+  for (const latencyOf of [latencyAcross, latencyInOlderLinks])
+    for (const { propose } of NEAR_MISS_KINDS)
+      for (const one of propose(trace, latencyOf)) if (formatLuck(one.mishaps) === luck) return one;
   return null;
 }
+
+/** Older links timed their bad luck without the distance between sites. */
+const latencyInOlderLinks: typeof latencyAcross = ({ quality }) => quality.latency;
 
 /** A client writes to a leader that has just been cut off, and that really got no writes. */
 function* cutOff(trace: RaftTrace): Iterable<BadLuck> {
@@ -78,9 +82,9 @@ function* cutOff(trace: RaftTrace): Iterable<BadLuck> {
 }
 
 /** A server that has fallen behind times out as soon as it's back, although it really caught up first. */
-function* behind(trace: RaftTrace): Iterable<BadLuck> {
+function* behind(trace: RaftTrace, latencyOf = latencyAcross): Iterable<BadLuck> {
   for (const { server, at: back } of returns(trace)) {
-    for (const mishaps of timeoutsOf(trace, server, back)) {
+    for (const mishaps of timeoutsOf(trace, server, back, latencyOf)) {
       const [{ at }] = mishaps;
       const { status, server: state } = clusterAt(trace, at - 1).hosts[server - 1];
       if (status !== 'up' || isLevelAt(trace, state.log, at - 1)) continue;
@@ -122,11 +126,11 @@ function* tie(trace: RaftTrace): Iterable<BadLuck> {
  * Two followers time out together, in time for their election to end before the network heals. The leader really had
  * its majority back before any timeout.
  */
-function* blip(trace: RaftTrace): Iterable<BadLuck> {
+function* blip(trace: RaftTrace, latencyOf = latencyAcross): Iterable<BadLuck> {
   const { actions } = trace.run;
   for (const healed of timesOf(trace, ['heal', 'rejoin', 'repair'])) {
     const cut = timesOf(trace, FAULTS, healed)[0] ?? healed;
-    const at = Math.max(cut + 1, healed - 3 * clusterAt(trace, healed).network.quality.latency.max);
+    const at = Math.max(cut + 1, healed - 3 * latencyOf(clusterAt(trace, healed).network).max);
     const frame = frameAt(trace, at);
     const [leader] = leadersOf(frame);
     if (!leader || reachesMajority(frame, leader)) continue;
@@ -149,10 +153,10 @@ function* blip(trace: RaftTrace): Iterable<BadLuck> {
 }
 
 /** A server that really missed nothing misses a write, which is sent just in time to be committed before it's back. */
-function* absent(trace: RaftTrace): Iterable<BadLuck> {
+function* absent(trace: RaftTrace, latencyOf = latencyAcross): Iterable<BadLuck> {
   for (const { server, at: back } of returns(trace)) {
     const left = timesOf(trace, FAULTS, back)[0] ?? back;
-    const sent = Math.max(left + 1, back - 5 * clusterAt(trace, back).network.quality.latency.max);
+    const sent = Math.max(left + 1, back - 5 * latencyOf(clusterAt(trace, back).network).max);
     const frame = frameAt(trace, sent);
     const [leader, away] = [ableLeaderOf(frame), frame.servers[server - 1]];
     if (!leader || (isUp(away) && (talksTo(frame, leader.id, server) || reachesMajority(frame, away)))) continue;
@@ -161,7 +165,7 @@ function* absent(trace: RaftTrace): Iterable<BadLuck> {
       ({ flight }) =>
         flight?.packet.type === 'AppendEntries' && flight.packet.to === server && flight.packet.entries.length > 0,
     );
-    for (const timeouts of timeoutsOf(trace, server, back)) {
+    for (const timeouts of timeoutsOf(trace, server, back, latencyOf)) {
       const [{ at }] = timeouts;
       // An entry that's still on its way to the server hasn't been missed, unless an earlier copy was lost.
       const isOnItsWay =
@@ -173,18 +177,18 @@ function* absent(trace: RaftTrace): Iterable<BadLuck> {
 }
 
 /** A server that the reader left crashed restarts and times out. If it isn't behind, it first misses a write. */
-function* down(trace: RaftTrace): Iterable<BadLuck> {
+function* down(trace: RaftTrace, latencyOf = latencyAcross): Iterable<BadLuck> {
   const acted = lastActionTime(trace.run);
   const { hosts, network } = clusterAt(trace, acted);
   const leader = ableLeaderOf(frameAt(trace, acted + MILLISECOND))?.id;
   for (const { id: server, server: state } of hosts.filter(({ status }) => status === 'crashed')) {
-    const restart = mishap(trace, 'restart', server, acted + 5 * network.quality.latency.max);
+    const restart = mishap(trace, 'restart', server, acted + 5 * latencyOf(network).max);
     const before = [
       ...(isLevelAt(trace, state.log, restart.at) ? [] : [[]]),
       ...(leader ? [[mishap(trace, 'write', leader, acted + MILLISECOND)]] : []),
     ];
     for (const writes of before)
-      for (const timeouts of timeoutsOf(trace, server, restart.at))
+      for (const timeouts of timeoutsOf(trace, server, restart.at, latencyOf))
         yield {
           mishaps: [...writes, restart, ...timeouts],
           story: { type: 'down', server, timeouts: timeouts.length, missesWrite: writes.length > 0 },
@@ -216,10 +220,10 @@ function returns(trace: RaftTrace) {
  * A server times out as soon as it's back. If it has missed a term, its first election is for a term that's already
  * taken, so it needs a second one.
  */
-function* timeoutsOf(trace: RaftTrace, server: number, back: Microseconds) {
+function* timeoutsOf(trace: RaftTrace, server: number, back: Microseconds, latencyOf: typeof latencyAcross) {
   const { hosts, network } = clusterAt(trace, back);
   const isOutdated = hosts.some((other) => other.server.currentTerm > hosts[server - 1].server.currentTerm);
-  const { min, max } = network.quality.latency;
+  const { min, max } = latencyOf(network);
   const next = transitionsBetween(trace, back, back + timeoutAt(trace as Trace, back)).find(
     (one) => one.server === server && one.after?.log !== one.before?.log,
   );

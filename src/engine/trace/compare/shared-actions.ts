@@ -4,10 +4,11 @@ import {
   type AnyCluster,
   type AnyRun,
   allMessagesInFlight,
-  areTimersStopped,
   earliestDivergenceTime,
   findFlight,
+  isSetUp,
   type Microseconds,
+  runBefore,
   runOfRaftGroup,
   withBookmarks,
 } from '../../sim';
@@ -38,6 +39,14 @@ export function freeTimeFrom(time: Microseconds, direction: 1 | -1, { actions }:
   let free = time;
   while (transitionAt(lookahead, free)?.at === free || actions.some(({ at }) => at === free)) free += direction;
   return free;
+}
+
+/** The actions with some more among them. One that falls inside a move joins it, so that the move stays whole. */
+export function mergedActions(actions: readonly RecordedAction[], added: readonly RecordedAction[]): RecordedAction[] {
+  const joined = added.map((one) =>
+    actions.find(({ at }) => at > one.at)?.joins ? { ...one, joins: true as const } : one,
+  );
+  return [...actions, ...joined].sort((a, b) => a.at - b.at);
 }
 
 /** The fields of a message that count or link to what was sent before it, and so say nothing about the message. */
@@ -90,16 +99,15 @@ export function withSharedActions(
     return next;
   };
   const clustersBefore = (at: Microseconds, group: number) => tracesOf(group).map((one) => clusterAt(one, at - 1));
-  const translated = (at: Microseconds, action: AnyAction, group = 1): AnyAction | null => {
+  const translated = ({ at, action, by }: RecordedAction, group = 1): AnyAction | null => {
     if (action.type === 'inGroup') {
-      const inner = translated(at, action.action, action.group);
+      const inner = translated({ at, action: action.action, by }, action.group);
       return inner && ({ ...action, action: inner } as AnyAction);
     }
     if ('message' in action) {
       const [here, there] = clustersBefore(at, group);
       // A scenario's line, such as `only to S2`, loses a link's messages whatever they contain.
-      const isTyped = own.text !== undefined && areTimersStopped(own.config.timerStops, at);
-      const message = sameFlight(action.message, here, there, isTyped ? routeOf : contentOf);
+      const message = sameFlight(action.message, here, there, by ? routeOf : contentOf);
       return message === undefined ? null : { ...action, message };
     }
     // A request that's sent only once would end at a follower's redirect.
@@ -114,10 +122,14 @@ export function withSharedActions(
     // Any other refusal comes from one of Raft's rules, which is what the comparison is there to show.
     return here !== there && (there === 'notLeader' || there === 'noChange') ? null : action;
   };
-  for (const recorded of shared) {
-    const action = translated(recorded.at, recorded.action);
-    if (action === null) skipped.push(recorded);
-    else actions.push({ at: recorded.at, action });
+  // If a move's first action is skipped, the next one begins the move.
+  let hasBegun = actions.length > 0;
+  for (const { joins, ...recorded } of shared) {
+    const action = translated(recorded);
+    const isJoined: boolean = hasBegun && joins === true;
+    hasBegun = action !== null || isJoined;
+    if (action !== null) actions.push({ ...recorded, action, ...(isJoined && { joins }) });
+    else if (!isSetUp(recorded)) skipped.push(recorded);
   }
   const run = { ...start, actions };
   // A bookmark describes a moment of the reader's run.
@@ -136,6 +148,5 @@ export function withActionsSince(before: AnyRun, branch: AnyRun, own: AnyRun, tr
   const shared = own.actions.filter(({ at }) => at >= since);
   if (shared.length === 0) return { run: branch, skipped: [] };
   // Acting in the past drops the later actions, so the runs can part before the reader's first new one.
-  const actions = branch.actions.filter(({ at }) => at < shared[0].at);
-  return { ...withSharedActions({ ...branch, actions }, shared, own, trace, true), repeats: true };
+  return { ...withSharedActions(runBefore(branch, shared[0].at), shared, own, trace, true), repeats: true };
 }

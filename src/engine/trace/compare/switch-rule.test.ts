@@ -4,7 +4,16 @@ import { sampleUnlessFull } from '../../../testing/seeded-sample';
 import { entriesBetween } from '../../cluster-model';
 import { createSafetyMonitor } from '../../invariants';
 import { decodeAnyRun, encodeAnyRun } from '../../protocols/run-link';
-import { type Action, createRaftRun, defaultRunConfig, MILLISECOND as MS, type Run, simulateRaftRun } from '../../sim';
+import {
+  type Action,
+  createRaftRun,
+  defaultRunConfig,
+  MILLISECOND as MS,
+  movesOf,
+  type Run,
+  simulateRaftRun,
+  withMove,
+} from '../../sim';
 import { frameAt } from '../frame-at';
 import { ableLeaderOf } from '../reach';
 import { clusterAt, createTrace, forkTrace, transitionAfter, transitionsBetween } from '../trace-operations';
@@ -42,13 +51,39 @@ test.each(sampleUnlessFull(range(200), 20))(
   },
 );
 
-test('a rule that never acts changes no event, even if one happens just before the first action', () => {
+test('a rule that never acts changes no event, even if one happens just before the first move', () => {
   const busy = transitionAfter(traceOf(createRaftRun(1)), 500 * MS)?.at ?? 0;
   const run = runWith(1, [busy + 1, { type: 'crash', server: 1 }], [busy + 2, { type: 'crash', server: 2 }]);
   const other = switched(run, 'configJump').run as Run;
   expect(eventsOf(other, 2000 * MS)).toEqual(eventsOf(run, 2000 * MS));
   expect(decodeAnyRun(encodeAnyRun(other))).toEqual({ ok: true, value: other });
   expect(contrastOf([run, other].map(traceOf), 'configJump').scene).toBeNull();
+});
+
+test('the other run has the same moves, and switches the rule after the set-up that came before them', () => {
+  const { options } = defaultRunConfig();
+  const start: Run = {
+    ...createRaftRun(1),
+    actions: [{ at: 1, action: { type: 'setOptions', options }, by: 'setUp' }],
+  };
+  const run = withMove(start, 500 * MS, [
+    { type: 'crash', server: 1 },
+    { type: 'crash', server: 2 },
+  ]);
+  const other = switched(run, 'noPreVote').run as Run;
+  expect(movesOf(other)).toEqual(movesOf(run));
+  expect([499, 500].map((ms) => simulateRaftRun(other, ms * MS).options.preVote)).toEqual([false, true]);
+});
+
+test('a move whose first action is skipped doesn’t join the move before it', () => {
+  const start = runWith(1, [400 * MS, { type: 'heal' }]);
+  const run = withMove(start, 500 * MS, [
+    { type: 'drop', message: 1 },
+    { type: 'crash', server: 2 },
+  ]);
+  expect(
+    movesOf(switched(run, 'voteTwice').run).map(({ actions }) => actions.map(({ action }) => action.type)),
+  ).toEqual([['heal'], ['crash']]);
 });
 
 test('the rule stays switched through a later change of options', () => {

@@ -4,16 +4,16 @@ import { withOption } from '../../protocols/raft/effective-options';
 import { optionsWithout, stateWithout } from '../../protocols/raft/without-rule';
 import { isRuleOn, optionOfRule, optionsAfter } from '../../protocols/rule-state';
 import type { RaftOptions, RuleSwitch } from '../../raft';
-import type { AnyAction, AnyRun, RecordedAction, Run, RunConfig } from '../../sim';
+import { type AnyAction, type AnyRun, movesOf, type RecordedAction, type Run, type RunConfig } from '../../sim';
 import { protocolSupportsAction } from '../supported-actions';
 import type { RaftTrace, Trace } from '../trace-types';
-import { freeTimeFrom, type OtherRun, withSharedActions } from './shared-actions';
+import { freeTimeFrom, mergedActions, type OtherRun, withSharedActions } from './shared-actions';
 import { withUnsyncedWrites } from './unsynced-writes';
 
 type Options = AnyRun['config']['options'];
 
 /**
- * The same run with one rule switched from its first action on. Switching PreVote earlier could elect a different first
+ * The same run with one rule switched from its first move on. Switching PreVote earlier could elect a different first
  * leader, and the reader's actions would then hit the wrong servers.
  *
  * @param trace the trace of one of the run's Raft groups
@@ -30,33 +30,23 @@ export function withRuleSwitched(run: AnyRun, rule: string, trace: Trace): Other
   const setOptions = (options: Options) => ({ type: 'setOptions', options: switched(options) }) as AnyAction;
   // A scenario's run gets what a `without` line would change, too.
   const asTyped = !isOn && run.text !== undefined;
-  const actions = run.actions.map(({ action, ...recorded }) => {
+  const config = asTyped ? tableWithout(rule, run as Run) : run.config;
+  // A rule that was off all along may have done its damage before the first move.
+  const wasAlwaysOff = isOn && !option && run.config.options.off.includes(rule);
+  const [first] = movesOf(run);
+  const canWait = first && !wasAlwaysOff && config === run.config && protocolSupportsAction(kit, 'setOptions');
+  const from = canWait ? freeTimeFrom(Math.max(0, first.from - 1), -1, run, trace) : 0;
+  const earlier = run.actions.filter(({ at }) => at < from);
+  const later = run.actions.slice(earlier.length).map(({ action, ...recorded }) => {
     if (action.type === 'setOptions') return { ...recorded, action: setOptions(action.options) };
     const jumps = asTyped && rule === 'configJump' && action.type === 'changeMembers';
     return { ...recorded, action: jumps ? { ...action, joint: false } : action };
   });
-  const config = asTyped ? tableWithout(rule, run as Run) : run.config;
-  // A rule that was off all along may have done its damage before the first action.
-  const wasAlwaysOff = isOn && !option && run.config.options.off.includes(rule);
-  const isFromStart =
-    wasAlwaysOff || config !== run.config || (actions[0]?.at ?? 0) <= 1 || !protocolSupportsAction(kit, 'setOptions');
-  const start = {
-    ...run,
-    actions: [],
-    ...(isFromStart && { config: { ...config, options: switched(config.options) } }),
-  };
-  if (!isFromStart) {
-    const at = freeTimeFrom(actions[0].at - 1, 1, run, trace);
-    const earlier = run.actions.filter((one) => one.at < at);
-    actions.splice(earlier.length, 0, { at, action: setOptions(optionsAfter(run, earlier)) });
-  }
+  const start = { ...run, actions: [], ...(from < 1 && { config: { ...config, options: switched(config.options) } }) };
+  const switching =
+    from < 1 ? [] : [{ at: from, action: setOptions(optionsAfter(run, earlier)), by: 'setUp' } as const];
   const withAdded = (added: readonly RecordedAction[]) =>
-    withSharedActions(
-      start,
-      [...actions, ...added].sort((a, b) => a.at - b.at),
-      run,
-      trace,
-    );
+    withSharedActions(start, mergedActions([...earlier, ...later], [...switching, ...added]), run, trace);
   return asTyped && rule === 'ackBeforeFsync'
     ? withUnsyncedWrites(trace as RaftTrace, run as Run, withAdded)
     : withAdded([]);

@@ -33,7 +33,7 @@ export function withUnsyncedWrites(
   const setDisk = (server: number, latency: DurationRange, time: Microseconds, direction: 1 | -1) => {
     const taken = { ...run, actions: [...run.actions, ...added] };
     const at = freeTimeFrom(time, direction, taken, trace as Trace);
-    added.push({ at, action: { type: 'setDisk', server, latency } });
+    added.push({ at, action: { type: 'setDisk', server, latency }, by: 'setUp' });
   };
   for (const [i, { at, server }] of crashesOf(run).entries()) {
     if (at >= scene.typedUntil || typedCrashes[i]?.server !== server) break;

@@ -1,5 +1,5 @@
 /** Finds the rounds of a protocol, such as "S1 asks everybody". Most of its events are part of a round. */
-import type { AnyTransition, Microseconds } from '../../sim';
+import { type AnyTransition, type Microseconds, moveAt } from '../../sim';
 import { findTransitionBefore } from '../find-transitions';
 import type { ProtocolKit } from '../protocol-kit';
 import { keyMomentOf, rolePeriodAt } from '../record-key-moments';
@@ -38,12 +38,12 @@ export function roundEventIdOf(trace: Trace, { rules, action, ...step }: AnyTran
 }
 
 /**
- * Whether two transitions are narrated as one round, as when all servers look for a leader, three links are cut, or a
- * client retries. Each crash and each new term, ballot or epoch is a separate round.
+ * Whether two transitions are narrated as one round, as when all servers look for a leader, one move cuts three links,
+ * or a client retries. Each new term, ballot or epoch is a separate round.
  */
 export function isSameRound(trace: Trace, before: AnyTransition, next: AnyTransition): boolean {
   if (roundEventIdOf(trace, before) !== roundEventIdOf(trace, next)) return false;
-  if (next.action !== null) return !('server' in next.action);
+  if (next.action !== null) return moveAt(trace.run, before.at) === moveAt(trace.run, next.at);
   if (next.client !== null) return clientRequestUpdate(next)?.status === 'again';
   return before.server !== next.server && before.after?.currentTerm === next.after?.currentTerm;
 }

@@ -22,6 +22,7 @@ import {
 import {
   type Action,
   isLinkCut,
+  latencyAcross,
   type Packet,
   type Run,
   type ServerHost,
@@ -152,7 +153,7 @@ function defeat(
   const half = isRuleDisabled(options, 'quorumHalf');
   if (!isQuorum(configuration, near, half)) return { because: 'minority' };
   if (!isQuorum(configuration, near.filter(wouldVote), half)) return { because: 'log' };
-  return timing.electionMax - timing.electionMin > network.quality.latency.max ? {} : { because: 'tie' };
+  return timing.electionMax - timing.electionMin > latencyAcross(network).max ? {} : { because: 'tie' };
 }
 
 /** The servers that agreed, in each half of the configuration, and how many are needed. */
