@@ -242,6 +242,38 @@ test('on the projector a click answers "what if", and PageUp leads back', async 
   await expect(caption).toContainText(en.stepQuestion.answerIs(['B. No']));
 });
 
+const SITES = 'servers 3\nsite Near: S1 S2\nsite Far: S3\nround trip Near Far 70 ms\n> x=1\nelect S1\nwrite x=1';
+
+test('a scenario keeps its sites after Take over, a what-if, and an edit on its slide', async ({ page }) => {
+  const roundTrip = page
+    .locator('.stage')
+    .getByText(/\b70\sms/)
+    .first();
+  await emulateReducedMotion(page);
+  await openPage(page, exampleAddress(SITES));
+  await button(page, en.example.actions.read).click();
+  await expect(page).toHaveURL(/#story=own/);
+  await button(page, en.pages.story.takeOver).click();
+  await expect(page).not.toHaveURL(/#story/);
+  await expect(roundTrip).toBeVisible();
+
+  await openPage(page, exampleAddress(SITES));
+  await button(page, en.example.actions.present).click();
+  const caption = page.locator('.slide__caption');
+  await expect(caption).toBeAttached();
+  await page.keyboard.press('End');
+  await expect(caption).toContainText('x=1');
+  await page.keyboard.press('c');
+  await expect(caption).toContainText('S1');
+  await page.keyboard.press('PageDown');
+  await expect(caption).toContainText(/S[23]/);
+  await expect(roundTrip).toBeVisible();
+  await page.keyboard.press('Escape');
+  await button(page, en.example.table.add('S2')).click();
+  await expect(caption).toContainText(en.example.whatIf.leadsBack);
+  await expect(roundTrip).toBeVisible();
+});
+
 test('a lecture gets a title, a question and a changed cluster', async ({ page }) => {
   await page.goto('./#teach');
   await button(page, en.lectureEditor.new).click();

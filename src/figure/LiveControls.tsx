@@ -22,6 +22,7 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
   // Render once per transition, since the controls don't change in between.
   const transitions = () => player.frame().transitions;
   useSyncExternalStore(player.subscribe, transitions, transitions);
+  useSyncExternalStore(player.subscribe, player.isOverBudget, player.isOverBudget);
   const frame = player.frame();
   const { isLooping: isRunning } = player.state();
   const { hasOneLeader, writeTargets, crashed, canHeal } = clusterActionsAt(frame);
@@ -59,7 +60,7 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
             {sites.map((site) => {
               const change = crashOrRestartSite(frame, site);
               return (
-                <Button key={site.name} onClick={() => change.forEach((action) => void player.perform(action))}>
+                <Button key={site.name} onClick={() => player.perform(...change)}>
                   {texts.stage.sites[change[0].type](site.name)}
                 </Button>
               );
@@ -88,7 +89,7 @@ function Narration({ player, texts, frame }: LiveControlsProps & { readonly fram
   const hasActed = step !== player.steps[0];
   return (
     <p className="live__narration" part="caption" ref={hasActed ? announceRef : undefined}>
-      {held.current.told?.says}
+      {player.isOverBudget() ? texts.overBudget : held.current.told?.says}
     </p>
   );
 }

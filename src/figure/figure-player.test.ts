@@ -1,15 +1,16 @@
 import { sum } from 'd3';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { compileLesson } from '../engine/scenario-text';
-import type { Action } from '../engine/sim';
+import { type Action, movesOf, SIMULATOR_BUDGET } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import { minorityPartition } from '../engine/trace/minority-partition';
+import { crashOrRestartSite } from '../engine/trace/site-actions';
 import { figureTextsIn } from '../i18n/figure-texts';
 import { stagePicture } from '../picture/stage/stage-picture';
 import { clusterActionsAt } from '../steps/cluster-actions';
 import { stepsOfFigure } from './figure-content';
 import { FigurePlayer } from './figure-player';
-import { LIVE_CLUSTER, nextWrite } from './live-cluster';
+import { LIVE_CLUSTER, nextWrite, threeSites } from './live-cluster';
 import { narrate } from './live-narration';
 
 const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
@@ -299,4 +300,22 @@ test('an action in a live cluster reuses the past instead of simulating it again
   const [start] = player.picture().trace.keyframes;
   write(null);
   expect(player.picture().trace.keyframes[0]).toBe(start);
+});
+
+test('crashing a site is one move, even with reduced motion', () => {
+  const { player } = liveFigureOf(`${threeSites(['Virginia', 'Ohio', 'Oregon'])}\nelect S1\nfigure live`, true);
+  player.perform(...crashOrRestartSite(player.frame(), player.state().step.run.config.sites![0]));
+  const moves = movesOf(player.state().step.run).filter(({ isReaders }) => isReaders);
+  expect(moves.map(({ actions, at, to }) => [actions.length, to - at])).toEqual([[2, 1]]);
+});
+
+test('a live cluster stops at the simulator’s budget, until the reader starts over', () => {
+  const { events } = SIMULATOR_BUDGET;
+  onTestFinished(() => void Object.assign(SIMULATOR_BUDGET, { events }));
+  const { player, run } = liveFigureOf();
+  Object.assign(SIMULATOR_BUDGET, { events: 100 });
+  run(120);
+  expect([player.isOverBudget(), player.state().isLooping, player.frame().transitions]).toEqual([true, false, 100]);
+  player.reset();
+  expect([player.isOverBudget(), player.state().isLooping]).toEqual([false, true]);
 });

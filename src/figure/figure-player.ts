@@ -1,7 +1,7 @@
 /** Controls a figure's playback (step by step, looping, or as a live cluster) and applies the reader's actions. */
 import type { ServerId } from '../engine/cluster-model';
 import { continueRun, type ScenarioError } from '../engine/scenario-text';
-import { type Action, type Microseconds, withRecordedAction } from '../engine/sim';
+import { type Action, lastActionTime, type Microseconds, withMove } from '../engine/sim';
 import type { Frame } from '../engine/trace/frame-types';
 import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
 import type { TextStep } from '../steps/scenario-steps';
@@ -74,6 +74,9 @@ export class FigurePlayer {
         this.onVisibility = listener;
         return () => {};
       },
+    });
+    this.playback.subscribeTime(() => {
+      if (this.isOverBudget()) this.update({ isLooping: false });
     });
     this.player = this.playerOf(this.steps, index);
   }
@@ -193,12 +196,15 @@ export class FigurePlayer {
     this.player.next();
   }
 
-  /** Applies an action to a live cluster at the current time. */
-  perform(action: Action): void {
+  /** Applies actions to a live cluster at the current time, as one move. */
+  perform(...actions: readonly Action[]): void {
     const { step } = this.currentState;
-    const time = this.playback.time() + 1;
-    this.continueLive({ ...step, run: withRecordedAction(step.run, time, action), time });
+    const run = withMove(step.run, this.playback.time() + 1, actions);
+    this.continueLive({ ...step, run, time: lastActionTime(run) });
   }
+
+  /** Whether the simulator's budget has stopped the cluster. */
+  readonly isOverBudget = (): boolean => this.playback.limit() !== null;
 
   readonly crashOrRestart = (server: ServerId): void =>
     this.perform({ type: this.frame().servers[server - 1].status === 'crashed' ? 'restart' : 'crash', server });
@@ -222,7 +228,7 @@ export class FigurePlayer {
     this.jumps = !this.currentState.isLooping && this.playback.isMotionReduced();
     this.playback.fork(step.run, this.jumps ? restOf(step.run, end) : time);
     this.update({ step, refusal: null });
-    this.setLooping(!this.jumps);
+    this.setLooping(!this.jumps && !this.isOverBudget());
   }
 
   private runLive(): void {

@@ -4,6 +4,8 @@ import type { JointHalf } from '../engine/trace/reach';
 interface Params<E> {
   crash: { server: number; isLeader: boolean };
   restart: { server: number };
+  crashSite: { site: string };
+  restartSite: { site: string };
   partition: { cutOffLeader: number | null; missing: JointHalf | null };
   heal: object;
   request: object;

@@ -1,6 +1,7 @@
 import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { ChapterFigures } from '../activities/chapter/ChapterFigures';
 import { hiddenAfterTakeOver } from '../activities/reader/take-over';
+import { lastActionTime, movesOf } from '../engine/sim';
 import { BOARD_TEXTS, EXAMPLE_TEXTS, type Language, LECTURE_TEXTS, useTexts } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import type { StageView } from '../picture/stage/stage-view';
@@ -16,12 +17,12 @@ import { DisabledRulesNote } from '../views/DisabledRulesNote';
 import { LiveStage } from '../views/LiveStage';
 import { CurrentViolationBadge } from '../views/safety/CurrentViolationBadge';
 import { LazyHeadline } from '../views/why/LazyExplanationPane';
-import { useMoveCaption } from './board-move-caption';
 import { AskClassButtons, ClassPoll } from './ClassPoll';
 import {
   useIsQuestionOpenOnSlide,
   useLectureSession,
   useLectureState,
+  useMoveCaption,
   useNarratedSlideStep,
   useStepOfShownCaption,
 } from './lecture-hooks';
@@ -164,7 +165,10 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
   const isWhy = explains || improvised;
   const move = useMoveCaption();
   const whatIf = useWhatIf();
-  const isAtTable = useAppState(({ session, playback }) => session.run.text !== undefined && playback.time === 0);
+  const isAtTable = useAppState(
+    ({ session: { run }, playback }) =>
+      run.text !== undefined && playback.time <= (movesOf(run).length === 0 ? lastActionTime(run) : 0),
+  );
   // A lesson in another language can translate labels but not our generated explanations, so hide those.
   if (isWhy && voice?.isForeign) return null;
   const whyLength = lengthOf(whatIf?.caption ?? '') === 'longest' ? 'longest' : 'long';

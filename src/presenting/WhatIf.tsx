@@ -4,7 +4,7 @@ import { withoutUsualTerms } from '../activities/example/table-edits';
 import { useLogAnswers } from '../activities/example/useLogAnswers';
 import { useTableEditor } from '../activities/example/useTableEditor';
 import { candidatesOf, tableOfFrame } from '../engine/log-questions';
-import { compileScenario, type LogTable, parseLesson, printTable } from '../engine/scenario-text';
+import { compileScenario, type LogTable, parseLesson } from '../engine/scenario-text';
 import { frameAt } from '../engine/trace/frame-at';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../i18n';
 import { useAppState, useAppStore } from '../store';
@@ -12,6 +12,7 @@ import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { useLecturePermissions, useLectureState } from './lecture-hooks';
 import type { SlideStep } from './plan/lecture-plan';
 import { useSlideBoard } from './useSlideBoard';
+import { textOfEdit } from './what-if/text-of-edit';
 
 /** The logs on the stage as a table. Null during playback, or if a table can't express the cluster's state. */
 function usePausedTable(): LogTable | null {
@@ -34,7 +35,7 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const paused = usePausedTable();
   const table = board.editsTable ? paused : null;
   const show = (next: LogTable) => {
-    const compiled = compileScenario(printTable(next));
+    const compiled = compileScenario(textOfEdit(next, store.frame(), store.getState().session.run.config.sites));
     if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);
   };
   // Only the logs are editable here, because a click on a server selects it, as in every lecture.

@@ -1,16 +1,19 @@
 import * as fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { LECTURE_EDITIONS, TOURS } from '../content/tours/catalog';
+import { playMove, positionAt, spellingOf } from '../engine/board';
 import { decodeRun, encodeRun } from '../engine/share/run-link';
 import { validateAction } from '../engine/share/validate-run';
-import { createRaftRun, type Run, SECOND, withBookmarks } from '../engine/sim';
+import { createRaftRun, type Run, readersLastMove, SECOND, withBookmarks, withRecordedAction } from '../engine/sim';
 import { createTrace, extendTrace } from '../engine/trace/trace-operations';
 import { EMBED_TEXTS } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import { stepIndexAt } from '../steps/step';
+import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { runsOf } from '../testing/seeded-sample';
 import { en } from '../testing/wording';
+import { withMoveCaption } from './board-move-caption';
 import { pollMoveOf } from './class-poll-state';
 import { parseLectureAddress } from './lecture-address';
 import { announcedIndex, LectureSession } from './lecture-session';
@@ -501,6 +504,37 @@ test('Undo takes back an action that the other window added to a chapter’s sce
   expect([session.state().improvised, store.getState().session.undoable]).toEqual([true, true]);
   session.controls.undo();
   expect(session.state().improvised).toBe(false);
+});
+
+describe('a move on a slide’s board', () => {
+  const sandboxRun = withRecordedAction(createRaftRun(3), SECOND, { type: 'crash', server: 5 });
+  const moments = [0, 2 * SECOND].map((at) => ({ at, name: '' }));
+  const talk = (store: AppStore, from: number, to: number) => {
+    const position = positionAt(store.getState().session.run as Run, store.time());
+    const played = playMove(position, { type: 'talk', from, to }, spellingOf('en'), true);
+    if (!played.ok) throw new Error(played.error.type);
+    store.openRun(withMoveCaption(played.value.run, played.value.time, 'Name', 'Caption'), played.value.time);
+  };
+
+  test.each([
+    ['a tour', () => chapterPlan('tour'), 'confirm'],
+    ['the start of a run', async () => lecturePlanOfKeyMoments(sandboxRun, '', moments), '1'],
+    ['a run with the sandbox’s moves', async () => lecturePlanOfKeyMoments(sandboxRun, '', moments), '2'],
+  ])('gets one Undo after a reload, in %s', async (_, load, id) => {
+    const plan = await load();
+    const first = begin(plan, `#lecture=tour&cue=${id}`, { reduced: true });
+    const slide = plan.steps[first.index()];
+    expect([slide.id, readersLastMove(slide.run)]).toEqual([id, undefined]);
+    talk(first.store, 2, 3);
+    const once = encodeRun(first.store.getState().session.run as Run);
+    talk(first.store, 2, 1);
+    const second = first.reload();
+    second.session.controls.undo();
+    expect(encodeRun(second.store.getState().session.run as Run)).toBe(once);
+    const third = second.reload();
+    third.session.controls.undo();
+    expect([third.session.state().improvised, third.store.time()]).toEqual([false, slide.time]);
+  });
 });
 
 describe('the preview of Next', async () => {

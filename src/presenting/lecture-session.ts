@@ -3,7 +3,15 @@
  * from the URL, and the rest from the history state or another window.
  */
 
-import { type AnyRun, MILLISECOND, type Microseconds, type Run, withBookmarks } from '../engine/sim';
+import {
+  type AnyRun,
+  MILLISECOND,
+  type Microseconds,
+  type Run,
+  readersLastMove,
+  runBefore,
+  withBookmarks,
+} from '../engine/sim';
 import { isRecord } from '../engine/utils';
 import { type StepPlayback, type StepPosition, showsStage } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
@@ -442,17 +450,15 @@ export class LectureSession {
     },
   };
 
-  /** Undoes the presenter's last action, but never one that's part of the slide. */
+  /** Undoes the presenter's last move. */
   private undo(): void {
     if (!this.isImprovised()) return;
     const { index, turn } = this.current.place;
+    const move = readersLastMove(this.store.getState().session.run);
     this.store.undo();
-    // A window without the undo history can only remove the action, which doesn't bring back the rest of the script.
-    const { run } = this.store.getState().session;
-    const script = this.plan.steps[index].run;
-    const actions = script.actions.slice(0, run.actions.length);
-    const config = { ...script.config, timerStops: run.config.timerStops };
-    if (this.runs.isSame(run, { ...run, actions, config })) this.player.goTo(index, turn);
+    // A window without the undo history can only remove the move, which doesn't bring back the rest of the script.
+    const start = move && runBefore(this.plan.steps[index].run, move.from);
+    if (start && this.runs.isSame(this.store.getState().session.run, start)) this.player.goTo(index, turn);
   }
 
   /** Opens the window for the presenter, or for the audience. */

@@ -12,8 +12,8 @@ import type { RaftTrace } from '../engine/trace/trace-types';
 import { BOARD_TEXTS, useTexts } from '../i18n';
 import type { StageView } from '../picture/stage/stage-view';
 import { useAppState, useAppStore } from '../store';
-import { useMoveCaption, withMoveCaption } from './board-move-caption';
-import { useNarratedSlideStep } from './lecture-hooks';
+import { captionedMoveOf, withMoveCaption } from './board-move-caption';
+import { useMoveCaption, useNarratedSlideStep } from './lecture-hooks';
 
 /** The board position at the play head, or null during playback. */
 function usePausedPosition(): Position | null {
@@ -45,6 +45,7 @@ export function useSlideBoard(isAllowed: boolean) {
     // Outside a puzzle, clicking a server selects it, as in every lecture.
     hasTaps: task !== undefined,
     hasWrites: !editsTable,
+    handsOver: true,
     onMove: ({ run: next, time, move, outcome }, from) => {
       const captioned = withMoveCaption(next, time, moveInWords(move, from.hosts, texts), texts.outcome(outcome));
       store.openRun(captioned, from.time);
@@ -54,7 +55,7 @@ export function useSlideBoard(isAllowed: boolean) {
   const view = useMemo((): Partial<StageView> => {
     if (!hasMoved) return {};
     const { trace } = store.getState().session;
-    const { hosts } = clusterAt(trace as RaftTrace, run.bookmarks?.[0].at ?? 0);
+    const { hosts } = clusterAt(trace as RaftTrace, captionedMoveOf(run)?.at ?? 0);
     const hidden = step.picture?.without?.filter((part) => ['keys', 'indexes'].includes(part)) ?? [];
     return {
       subject: subjectOfMoves(run, step.time),

@@ -1,5 +1,4 @@
 import type { Lesson } from '../engine/scenario-text';
-import { handOver } from '../engine/sim';
 import { stepsOfLesson } from './scenario-steps';
 import type { Story } from './step';
 
@@ -11,6 +10,5 @@ export const storyOfLesson = (lesson: Lesson, id: string | null = null): Story =
   lesson: {
     text: lesson.text,
     stepsWith: (word) => stepsOfLesson(lesson, { word }),
-    release: (run, time) => handOver({ ...run, text: undefined, compiler: undefined }, time, true),
   },
 });

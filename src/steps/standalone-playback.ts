@@ -1,5 +1,5 @@
 /** Playback for a figure: one run at a time and a clock, without a store. Any number of them can share a page. */
-import { MILLISECOND, type Microseconds, runOfRaftGroup } from '../engine/sim';
+import { type BudgetLimit, MILLISECOND, type Microseconds, runOfRaftGroup } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
 import { createTrace, extendTrace, forkTrace } from '../engine/trace/trace-operations';
@@ -14,6 +14,8 @@ export interface StandalonePlayback extends StepPlayback {
   readonly frames: { current(): Frame; subscribe(listener: (frame: Frame) => void): () => void };
   /** Continues with a run that has the same past, without simulating that past again. */
   fork(run: Step['run'], time: Microseconds): void;
+  /** The limit of the simulator's budget at which playback has stopped, or null. */
+  limit(): BudgetLimit | null;
   isPlaying(): boolean;
   /** Called when playback starts or pauses. */
   subscribePlaying(listener: () => void): () => void;
@@ -33,15 +35,17 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
   const open = ({ run, group = 1 }: Place) => ({ run, group, trace: createTrace(runOfRaftGroup(run, group)) });
   let stage = open(first);
   let time = first.time;
+  let limit = extendTrace(stage.trace, time);
   let frame: Frame | null = null;
   let playRequest: PlayRequest | null = null;
   let playing = false;
   let rate = DEFAULT_PLAYBACK_RATE;
 
   const moveTo = (next: Microseconds) => {
-    time = next;
+    limit = extendTrace(stage.trace, next);
+    time = limit === null ? next : stage.trace.horizon;
     frame = null;
-    extendTrace(stage.trace, time);
+    if (limit !== null) setPlaying(false);
     for (const listener of onTime) listener();
   };
   const setPlaying = (next: boolean) => {
@@ -73,10 +77,10 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
     listeners.add(listener);
     return () => listeners.delete(listener);
   };
-  extendTrace(stage.trace, time);
 
   return {
     time: () => time,
+    limit: () => limit,
     trace: () => stage.trace,
     frames: { current, subscribe: (listener) => subscribe(onTime, () => listener(current())) },
     subscribeTime: (listener) => subscribe(onTime, listener),

@@ -174,8 +174,6 @@ export interface Story {
     /** Empty if the lesson is assembled from other lessons. */
     readonly text: string;
     stepsWith(word: string): readonly Step[];
-    /** Removes the story's remaining actions from a run and adjusts its settings, so that the reader can take over. */
-    release(run: AnyRun, time: Microseconds): Pick<Step, 'run' | 'time'>;
   };
 }
 

@@ -237,7 +237,7 @@ export function undo(core: StoreInternals): void {
   const move = undoableMove(core.state.getState().session);
   if (last?.onUndo) core.past.pop()?.onUndo?.();
   else if (last !== undefined) restore(core, last);
-  else if (move !== undefined && move.at <= core.playhead.time) takeOut(core, move);
+  else if (move !== undefined && move.from <= core.playhead.time) takeOut(core, move);
   else showNotice(core, { type: 'nothingToUndo' });
 }
 

@@ -18,6 +18,8 @@ import { MOVE_MS } from './useClip';
 interface WhiteboardOptions extends Pick<BoardHandlesProps, 'hasTaps' | 'hasWrites'> {
   /** The language of the scenario lines that the moves generate, and of the values that they write. */
   readonly language: string;
+  /** Whether a move takes the cluster over, instead of adding to its script. */
+  readonly handsOver?: boolean;
   readonly onMove: (played: PlayedMove, from: Position) => void;
   readonly onRefused?: (error: ScenarioError) => void;
 }
@@ -25,12 +27,12 @@ interface WhiteboardOptions extends Pick<BoardHandlesProps, 'hasTaps' | 'hasWrit
 /** @param position the current position, or null if no move can be made right now */
 export function useWhiteboard(
   position: Position | null,
-  { language, onMove, onRefused, ...handles }: WhiteboardOptions,
+  { language, handsOver, onMove, onRefused, ...handles }: WhiteboardOptions,
 ) {
   const texts = useTexts(BOARD_TEXTS);
   const gesture = useBoardGesture((move) => {
     if (position === null) return;
-    const played = playMove(position, move, spellingOf(language));
+    const played = playMove(position, move, spellingOf(language), handsOver);
     if (played.ok) onMove(played.value, position);
     else onRefused?.(played.error);
   });

@@ -1,21 +1,17 @@
-import type { AnyRun, Microseconds } from '../../engine/sim';
+import { type AnyRun, handOver, type Microseconds } from '../../engine/sim';
 import type { StagePart } from '../../picture/stage/stage-view';
 import type { Step, Story } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 import { localizeRunValues } from './localize-run';
 
-/**
- * The run that a reader takes over at a step: its values are translated as the step showed them, and later actions are
- * dropped.
- */
+/** The run that a reader takes over at a step. Its values are translated as the step showed them. */
 export function runToTakeOver(
   { lesson }: Story,
   { run, picture }: Step,
-  now: Microseconds,
+  time: Microseconds,
 ): Pick<Step, 'run' | 'time'> {
-  const { run: free, time } = lesson?.release(run, now) ?? { run, time: now };
-  const worded = picture?.words === undefined ? free : localizeRunValues(free, picture.words);
-  return { run: { ...worded, actions: worded.actions.filter(({ at }) => at <= time) }, time };
+  const worded = picture?.words === undefined ? run : localizeRunValues(run, picture.words);
+  return handOver({ ...worded, text: undefined, compiler: undefined }, time, lesson !== undefined);
 }
 
 /** The parts of the picture that a reader needs in order to follow an election. */

@@ -3,7 +3,7 @@
 import type { NonRaftRunConfig } from '../../engine/protocols/default-config';
 import { withRulesDisabled } from '../../engine/protocols/default-config';
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
-import { type AnyAction, type AnyRun, type Microseconds, withRecordedAction } from '../../engine/sim';
+import { type AnyAction, type AnyRun, type Microseconds, withActions } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { ClusterAtStep } from '../chapters';
 import { raftGroupClusterAt } from '../chapters/locate-steps';
@@ -51,7 +51,7 @@ export const timeAfterRuleFires = (trace: Trace, time: Microseconds, id: string,
 
 /** The run with one more action just after `time`, and without any later ones. */
 export const runForkedWithAction = ({ run }: Trace, time: Microseconds, action: AnyAction): AnyRun =>
-  withRecordedAction(run, time + 1, action);
+  withActions(run, [{ at: time + 1, action, by: 'script' }]);
 
 /** The run without its actions at or after `time`. */
 export const withoutActionsFrom = ({ run }: Trace, time: Microseconds): AnyRun => ({

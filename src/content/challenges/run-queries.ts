@@ -7,7 +7,7 @@ import {
   type Run,
   simulateRaftRun,
   type Transition,
-  withRecordedAction,
+  withActions,
 } from '../../engine/sim';
 import type { ClusterAtStep, StepMatcher } from '../chapters';
 import { raftGroupClusterAt } from '../chapters/locate-steps';
@@ -50,12 +50,12 @@ export function countVotesFor(candidate: ServerId, term: number, transitions: re
 
 /** The run with one more action just after `time`, and without any later ones. */
 export function raftRunForkedWithAction(run: Run, time: Microseconds, action: Action): RunInstant<Run> {
-  return { run: withRecordedAction(run, time + 1, action), time: time + 1 };
+  return { run: withActions(run, [{ at: time + 1, action, by: 'script' }]), time: time + 1 };
 }
 
 /** The run with one more action, keeping all of its existing ones. */
 export function withExtraAction(run: Run, time: Microseconds, action: Action): Run {
-  const actions = [...run.actions, { at: time, action }].sort((a, b) => a.at - b.at);
+  const actions = [...run.actions, { at: time, action, by: 'script' as const }].sort((a, b) => a.at - b.at);
   return { ...run, actions };
 }
 

@@ -36,8 +36,8 @@ export const slowNewcomerScenario: Scenario = {
     actions: toRecordedActions(
       [20, act.expireTimer(1)],
       [150, act.addServer()],
-      [160, act.linkLatency(1, 4, 160), 'trick'],
-      [161, act.linkLatency(4, 1, 80), 'trick'],
+      [160, act.linkLatency(1, 4, 160), 'setUp'],
+      [161, act.linkLatency(4, 1, 80), 'setUp'],
       [200, act.changeMembers(1, [1, 2, 3, 4])],
     ),
   },

@@ -4,6 +4,7 @@ import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
 import { compileLesson } from '../scenario-text/compile/compile-scenario';
 import { linesOf, parseLesson } from '../scenario-text/parse/parse-lesson';
 import type { Lesson, PuzzleGoal, ScenarioStep, Sentence, ServerAction } from '../scenario-text/scenario-types';
+import { runBefore } from '../sim';
 import { type BoardMove, moveOfInstruction, type Spelling, serversOf, spellingOf } from './board-move';
 import { type PlayedMove, type Position, playMove, positionAt } from './position';
 
@@ -55,7 +56,7 @@ export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
     goal: task.goal as PuzzleGoal,
     spelling: spellingOf(lesson.language ?? language),
     // Drop the scenario's source, or a link to the game would give away the solution.
-    start: positionAt({ ...run, text: undefined, actions: run.actions.filter(({ at }) => at <= task.at) }, task.at),
+    start: positionAt(runBefore({ ...run, text: undefined }, task.at + 1), task.at),
     solution: null,
     hasFailedSolution: false,
     moral: later.findLast(({ sentence }) => sentence.text !== '')?.sentence ?? null,

@@ -48,9 +48,12 @@ function endOfTricks(run: AnyRun, past: readonly RecordedAction<AnyAction>[]): A
 }
 
 /** The set-up that has to come before a move at `time`. There's none if the cluster is already the reader's. */
-export function setUpToHandOver(run: AnyRun, time: Microseconds): PlannedAction[] {
+export function setUpToHandOver(
+  run: AnyRun,
+  time: Microseconds,
+  startsTimers = areTimersStopped(run.config.timerStops, time - 1),
+): PlannedAction[] {
   const past = run.actions.filter(({ at }) => at < time);
-  const startsTimers = areTimersStopped(run.config.timerStops, time - 1);
   return plannedBy('setUp', [
     ...endOfTricks(run, past),
     ...(startsTimers ? [{ type: 'awaitHeartbeats' } as const] : []),

@@ -18,6 +18,7 @@ import {
   type LectureScenarioStep,
   type LectureStep,
 } from '../../engine/share/lecture-file';
+import { type AnyRun, asScript } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, formatInstant, type Language, LECTURE_TEXTS, type Texts } from '../../i18n';
@@ -141,18 +142,18 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     return numbered(partAround(await slidesOfStory(chapter, cue), cue), id);
   }
 
-  async function loadRun(link: string): Promise<ReturnType<LinkCodec['decodeRun']>> {
+  async function loadRun(link: string): Promise<AnyRun | null> {
     const protocol = protocolInLink(link);
     if (protocol !== null) await loadProtocol(protocol);
-    return context.links.decodeRun(link);
+    const run = context.links.decodeRun(link);
+    return run.ok ? asScript(run.value) : null;
   }
 
   async function slidesOfRun({ run: link, at, group = 1 }: LectureRunStep, id: string): Promise<readonly SlideStep[]> {
     const known = runs.get(link) ?? loadRun(link);
     runs.set(link, known);
-    const found = await known;
-    if (!found.ok) return [];
-    const run = found.value;
+    const run = await known;
+    if (run === null) return [];
     const [said] = await loadAutoCaptions(run, [at], context.texts.language);
     return [{ ...createSlideStep(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
   }

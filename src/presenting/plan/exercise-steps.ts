@@ -2,7 +2,7 @@
 
 import { findViolations } from '../../engine/invariants/safety-monitor';
 import { decodeRun } from '../../engine/share/run-link';
-import { SECOND } from '../../engine/sim';
+import { asScript, SECOND } from '../../engine/sim';
 import { NOTICE_TEXTS, type Texts, USER_FUNCTION_TEXTS } from '../../i18n';
 import { plainSentence } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
@@ -29,7 +29,7 @@ export async function slideStepsOfExercise(
   if (!found.ok || violation === undefined) return [];
   const mistake = found.value.actions.find(({ action }) => action.type === 'decide')?.at ?? violation.at;
   const { ask, answer, paper, title } = written.exercises[exercise.id];
-  const base = { run: found.value };
+  const base = { run: asScript(found.value) };
   const what = violationSentence(violation, notes);
   return [
     {

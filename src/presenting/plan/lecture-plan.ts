@@ -3,7 +3,7 @@
 import type { RuleCode } from '../../activities/chapter/rule-code';
 import type { Sentence, SentenceSpan } from '../../engine/scenario-text';
 import type { Lecture } from '../../engine/share/lecture-file';
-import { type AnyRun, createRaftRun, defaultRunConfig, type Microseconds, SECOND } from '../../engine/sim';
+import { type AnyRun, asScript, createRaftRun, defaultRunConfig, type Microseconds, SECOND } from '../../engine/sim';
 import { formatInstant } from '../../i18n';
 import { plainSentence, type Step, showsStage } from '../../steps/step';
 import { isNewCluster } from '../../steps/step-stage';
@@ -214,15 +214,17 @@ export function lecturePlanOfBookmarks(
   title: string,
   nameOf: (name: string, place: number) => string,
 ): LecturePlan {
+  const script = asScript(run);
   const steps = (run.bookmarks ?? []).map(({ at, name, caption, notes }, i) =>
-    createSlideStep(run, { at, name: nameOf(name, i + 1) }, i, caption || name, notes),
+    createSlideStep(script, { at, name: nameOf(name, i + 1) }, i, caption || name, notes),
   );
   return { title, steps };
 }
 
 /** The plan of a run without bookmarks, which uses its key moments as the steps. */
 export function lecturePlanOfKeyMoments(run: AnyRun, title: string, moments: readonly NamedInstant[]): LecturePlan {
-  return { title, steps: moments.map((moment, i) => createSlideStep(run, moment, i, moment.caption)) };
+  const script = asScript(run);
+  return { title, steps: moments.map((moment, i) => createSlideStep(script, moment, i, moment.caption)) };
 }
 
 /** Keeps step indexes within the range that sync messages between windows accept. */

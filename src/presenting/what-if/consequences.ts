@@ -1,6 +1,6 @@
 /** Works out what happens after an instructor changes a Raft cluster, and picks the moments worth pausing at. */
 import { type Entry, isMember } from '../../engine/cluster-model';
-import type { Microseconds, Run, Transition } from '../../engine/sim';
+import { type Action, type Microseconds, type Move, type Run, siteOf, type Transition } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import {
@@ -38,12 +38,9 @@ const HORIZON = 8;
 /** A limit is needed because a cluster with a steady stream of writes or elections never settles. */
 const MAX_CHANGES = 12;
 
-/** The first moment is the action itself, and the last one is the outcome. */
-export function consequencesOf(
-  run: Run,
-  { at, action }: Run['actions'][number],
-  slide: ChangedSlide,
-): readonly Moment[] {
+/** The first moment is the move itself, and the last one is the outcome. */
+export function consequencesOf(run: Run, move: Move, slide: ChangedSlide): readonly Moment[] {
+  const at = move.to;
   const trace = createTrace(run);
   const start = frameAt(trace, at);
   const timeout = Math.max(start.timing.electionMax, ...start.servers.map(({ timer }) => timer?.total ?? 0));
@@ -66,13 +63,18 @@ export function consequencesOf(
   }
   end += Math.ceil(start.timing.heartbeat / 2);
   return [
-    { at, says: describeAction(action, frameAt(trace, at - 1), start) },
+    { at, says: describeMove(move, run, frameAt(trace, move.at - 1), start) },
     ...changes,
     { at: end, says: endingOf(trace, slide, frameAt(trace, end)) },
   ];
 }
 
-function describeAction(action: Run['actions'][number]['action'], before: Frame, after: Frame): Moment['says'] {
+function describeMove({ actions }: Move, { config }: Run, before: Frame, after: Frame): Moment['says'] {
+  const action = actions[0].action as Action;
+  if (actions.length > 1 && (action.type === 'crash' || action.type === 'restart')) {
+    const site = siteOf(config.sites, action.server)?.name;
+    if (site !== undefined) return [{ type: `${action.type}Site`, site }];
+  }
   switch (action.type) {
     case 'crash':
       return [{ type: 'crash', server: action.server, isLeader: ableLeaderOf(before)?.id === action.server }];

@@ -3,12 +3,13 @@
  * time, so a second window or a reload shows the same thing.
  */
 
-import { type Action, type Microseconds, type Run, withRecordedAction } from '../../engine/sim';
+import { type Action, type Microseconds, type Run, readersLastMove, withMove } from '../../engine/sim';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { LECTURE_TEXTS } from '../../i18n';
 import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 import type { Step } from '../../steps/step';
+import { captionedMoveOf } from '../board-move-caption';
 import { consequencesOf, type Moment } from './consequences';
 import { writeOfSlide } from './slide-write';
 
@@ -19,31 +20,15 @@ export const takesMoves = ({ kit, run, source }: Trace): boolean =>
   (run.config.groups ?? 1) === 1 &&
   run.config.code === undefined;
 
-/**
- * The instructor's own actions. This leaves out scripted actions and board moves, which happen before the timers run
- * freely.
- */
-function ownActions({ actions, config }: Run, { run, time }: Step): Run['actions'] {
-  const freeFrom = config.timerStops?.at(-1)?.to ?? 0;
-  const isScripted = (at: Microseconds) => at <= time && run.actions.some((one) => one.at === at);
-  return actions.filter(({ at, by }) => by === undefined && at >= freeFrom && !isScripted(at));
-}
-
-const isSetting = ({ action }: Run['actions'][number]) => action.type.startsWith('set');
-
 const known = new WeakMap<Run, readonly Moment[]>();
 
-/**
- * The moments that follow the instructor's latest action, or none if there's no such action. Changing a setting counts
- * only if the instructor has done nothing else.
- */
+/** The moments that follow the instructor's last move. A move on the board has none, because it plays to its end. */
 export function momentsOf(run: Run, slide: Step, slides: readonly Step[]): readonly Moment[] {
-  const own = ownActions(run, slide);
-  const cause = own.findLast((one) => !isSetting(one)) ?? own.at(-1);
-  if (cause === undefined) return [];
+  const cause = readersLastMove(run);
+  if (cause === undefined || captionedMoveOf(run) !== undefined) return [];
   const isAboutMembers =
     slide.about?.claim?.type === 'members' ||
-    [...slide.run.actions, ...own].some(({ action }) => action.type === 'changeMembers');
+    [...slide.run.actions, ...run.actions].some(({ action }) => action.type === 'changeMembers');
   const moments =
     known.get(run) ??
     consequencesOf(run, cause, { time: slide.time, write: writeOfSlide(slide, slides), isAboutMembers });
@@ -56,8 +41,7 @@ export function nextConsequence(run: Run, slide: Step, slides: readonly Step[], 
   const outcome = momentsOf(run, slide, slides).at(-1);
   if (outcome === undefined) return null;
   const actions = time < outcome.at ? [] : followUp(outcome, run, slide);
-  const now = Math.max(Math.floor(time), run.actions.at(-1)?.at ?? 0);
-  const next = actions.reduce<Run>((before, action, i) => withRecordedAction(before, now + 1 + i, action), run);
+  const next = actions.length === 0 ? run : withMove(run, Math.floor(time) + 1, actions);
   const until = momentsOf(next, slide, slides).find(({ at }, i) => i > 0 && at > time)?.at;
   return until === undefined ? null : { run: next, until, isWrite: time >= outcome.at };
 }

@@ -24,8 +24,8 @@ function crashOf(longest: number): OutcomeRequest & { readonly trace: Trace } {
     ...usual,
     config: { ...usual.config, timing },
     actions: [
-      { at: 0, action: { type: 'expireTimer', server: 1 } },
-      { at: CRASH_AT, action: { type: 'crash', server: 1 } },
+      { at: 0, action: { type: 'expireTimer', server: 1 }, by: 'script' },
+      { at: CRASH_AT, action: { type: 'crash', server: 1 }, by: 'script' },
     ],
   };
   const trace = createTrace(run) as Trace;

@@ -15,8 +15,8 @@ function runOf(seed: number, min: number, max: number): Run {
   return {
     ...createRaftRun(seed, { ...config, timing, network: { ...config.network, latency: LATENCY } }),
     actions: [
-      { at: 0, action: { type: 'expireTimer', server: 1 } },
-      { at: CRASH_AT, action: { type: 'crash', server: 1 } },
+      { at: 0, action: { type: 'expireTimer', server: 1 }, by: 'script' },
+      { at: CRASH_AT, action: { type: 'crash', server: 1 }, by: 'script' },
     ],
   };
 }

@@ -1,4 +1,5 @@
 /** The scenario editor's preview, with its steps, an editable log table, and three questions about the logs shown. */
+
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
 import { LogQuestions } from '../../activities/example/LogQuestions';
 import {
@@ -19,6 +20,7 @@ import {
   type ScenarioButton,
   type ScenarioError,
 } from '../../engine/scenario-text';
+import { handOver } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
@@ -358,7 +360,8 @@ function useTakeOver({ run, time }: PreviewStep): () => void {
   const sandboxOf = useSandboxContext();
   return () => {
     const sandbox = sandboxOf();
-    sandbox.replaceRun(run, time);
+    const taken = handOver(run, time);
+    sandbox.replaceRun(taken.run, taken.time);
     sandbox.dismissNotice();
     if (!sandbox.isMotionReduced()) sandbox.play();
     navigate('#play');

@@ -6,6 +6,7 @@ import type { ChapterStepRef, FaqIllustration } from '../../content/faq/faq-type
 import { loadFaqIllustration } from '../../content/faq/load-faq-illustration';
 import { isBuiltInLesson } from '../../content/tours/catalog';
 import { parseSentence } from '../../engine/scenario-text/syntax/sentences';
+import { handOver } from '../../engine/sim';
 import { assert } from '../../engine/utils';
 import {
   type ChapterCaptions,
@@ -30,15 +31,15 @@ export const loadAnswerStep = (language: Language, at: FaqIllustration): Promise
   'chapter' in at && isBuiltInLesson(at.chapter) ? loadStepOfTour(language, at) : loadSingleStep(language, at);
 
 async function loadStepOfTour(language: Language, { chapter, from, stepId }: ChapterStepRef): Promise<AnswerStep> {
-  const { steps, lesson } = await (await import('../../activities/chapter/load-lesson')).loadTour(language, chapter);
+  const { steps } = await (await import('../../activities/chapter/load-lesson')).loadTour(language, chapter);
   const step = steps.find(({ id }) => id === stepId);
-  assert(step !== undefined && lesson !== undefined, `the tour ${chapter} has the step ${stepId}`);
+  assert(step !== undefined, `the tour ${chapter} has the step ${stepId}`);
   const first = steps.findIndex(({ id }) => id === from);
   const told = first < 0 ? [] : steps.slice(first, steps.indexOf(step) + 1);
   return {
     step: { ...step, question: undefined },
     steps: told.map((one) => ({ ...one, part: undefined, usualWord: undefined })),
-    release: ({ run, time } = step) => lesson.release(run, time),
+    release: ({ run, time } = step) => handOver(run, time, true),
   };
 }
 

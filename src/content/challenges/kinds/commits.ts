@@ -322,8 +322,8 @@ export const whoseAckCommitsChallenge: Challenge = {
       actions: toRecordedActions(
         [20, act.expireTimer(leader)],
         ...followers.flatMap((id, i) => [
-          [150, act.linkLatency(leader, id, trips[i]), 'trick'] as const,
-          [150, act.linkLatency(id, leader, trips[i]), 'trick'] as const,
+          [150, act.linkLatency(leader, id, trips[i]), 'setUp'] as const,
+          [150, act.linkLatency(id, leader, trips[i]), 'setUp'] as const,
         ]),
         ...down.map((id) => [320, act.crash(id)] as const),
         [450, act.put('x', '1', { to: leader })],

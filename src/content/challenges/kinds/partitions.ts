@@ -171,7 +171,10 @@ export const partitionHealingChallenge: Challenge = {
       outcome: 'overwritten',
       rule: 'truncateConflict',
       change: {
-        run: { ...run, actions: [...run.actions.slice(0, -1), { at: instant + 1, action: act.crash(next) }] },
+        run: {
+          ...run,
+          actions: [...run.actions.slice(0, -1), { at: instant + 1, action: act.crash(next), by: 'script' }],
+        },
         time: instant + 1,
       },
     };
@@ -322,7 +325,7 @@ function readWith(run: Run, mode: 'stale' | 'readIndex', instant: Microseconds, 
   return {
     run: {
       ...withRaftOptions(run, { off: mode === 'stale' ? ['readLocal'] : [] }),
-      actions: [...actions, { at: instant + 1, action: act.read('x', mode, { to: leader }) }],
+      actions: [...actions, { at: instant + 1, action: act.read('x', mode, { to: leader }), by: 'script' as const }],
     },
     time: instant + 1,
   };

@@ -61,7 +61,7 @@ export const highLatencyTimeoutChallenge: Challenge = {
       ...base,
       actions: [
         ...toRecordedActions([20, act.expireTimer(leader)], [200, act.put('x', '1', { to: leader })]),
-        { at: instant + 1, action: { type: 'setNetwork', quality: link(latency) } },
+        { at: instant + 1, action: { type: 'setNetwork', quality: link(latency) }, by: 'script' },
       ],
     };
     const until = instant + 10 * SECOND;
@@ -248,7 +248,11 @@ function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeInstan
     ...base,
     actions: [
       ...toRecordedActions([20, act.expireTimer(leader)]),
-      { at: instant + 1, action: { type: 'setTiming', timing: { ...base.config.timing, heartbeat: ms(heartbeat) } } },
+      {
+        at: instant + 1,
+        action: { type: 'setTiming', timing: { ...base.config.timing, heartbeat: ms(heartbeat) } },
+        by: 'script',
+      },
     ],
   };
   if (runStateAt(run, instant).leaders[0] !== leader) return null;

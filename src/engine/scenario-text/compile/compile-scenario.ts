@@ -5,15 +5,20 @@ import { diskWithout, optionsWithout, stateWithout } from '../../protocols/raft/
 import type { RuleSwitch } from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
 import {
+  type Action,
   type AnyRun,
   createRaftRun,
   defaultRunConfig,
   exactly,
+  firstTimeToMove,
   halfOf,
+  handOver,
   LOCAL_ROUND_TRIP,
   MILLISECOND,
   type Microseconds,
   type Run,
+  runBefore,
+  setUpToHandOver,
 } from '../../sim';
 import { isLuckyScene } from '../lesson-notes';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
@@ -87,7 +92,8 @@ export function compileScenario(text: string): ScenarioResult<CompiledScenario> 
 
 /**
  * The lesson that a run was compiled from. Null if the run has no source text, has bookmarks, or no longer matches any
- * scene. The match checks the disabled rules, and each action's time, type, and server.
+ * scene, as written or as taken over at its end. The match checks the disabled rules, and each action's time, type, and
+ * server.
  */
 export function lessonOfRun(run: AnyRun): Lesson | null {
   const { text, bookmarks } = run;
@@ -102,9 +108,11 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
       config.timerStops?.map(({ from, to }) => [from, to]),
       (config as Run['config']).initial?.map(({ votedFor, inMemory }) => [votedFor, inMemory]),
     ].join(' ');
+  const matches = (scene: CompiledScenario) =>
+    [scene.run, handOver(scene.run, scene.steps.at(-1)?.at ?? scene.end).run].map(courseOf).includes(courseOf(run));
   for (const version of compilersOf(run as Run)) {
     const lesson = attempt(() => lessonOf(text, version));
-    if (lesson.ok && lesson.value.scenes.some((scene) => courseOf(scene.run) === courseOf(run))) return lesson.value;
+    if (lesson.ok && lesson.value.scenes.some(matches)) return lesson.value;
   }
   return null;
 }
@@ -310,13 +318,24 @@ export interface ContinuedRun {
  * time. Never throws.
  *
  * @param joins whether the line continues the latest move
+ * @param handsOver false for a move that carries on the script, as in a puzzle, whose link stores only its moves
  */
-export function continueRun(run: Run, time: Microseconds, line: string, joins = false): ScenarioResult<ContinuedRun> {
+export function continueRun(
+  run: Run,
+  time: Microseconds,
+  line: string,
+  { joins = false, handsOver = true } = {},
+): ScenarioResult<ContinuedRun> {
   return attempt(() => {
     withinLimit('characters', line.length);
-    const recorder = new RunRecorder(run, Math.floor(time));
+    const begins = handsOver && !joins;
+    const from = begins ? firstTimeToMove(run, Math.floor(time) + 1) : Math.floor(time) + 1;
+    const recorder = new RunRecorder(runBefore(run, from), from - 1);
     recorder.by = undefined;
     recorder.joins = joins;
+    // A line may let time pass before it acts. The set-up starts the move together with its timer stop, so that Undo
+    // removes both.
+    if (begins) for (const { action } of setUpToHandOver(run, from, true)) recorder.setUp(action as Action);
     const text = normalize(line);
     const names = namesAfter(
       text,
@@ -326,6 +345,7 @@ export function continueRun(run: Run, time: Microseconds, line: string, joins = 
     const runner = new InstructionRunner(recorder, names);
     runner.carryOut(parseInstruction(text, withSites(names, run.config.sites)));
     runner.exchanges.goHalfWay();
+    if (handsOver) recorder.awaitHeartbeats();
     const end = recorder.now;
     const { config, ...rest } = recorder.finish();
     return { run: { ...rest, config: { ...config, ...ownNames(names) } }, end };
@@ -356,6 +376,7 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
     .slice(-1);
   return createRaftRun(1, {
     ...usual,
+    timerStops: [{ from: 0, to: 1 }],
     voters: rows.length < servers ? rows.length : 0,
     options,
     timing: { ...usual.timing, heartbeat },

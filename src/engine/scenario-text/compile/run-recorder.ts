@@ -93,7 +93,7 @@ export class RunRecorder {
     this.version = version;
     this.now = time;
     this.actions = run.actions.filter(({ at }) => at <= time);
-    this.run = this.withTimersStopped(run, time === 0 ? 0 : time + 1);
+    this.run = this.withTimersStopped(run, time + 1);
     this.cluster = simulateRaftRun(this.run, time);
     this.transitionsBefore = this.cluster.transitions;
     this.actionsBefore = this.actions.length;

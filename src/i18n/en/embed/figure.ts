@@ -27,6 +27,7 @@ export const figureTexts = {
   /** Resets a live cluster. “Reset” would look too much like the button that restarts a server. */
   description: 'Text description of the figure',
   startOver: 'Start over',
+  overBudget: 'There’s too much to simulate, so the cluster stopped here. Start over to try again.',
   /** The values that readers write to a live cluster. */
   words: ['tea', 'milk', 'jam', 'cake', 'rice', 'egg', 'pie', 'soup', 'fig', 'nut', 'corn', 'kiwi'],
   bothSides: (leader: string, committed: string, stranded: string, stuck: string): string =>

@@ -12,6 +12,8 @@ const majorityOf = (half: JointHalf | null) =>
 const says: ConsequenceTexts = {
   crash: ({ server, isLeader }) => `What if ${isLeader ? `the leader, ${name(server)},` : name(server)} crashes now?`,
   restart: ({ server }) => `What if ${name(server)} restarts now?`,
+  crashSite: ({ site }) => `What if every server in ${site} crashes now?`,
+  restartSite: ({ site }) => `What if the servers in ${site} restart now?`,
   partition: ({ cutOffLeader, missing }) =>
     cutOffLeader === null
       ? 'What if the network is partitioned like this?'

@@ -26,6 +26,7 @@ export const figureTexts: typeof en = {
   restartAny: '重启节点',
   description: '插图的文字说明',
   startOver: '从头再来',
+  overBudget: '要模拟的内容太多，集群停在了这里。可以从头再来。',
   words: ['茶', '牛奶', '果酱', '蛋糕', '米饭', '鸡蛋', '饺子', '汤', '苹果', '花生', '玉米', '面条'],
   bothSides: (leader, committed, stranded, stuck) =>
     `${leader} 能联系上多数派，所以 ${committed} 已提交；${stranded} 联系不上多数派，所以 ${stuck} 无法提交。`,

@@ -11,6 +11,8 @@ export const whatIfTexts: typeof english = {
   says: {
     crash: ({ server, isLeader }) => `要是${isLeader ? '领导者' : ''} ${name(server)} 现在宕机呢？`,
     restart: ({ server }) => `要是 ${name(server)} 现在重启呢？`,
+    crashSite: ({ site }) => `要是“${site}”的所有节点现在宕机呢？`,
+    restartSite: ({ site }) => `要是“${site}”的节点现在重启呢？`,
     partition: ({ cutOffLeader, missing }) =>
       cutOffLeader === null
         ? '要是网络这样分区呢？'

@@ -1,0 +1,18 @@
+import { type LogTable, printTable } from '../../engine/scenario-text';
+import { linksBetween, MILLISECOND, roundTripBetween, type Site } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+
+/** The scenario for a slide whose logs have been edited. It keeps the sites, with the round trips that they have now. */
+export function textOfEdit(table: LogTable, { network }: Frame, sites: readonly Site[] = []): string {
+  const lines = sites.map(
+    ({ name, servers }) => `site ${name}: ${servers.map((id) => table.rows[id - 1].name).join(', ')}`,
+  );
+  const trips = sites.flatMap((one, i) =>
+    sites.slice(i).flatMap((other) => {
+      if (linksBetween(one, other).length === 0) return [];
+      const { min, max } = roundTripBetween(network, one, other);
+      return `round trip ${one.name} ${other.name} ${(min + max) / 2 / MILLISECOND} ms`;
+    }),
+  );
+  return [printTable(table), ...lines, ...trips].join('\n');
+}
