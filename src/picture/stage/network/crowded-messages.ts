@@ -1,11 +1,11 @@
 /** When servers send faster than the network delivers, there are too many messages to label, so they're drawn small. */
-import { type AnyProtocolTypes, isServerToServerPacket, qualityOfLink } from '../../../engine/sim';
+import { type AnyProtocolTypes, latencyAcross } from '../../../engine/sim';
 import type { Journey } from '../scene/recent-history';
 import type { StageScene } from '../scene/stage-scene';
 import { lookOfSymbol, pillMark } from './message-parts';
 import { type Parcel, wayAlong } from './travel';
 
-/** With more messages than this in flight, the stage counts as crowded even if a link's current latency is low. */
+/** With more messages than this in flight, the stage counts as crowded even if the network's current latency is low. */
 const CROWD = 60;
 /** While the run plays, a very crowded link is thinned out to about this many messages. */
 const MAX_PER_LINK = 2;
@@ -21,9 +21,7 @@ export function crowdingOf(scene: StageScene, { flight }: Journey): number {
   const { view, kit, frame } = scene;
   if (view.subject !== undefined || view.isQuestion || !kit.hasRoles || scene.selects(flight.key)) return 0;
   const interval = Math.min(frame.timing.heartbeat, frame.timing.electionMax);
-  const { packet } = flight;
-  const link = isServerToServerPacket(packet) && qualityOfLink(frame.network, packet.from, packet.to);
-  const isCrowded = (link || frame.network.quality).latency.min > interval || frame.messages.length > CROWD;
+  const isCrowded = latencyAcross(frame.network).min > interval || frame.messages.length > CROWD;
   return isCrowded ? (flight.arrivesAt - flight.sentAt) / interval : 0;
 }
 
