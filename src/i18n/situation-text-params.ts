@@ -66,6 +66,7 @@ interface SituationFacts {
   away: {
     readonly servers: readonly ServerId[];
     readonly how: 'crashed' | 'paused' | 'unreachable';
+    readonly site?: string;
     readonly leader: ServerId;
   };
   /** Followers that keep starting elections on the far side of a partition. */
@@ -78,9 +79,9 @@ interface SituationFacts {
   returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
   disrupted: { readonly server: ServerId; readonly leader: ServerId } & Preventable;
   stopped: { readonly server: ServerId; readonly isPaused: boolean; readonly site?: string };
-  back: { readonly servers: readonly ServerId[] };
-  /** `servers` is the smallest side of the partition. */
-  cutOff: { readonly servers: readonly ServerId[]; readonly sides: number };
+  back: { readonly servers: readonly ServerId[]; readonly site?: string };
+  /** `servers` is the site that was isolated, or else the smallest side of the partition. */
+  cutOff: { readonly servers: readonly ServerId[]; readonly sides: number; readonly site?: string };
   healed: unknown;
   snapshotSent: { readonly server: ServerId; readonly leader: ServerId };
   catchingUp: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
@@ -128,7 +129,7 @@ interface SituationFacts {
    * if none can.
    */
   twoLeaders: { readonly leaders: readonly Leader[]; readonly able: ServerId | 'several' | null };
-  leaderCutOff: { readonly leader: ServerId };
+  leaderCutOff: { readonly leader: ServerId; readonly site?: string };
   tooFewUp: { readonly down: number; readonly all: number; readonly isPaused: boolean };
   noMajority: unknown;
   /**
@@ -221,7 +222,8 @@ interface TroubleFacts {
   totalLoss: { readonly leader: ServerId | null };
   /** `loss` is in millionths. */
   heavyLoss: { readonly loss: number };
-  slowMessages: Timed & { readonly roundTrip: Microseconds; readonly remedy?: Action };
+  /** With sites, `roundTrip` is between the two that are farthest apart. */
+  slowMessages: Timed & { readonly roundTrip: Microseconds; readonly hasSites: boolean; readonly remedy?: Action };
   rareHeartbeats: Timed;
   similarTimeouts: Timed;
   shakyLeader: { readonly leader: ServerId };

@@ -169,7 +169,9 @@ function refusePartition(
   if (named.some((id) => hosts[id - 1] === undefined)) return 'noServer';
   if (new Set(named).size < named.length) return 'serverTwice';
   const numbers = hosts.map(({ id }) => groups.findIndex((group) => group.includes(id)) + 1);
-  if (new Set(numbers).size < 2) return 'oneGroup';
+  // No groups at all ends a partition, and unlike `heal`, leaves cut links as they are.
+  const ends = groups.length === 0 && new Set(network.groups).size > 1;
+  if (new Set(numbers).size < 2 && !ends) return 'oneGroup';
   return hasSameCuts(numbers, network.groups) ? 'samePartition' : null;
 }
 

@@ -57,11 +57,11 @@ interface SiteMenuProps {
   readonly onClose: () => void;
 }
 
-function SiteMenu({ site, sites, anchor, onClose }: SiteMenuProps) {
+export function SiteMenu({ site, sites, anchor, onClose }: SiteMenuProps) {
   const store = useAppStore();
   const words = useTexts().stage.sites;
   const frame = store.frame();
-  const { groups, cuts } = frame.network;
+  const { groups, cuts, isolated, holds } = frame.network;
   const item = (label: string, actions: readonly Action[]): MenuItem => ({
     type: 'item',
     id: label,
@@ -71,10 +71,12 @@ function SiteMenu({ site, sites, anchor, onClose }: SiteMenuProps) {
   const status = crashOrRestartSite(frame, site);
   const side = groups[site.servers[0] - 1];
   const isApart = side > 0 && groups.every((group, i) => (group === side) === site.servers.includes(i + 1));
+  const sides = (isApart ? groupsWithout : groupsWithSiteApart)(groups, site.servers);
+  const heals = sides.length === 0 && ![...cuts, ...isolated, ...holds].includes(true);
   const items = [
     item(words[status[0].type](site.name), status),
     item(words[isApart ? 'rejoin' : 'isolate'](site.name), [
-      { type: 'partition', groups: (isApart ? groupsWithout : groupsWithSiteApart)(groups, site.servers) },
+      heals ? { type: 'heal' } : { type: 'partition', groups: sides },
     ]),
     ...sites.flatMap((other) => {
       if (other === site) return [];

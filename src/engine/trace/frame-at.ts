@@ -57,6 +57,7 @@ export function frameAt(trace: Trace, wanted: Microseconds): Frame {
     clients: cluster.clients.map((client) => ({ ...client })),
     replies: repliesIn(cluster),
     timing: cluster.timing,
+    electionTimeouts: cluster.electionTimeouts,
     options: cluster.options,
     wiped: cluster.wiped ?? NOBODY,
     firstVoters: kit.firstVoters(trace.run),

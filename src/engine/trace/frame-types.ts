@@ -7,6 +7,7 @@ import type { LearnerCatchUp, PersistentState, RaftOptions } from '../raft';
 import type {
   AnyProtocolTypes,
   ClientResponse,
+  DurationRange,
   HostStatus,
   MessageLossReason,
   Microseconds,
@@ -34,6 +35,8 @@ export interface Frame {
   /** Replies on their way to clients. */
   readonly replies: readonly ClientResponse[];
   readonly timing: Readonly<Timing>;
+  /** The servers that have election timeouts of their own. */
+  readonly electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
   /** The rules that are off, and the options that only some protocols have. */
   readonly options: AnyProtocolOptions;
   /** The servers that have lost their disk so far. */

@@ -61,6 +61,16 @@ export function namingSites(trace: Trace, { servers, network }: Frame, situation
   if (sites === undefined) return situation;
   if (situation.type === 'stopped') return { ...situation, site: downWith(situation.server) };
   if (situation.type === 'leaderless') return { ...situation, site: downWith(situation.fallen) };
+  const siteOfAll = (ids: readonly ServerId[]) =>
+    sites.find((site) => String(site.servers.toSorted()) === String(ids))?.name;
+  if (situation.type === 'back' || situation.type === 'away' || situation.type === 'cutOff')
+    return { ...situation, site: siteOfAll(situation.servers) };
+  if (situation.type === 'leaderCutOff') {
+    const side = servers
+      .map(({ id }) => id)
+      .filter((id) => id === situation.leader || canExchange(network, situation.leader, id));
+    return { ...situation, site: siteOfAll(side) };
+  }
   if (situation.type !== 'brokenLink') return situation;
   const [one, other] = [siteOf(sites, situation.from), siteOf(sites, situation.to)];
   const isWhole =

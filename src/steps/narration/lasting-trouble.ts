@@ -6,6 +6,7 @@ import {
   isLinkCut,
   isServerToServerPacket,
   latencyAcross,
+  type Microseconds,
   moveAt,
   movesOf,
   qualityOfLink,
@@ -52,8 +53,13 @@ const LOSS = { harmful: 200_000, crippling: 500_000 };
 const losesEverything = ({ network }: Frame): boolean =>
   [network.quality, ...Object.values(network.links)].every((link) => link == null || link.loss === 1_000_000);
 
-/** The action that restores the default latency, unless the timeouts are too short even for that. */
-function usualNetwork(frame: Frame): Action | undefined {
+/**
+ * The action that restores the default latency, unless the timeouts are too short even for that. Sites can't move
+ * closer together, so they get longer timeouts instead.
+ */
+function remedyForSlowness(frame: Frame, roundTrip: Microseconds): Action | undefined {
+  if (frame.network.sites)
+    return { type: 'setTiming', timing: { ...frame.timing, electionMin: 3 * roundTrip, electionMax: 6 * roundTrip } };
   const { latency } = defaultRunConfig().network;
   return isSlow(frame, latency) ? undefined : { type: 'setNetwork', quality: { ...frame.network.quality, latency } };
 }
@@ -154,7 +160,14 @@ function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble |
   if (keepsElecting(trace, frame, able, since)) {
     if (loss >= LOSS.crippling) return { type: 'trouble', cause: 'heavyLoss', loss };
     if (leader === undefined && isSlow(frame))
-      return { type: 'trouble', cause: 'slowMessages', roundTrip, timing, remedy: usualNetwork(frame) };
+      return {
+        type: 'trouble',
+        cause: 'slowMessages',
+        roundTrip,
+        timing,
+        hasSites: network.sites !== undefined,
+        remedy: remedyForSlowness(frame, roundTrip),
+      };
     if (timing.heartbeat > shortTimeoutOf(frame) && hasHadLeader(trace, since, time))
       return { type: 'trouble', cause: 'rareHeartbeats', timing };
     if (leader === undefined && loss >= LOSS.harmful) return { type: 'trouble', cause: 'heavyLoss', loss };

@@ -1,13 +1,13 @@
 import { range } from 'd3';
 import { useCallback, useMemo, useState } from 'react';
-import type { RaftOptions } from '../../engine/raft';
-import { type AnyAction, LATENCY_SHAPES, MILLISECOND, SECOND } from '../../engine/sim';
+import { type AnyAction, LATENCY_SHAPES, latencyAcross, MILLISECOND, SECOND } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf } from '../../engine/trace/reach';
 import { hasAvailability, outageAt } from '../../engine/trace/service-record';
 import { DIALOG_TEXTS, formatDuration, useTexts } from '../../i18n';
 import { formatMillisecondRange, formatPercent } from '../../i18n/format-numbers';
 import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
+import { changeTiming } from '../../store/setting-moves';
 import { shallowEqual } from '../../store/shallow-equal';
 import { Button, SelectField } from '../../ui';
 import { Fold } from './Fold';
@@ -17,7 +17,7 @@ import { MILLISECONDS_INPUT_RANGE, PERCENT_INPUT_RANGE } from './number-input';
 import { OutageOutcomes } from './OutageOutcomes';
 import { RoundTrips } from './RoundTrips';
 import { Slider } from './Slider';
-import { useChosenLinks } from './useChosenLinks';
+import { spanOf, useChosenLinks } from './useChosenLinks';
 
 /** The latency, timeout, and heartbeat sliders share one scale, so that any value can be dragged past another. */
 const TIMES = [
@@ -40,6 +40,10 @@ const settingsOf = (frame: Frame) => ({
   mode: frame.options.mode ?? '',
   leader: ableLeaderOf(frame)?.id,
 });
+
+/** The span of all servers' timeouts, since a scenario can give some servers their own. */
+const timeoutsInEffect = ({ servers, timing, electionTimeouts }: Frame) =>
+  spanOf(servers.map(({ id }) => electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax }));
 
 function latencyAround(mean: number) {
   const third = Math.round(mean / 3 / MILLISECOND) * MILLISECOND;
@@ -68,14 +72,15 @@ export function TimingPanel() {
   const { few } = useTexts().app;
   const words = texts.sliders;
   const { timing, usual, links, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
-  const { latency } = usual;
+  const latency = useFrameSelector(({ network }) => latencyAcross(network), shallowEqual);
+  const timeouts = useFrameSelector(timeoutsInEffect, shallowEqual);
   const outage = useLatestOutage();
   const [draft, setDraft] = useState<Partial<Frame['timing']> | null>(null);
   const settings = useMemo(
     () => ({ timing: { ...timing, ...draft }, quality: usual, links }),
     [timing, draft, usual, links],
   );
-  const { field, quality, change } = useChosenLinks();
+  const { field, quality, leastLoss, isWithinSites, change } = useChosenLinks();
   const { network } = texts;
   const sites = useAppState(({ session }) => session.run.config.sites);
   const hasOptions = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setElectionMin'));
@@ -83,22 +88,13 @@ export function TimingPanel() {
   const sendsOnce = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'retryRequest'));
   // Silently skip actions that would be rejected, as when a slider is dragged back to its original value.
   const act = (action: AnyAction) => store.refusal(action) === null && store.act(action);
-  const setTiming = (changed: Partial<Frame['timing']>) => {
-    const next = { ...timing, ...changed };
-    act({ type: 'setTiming', timing: { ...next, ...timeoutsOf([next.electionMin, next.electionMax]) } });
-  };
-  const imitateEtcd = () => {
-    const options = { ...(store.frame().options as RaftOptions), preVote: true, checkQuorum: true };
-    store.actTogether([
-      { type: 'setOptions', options },
-      { type: 'setTiming', timing: ETCD_TIMING },
-    ]);
-  };
+  const setTimeouts = (values: readonly number[]) => changeTiming(store, timeoutsOf(values));
+  const imitateEtcd = () => changeTiming(store, ETCD_TIMING, { preVote: true, checkQuorum: true });
   const mean = (latency.min + latency.max) / 2;
   const chosenMean = (quality.latency.min + quality.latency.max) / 2;
   const latencyOf = (value: number) => (value === chosenMean ? quality.latency : latencyAround(value));
   const inVain = interval ? texts.clients.inVain[mode] : undefined;
-  const isNarrow = hasTimers && timing.electionMax - timing.electionMin <= 2 * mean && mean < timing.electionMin / 2;
+  const isNarrow = hasTimers && timeouts.max - timeouts.min <= 2 * mean && mean < timeouts.min / 2;
   return (
     <div className="sliders">
       {outage?.failure && <OutageOutcomes outage={outage} settings={settings} />}
@@ -108,9 +104,9 @@ export function TimingPanel() {
             label={texts.timing.range}
             names={[texts.timing.electionMin, texts.timing.electionMax]}
             stops={TIMES}
-            values={[timing.electionMin, timing.electionMax]}
+            values={[timeouts.min, timeouts.max]}
             format={(values) => formatMillisecondRange(values[0], timeoutsOf(values).electionMax)}
-            onCommit={([electionMin, electionMax]) => setTiming({ electionMin, electionMax })}
+            onCommit={setTimeouts}
             onDraft={(values) => setDraft(values && timeoutsOf(values))}
           />
           {outage?.failure && <p className="quiet">{words.whyRandom}</p>}
@@ -119,7 +115,7 @@ export function TimingPanel() {
             stops={TIMES}
             values={[timing.heartbeat]}
             format={([value]) => formatDuration(value)}
-            onCommit={([heartbeat]) => setTiming({ heartbeat })}
+            onCommit={([heartbeat]) => changeTiming(store, { heartbeat })}
             onDraft={(values) => setDraft(values && { heartbeat: values[0] })}
           />
         </>
@@ -145,19 +141,18 @@ export function TimingPanel() {
         label={words.loss}
         stops={LOSSES}
         values={[quality.loss]}
-        format={([value]) => formatPercent(value)}
+        format={([value]) =>
+          (value === quality.loss && leastLoss < value ? `${formatPercent(leastLoss)}–` : '') + formatPercent(value)
+        }
         onCommit={([loss]) => change({ loss })}
       />
-      {/* One latency for all links would wipe out the distances between sites. */}
-      {!(sites && field.value === 'all') && (
-        <Slider
-          label={words.latency}
-          stops={TIMES}
-          values={[chosenMean]}
-          format={([value]) => formatMillisecondRange(latencyOf(value).min, latencyOf(value).max)}
-          onCommit={([value]) => change({ latency: latencyOf(value) })}
-        />
-      )}
+      <Slider
+        label={isWithinSites ? words.latencyWithinSite : words.latency}
+        stops={TIMES}
+        values={[chosenMean]}
+        format={([value]) => formatMillisecondRange(latencyOf(value).min, latencyOf(value).max)}
+        onCommit={([value]) => change({ latency: latencyOf(value) })}
+      />
       {hasTimers && hasOptions && (
         <p className="wrap">
           <Button onClick={imitateEtcd}>{words.etcd}</Button>
@@ -167,7 +162,7 @@ export function TimingPanel() {
       <Fold label={words.more}>
         <div className="field-grid">
           <RangeSetting
-            labels={[network.latencyMin, network.latencyMax]}
+            labels={isWithinSites ? [network.localMin, network.localMax] : [network.latencyMin, network.latencyMax]}
             value={quality.latency}
             onChange={(to) => change({ latency: to })}
           />
@@ -185,16 +180,16 @@ export function TimingPanel() {
             <>
               <RangeSetting
                 labels={[texts.timing.electionMin, texts.timing.electionMax]}
-                value={{ min: timing.electionMin, max: timing.electionMax }}
+                value={timeouts}
                 margin={1}
-                onChange={({ min, max }) => setTiming({ electionMin: min, electionMax: max })}
+                onChange={({ min, max }) => setTimeouts([min, max])}
               />
               <NumberSetting
                 label={texts.timing.heartbeat}
                 unit="ms"
                 value={timing.heartbeat}
                 range={{ ...MILLISECONDS_INPUT_RANGE, min: 1 }}
-                onChange={(heartbeat) => setTiming({ heartbeat })}
+                onChange={(heartbeat) => changeTiming(store, { heartbeat })}
               />
             </>
           )}

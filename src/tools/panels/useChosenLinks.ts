@@ -1,43 +1,65 @@
 import { cross, range } from 'd3';
 import { useState } from 'react';
-import { type Action, directedLinkIndex, type LinkQuality } from '../../engine/sim';
+import { type DurationRange, type LinkQuality, qualityOfLink } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { useAppStore, useFrameSelector } from '../../store';
+import { changeAllLinks, changeLinks, isLocalLink } from '../../store/setting-moves';
+import { shallowEqual } from '../../store/shallow-equal';
 
-/** Which links the loss and latency settings apply to, with their current quality and a function that changes it. */
+export const spanOf = (ranges: readonly DurationRange[]): DurationRange => ({
+  min: Math.min(...ranges.map(({ min }) => min)),
+  max: Math.max(...ranges.map(({ max }) => max)),
+});
+
+/**
+ * Which links the loss and latency settings apply to, with their current quality and a function that changes it. Where
+ * the links differ, `quality` has the whole span of their latencies and the highest of their rates.
+ */
 export function useChosenLinks() {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).app.network;
   const ids = range(1, useFrameSelector(({ servers }) => servers.length) + 1);
-  const usual = useFrameSelector(({ network }) => network.quality);
-  const own = useFrameSelector(({ network }) => network.links);
+  const network = useFrameSelector(({ network }) => network, shallowEqual);
   const [value, onChange] = useState('all');
-  const ways = cross(ids, ids).filter(([from, to]) => from !== to);
-  const ownOf = ([from, to]: readonly number[]) => own[directedLinkIndex(from, to)];
-  // A link with its own settings ignores the network's, so a change to all links has to be repeated for it.
-  const all = { value: 'all', label: words.all, ways: ways.filter(ownOf) };
+  const links = cross(ids, ids, (from, to) => ({ from, to })).filter(({ from, to }) => from !== to);
+  const all = { value: 'all', label: words.all, links };
   const choices = [
     all,
-    ...ways
-      .filter(([a, b]) => a < b)
-      .map(([a, b]) => ({
-        value: `${a}-${b}`,
-        label: words.both(a, b),
-        ways: [
-          [a, b],
-          [b, a],
+    ...links
+      .filter(({ from, to }) => from < to)
+      .map(({ from, to }) => ({
+        value: `${from}-${to}`,
+        label: words.both(from, to),
+        links: [
+          { from, to },
+          { from: to, to: from },
         ],
       })),
-    ...ways.map(([a, b]) => ({ value: `${a}>${b}`, label: words.one(a, b), group: words.oneWay, ways: [[a, b]] })),
+    ...links.map(({ from, to }) => ({
+      value: `${from}>${to}`,
+      label: words.one(from, to),
+      group: words.oneWay,
+      links: [{ from, to }],
+    })),
   ];
   const chosen = choices.find((choice) => choice.value === value) ?? all;
-  const change = (part: Partial<LinkQuality>) => {
-    const actions = chosen.ways.map(
-      ([from, to]): Action => ({ type: 'setLink', from, to, quality: { ...(ownOf([from, to]) ?? usual), ...part } }),
-    );
-    if (chosen === all) actions.push({ type: 'setNetwork', quality: { ...usual, ...part } });
-    store.actTogether(actions);
+  const isWithinSites = chosen === all && network.sites !== undefined;
+  const qualitiesOf = (some: typeof links) =>
+    some.length === 0 ? [network.quality] : some.map(({ from, to }) => qualityOfLink(network, from, to));
+  const qualities = qualitiesOf(chosen.links);
+  const local = qualitiesOf(chosen.links.filter((link) => !isWithinSites || isLocalLink(network.sites, link)));
+  const quality: LinkQuality = {
+    latency: spanOf(local.map(({ latency }) => latency)),
+    shape: qualities[0].shape,
+    loss: Math.max(...qualities.map(({ loss }) => loss)),
+    duplication: Math.max(...qualities.map(({ duplication }) => duplication)),
   };
-  const quality = (chosen !== all && chosen.ways.map(ownOf).find(Boolean)) || usual;
-  return { field: { label: words.scope, value: chosen.value, choices, onChange }, quality, change };
+  return {
+    field: { label: words.scope, value: chosen.value, choices, onChange },
+    quality,
+    leastLoss: Math.min(...qualities.map(({ loss }) => loss)),
+    isWithinSites,
+    change: (part: Partial<LinkQuality>) =>
+      chosen === all ? changeAllLinks(store, part) : changeLinks(store, chosen.links, part),
+  };
 }

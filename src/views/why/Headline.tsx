@@ -1,9 +1,11 @@
 import { useEffect, useRef, useState } from 'react';
+import type { Action } from '../../engine/sim';
 import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
-import { useAppState, useAppStore, useSettledFrame } from '../../store';
+import { type AppStore, useAppState, useAppStore, useSettledFrame } from '../../store';
+import { changeAllLinks, changeTiming } from '../../store/setting-moves';
 import { Button } from '../../ui';
 import { ComparisonLink } from '../ComparisonLink';
 import { showOutage } from '../show-outage';
@@ -65,7 +67,7 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
             <WhyButton />
           </span>
         )}
-        {hasButtons && remedy && <Button onClick={() => store.act(remedy)}>{button}</Button>}
+        {hasButtons && remedy && <Button onClick={() => applyRemedy(store, remedy)}>{button}</Button>}
         {hasButtons && replayWith && (
           <ComparisonLink className="button button--outline" rule={replayWith}>
             {button}
@@ -74,6 +76,12 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
       </p>
     </section>
   );
+}
+
+function applyRemedy(store: AppStore, remedy: Action): void {
+  if (remedy.type === 'setTiming') changeTiming(store, remedy.timing);
+  else if (remedy.type === 'setNetwork') changeAllLinks(store, { latency: remedy.quality.latency });
+  else store.act(remedy);
 }
 
 /**

@@ -5,6 +5,7 @@ import { clusterAt } from '../trace-operations';
 import type { RaftTrace } from '../trace-types';
 import { factsFromEarlierTransitions, transitionsLeadingTo } from './cause-chains';
 import type { TransitionCause } from './search-earlier-transitions';
+import { settingFacts } from './setting-facts';
 import { type TransitionFacts, transitionFacts } from './transition-facts';
 import { type ExplanationTopic, explanationTopicOf } from './transition-topics';
 
@@ -58,8 +59,9 @@ export function explanationStepOf(
   topic = explanationTopicOf(transition),
 ): ExplanationStep {
   const { seq, at } = transition;
+  const settings = settingFacts(trace, transition);
   const cluster = clusterAt(trace, at);
-  const seen = transitionFacts(transition, topic, cluster, trace.run);
+  const seen = { ...transitionFacts(transition, topic, cluster, trace.run), ...settings };
   return { seq, at, topic, facts: { ...seen, ...factsFromEarlierTransitions(trace, transition, topic, cluster) } };
 }
 

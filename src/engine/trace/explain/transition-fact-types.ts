@@ -54,9 +54,10 @@ export interface TransitionFacts {
   /** The new servers that catch up before they can vote. `round` is the current round of catching up. */
   readonly newcomers: readonly ServerId[];
   readonly round: number;
-  /** The names of the two sites whose round trip changes. */
+  /** The names of the two sites whose round trip or links change. */
   readonly site: string;
   readonly otherSite: string;
+  readonly hasSites: boolean;
   /** The server that leadership is transferred to. */
   readonly target: ServerId;
   /** The priorities of the target and of the server itself. */
@@ -107,11 +108,14 @@ export interface TransitionFacts {
   /** The values that an action set. `latency` is a disk's latency or an election timeout. */
   readonly quality: LinkQuality;
   readonly timing: Timing;
+  readonly unchanged: readonly Setting[];
   readonly latency: DurationRange;
   readonly interval: Microseconds;
   readonly rate: ProbabilityPpm;
   readonly groups: readonly (readonly ServerId[])[];
 }
+
+export type Setting = keyof LinkQuality | 'timeouts' | 'heartbeat';
 
 /** Why a rule applied, where there are several possible reasons. */
 export type RuleReason =
@@ -184,6 +188,7 @@ export const EMPTY_TRANSITION_FACTS: TransitionFacts = {
   newcomers: [],
   site: '',
   otherSite: '',
+  hasSites: false,
   round: 0,
   target: 0,
   priority: 0,
@@ -212,6 +217,7 @@ export const EMPTY_TRANSITION_FACTS: TransitionFacts = {
   changes: [],
   quality: { latency: NO_TIME, shape: 'uniform', loss: 0, duplication: 0 },
   timing: { electionMin: 0, electionMax: 0, heartbeat: 0 },
+  unchanged: [],
   latency: NO_TIME,
   interval: 0,
   rate: 0,

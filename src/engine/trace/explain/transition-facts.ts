@@ -3,12 +3,14 @@ import { entryAt, type ServerId } from '../../cluster-model';
 import { isHeartbeat, mayLoseWritesWithout } from '../../raft';
 import {
   hostsWithElectionTimer,
+  linksBetween,
   MILLISECOND,
   type Microseconds,
   moveAt,
   type Packet,
   type Run,
   type SimulatedCluster,
+  siteOf,
   type Transition,
   timerExpirySpacing,
 } from '../../sim';
@@ -143,8 +145,16 @@ function actionFacts(
         quality: action.quality,
         isBothWays: isBothWays(run, at, action),
       };
-    case 'repair':
-      return { server: action.from, other: action.to, isBothWays: isBothWays(run, at, action) };
+    case 'repair': {
+      const [one, other] = [action.from, action.to].map((id) => siteOf(cluster.network.sites, id));
+      const isWhole =
+        one &&
+        other &&
+        one !== other &&
+        linksBetween(one, other).every((link) => isInMove(run, at, { ...action, ...link }));
+      const sites = isWhole && { site: one.name, otherSite: other.name };
+      return { server: action.from, other: action.to, isBothWays: isBothWays(run, at, action), ...sites };
+    }
     case 'setRoundTrip': {
       const [site, otherSite] = [action.one, action.other].map((i) => cluster.network.sites?.[i]?.name ?? '');
       return { site, otherSite, latency: action.time };
@@ -185,11 +195,13 @@ function actionFacts(
   }
 }
 
+const isInMove = (run: Run | null, time: Microseconds, wanted: object): boolean =>
+  run !== null &&
+  moveAt(run, time)?.actions.some(({ action }) => JSON.stringify(action) === JSON.stringify(wanted)) === true;
+
 /** Whether the move that changes this link does the same to its other direction. */
-function isBothWays(run: Run | null, time: Microseconds, link: { from: ServerId; to: ServerId }): boolean {
-  const reversed = JSON.stringify({ ...link, from: link.to, to: link.from });
-  return run !== null && moveAt(run, time)?.actions.some(({ action }) => JSON.stringify(action) === reversed) === true;
-}
+const isBothWays = (run: Run | null, time: Microseconds, link: { from: ServerId; to: ServerId }): boolean =>
+  isInMove(run, time, { ...link, from: link.to, to: link.from });
 
 /** The reason to give if a request to this server had no effect. */
 function reasonOf(before: Transition['before']): RuleReason {

@@ -1,7 +1,7 @@
 /** The topic of a transition: its most important rule, or an event outside the protocol. */
 import { type Command, entryAt, type ServerId } from '../../cluster-model';
 import type { RuleId } from '../../raft';
-import type { ActionType, Microseconds, Transition } from '../../sim';
+import { type ActionType, type Microseconds, moveAt, type Transition } from '../../sim';
 import { transitionsBetween } from '../trace-operations';
 import type { RaftTrace } from '../trace-types';
 import {
@@ -150,7 +150,7 @@ export function mostNotableTransitionAt(
   server: ServerId | null = null,
 ): Transition | null {
   for (const length of LOOKBACK) {
-    const transitions = transitionsBetween(trace, time - length, time);
+    const transitions = transitionsBetween(trace, time - length, time).filter((one) => isOwnNews(trace, one, server));
     const own = server === null ? transitions : transitions.filter((transition) => concerns(transition, server));
     // A user who steps to an event wants to read about it, whatever happened shortly before.
     const here = own.findLast((one) => one.at === time);
@@ -163,6 +163,13 @@ export function mostNotableTransitionAt(
   }
   const before = trace.marks.findLast(({ at }) => at <= time - FARTHEST);
   return before === undefined ? null : mostNotableTransitionAt(trace, before.at, server);
+}
+
+/** Set-up is never news, and a move is told by its first action, except to a server that a later one applies to. */
+function isOwnNews({ run }: RaftTrace, { at, action, recorded }: Transition, server: ServerId | null): boolean {
+  if (action === null || recorded) return true;
+  const move = moveAt(run, at);
+  return server === null ? move?.at === at : move?.actions.some((one) => one.at === at) === true;
 }
 
 type ClientCommand = Extract<Command, { readonly type: 'client' }>;

@@ -1,11 +1,11 @@
 /** Explains events outside the protocol, such as those that come from the reader, the network, disks, or clients. */
-import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
+import type { Setting, TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import type { ExplanationTopicTexts } from '../../explanation-text-types';
 import { formatDuration, formatPercent } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { optionChangesSentence } from './option-changes';
 
-const { server, servers, capital } = commonPhrases;
+const { server, servers, capital, list } = commonPhrases;
 
 const words = (
   question: ExplanationTopicTexts['question'],
@@ -25,7 +25,9 @@ const message = (facts: TransitionFacts): string =>
   facts.heartbeat ? commonPhrases.heartbeat : commonPhrases.message[facts.message];
 const way = (facts: TransitionFacts): string => `from ${me(facts)} to ${you(facts)}`;
 const ways = (facts: TransitionFacts): string =>
-  facts.isBothWays ? `between ${servers([facts.server, facts.other].sort())}` : way(facts);
+  facts.isBothWays
+    ? `between ${facts.site ? `${facts.site} and ${facts.otherSite}` : servers([facts.server, facts.other].sort())}`
+    : way(facts);
 
 const REASONS = {
   cut: 'the link is cut',
@@ -64,17 +66,34 @@ const nothing = (f: TransitionFacts): string => {
 const range = ({ min, max }: TransitionFacts['latency']): string =>
   min === max ? formatDuration(min) : `${formatDuration(min)} to ${formatDuration(max)}`;
 
-const part = (millionths: number): string => (millionths === 0 ? 'none' : formatPercent(millionths));
+const share = (millionths: number): string => (millionths === 0 ? 'no' : `${formatPercent(millionths)} of`);
 
-/** Describes the network's latency, loss, and duplication. */
-const travel = ({ quality: { latency, shape, loss, duplication } }: TransitionFacts): string =>
-  `now take ${range(latency)}${shape === 'tail' ? ', and a few take much longer' : ''}. ${capital(part(loss))} are lost, and ${part(duplication)} arrive twice.`;
+/** One sentence about those of the settings that have changed. */
+const changesOf = ({ unchanged }: TransitionFacts, clauses: { readonly [Name in Setting]?: string }): string =>
+  capital(
+    list(Object.entries(clauses).flatMap(([name, clause]) => (unchanged.includes(name as Setting) ? [] : clause))),
+  );
 
-/** Like `travel`, but as one sentence that mentions only the faults that the network has. */
-function briefTravel({ quality: { latency, loss, duplication } }: TransitionFacts, ifNone?: string): string {
-  const faults = [loss > 0 && `${part(loss)} are lost`, duplication > 0 && `${part(duplication)} arrive twice`];
-  const [last = ifNone, first] = faults.filter(Boolean).reverse();
-  return `now take ${[range(latency), first, last && `and ${last}`].filter(Boolean).join(', ')}`;
+const SHAPES = { uniform: 'a uniform distribution', triangular: 'a triangular distribution', tail: 'a long tail' };
+
+/** @param near where the latency applies */
+const linkChange = (f: TransitionFacts, where: string, near = where): string =>
+  changesOf(f, {
+    latency: `messages${near} now take ${range(f.quality.latency)}`,
+    shape: `delays${where} now have ${SHAPES[f.quality.shape]}`,
+    loss: `the network now loses ${share(f.quality.loss)} messages${where}`,
+    duplication: `${share(f.quality.duplication)} messages${where} now arrive twice`,
+  });
+
+const networkChange = (f: TransitionFacts): string => linkChange(f, '', f.hasSites ? ' within a site' : '');
+
+function timingChange(f: TransitionFacts): string {
+  const { electionMin: min, electionMax: max, heartbeat } = f.timing;
+  const timing = changesOf(f, {
+    timeouts: `timeouts now last ${range({ min, max })}`,
+    heartbeat: `heartbeats now come every ${formatDuration(heartbeat)}`,
+  });
+  return f.changes.length === 0 ? timing : `${timing}. ${optionChangesSentence(f.changes).replace(/\.$/, '')}`;
 }
 
 const TOO_FEW = 'Fewer than two election timers were running, so nothing changed.';
@@ -136,8 +155,11 @@ export const simulatorEventExplanations = {
   ),
   partition: words(
     () => 'Which servers can reach each other?',
-    (f) => `${parted(f)}. Only a side with a majority can elect a leader and commit.`,
-    () => 'The network was partitioned',
+    (f) =>
+      f.groups.length < 2
+        ? 'The network is no longer partitioned.'
+        : `${parted(f)}. Only a side with a majority can elect a leader and commit.`,
+    (f) => (f.groups.length < 2 ? 'The partition ended' : 'The network was partitioned'),
   ),
   isolate: words(
     (f) => `Who can ${me(f)} reach?`,
@@ -176,13 +198,13 @@ export const simulatorEventExplanations = {
   ),
   setNetwork: words(
     () => 'What are the network conditions now?',
-    (f) => `Messages between servers ${travel(f)}`,
-    (f) => `Messages ${briefTravel(f, 'none are lost or duplicated')}`,
+    (f) => `${networkChange(f)}.`,
+    networkChange,
   ),
   setLink: words(
     (f) => `What are the conditions on the link ${ways(f)} now?`,
-    (f) => `Messages ${ways(f)} ${travel(f)}`,
-    (f) => `Messages ${ways(f)} ${briefTravel(f)}`,
+    (f) => `${linkChange(f, ` ${ways(f)}`)}.`,
+    (f) => linkChange(f, ` ${ways(f)}`),
   ),
   resetLink: words(
     (f) => `What are the conditions on the link ${ways(f)} now?`,
@@ -240,10 +262,8 @@ export const simulatorEventExplanations = {
   ),
   setTiming: words(
     () => 'How long do servers wait?',
-    ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
-      `Election timeouts are now ${range({ min, max })}, and leaders send heartbeats every ${formatDuration(heartbeat)}. Timers already running are not affected.`,
-    ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
-      `Timeouts now last ${range({ min, max })}, and heartbeats come every ${formatDuration(heartbeat)}`,
+    (f) => `${timingChange(f)}.`,
+    timingChange,
   ),
   setElectionTimeout: words(
     (f) => `How long does ${me(f)} wait?`,

@@ -42,8 +42,10 @@ function lostMessage(symbol: MessageSymbol, from: string, to: string): string {
 }
 
 /** A subject and its verb. To keep the sentence short, more than three servers are counted instead of named. */
-const few = (ids: readonly number[], one = 'is', several = 'are'): string =>
-  `${ids.length > 3 ? `${capital(number(ids.length))} servers` : servers(ids)} ${ids.length === 1 ? one : several}`;
+const few = (ids: readonly number[], one = 'is', several = 'are', site?: string): string =>
+  site
+    ? `${site} ${one}`
+    : `${ids.length > 3 ? `${capital(number(ids.length))} servers` : servers(ids)} ${ids.length === 1 ? one : several}`;
 
 export const fewWrites = (writes: readonly string[]): string =>
   writes.length > 3 ? `${number(writes.length)} writes` : list(writes);
@@ -90,7 +92,8 @@ export const situationSentences: SituationTexts['sentences'] = {
   heartbeats: ({ leader }) => `${server(leader)} is the leader. Its heartbeats (the dots) reset the followers’ timers.`,
   alone: ({ leader }) => `${server(leader)} is the leader and the only voter.`,
   stream: ({ leader }) => `${server(leader)} is the leader and replicates each write to the followers.`,
-  away: ({ servers: ids, how, leader }) => `${few(ids)} ${AWAY[how]}, but ${server(leader)} still has a majority.`,
+  away: ({ servers: ids, how, leader, site }) =>
+    `${few(ids, 'is', 'are', site)} ${AWAY[how]}, but ${server(leader)} still has a majority.`,
   termClimbs: ({ servers: ids }) => `${few(ids)} cut off. Each failed election pushes the term higher.`,
   termStays: ({ servers: ids }) => `${few(ids)} cut off, but PreVote keeps the term from rising.`,
   ignored: ({ servers: ids, leader }) =>
@@ -101,9 +104,11 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${server(id)} came back with a higher term and forced the leader, ${server(leader)}, to step down.`,
   stopped: ({ server: id, isPaused, site }) =>
     site ? `${site} is down.` : `${server(id)} ${isPaused ? 'is paused' : 'has crashed'}.`,
-  back: ({ servers: ids }) => `${few(ids, 'has', 'have')} restarted with only what was saved on disk.`,
-  cutOff: ({ servers: ids, sides }) =>
-    sides > 2 ? `The network is partitioned into ${number(sides)} groups.` : `${few(ids)} cut off from the rest.`,
+  back: ({ servers: ids, site }) => `${few(ids, 'has', 'have', site)} restarted with only what was saved on disk.`,
+  cutOff: ({ servers: ids, sides, site }) =>
+    sides > 2 && !site
+      ? `The network is partitioned into ${number(sides)} groups.`
+      : `${few(ids, 'is', 'are', site)} cut off from the rest.`,
   healed: () => 'The network has healed.',
   snapshotSent: ({ server: id, leader }) =>
     `${server(leader)} had discarded entries that ${server(id)} was missing, so it sent its snapshot.`,
@@ -144,7 +149,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${servers(ids)} are leaders in the same term (${term}). That must never happen.`,
   twoLeaders: ({ leaders, able }) =>
     `There are ${number(leaders.length)} leaders, ${servers(leaders.map(({ id }) => id))}.${able === 'several' ? '' : ` ${able === null ? 'No leader' : `Only ${server(able)}`} has a majority behind it.`}`,
-  leaderCutOff: ({ leader }) => `${server(leader)} can’t reach a majority, but it still thinks it’s the leader.`,
+  leaderCutOff: ({ leader, site }) =>
+    `${site ? `${site} is cut off. ` : ''}${server(leader)} can’t reach a majority, but it still thinks it’s the leader.`,
   tooFewUp: ({ down, all, isPaused }) => {
     const state = isPaused ? 'down or paused' : 'down';
     if (down === all) return `Every server is ${state}.`;

@@ -14,9 +14,9 @@ export const troubleTexts: TroubleTexts = {
   heavyLoss: ({ loss }) => ({
     says: `The network loses ${formatPercent(loss)} of messages, and servers keep timing out.`,
   }),
-  slowMessages: ({ roundTrip, timing }) => ({
-    says: `Servers keep timing out. A round trip takes about ${formatDuration(roundTrip)}, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`,
-    button: 'Reduce latency',
+  slowMessages: ({ roundTrip, timing, hasSites }) => ({
+    says: `Servers keep timing out. A round trip ${hasSites ? 'between sites takes up to' : 'takes about'} ${formatDuration(roundTrip)}, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`,
+    button: hasSites ? 'Lengthen the timeouts' : 'Reduce latency',
   }),
   rareHeartbeats: ({ timing }) => ({
     says: `Servers keep timing out. Heartbeats are ${formatDuration(timing.heartbeat)} apart, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`,

@@ -50,6 +50,8 @@ export const toolPanelTexts = {
     one: (from: number, to: number) => `${server(from)} → ${server(to)}`,
     latencyMin: 'Minimum one-way latency',
     latencyMax: 'Maximum one-way latency',
+    localMin: 'Minimum latency within a site',
+    localMax: 'Maximum latency within a site',
     shape: 'Distribution',
     shapes: { uniform: 'uniform', triangular: 'triangular', tail: 'long tail' },
     loss: 'Lost',
@@ -78,6 +80,7 @@ export const toolPanelTexts = {
 
   sliders: {
     latency: 'One-way latency',
+    latencyWithinSite: 'One-way latency within a site',
     roundTrip: (one: string, other: string): string => `${one}–${other} round trip`,
     etcd: 'Use etcd’s defaults',
     etcdHint: '100 ms heartbeats, 1–2 s timeouts, PreVote, and CheckQuorum',

@@ -1,4 +1,4 @@
-import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
+import type { Setting, TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import type { simulatorEventExplanations as en } from '../../en/explanations/simulator-events';
 import type { ExplanationTopicTexts } from '../../explanation-text-types';
 import { formatPercent } from '../../format-numbers';
@@ -26,7 +26,9 @@ const message = (facts: TransitionFacts): string =>
   facts.heartbeat ? commonPhrases.heartbeat : commonPhrases.message[facts.message];
 const way = (facts: TransitionFacts): string => `${me(facts)} 到 ${you(facts)} 的链路`;
 const ways = (facts: TransitionFacts): string =>
-  facts.isBothWays ? `${servers([facts.server, facts.other].sort())} 之间` : `${me(facts)} 到 ${you(facts)} `;
+  facts.isBothWays
+    ? `${facts.site ? `${facts.site}和${facts.otherSite}` : `${servers([facts.server, facts.other].sort())} `}之间`
+    : `${me(facts)} 到 ${you(facts)} `;
 
 const REASONS = {
   cut: '链路已切断',
@@ -41,13 +43,33 @@ const spaced = (text: string): string => (/^[!-~]/.test(text) ? ` ${text}` : tex
 const range = ({ min, max }: TransitionFacts['latency']): string =>
   min === max ? formatChineseDuration(min) : `${formatChineseDuration(min)}到 ${formatChineseDuration(max)}`;
 
-/** Describes the network's latency, loss, and duplication. */
-const travel = ({ quality: { latency, shape, loss, duplication } }: TransitionFacts): string =>
-  `现在需要 ${range(latency)}${shape === 'tail' ? '，少数要久得多' : ''}。丢失 ${formatPercent(loss)}，重复 ${formatPercent(duplication)}。`;
+const share = (millionths: number, verb: string): string =>
+  millionths === 0 ? `不再${verb}` : `现在有 ${formatPercent(millionths)} 会${verb}`;
 
-function briefTravel({ quality: { latency, loss, duplication } }: TransitionFacts, ifNone?: string): string {
-  const faults = [loss > 0 && `丢失 ${formatPercent(loss)}`, duplication > 0 && `重复 ${formatPercent(duplication)}`];
-  return [`现在要走 ${range(latency)}`, faults.filter(Boolean).join('，') || ifNone].filter(Boolean).join('，');
+const changesOf = ({ unchanged }: TransitionFacts, clauses: { readonly [Name in Setting]?: string }): string =>
+  Object.entries(clauses)
+    .flatMap(([name, clause]) => (unchanged.includes(name as Setting) ? [] : clause))
+    .join('，');
+
+const SHAPES = { uniform: '均匀', triangular: '三角', tail: '长尾' };
+
+const linkChange = (f: TransitionFacts, where: string, near = where): string =>
+  changesOf(f, {
+    latency: `${near}消息现在要走 ${range(f.quality.latency)}`,
+    shape: `${where}延迟改为${SHAPES[f.quality.shape]}分布`,
+    loss: `${where}消息${share(f.quality.loss, '丢失')}`,
+    duplication: `${where}消息${share(f.quality.duplication, '重复')}`,
+  });
+
+const networkChange = (f: TransitionFacts): string => linkChange(f, '', f.hasSites ? '机房内的' : '');
+
+function timingChange(f: TransitionFacts): string {
+  const { electionMin: min, electionMax: max, heartbeat } = f.timing;
+  const timing = changesOf(f, {
+    timeouts: `超时现在是 ${range({ min, max })}`,
+    heartbeat: `心跳改为每 ${formatChineseDuration(heartbeat)}一次`,
+  });
+  return f.changes.length === 0 ? timing : `${timing}。${optionChangesSentence(f.changes).replace(/。$/, '')}`;
 }
 
 const LOST = { cut: '链路切断', loss: '途中丢失', dropped: '人为丢弃', crashed: '接收方已宕机' };
@@ -123,8 +145,9 @@ export const simulatorEventExplanations: typeof en = {
   ),
   partition: words(
     () => '谁能与谁通信？',
-    (f) => `网络断开了：${sides(f)}。只有拥有多数派的一侧才能选出领导者并提交。`,
-    () => '网络被分区',
+    (f) =>
+      f.groups.length < 2 ? '网络不再有分区。' : `网络断开了：${sides(f)}。只有拥有多数派的一侧才能选出领导者并提交。`,
+    (f) => (f.groups.length < 2 ? '分区结束' : '网络被分区'),
   ),
   isolate: words(
     (f) => `${me(f)} 能与谁通信？`,
@@ -163,13 +186,13 @@ export const simulatorEventExplanations: typeof en = {
   ),
   setNetwork: words(
     () => '网络现在状况如何？',
-    (f) => `节点之间的消息${travel(f)}`,
-    (f) => `消息${briefTravel(f, '不丢失也不重复')}`,
+    (f) => `${networkChange(f)}。`,
+    networkChange,
   ),
   setLink: words(
     (f) => `${ways(f)}的链路现在状况如何？`,
-    (f) => `${ways(f)}的消息${travel(f)}`,
-    (f) => `${ways(f)}的消息${briefTravel(f)}`,
+    (f) => `${linkChange(f, `${ways(f)}的`)}。`,
+    (f) => linkChange(f, `${ways(f)}的`),
   ),
   resetLink: words(
     (f) => `${ways(f)}的链路现在状况如何？`,
@@ -177,9 +200,9 @@ export const simulatorEventExplanations: typeof en = {
     (f) => `${ways(f)}的链路恢复正常`,
   ),
   setRoundTrip: words(
-    ({ site, otherSite }) => `${site} 和 ${otherSite} 现在相隔多远？`,
-    ({ site, otherSite, latency }) => `${site} 和 ${otherSite} 之间的往返时间现在是 ${range(latency)}。`,
-    ({ site, otherSite, latency }) => `${site} 和 ${otherSite} 之间的往返时间现在是 ${range(latency)}`,
+    ({ site, otherSite }) => `${site}和${otherSite}现在相隔多远？`,
+    ({ site, otherSite, latency }) => `${site}和${otherSite}之间的往返时间现在是 ${range(latency)}。`,
+    ({ site, otherSite, latency }) => `${site}和${otherSite}之间的往返时间现在是 ${range(latency)}`,
   ),
   setClientTimeout: words(
     () => '客户端要等多久？',
@@ -226,10 +249,8 @@ export const simulatorEventExplanations: typeof en = {
   ),
   setTiming: words(
     () => '节点要等待多久？',
-    ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
-      `选举超时现在是 ${range({ min, max })}，领导者每 ${formatChineseDuration(heartbeat)}发送一次心跳。已在运行的定时器不受影响。`,
-    ({ timing: { electionMin: min, electionMax: max, heartbeat } }) =>
-      `超时现在是 ${range({ min, max })}，心跳每 ${formatChineseDuration(heartbeat)}一次`,
+    (f) => `${timingChange(f)}。`,
+    timingChange,
   ),
   setElectionTimeout: words(
     (f) => `${me(f)} 要等多久？`,

@@ -43,7 +43,8 @@ function lostMessage(symbol: MessageSymbol, from: string, to: string): string {
   }
 }
 
-const few = (ids: readonly number[]): string => (ids.length > 3 ? `${number(ids.length)}个节点` : `${servers(ids)} `);
+const few = (ids: readonly number[], site?: string): string =>
+  site || (ids.length > 3 ? `${number(ids.length)}个节点` : `${servers(ids)} `);
 
 export const fewWrites = (writes: readonly string[]): string =>
   writes.length > 3 ? `${writes[0]} 等 ${writes.length} 次写入` : `${writes.join('、')} `;
@@ -85,7 +86,7 @@ export const situationSentences: SituationTexts['sentences'] = {
   heartbeats: ({ leader }) => `${server(leader)} 是领导者。它的心跳（小圆点）会重置跟随者的定时器。`,
   alone: ({ leader }) => `${server(leader)} 是领导者，也是唯一有投票权的节点。`,
   stream: ({ leader }) => `${server(leader)} 是领导者，把每次写入都复制给跟随者。`,
-  away: ({ servers: ids, how, leader }) => `${few(ids)}${AWAY[how]}，不过 ${server(leader)} 仍有多数派。`,
+  away: ({ servers: ids, how, leader, site }) => `${few(ids, site)}${AWAY[how]}，不过 ${server(leader)} 仍有多数派。`,
   termClimbs: ({ servers: ids }) => `${few(ids)}被隔离了。每次选举失败，任期都会再涨一次。`,
   termStays: ({ servers: ids }) => `${few(ids)}被隔离了，但有了 PreVote，任期不会上涨。`,
   ignored: ({ servers: ids, leader }) =>
@@ -95,9 +96,9 @@ export const situationSentences: SituationTexts['sentences'] = {
   disrupted: ({ server: id, leader }) => `${server(id)} 带着更高的任期回来，迫使领导者 ${server(leader)} 退位。`,
   stopped: ({ server: id, isPaused, site }) =>
     site ? `${site}宕机了。` : `${server(id)} ${isPaused ? '暂停' : '宕机'}了。`,
-  back: ({ servers: ids }) => `${few(ids)}重启了，只保留了存在磁盘上的内容。`,
-  cutOff: ({ servers: ids, sides }) =>
-    sides > 2 ? `网络被分成了${number(sides)}个分区。` : `${few(ids)}与其余节点断开了。`,
+  back: ({ servers: ids, site }) => `${few(ids, site)}重启了，只保留了存在磁盘上的内容。`,
+  cutOff: ({ servers: ids, sides, site }) =>
+    sides > 2 && !site ? `网络被分成了${number(sides)}个分区。` : `${few(ids, site)}与其余节点断开了。`,
   healed: () => '网络恢复了。',
   snapshotSent: ({ server: id, leader }) => `${server(id)} 当时缺的条目已被 ${server(leader)} 丢弃，所以改发了快照。`,
   catchingUp: ({ servers: ids, leader }) => `${few(ids)}落后了，正在追赶 ${server(leader)} 的日志。`,
@@ -131,7 +132,8 @@ export const situationSentences: SituationTexts['sentences'] = {
   sharedTerm: ({ servers: ids, term }) => `${servers(ids)} 都是任期 ${term} 的领导者。这绝不该发生。`,
   twoLeaders: ({ leaders, able }) =>
     `${number(leaders.length)}个领导者：${servers(leaders.map(({ id }) => id))}。${able === 'several' ? '' : `${able === null ? '谁都没有' : `只有 ${server(able)} 有`}多数派支持。`}`,
-  leaderCutOff: ({ leader }) => `${server(leader)} 联系不上多数派，但还以为自己是领导者。`,
+  leaderCutOff: ({ leader, site }) =>
+    `${site ? `${site}被隔离了。` : ''}${server(leader)} 联系不上多数派，但还以为自己是领导者。`,
   tooFewUp: ({ down, all }) =>
     down === all
       ? '节点全都停了。'
@@ -141,7 +143,7 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${server(id)} 不知道${hasEntry ? '移除自己的变更已经提交' : '自己已被移除'}，还在发起选举${deposed === undefined ? '' : `，迫使 ${server(deposed)} 退了位`}。`,
   deaf: ({ server: id }) => `${server(id)} 收不到其他节点的消息，请求投票也等不到回复。`,
   brokenLink: ({ from, to, isOneWay, unled, sites }) =>
-    `${sites?.[0] ?? server(from)} ${isOneWay ? '到' : '和'} ${sites?.[1] ?? server(to)} ${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
+    `${(sites ?? [`${server(from)} `, ` ${server(to)} `]).join(isOneWay ? '到' : '和')}${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
   staleCandidate: ({ server: id, term, deposed }) =>
     `${deposed === undefined ? '' : `${server(deposed)} 退位了，可 `}${server(id)} 的日志落后，所以无法在任期 ${term} 当选。`,
   splitVote: ({ term }) => `选票被瓜分了：任期 ${term} 没有候选人得票过半。`,

@@ -14,9 +14,9 @@ export const troubleTexts: TroubleTexts = {
   heavyLoss: ({ loss }) => ({
     says: `${formatPercent(loss)} 的消息会丢失，节点在不断超时。`,
   }),
-  slowMessages: ({ roundTrip, timing }) => ({
-    says: `节点在不断超时。消息往返约需 ${formatDuration(roundTrip)}，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`,
-    button: '恢复网速',
+  slowMessages: ({ roundTrip, timing, hasSites }) => ({
+    says: `节点在不断超时。${hasSites ? '机房之间往返最长需要' : '消息往返约需'} ${formatDuration(roundTrip)}，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`,
+    button: hasSites ? '延长超时' : '恢复网速',
   }),
   rareHeartbeats: ({ timing }) => ({
     says: `节点在不断超时。心跳每隔 ${formatDuration(timing.heartbeat)} 发一次，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`,

@@ -49,6 +49,8 @@ export const toolPanelTexts: typeof en = {
     one: (from, to) => `${server(from)} → ${server(to)}`,
     latencyMin: '最小单程延迟',
     latencyMax: '最大单程延迟',
+    localMin: '机房内最小延迟',
+    localMax: '机房内最大延迟',
     shape: '分布',
     shapes: { uniform: '均匀', triangular: '集中在中间', tail: '少数很晚到达' },
     loss: '丢包率',
@@ -77,6 +79,7 @@ export const toolPanelTexts: typeof en = {
 
   sliders: {
     latency: '单程延迟',
+    latencyWithinSite: '机房内单程延迟',
     roundTrip: (one, other) => `${one}–${other}往返`,
     etcd: '使用 etcd 的默认值',
     etcdHint: '心跳 100 毫秒，超时 1–2 秒，启用 PreVote 和 CheckQuorum',
