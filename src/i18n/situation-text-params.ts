@@ -99,6 +99,11 @@ interface SituationFacts {
     readonly isByRules: boolean;
     readonly took?: Microseconds;
     readonly by?: ServerId | null;
+    /** Set if the entry is a retry. It's the time from the client's first attempt to the commit. */
+    readonly waited?: Microseconds;
+    readonly slowDisks?: readonly ServerId[];
+    /** Whether the leader held the entry back because `by` hadn't answered an earlier request. */
+    readonly isQueued?: boolean;
     readonly sites?: CommitAcrossSites;
   };
   /**
@@ -227,6 +232,8 @@ interface TroubleFacts {
   rareHeartbeats: Timed;
   similarTimeouts: Timed;
   shakyLeader: { readonly leader: ServerId };
+  silentLinks: { readonly leader: ServerId };
+  hungDisks: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
   deafLeader: { readonly leader: ServerId };
   muteFollowers: { readonly servers: readonly ServerId[]; readonly leader: ServerId };
   oneWayLinks: unknown;
@@ -252,7 +259,6 @@ export const WITHOUT_REASON = [
   'election',
   'staleCandidate',
   'elected',
-  'recovered',
   'deposed',
   'alone',
   'stopped',

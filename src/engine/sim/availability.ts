@@ -7,20 +7,33 @@ import {
   type ServerHost,
   type SimulatedCluster,
 } from './cluster-state';
+import { SECOND } from './run';
 import { qualityOfLink } from './sites';
+
+/** A disk that takes longer than this for one write is hung. A quicker one only delays commits. */
+const HUNG_WRITE = 5 * SECOND;
+
+/** Whether a hung disk blocks a server now, or will at its next write. */
+export const hasHungDisk = ({ disk, writeStartedAt, writeDoneAt, server: { options } }: ServerHost): boolean =>
+  (disk.min > HUNG_WRITE || (Number.isFinite(writeDoneAt) && writeDoneAt - writeStartedAt > HUNG_WRITE)) &&
+  !(options.backgroundWrites && options.off.includes('ackBeforeFsync'));
+
+const isWorking = (host: ServerHost): boolean => host.status === 'up' && !hasHungDisk(host);
 
 /**
  * The leader that's up and can commit with a majority of its current configuration, or null if there's none. A server
- * in a later term doesn't count toward that majority, because it would reject the leader's entries.
+ * in a later term doesn't count toward that majority, because it would reject the leader's entries. Neither
+ * does one whose disk is hung.
  */
 export function availableLeader({ hosts, network }: SimulatedCluster): ServerHost | null {
   let found: ServerHost | null = null;
   for (const host of hosts) {
     const { role, currentTerm, configuration } = host.server;
-    if (host.status !== 'up' || role !== 'leader' || currentTerm < (found?.server.currentTerm ?? 0)) continue;
+    if (role !== 'leader' || !isWorking(host) || currentTerm < (found?.server.currentTerm ?? 0)) continue;
     const willing: ServerId[] = [];
-    for (const { id, status, server } of hosts)
-      if (status === 'up' && server.currentTerm <= currentTerm && canExchange(network, host.id, id)) willing.push(id);
+    for (const one of hosts)
+      if (isWorking(one) && one.server.currentTerm <= currentTerm && canExchange(network, host.id, one.id))
+        willing.push(one.id);
     if (isQuorum(configuration, willing)) found = host;
   }
   return found;

@@ -1,6 +1,7 @@
 /** Checks outages and commit times against `src/testing/narration`, which rebuilds a run from its transitions alone. */
 import { describe, expect, test } from 'vitest';
 import { availabilityOf, commitsOf } from '../../testing/narration/availability';
+import { HARD_CASES } from '../../testing/narration/hard-cases';
 import { historyOf } from '../../testing/narration/history';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, type Theme } from '../../testing/narration/reader-runs';
 import { ledTrace } from '../../testing/runs/led-trace';
@@ -10,7 +11,16 @@ import { outageAt } from './service-record';
 import { createTrace, extendTrace, forkTrace } from './trace-operations';
 import type { Trace } from './trace-types';
 
-const THEMES: readonly Theme[] = ['overlapping', 'links', 'members', 'load', 'lossy', 'lostWrites', 'snapshots'];
+const THEMES: readonly Theme[] = [
+  'overlapping',
+  'links',
+  'members',
+  'load',
+  'lossy',
+  'lostWrites',
+  'snapshots',
+  'disks',
+];
 
 function played<T extends Trace>(trace: T, until = READER_RUN_LENGTH): T {
   extendTrace(trace, until);
@@ -67,6 +77,12 @@ describe('what counts as an outage', () => {
     expect(lengthOf(trace)).toEqual({ from: 300, isOver: true });
     expect(trace.spans[0].at(-1)?.role).toBe('leader');
     expect(outageAt(trace, 310 * MS)?.to).toBeNull();
+  });
+
+  test('a majority of hung disks does, until their writes end, but slow disks don’t', () => {
+    expect(lengthOf(ledTrace(...HARD_CASES.slowDisks))).toBeNull();
+    const { leadership } = played(ledTrace(...HARD_CASES.hungDisks), 61 * SECOND);
+    expect(leadership.slice(2, 4).map(({ from }) => Math.floor(from / (100 * MS)))).toEqual([1, 603]);
   });
 
   test('a majority is counted in the current configuration', () => {

@@ -33,7 +33,7 @@ export function outageAt({ leadership, marks }: Trace, time: Microseconds, known
   return { from, to: after?.from ?? null, failure, before: leadership[i - 1], after };
 }
 
-/** Call this whenever the servers' roles, their configurations, or the network may have changed. */
+/** Call this whenever the servers' roles, configurations, or disks, or the network, may have changed. */
 export function recordLeadership(trace: Trace, cluster: AnyCluster): void {
   const newest = hasAvailability(trace) ? trace.kit.availableLeader?.(cluster) : newestLeader(trace);
   const { server: leader = null, term = 0 } = newest ?? {};

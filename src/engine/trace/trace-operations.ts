@@ -201,6 +201,7 @@ export function extendTrace<P extends ProtocolTypes>(
     if (
       recordRolePeriod(known, step) ||
       step.action !== null ||
+      step.events.some(({ type }) => type === 'write' || type === 'persist') ||
       step.before?.configuration !== step.after?.configuration
     )
       recordLeadership(known, cluster as unknown as AnyCluster);

@@ -1,8 +1,11 @@
 /** When trouble persists, this names the setting behind it instead of narrating one failed election after another. */
+import { isMember } from '../../engine/cluster-model';
 import {
   type Action,
+  canExchange,
   defaultRunConfig,
   directedLinkIndex,
+  hasHungDisk,
   isLinkCut,
   isServerToServerPacket,
   latencyAcross,
@@ -14,7 +17,7 @@ import {
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, missingHalfOf, reachesMajority } from '../../engine/trace/reach';
 import { clusterAt } from '../../engine/trace/trace-operations';
-import type { Trace } from '../../engine/trace/trace-types';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
 import { firstSpan, isSlow, shortTimeoutOf, troublemaker } from './elections';
 import { justDone, newsSince, type RecentEvent, situationAt } from './situation';
@@ -67,12 +70,30 @@ function remedyForSlowness(frame: Frame, roundTrip: Microseconds): Action | unde
 /** @param jumps whether the reader jumps through the run instead of watching it play */
 export function troubleOrSituationAt(trace: Trace, frame: Frame, jumps = false): Usual | Trouble {
   const done = justDone(trace, frame);
-  if (done !== null) return oneMajority(frame, done) ?? done;
+  if (done !== null) return oneMajority(frame, done) ?? stalledLeader(trace, frame, done) ?? done;
   const usual = situationAt(trace, frame, jumps);
   if (usual.type === 'event' && usual.transition.action !== null) return usual;
   const isSymptom = SYMPTOMS.includes(usual.type) || (usual.type === 'unanswered' && usual.remedy === undefined);
   const lasting = isSymptom ? (totalLoss(trace, frame) ?? unrest(trace, frame, usual)) : null;
-  return lasting ?? lostReplies(frame, usual) ?? oneMajority(frame, usual) ?? shakyLeader(frame, usual) ?? usual;
+  const stalled = lasting ?? stalledLeader(trace, frame, usual);
+  return stalled ?? lostReplies(frame, usual) ?? oneMajority(frame, usual) ?? shakyLeader(frame, usual) ?? usual;
+}
+
+/** The situations whose sentences suggest that the leader can commit. */
+const WORKING: readonly Usual['type'][] = ['heartbeats', 'stream', 'alone', 'away', 'copying', 'changing'];
+
+/** Explains why the cluster is unavailable although its leader is connected to a majority. */
+function stalledLeader(trace: Trace, frame: Frame, usual: Usual): Trouble | null {
+  const leader = WORKING.includes(usual.type) ? ableLeaderOf(frame) : undefined;
+  if (!leader || trace.leadership.findLast(({ from }) => from <= frame.time)?.leader !== null) return null;
+  const answers = (one: ServerView) =>
+    isUp(one) && one.term <= leader.term && canExchange(frame.network, leader.id, one.id);
+  if (!hasMajority(frame, leader, answers)) return { type: 'trouble', cause: 'silentLinks', leader: leader.id };
+  const servers = clusterAt(trace as RaftTrace, frame.time)
+    .hosts.filter(hasHungDisk)
+    .map(({ id }) => id)
+    .filter((id) => id === leader.id || (isMember(leader.configuration, id) && answers(frame.servers[id - 1])));
+  return { type: 'trouble', cause: 'hungDisks', leader: leader.id, servers };
 }
 
 /** Under a joint configuration, "can't reach a majority" could contradict the number of servers that the reader sees. */

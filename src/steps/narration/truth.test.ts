@@ -113,6 +113,13 @@ test.each<[Case, number, object]>([
   ['neitherSideCouldWin', 350, { type: 'election', term: 3, isAfterTie: false }],
   ['oldMajorityDown', 390, { cause: 'oneMajority', server: 1, missing: 'old' }],
   ['oldMajorityDown', 700, { type: 'changed', members: 7 }],
+  ['hungDisks', 290, { cause: 'hungDisks', leader: 1, servers: [2, 3, 4] }],
+  ['hungDisks', 800, { cause: 'hungDisks', leader: 1, servers: [2, 3, 4] }],
+  ['heldReplies', 400, { cause: 'silentLinks', leader: 1 }],
+  ['slowDisks', 400, { type: 'copying' }],
+  ['slowDisks', 470, { type: 'committed', slowDisks: [expect.any(Number)] }],
+  ['backToBack', 230, { type: 'committed', write: 'x←2', isQueued: true }],
+  ['redirected', 230, { type: 'committed', waited: expect.any(Number) }],
 ])('%s gets no wrong cause at %i ms', (name, at, situation) => {
   expect(narrationAt(ledTrace(...HARD_CASES[name]), at * MS).situation).toMatchObject(situation);
 });
@@ -161,10 +168,22 @@ describe('the checks can fail', () => {
       { type: 'leaderless', fallen: null, isPaused: false, hadLeader: false },
       '“yet” means there never was one',
     ],
+    ['hungDisks', 800, { type: 'stream', leader: 1 }, 'the cluster is available'],
     ['nobodyToCutOff', 300, { type: 'leaderCutOff', leader: 1 }, 'it thinks it’s the leader'],
   ])('in %s at %i ms', (name, at, situation, clause) => {
     const past = historyOf(ledTrace(...HARD_CASES[name]).run as Run, at * MS)(at * MS);
     expect(falseClauses({ situation, says: '' }, past)).toContain(clause);
+  });
+
+  test.each([
+    [{ waited: 1 }, 'it was a retry or not, and the client had waited this long'],
+    [{ slowDisks: [1] }, 'it waited for these slow disks'],
+    [{ isQueued: true }, 'it was held back behind an earlier request'],
+  ])('on a commit that didn’t wait for %o', (cause, clause) => {
+    const trace = ledTrace(...HARD_CASES.slowDisks);
+    const situation = { ...narrationAt(trace, 470 * MS).situation, ...cause };
+    const past = historyOf(trace.run as Run, 470 * MS)(470 * MS);
+    expect(falseClauses({ situation, says: '' }, past)).toEqual([clause]);
   });
 
   test('on a sentence that is held for its reading time alone', () => {

@@ -1,14 +1,21 @@
 /** Finds what to narrate about writes: the progress of the reader's requests, and entries that were lost. */
 
 import { type Entry, entriesBetween, type Log, type Operation, type ServerId } from '../../engine/cluster-model';
-import { type Action, allMessagesInFlight, latencyAcross, type Microseconds, movesOf } from '../../engine/sim';
+import {
+  type Action,
+  allMessagesInFlight,
+  latencyAcross,
+  MILLISECOND,
+  type Microseconds,
+  movesOf,
+} from '../../engine/sim';
 import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
-import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
-import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
+import { clusterAt, transitionAt, transitionByNumber, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace, Trace, WriteRecord } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries, isContradicted } from '../../picture/logs/committed-entries';
 import { entryAtIndex, lastMatchingIndex } from '../../picture/logs/log-lookup';
@@ -90,19 +97,9 @@ export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): 
   }
   const isByRules = followsRules(trace, frame);
   if (isDone || index <= receiver.commitIndex) {
-    const { appendedAt = 0, commit } =
-      trace.writes.findLast((one) => one.index === index && one.term === entry?.term) ?? {};
-    const timed = commit &&
-      commit.at <= frame.time && { took: commit.at - appendedAt, by: commit.by, decidedAt: commit.at };
-    const sites = commit && timed && commitAcrossSites(trace as RaftTrace, server, index, appendedAt, commit);
-    return {
-      type: 'committed',
-      write,
-      server,
-      isByRules: isByRules && isOnMajority,
-      ...timed,
-      ...(sites && { sites }),
-    };
+    const record = trace.writes.findLast((one) => one.index === index && one.term === entry?.term);
+    const timed = record && timingOf(trace as RaftTrace, frame, server, record, request.at);
+    return { type: 'committed', write, server, isByRules: isByRules && isOnMajority, ...timed };
   }
   if (receiver === ableLeaderOf(frame)) return { type: 'copying', write, server };
   const isNews = isLastAction && request.at + latencyAcross(frame.network).max >= since;
@@ -111,6 +108,40 @@ export function writeUnderWay(trace: Trace, frame: Frame, since: Microseconds): 
   );
   const isStuck = isByRules && !isOnMajority && !isRetried && !reachesMajority(frame, receiver);
   return isNews && isStuck ? { type: 'stuck', write, server } : null;
+}
+
+/** A disk write that takes this long is worth naming. By default, one takes about a millisecond. */
+const SLOW_WRITE = 10 * MILLISECOND;
+
+/** How long a write took to commit, and what it waited for on the way to the acknowledgment that decided it. */
+function timingOf(trace: RaftTrace, { time }: Frame, leader: ServerId, record: WriteRecord, askedAt: Microseconds) {
+  const { index, appendedAt, commit } = record;
+  if (commit === null || commit.at > time) return null;
+  const { at, by } = commit;
+  const slowDisks = new Set<ServerId>();
+  let isQueued = false;
+  for (let step = transitionAt(trace, at); step !== null && step.at > appendedAt;) {
+    const { kind, server } = step;
+    const cause = transitionByNumber(trace, step.cause);
+    if (kind === 'diskWrite' && server !== null && step.at - Math.max(appendedAt, cause?.at ?? 0) >= SLOW_WRITE)
+      slowDisks.add(server);
+    if (server === leader && by !== null && step.at < at) {
+      const sent = clusterAt(trace, step.at - 1).hosts[leader - 1].server.sentIndex[by];
+      isQueued ||= 0 < sent && sent < index;
+    }
+    // A timer's cause only set it, so the write wasn't waiting for that.
+    step = kind === 'deliver' || kind === 'diskWrite' ? cause : null;
+  }
+  const isRetry = (transitionAt(trace, appendedAt)?.flight?.sentAt ?? 0) > askedAt;
+  return {
+    took: at - appendedAt,
+    by,
+    decidedAt: at,
+    ...(isRetry && { waited: at - askedAt }),
+    ...(slowDisks.size > 0 && { slowDisks: [...slowDisks].sort() }),
+    ...(isQueued && { isQueued }),
+    sites: commitAcrossSites(trace, leader, index, appendedAt, commit) ?? undefined,
+  };
 }
 
 /** The reader's latest request, while its client is waiting for a server that isn't a running leader. */

@@ -2,14 +2,18 @@
 import type { AvailabilityPeriod, WriteRecord } from '../../engine/trace/trace-types';
 import { entriesOf, isBlocked, isMajority, type RunPast, type World } from './history';
 
-const passes = (world: World, from: number, to: number) =>
+export const passes = (world: World, from: number, to: number) =>
   from === to ||
   (!isBlocked(world, from, to) &&
     !world.held.includes(`${from}>${to}`) &&
     (world.links[`${from}>${to}`] ?? world.quality).loss !== 1_000_000);
 
-function leaderOf(world: World) {
-  const running = world.servers.filter(({ status }) => status === 'up');
+export const isHung = ({ disks, writing, options }: World, id: number) =>
+  Math.max(disks[id] ?? 0, writing[id] ?? 0) > 5_000_000 &&
+  !(options.backgroundWrites && options.off.includes('ackBeforeFsync'));
+
+export function leaderOf(world: World) {
+  const running = world.servers.filter(({ id, status }) => status === 'up' && !isHung(world, id));
   return running
     .filter(({ id, role, currentTerm, configuration }) => {
       const wouldAccept = running.filter((one) => one.currentTerm <= currentTerm).map((one) => one.id);

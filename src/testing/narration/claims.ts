@@ -4,9 +4,10 @@
  */
 
 import type { Entry } from '../../engine/cluster-model';
+import type { Transition } from '../../engine/sim';
 import type { SituationOf as Of, Situation, Trouble } from '../../i18n/situation-text-params';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
-import { availabilityOf, commitsOf } from './availability';
+import { availabilityOf, commitsOf, isHung, leaderOf, passes } from './availability';
 import { eventClauses } from './event-claims';
 import {
   answers,
@@ -51,6 +52,7 @@ const wouldWin = (past: RunPast, term: number, id: number | null = null) =>
 
 const leadsEveryone = ({ leader }: { readonly leader: number }, past: RunPast): Clauses => ({
   'it is the only leader': leads(past, leader) && leadersIn(past.now).length === 1,
+  'the cluster is available': leaderOf(past.now),
   'it has followers': followersOf(past, leader).length > 0,
   'its messages reach them': followersOf(past, leader).every((id) => answers(past.now, leader, id)),
 });
@@ -219,7 +221,7 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
     'they are away': servers.every((id) =>
       how === 'unreachable' ? !answers(past.now, leader, id) : serverOf(past, id).status === how,
     ),
-    'the leader has a majority': isBacked(past.now, leader),
+    'the leader has a majority': isBacked(past.now, leader) && leaderOf(past.now),
   }),
   termClimbs: ({ servers }, past) => ({
     'they are cut off': servers.every((id) => runs(past.now, id) && !hasQuorum(past.now, id)),
@@ -352,24 +354,56 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
       'too few servers store it': entry && !isMajority(configuration, (id) => stores(serverOf(past, id), entry)),
     };
   },
-  committed: ({ write, server, isByRules, took, by }, past) => {
+  committed: ({ write, server, isByRules, took, by, waited, slowDisks = [], isQueued }, past) => {
     const request = requestOf(past, write);
     const isOwn = (step: RunPast['steps'][number]) => step.server === server;
     const entries = committedIn({ ...past, steps: past.steps.filter(isOwn) }).filter((one) => request?.isIn(one));
     const isStored = entries.some((entry) =>
       isMajority(serverOf(past, server).configuration, (id) => stores(serverOf(past, id), entry)),
     );
-    const isTimed = commitsOf(past).some(
+    const timed = commitsOf(past).find(
       ({ appendedAt, commit, ...place }) =>
         entries.some(({ index, term }) => index === place.index && term === place.term) &&
         commit !== null &&
         commit.at - appendedAt === took &&
         commit.by === by,
     );
+    const [from, to] = [timed?.appendedAt ?? 0, timed?.commit?.at ?? 0];
+    const during = past.steps.filter(({ at }) => from <= at && at <= to);
+    const attempts = past.steps.filter((step) => sentIn(step).some((one) => 'command' in one && request?.isIn(one)));
+    const isRetry = during[0]?.flight?.sentAt !== attempts[0]?.at;
+    const carries = ({ events }: Transition, isIt: (entry: Entry) => boolean) =>
+      events.some(
+        (event) =>
+          event.type === 'send' &&
+          event.flight.packet.type === 'AppendEntries' &&
+          event.flight.packet.from === server &&
+          event.flight.packet.to === by &&
+          event.flight.packet.entries.some(isIt),
+      );
+    const waitsForDisk = (id: number) =>
+      during.some(
+        (step) => step.server === id && step.kind === 'diskWrite' && step.at - past.steps[step.cause - 1].at >= 10_000,
+      );
+    const isBehindAnother = during.some(
+      (step) =>
+        step.at > from &&
+        step.kind !== 'diskWrite' &&
+        step.server === server &&
+        past.steps
+          .slice(0, step.seq - 1)
+          .findLast((one) => carries(one, () => true) && !carries(one, ({ index }) => index === timed?.index)),
+    );
+    const firstSent = during.find((step) => carries(step, ({ index }) => index === timed?.index));
     return {
+      'it was a retry or not, and the client had waited this long':
+        !isByRules || !timed || waited === (isRetry ? to - attempts[0].at : undefined),
+      'it waited for these slow disks': !isByRules || slowDisks.every(waitsForDisk),
+      'it was held back behind an earlier request':
+        !isByRules || !isQueued || (isBehindAnother && firstSent?.at !== from && firstSent?.cause !== during[0].seq),
       'this server committed it': entries.length > 0,
       'a majority stores it': !isByRules || isStored,
-      'it took this long, and this acknowledgment decided it': !isByRules || took === undefined || isTimed,
+      'it took this long, and this acknowledgment decided it': !isByRules || took === undefined || timed,
     };
   },
   unanswered: ({ write, server, status, isCommitted, remedy }, past) => {
@@ -646,6 +680,22 @@ const TROUBLES: {
         ({ loss, latency }) =>
           loss > 0 || past.now.timing.heartbeat + latency.max - latency.min > past.now.timing.electionMin,
       ),
+  }),
+  silentLinks: ({ leader }, past) => ({
+    'it is connected to a majority': isBacked(past.now, leader),
+    'too few links deliver': !isMajority(
+      serverOf(past, leader).configuration,
+      (id) =>
+        runs(past.now, id) &&
+        serverOf(past, id).currentTerm <= serverOf(past, leader).currentTerm &&
+        passes(past.now, leader, id) &&
+        passes(past.now, id, leader),
+    ),
+  }),
+  hungDisks: ({ servers, leader }, past) => ({
+    'their disks are hung': servers.length > 0 && servers.every((id) => isHung(past.now, id)),
+    'the cluster is unavailable': leads(past, leader) && !leaderOf(past.now),
+    'with working disks, it would be available': leaderOf({ ...past.now, disks: {}, writing: {} }),
   }),
   deafLeader: ({ leader }, past) => ({
     'its messages reach a majority': isMajority(

@@ -26,6 +26,12 @@ const write = (at: number, value: string, to: number | null, once?: true): Actio
   } as Action,
 ];
 
+const disks = (at: number, milliseconds: number, ...servers: number[]) =>
+  servers.map((server): ActionAt => {
+    const latency = { min: milliseconds * 1000, max: milliseconds * 1000 };
+    return [at + server, { type: 'setDisk', server, latency }];
+  });
+
 const DEAD = { loss: 1_000_000 };
 const SLOW = { latency: { min: 400_000, max: 400_000 } };
 
@@ -123,6 +129,14 @@ export const HARD_CASES = {
     [170, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4, 5, 6, 7], joint: true }],
     restart(400, 3),
   ],
+  /** The leader needs one of three followers whose disks hang. Replacing the disks doesn't end the writes in progress. */
+  hungDisks: [...disks(100, 60_000, 2, 3, 4), write(300, '1', 1, true), ...disks(400, 1, 2, 3, 4)],
+  slowDisks: [...disks(100, 100, 2, 3, 4), write(300, '1', 1, true)],
+  heldReplies: [2, 3, 4].map((from): ActionAt => [100 + from, { type: 'hold', from, to: 1 }]),
+  /** The second write arrives while the first one is unacknowledged. */
+  backToBack: [write(130, '1', 1, true), write(142, '2', 1, true)],
+  /** S2 redirects the client, so the entry comes from its second attempt. */
+  redirected: [write(130, '1', 2)],
 } satisfies Record<string, ActionAt[]>;
 
 const cutTo = (to: number, ...senders: number[]) =>

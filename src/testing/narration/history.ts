@@ -31,6 +31,9 @@ export interface World {
   readonly quality: LinkQuality;
   readonly timing: Timing;
   readonly options: RaftOptions;
+  /** By server, the least time that a disk write takes, and the length of the one in progress. */
+  readonly disks: Readonly<Record<number, number>>;
+  readonly writing: Readonly<Record<number, number>>;
 }
 
 const toggled = <Item>(items: readonly Item[], item: Item, isIn: boolean): Item[] =>
@@ -58,6 +61,8 @@ function afterAction(world: World, action: Action, added: Server | null): World 
       return { ...world, links: { ...world.links, [link]: action.quality } };
     case 'setNetwork':
       return { ...world, quality: action.quality };
+    case 'setDisk':
+      return { ...world, disks: { ...world.disks, [action.server]: action.latency.min } };
     case 'setTiming':
       return { ...world, timing: action.timing };
     case 'setOptions':
@@ -117,7 +122,7 @@ export function historyOf(run: Run, until: number): (time: number) => RunPast {
   const { network: quality, timing, options } = run.config;
   const servers = hosts.map((host) => ({ ...summaryOf(host), id: host.id }));
   const network = { sides: hosts.map(() => -1), isolated: [], cuts: [], held: [], links: {} };
-  const worlds: World[] = [{ servers, ...network, quality, timing, options }];
+  const worlds: World[] = [{ servers, ...network, quality, timing, options, disks: {}, writing: {} }];
   const steps: Transition[] = [];
   simulateRaftRun(run, until, (step, cluster) => {
     const { action, server, after } = step;
@@ -126,6 +131,10 @@ export function historyOf(run: Run, until: number): (time: number) => RunPast {
     if (action !== null) world = afterAction(world, action, host ? { ...summaryOf(host), id: host.id } : null);
     if (server !== null && after !== null)
       world = { ...world, servers: world.servers.with(server - 1, { ...after, id: server }) };
+    const write = step.events.findLast((event) => event.type === 'write');
+    const isOver = step.kind === 'diskWrite' || after?.status === 'crashed' || action?.type === 'wipe';
+    if (server !== null && (write || isOver))
+      world = { ...world, writing: { ...world.writing, [server]: write ? write.doneAt - step.at : 0 } };
     for (const event of step.events) if (event.type === 'send') confirmLink(world, event.flight);
     steps.push(step);
     worlds.push(world);

@@ -59,6 +59,7 @@ const THEMES = {
   snapshots: [...FAULTS, 'write', 'write', 'compact', 'compact', 'compact', 'load'],
   links: [...FAULTS, 'link', 'oneWay', 'oneWay', 'deafen', 'deafen', 'repair', 'hold', 'option'],
   timing: [...FAULTS, 'latency', 'latency', 'timing', 'timing', 'tie'],
+  disks: [...FAULTS, 'disk', 'disk', 'disk', 'disk', 'disk', 'disk', 'write', 'write', 'write', 'load'],
   rulesOff: [...FAULTS, 'timeOut', 'tie', 'read', 'write', 'wipe', 'rule'],
 } as const;
 
@@ -148,6 +149,11 @@ function actionsOf(
     rule: () => [
       { type: 'setOptions', options: { ...options, off: between(0, 2) === 0 ? [] : [pick(RULE_SWITCHES)] } },
     ],
+    disk: () => {
+      const max = pick([1, 30, 100, 60_000]) * MS;
+      const latency = { min: pick([max, max, 0]), max };
+      return ids.filter(() => between(0, 1) === 0).map((id) => ({ type: 'setDisk', server: id, latency }));
+    },
     add: () => [{ type: 'addServer' }],
     join: () => change([...voters, ids.find((id) => !voters.includes(id)) ?? server]),
     remove: () => change(voters.filter((id) => id !== server)),

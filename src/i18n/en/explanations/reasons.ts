@@ -67,6 +67,8 @@ export const reasonTexts: ReasonTexts = {
   awaitingVotes: () =>
     'A candidate counts only the votes that reach it. If they aren’t a majority when its timer runs out, it tries again in a new term.',
   outdatedLeader: () => STEPS_DOWN,
+  recovered: () =>
+    'That’s how long no leader could commit. Real clients can wait longer, because they may not try again until their own requests time out.',
   heartbeats: () => 'A follower whose timer runs out starts an election, so the leader keeps resetting it.',
   stream: () => 'Servers that apply the same writes in the same order end up with the same values.',
   away: () => 'A leader needs only a majority of the voters to commit, so it doesn’t wait for the rest.',
@@ -125,6 +127,9 @@ export const reasonTexts: ReasonTexts = {
   rareHeartbeats: () => 'The heartbeat interval should be well below the shortest election timeout.',
   similarTimeouts: () => 'With a wider range, one server usually times out first and wins before the others start.',
   shakyLeader: () => 'A follower can’t tell lost or late heartbeats from a crashed leader.',
+  silentLinks: () => NEEDS_MAJORITY,
+  hungDisks: () =>
+    'A commit needs the entry on the disks of a majority, and a server does nothing else while it writes.',
   deafLeader: () =>
     'A leader counts only acknowledged replicas. Meanwhile, the followers that get its heartbeats see no reason to replace it.',
   muteFollowers: () =>

@@ -120,12 +120,16 @@ export const situationSentences: SituationTexts['sentences'] = {
   sending: ({ write, server: id }) => `The client sends ${write} to ${server(id)}.`,
   copying: ({ write, server: id }) => `${server(id)} appends ${write} and replicates it to the followers.`,
   stuck: ({ write, server: id }) => `${write} stays uncommitted because ${server(id)} can’t reach a majority.`,
-  committed: ({ write, server: id, isByRules, took, by, sites }) => {
+  committed: ({ write, server: id, isByRules, took, by, waited, slowDisks, isQueued, sites }) => {
     if (!isByRules) return `${server(id)} has committed ${write}.`;
     if (took === undefined) return `A majority stores ${write}, so it’s committed.`;
-    if (sites) return `${write} committed in ${formatDuration(took)}. ${acrossSites(id, sites)}`;
-    const reason = by ? `, when ${server(by)}’s acknowledgment made a majority` : '';
-    return `${write} committed in ${formatDuration(took)}${reason}.`;
+    const timed = `${waited ? 'A retry of ' : ''}${write} committed in ${formatDuration(took)}`;
+    const total = waited ? ` By then, the client had waited ${formatDuration(waited)}.` : '';
+    if (slowDisks)
+      return `${timed}, held up by the slow disk${slowDisks.length > 1 ? 's' : ''} on ${servers(slowDisks)}.${total}`;
+    if (isQueued && by) return `${timed}, after waiting behind an earlier request to ${server(by)}.${total}`;
+    if (sites && !waited) return `${timed}. ${acrossSites(id, sites)}`;
+    return `${timed}${by && !waited ? `, when ${server(by)}’s acknowledgment made a majority` : ''}.${total}`;
   },
   unanswered: ({ write, server: id, status, isCommitted }) =>
     isCommitted && write !== null

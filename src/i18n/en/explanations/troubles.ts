@@ -27,6 +27,12 @@ export const troubleTexts: TroubleTexts = {
   shakyLeader: ({ leader }) => ({
     says: `${server(leader)} is the leader, but its heartbeats may not arrive before a follower times out.`,
   }),
+  silentLinks: ({ leader }) => ({
+    says: `${server(leader)} can’t commit new writes, because too many of its links hold or lose every message.`,
+  }),
+  hungDisks: ({ servers: ids, leader }) => ({
+    says: `${server(leader)} is the leader, but new writes have to wait for the hung disk${ids.length > 1 ? 's' : ''} on ${servers(ids)}.`,
+  }),
   deafLeader: ({ leader }) => ({
     says: `${server(leader)}’s messages get through, but too few replies get back, so it can’t commit new writes.`,
   }),

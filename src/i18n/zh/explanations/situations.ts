@@ -108,11 +108,15 @@ export const situationSentences: SituationTexts['sentences'] = {
   sending: ({ write, server: id }) => `客户端把 ${write} 发给 ${server(id)}。`,
   copying: ({ write, server: id }) => `${server(id)} 把 ${write} 追加到日志，再复制给跟随者。`,
   stuck: ({ write, server: id }) => `${server(id)} 联系不上多数派，所以 ${write} 一直无法提交。`,
-  committed: ({ write, server: id, isByRules, took, by, sites }) => {
+  committed: ({ write, server: id, isByRules, took, by, waited, slowDisks, isQueued, sites }) => {
     if (!isByRules) return `${server(id)} 提交了 ${write}。`;
     if (took === undefined) return `${write} 已复制到多数派，因此已提交。`;
-    if (sites) return `${write} 已提交，用时 ${formatChineseDuration(took)}。${acrossSites(id, sites)}`;
-    return `${by ? `${server(by)} 的确认凑够了多数派，` : ''}${write} 已提交，用时 ${formatChineseDuration(took)}。`;
+    const timed = `${waited ? '重试的 ' : ''}${write} 已提交，用时 ${formatChineseDuration(took)}`;
+    const total = waited ? `从第一次发送算起，客户端已经等了 ${formatChineseDuration(waited)}。` : '';
+    if (slowDisks) return `${timed}，是 ${servers(slowDisks)} 的慢磁盘拖慢了它。${total}`;
+    if (isQueued && by) return `${timed}，它排在发给 ${server(by)} 的上一个请求后面。${total}`;
+    if (sites && !waited) return `${timed}。${acrossSites(id, sites)}`;
+    return `${by && !waited ? `${server(by)} 的确认凑够了多数派，` : ''}${timed}。${total}`;
   },
   unanswered: ({ write, server: id, status, isCommitted }) =>
     isCommitted && write !== null

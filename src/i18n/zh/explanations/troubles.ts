@@ -27,6 +27,12 @@ export const troubleTexts: TroubleTexts = {
   shakyLeader: ({ leader }) => ({
     says: `${server(leader)} 是领导者，但它的心跳未必能赶在跟随者超时之前送到。`,
   }),
+  silentLinks: ({ leader }) => ({
+    says: `${server(leader)} 有太多链路扣住或丢掉了全部消息，所以提交不了新的写入。`,
+  }),
+  hungDisks: ({ servers: ids, leader }) => ({
+    says: `${server(leader)} 是领导者，但 ${servers(ids)} 的磁盘卡住了，新的写入只能等着。`,
+  }),
   deafLeader: ({ leader }) => ({
     says: `${server(leader)} 的消息发得出去，却收不到足够的回复，所以提交不了新的写入。`,
   }),
