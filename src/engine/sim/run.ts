@@ -367,6 +367,9 @@ export function defaultRunConfig(servers = 5): RunConfig {
   };
 }
 
+/** The defaults in etcd's `server/embed/config.go`. Its Raft library draws each timeout between one and two times 1 s. */
+export const ETCD_TIMING: Timing = { heartbeat: 100 * MILLISECOND, electionMin: SECOND, electionMax: 2 * SECOND };
+
 export function createRaftRun(seed: number, config: RunConfig = defaultRunConfig()): Run {
   return { version: 1, seed, config, actions: [] };
 }

@@ -92,6 +92,9 @@ const MOVES = {
   'cut two sites apart': inMenu([1, 'cut', 2]),
   'repair their links': inMenu([1, 'cut', 2], [1, 'repair', 2]),
   'a round trip': inTiming((store) => store.act({ type: 'setRoundTrip', one: 0, other: 1, time: exactly(100 * MS) })),
+  'two round trips': inTiming((store) =>
+    store.actTogether([1, 2].map((other) => ({ type: 'setRoundTrip', one: 0, other, time: exactly(100 * MS) }))),
+  ),
   'loss on all links': inTiming((store) => changeAllLinks(store, { loss: 50_000 })),
   'loss on one link': inTiming((store) => changeLinks(store, [{ from: 1, to: 5 }], { loss: 50_000 })),
   'latency within sites': inTiming((store) => changeAllLinks(store, { latency: exactly(3 * MS) })),

@@ -1,5 +1,5 @@
 /** What a move changed about the network or the timing, so that its sentence can leave out the rest. */
-import { linksWithOwnQuality, moveAt, qualityOfLink, type Transition } from '../../sim';
+import { ETCD_TIMING, linksWithOwnQuality, moveAt, qualityOfLink, type Transition } from '../../sim';
 import { clusterAt } from '../trace-operations';
 import type { RaftTrace } from '../trace-types';
 import { optionChanges } from './quorum-facts';
@@ -8,6 +8,10 @@ import type { PartialTransitionFacts, Setting } from './transition-fact-types';
 const LINK_SETTINGS = ['latency', 'shape', 'loss', 'duplication'] as const;
 
 export function settingFacts(trace: RaftTrace, { at, action }: Transition): PartialTransitionFacts {
+  if (action?.type === 'setDisk' || action?.type === 'setRoundTrip') {
+    const like = moveAt(trace.run, at)?.actions.filter((one) => one.action.type === action.type) ?? [];
+    return { isOneOfSeveral: like.length > 1 && like.some((one) => one.at === at) };
+  }
   if (action?.type !== 'setNetwork' && action?.type !== 'setLink' && action?.type !== 'setTiming') return {};
   const latest = moveAt(trace.run, at);
   const move = latest && at <= latest.to ? latest : { from: at, actions: [] };
@@ -25,7 +29,10 @@ export function settingFacts(trace: RaftTrace, { at, action }: Transition): Part
       timeouts: !resets && electionMin === timing.electionMin && electionMax === timing.electionMax,
       heartbeat: heartbeat === timing.heartbeat,
     };
+    const { preVote, checkQuorum } = asked.findLast((one) => one.type === 'setOptions')?.options ?? before.options;
+    const isLikeEtcd = Object.entries(ETCD_TIMING).every(([name, time]) => Reflect.get(action.timing, name) === time);
     return {
+      isEtcd: isLikeEtcd && preVote && checkQuorum,
       unchanged: sameOf(['timeouts', 'heartbeat'], (name) => isSame[name]),
       changes: asked.flatMap((one) => (one.type === 'setOptions' ? optionChanges(trace.run, one) : [])),
     };

@@ -108,6 +108,10 @@ export interface TransitionFacts {
   /** The values that an action set. `latency` is a disk's latency or an election timeout. */
   readonly quality: LinkQuality;
   readonly timing: Timing;
+  /** Whether a move leaves the cluster with etcd's timing, PreVote, and CheckQuorum. */
+  readonly isEtcd: boolean;
+  /** Whether the action's move also sets other disks or round trips. */
+  readonly isOneOfSeveral: boolean;
   readonly unchanged: readonly Setting[];
   readonly latency: DurationRange;
   readonly interval: Microseconds;
@@ -217,6 +221,8 @@ export const EMPTY_TRANSITION_FACTS: TransitionFacts = {
   changes: [],
   quality: { latency: NO_TIME, shape: 'uniform', loss: 0, duplication: 0 },
   timing: { electionMin: 0, electionMax: 0, heartbeat: 0 },
+  isEtcd: false,
+  isOneOfSeveral: false,
   unchanged: [],
   latency: NO_TIME,
   interval: 0,

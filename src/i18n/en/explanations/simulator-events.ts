@@ -89,6 +89,7 @@ const networkChange = (f: TransitionFacts): string => linkChange(f, '', f.hasSit
 
 function timingChange(f: TransitionFacts): string {
   const { electionMin: min, electionMax: max, heartbeat } = f.timing;
+  if (f.isEtcd) return `The cluster now uses etcd’s defaults, with timeouts of ${range({ min, max })}`;
   const timing = changesOf(f, {
     timeouts: `timeouts now last ${range({ min, max })}`,
     heartbeat: `heartbeats now come every ${formatDuration(heartbeat)}`,
@@ -151,7 +152,7 @@ export const simulatorEventExplanations = {
   setDisk: words(
     (f) => `How fast is ${me(f)}’s disk now?`,
     (f) => `Disk writes on ${me(f)} now take ${range(f.latency)}. ${me(f)} replies only after a write finishes.`,
-    (f) => `${me(f)}’s disk speed was changed`,
+    (f) => (f.isOneOfSeveral ? 'The speed of several disks was changed' : `${me(f)}’s disk speed was changed`),
   ),
   partition: words(
     () => 'Which servers can reach each other?',
@@ -214,7 +215,10 @@ export const simulatorEventExplanations = {
   setRoundTrip: words(
     ({ site, otherSite }) => `How far is ${site} from ${otherSite} now?`,
     ({ site, otherSite, latency }) => `A round trip between ${site} and ${otherSite} now takes ${range(latency)}.`,
-    ({ site, otherSite, latency }) => `A round trip between ${site} and ${otherSite} now takes ${range(latency)}`,
+    ({ site, otherSite, latency, isOneOfSeveral }) =>
+      isOneOfSeveral
+        ? 'The round trips between sites were changed'
+        : `A round trip between ${site} and ${otherSite} now takes ${range(latency)}`,
   ),
   setClientTimeout: words(
     () => 'How long do clients wait?',

@@ -65,6 +65,7 @@ const networkChange = (f: TransitionFacts): string => linkChange(f, '', f.hasSit
 
 function timingChange(f: TransitionFacts): string {
   const { electionMin: min, electionMax: max, heartbeat } = f.timing;
+  if (f.isEtcd) return `集群改用 etcd 的默认设置，超时是 ${range({ min, max })}`;
   const timing = changesOf(f, {
     timeouts: `超时现在是 ${range({ min, max })}`,
     heartbeat: `心跳改为每 ${formatChineseDuration(heartbeat)}一次`,
@@ -141,7 +142,7 @@ export const simulatorEventExplanations: typeof en = {
   setDisk: words(
     (f) => `${me(f)} 的磁盘现在有多快？`,
     (f) => `${me(f)} 的磁盘现在写一次需要 ${range(f.latency)}。写入完成之后它才会回复。`,
-    (f) => `${me(f)} 的磁盘速度改变`,
+    (f) => (f.isOneOfSeveral ? '多个节点的磁盘速度改变' : `${me(f)} 的磁盘速度改变`),
   ),
   partition: words(
     () => '谁能与谁通信？',
@@ -202,7 +203,8 @@ export const simulatorEventExplanations: typeof en = {
   setRoundTrip: words(
     ({ site, otherSite }) => `${site}和${otherSite}现在相隔多远？`,
     ({ site, otherSite, latency }) => `${site}和${otherSite}之间的往返时间现在是 ${range(latency)}。`,
-    ({ site, otherSite, latency }) => `${site}和${otherSite}之间的往返时间现在是 ${range(latency)}`,
+    ({ site, otherSite, latency, isOneOfSeveral }) =>
+      isOneOfSeveral ? '机房之间的往返时间改变' : `${site}和${otherSite}之间的往返时间现在是 ${range(latency)}`,
   ),
   setClientTimeout: words(
     () => '客户端要等多久？',
