@@ -1,5 +1,7 @@
 /** `npm run --silent lab -- ID`: runs an experiment of the lab and prints the results. */
+import { group } from 'd3';
 import { errorResult, okResult, type Result } from '../engine/utils';
+import { labTexts } from '../i18n/en/site/lab';
 import {
   EXPERIMENT_IDS,
   type Experiment,
@@ -69,8 +71,10 @@ async function perform({ experiment, jobs, format }: Request): Promise<number> {
   } finally {
     pool.close();
   }
-  const trials = results.reduce((sum, outcomes) => sum + outcomes.length, 0);
-  process.stderr.write(`${trials} trials, ${((performance.now() - started) / 1000).toFixed(1)} s\n`);
+  const all = results.flat();
+  process.stderr.write(`${all.length} trials, ${((performance.now() - started) / 1000).toFixed(1)} s\n`);
+  for (const [reason, { length }] of group(all, ({ leftOut }) => leftOut))
+    if (reason) process.stderr.write(`${length} left out because ${labTexts.leftOutReasons[reason]} (${reason})\n`);
   const output = new BufferedStdout();
   output.line(
     (format === 'csv'

@@ -138,13 +138,18 @@ interface CrashConditions extends Pick<RunConfig, 'servers' | 'timing' | 'networ
 export interface LeaderCrashRun {
   readonly trace: Trace;
   /** When the client writes the first value, and when the leader crashes. Null if the run never gets that far. */
-  readonly moments: { readonly asked: Microseconds; readonly crashed: Microseconds } | null;
+  readonly moments: {
+    readonly asked: Microseconds;
+    readonly crashed: Microseconds;
+    readonly isSameLeader: boolean;
+  } | null;
 }
 
 export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions): LeaderCrashRun {
   const { seed, servers, timing, network, disk, downtime } = conditions;
   const { inCharge, decided } = MILESTONES[id];
-  const clients = { ...CLIENTS, timeout: 50 * MILLISECOND };
+  // A client that retried before an answer could arrive would add its retries to the cost of a write.
+  const clients = { ...CLIENTS, timeout: Math.max(50 * MILLISECOND, 6 * network.latency.max + 8 * disk.max) };
   const first = withClients(
     clients,
     emptyRun(id, seed, servers, {
@@ -156,6 +161,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
   /** Enough time for all servers to learn the decision, in milliseconds. */
   const rest = (4 * network.latency.max + 8 * disk.max) / MILLISECOND + 20;
   let leader: ServerId = 1;
+  let isSameLeader = true;
   const done = performPlanSteps(first, [
     {
       when: inCharge ?? 30,
@@ -170,6 +176,7 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
       after: rest,
       act: (step) => {
         // On a slow network, another server may be the leader by now.
+        isSameLeader = leader === step.server;
         leader = step.server ?? leader;
         return [act.crash(leader), act.put('x', '2')];
       },
@@ -179,5 +186,5 @@ export function leaderCrashRun(id: ComparedProtocol, conditions: CrashConditions
   if (done === null) return { trace: createTrace(first), moments: null };
   const { trace } = done;
   const [asked, crashed] = trace.run.actions;
-  return { trace, moments: { asked: asked.at, crashed: crashed.at } };
+  return { trace, moments: { asked: asked.at, crashed: crashed.at, isSameLeader } };
 }

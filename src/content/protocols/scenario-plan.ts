@@ -113,13 +113,14 @@ export function performPlanSteps(
 const MATCH_TIMEOUT = 10_000 * MILLISECOND;
 const STRETCH = 250 * MILLISECOND;
 
-/** The first matching transition after a time, or null if there's none within `MATCH_TIMEOUT`. */
+/** The first matching transition after a time, or null if there's none within `timeout`. */
 export function nextMatchingTransition(
   trace: Trace,
   time: Microseconds,
   wanted: on.TransitionMatcher,
+  timeout = MATCH_TIMEOUT,
 ): AnyTransition | null {
-  for (let at = time; at < time + MATCH_TIMEOUT; at += STRETCH) {
+  for (let at = time; at < time + timeout; at += STRETCH) {
     const found = transitionsBetween(trace, at, at + STRETCH).find(wanted);
     if (found !== undefined) return found;
   }

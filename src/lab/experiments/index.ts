@@ -41,3 +41,4 @@ export {
   type TrialOutcome,
 } from './run-trials';
 export { quantile, summarizeSample, wilsonInterval } from './statistics';
+export { LEFT_OUT_REASONS } from './trial-setup';

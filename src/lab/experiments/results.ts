@@ -1,6 +1,13 @@
 /** Results of an experiment: the outcome of each trial, and their text formats. */
-import { trialSetupOf } from './bases';
-import { type Experiment, type ExperimentSeries, experimentSeriesOf, experimentUnit, trialSeed } from './experiment';
+import { group } from 'd3';
+import {
+  type Experiment,
+  type ExperimentSeries,
+  experimentSeriesOf,
+  experimentUnit,
+  fixedExperimentParameters,
+  trialSeed,
+} from './experiment';
 import { experimentMeasureById } from './measures';
 import type { TrialOutcome } from './run-trials';
 import { type SampleSummary, summarizeSample } from './statistics';
@@ -10,14 +17,17 @@ export type ExperimentResults = readonly (readonly TrialOutcome[])[];
 
 export interface SeriesResult {
   readonly line: ExperimentSeries;
+  /** The trials that count, which are the ones that `summary` describes. */
   readonly outcomes: readonly TrialOutcome[];
+  readonly leftOut: readonly TrialOutcome[];
   readonly summary: SampleSummary;
 }
 
 export function seriesResultsOf(experiment: Experiment, results: ExperimentResults): SeriesResult[] {
   return experimentSeriesOf(experiment).map((line) => {
-    const outcomes = results[line.index] ?? [];
-    return { line, outcomes, summary: summarizeSample(outcomes.map(({ value }) => value)) };
+    const all = results[line.index] ?? [];
+    const [outcomes, leftOut] = [all.filter((one) => !one.leftOut), all.filter((one) => one.leftOut)];
+    return { line, outcomes, leftOut, summary: summarizeSample(outcomes.map(({ value }) => value)) };
   });
 }
 
@@ -35,7 +45,7 @@ export function seriesSummaryValue({ measure }: Experiment, summary: SampleSumma
 /** One line per trial, after comment lines (#) that describe the experiment. Equal results give equal text. */
 export function resultsToCsv(experiment: Experiment, results: ExperimentResults): string {
   const { sweep } = experiment;
-  const head = resultsMetadataLines(experiment).map((text) => `# ${text}`);
+  const head = [...resultsMetadataLines(experiment), ...leftOutLines(experiment, results)].map((text) => `# ${text}`);
   const columns = [
     'line',
     ...(sweep === null ? [] : [sweep.parameter]),
@@ -44,30 +54,37 @@ export function resultsToCsv(experiment: Experiment, results: ExperimentResults)
     `${experiment.measure}`,
     'at_us',
   ];
-  const rows = seriesResultsOf(experiment, results).flatMap(({ line, outcomes }) =>
-    outcomes.map(({ trial, value, at }) =>
-      [
-        line.variant.id,
-        ...(line.x === null ? [] : [line.x]),
-        trial,
-        trialSeed(experiment, trial),
-        value === null ? '' : value,
-        at,
-      ].join(','),
+  const rows = experimentSeriesOf(experiment).flatMap((line) =>
+    (results[line.index] ?? []).map(({ trial, value, at }) =>
+      [...keyOf(line), trial, trialSeed(experiment, trial), value ?? '', at].join(','),
     ),
   );
   return `${[...head, columns.join(','), ...rows].join('\n')}\n`;
 }
 
+const keyOf = ({ variant, x }: ExperimentSeries) => (x === null ? [variant.id] : [variant.id, x]);
+
+/** Names the trials that were left out, with one line for each series and reason. */
+const leftOutLines = (experiment: Experiment, results: ExperimentResults): string[] =>
+  seriesResultsOf(experiment, results).flatMap(({ line, leftOut }) =>
+    [...group(leftOut, (one) => one.leftOut)].map(
+      ([reason, all]) =>
+        `left out (${reason}): line ${keyOf(line).join(' ')} trials ${all.map(({ trial }) => trial).join(' ')}`,
+    ),
+  );
+
 /** Everything as plain data: the parameters, seeds, outcomes and summary of each series. */
 export function resultsToJson(experiment: Experiment, results: ExperimentResults) {
   const { id, base, measure, trials, seed, sweep } = experiment;
-  const lines = seriesResultsOf(experiment, results).map(({ line, outcomes, summary }) => ({
+  const lines = seriesResultsOf(experiment, results).map(({ line, summary }) => ({
     line: line.variant.id,
     ...(sweep === null ? {} : { [sweep.parameter]: line.x }),
     settings: line.settings,
     summary: finite(summary),
-    trials: outcomes.map(({ trial, value, at }) => ({ seed: trialSeed(experiment, trial), value, at })),
+    trials: (results[line.index] ?? []).map(({ trial, ...measured }) => ({
+      seed: trialSeed(experiment, trial),
+      ...measured,
+    })),
   }));
   return { experiment: id, base, measure, unit: experimentUnit(experiment), trials, seed, lines };
 }
@@ -76,13 +93,7 @@ export function resultsToJson(experiment: Experiment, results: ExperimentResults
 export function resultsMetadataLines(experiment: Experiment): string[] {
   const { id, base, measure, trials, seed } = experiment;
   const [{ settings: all }] = experimentSeriesOf(experiment);
-  const varied = new Set([
-    ...(experiment.sweep === null ? [] : [experiment.sweep.parameter]),
-    ...experiment.variants.flatMap(({ settings }) => Object.keys(settings)),
-  ]);
-  const fixed = trialSetupOf(base)
-    .parameters.filter((name) => !varied.has(name))
-    .map((name) => `${name}=${all[name]}`);
+  const fixed = fixedExperimentParameters(experiment).map((name) => `${name}=${all[name]}`);
   return [
     `raftarium experiment=${id} base=${base} measure=${measure} unit=${experimentUnit(experiment)}`,
     `trials=${trials} seeds=${seed}..${trialSeed(experiment, trials - 1)}, one for each trial, the same for all lines`,
@@ -93,7 +104,7 @@ export function resultsMetadataLines(experiment: Experiment): string[] {
           .map(([key, value]) => ` ${key}=${value}`)
           .join('')}`,
     ),
-    'an empty value: it did not happen within the time that the run was watched',
+    'an empty value: the trial was left out, or it did not happen within the time that the run was watched',
   ];
 }
 

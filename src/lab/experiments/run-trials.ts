@@ -1,25 +1,35 @@
 /** Runs the trials of an experiment, one at a time or as a task. */
-import type { AnyRun, Microseconds } from '../../engine/sim';
+import { type AnyRun, limitReachedBy } from '../../engine/sim';
 import { trialSetupOf } from './bases';
 import { type Experiment, type ExperimentSeries, experimentSeriesOf, trialSeed } from './experiment';
 import { experimentMeasureById } from './measures';
-import type { TrialMeasurement } from './trial-setup';
+import { leaveOut, type TrialMeasurement } from './trial-setup';
 
-export interface TrialOutcome {
+export interface TrialOutcome extends TrialMeasurement {
   readonly trial: number;
-  readonly value: number | null;
-  readonly at: Microseconds;
 }
 
 /** Returns a function that runs the trials of a series. */
 function trialsOf(experiment: Experiment, line: ExperimentSeries): (trial: number) => TrialOutcome {
   const base = trialSetupOf(experiment.base);
   const measure = experimentMeasureById(experiment.measure);
-  const doneWith =
-    <Trial>(make: (seed: number) => Trial, read: (trial: Trial) => TrialMeasurement) =>
-    (trial: number): TrialOutcome => ({ trial, ...read(make(trialSeed(experiment, trial))) });
-  if ('compare' in base && 'compare' in measure) return doneWith(base.compare(line.settings), measure.compare);
-  if ('prepare' in base && 'read' in measure) return doneWith(base.prepare(line.settings), measure.read);
+  if ('compare' in base && 'compare' in measure) {
+    const make = base.compare(line.settings);
+    return (trial) => ({ trial, ...measure.compare(make(trialSeed(experiment, trial))) });
+  }
+  if ('prepare' in base && 'read' in measure) {
+    const make = base.prepare(line.settings);
+    return (trial) => {
+      const made = make(trialSeed(experiment, trial));
+      const measured = measure.read(made);
+      const { cluster, brokenPremise } = made;
+      // A measure of how leadership changes can't assume anything about it.
+      const reason = limitReachedBy(cluster)
+        ? 'overloaded'
+        : !('isOfLeadership' in measure) && brokenPremise?.(cluster);
+      return { trial, ...(reason ? leaveOut(reason, cluster.time) : measured) };
+    };
+  }
   throw new Error(`${experiment.measure} cannot be read from ${experiment.base}`);
 }
 

@@ -2,8 +2,8 @@
 
 import type { LeaderCrashRun } from '../../content/protocols/comparison-runs';
 import { defaultRaftOptions } from '../../engine/raft';
-import type { SimulatedCluster } from '../../engine/sim';
 import {
+  advanceClusterUntil,
   defaultRunConfig,
   type LinkQuality,
   MILLISECOND,
@@ -11,8 +11,21 @@ import {
   type Run,
   type RunConfig,
   SECOND,
+  type SimulatedCluster,
 } from '../../engine/sim';
 import type { ExperimentParameterId, ExperimentSettings } from './experiment-parameters';
+
+/** Why a trial can't measure what its label says. Saved results refer to these by position, so add to the end. */
+export const LEFT_OUT_REASONS = [
+  'leaderMoved',
+  'earlyElection',
+  'noLeader',
+  'noSnapshot',
+  'unanswered',
+  'overloaded',
+  'followerBehind',
+] as const;
+export type LeftOutReason = (typeof LEFT_OUT_REASONS)[number];
 
 /** A run to measure. */
 export interface ExperimentTrial {
@@ -21,7 +34,25 @@ export interface ExperimentTrial {
   readonly cluster: SimulatedCluster;
   /** The latest time to simulate the run to. Measures that begin at a crash or a restart count it from that moment. */
   readonly limit: Microseconds;
+  /** Why the cluster isn't in the state that the trial assumes, or null if it is. */
+  readonly brokenPremise?: (cluster: SimulatedCluster) => LeftOutReason | null;
 }
+
+/** Simulates a trial until `enough` is true, and returns whether it was. A broken premise stops the trial for good. */
+export function advanceTrial(
+  { cluster, run, brokenPremise }: ExperimentTrial,
+  until: Microseconds,
+  enough: (cluster: SimulatedCluster) => boolean = () => false,
+): boolean {
+  const isBroken = () => Boolean(brokenPremise?.(cluster));
+  return !isBroken() && advanceClusterUntil(cluster, run, until, () => isBroken() || enough(cluster)) && !isBroken();
+}
+
+/** The premise that only certain servers ever become the leader. */
+export const onlyLeaders =
+  (mayLead: (id: number) => boolean) =>
+  ({ hosts }: SimulatedCluster) =>
+    hosts.some(({ id, server }) => server.role === 'leader' && !mayLead(id)) ? 'leaderMoved' : null;
 
 /** A setup for runs that compare the four protocols. */
 export interface ProtocolTrialSetup {
@@ -40,11 +71,18 @@ export interface TrialSetup {
 
 /** The result of one trial. */
 export interface TrialMeasurement {
-  /** The measured value, or null if there was nothing to measure, as when the event being waited for never happened. */
+  /** The measured value, or null if the trial is left out or the awaited event didn't happen in time. */
   readonly value: number | null;
   /** The most interesting moment in the run. */
   readonly at: Microseconds;
+  readonly leftOut?: LeftOutReason;
 }
+
+export const leaveOut = (leftOut: LeftOutReason, at: Microseconds = 0): TrialMeasurement => ({
+  value: null,
+  at,
+  leftOut,
+});
 
 export const msToMicroseconds = (milliseconds: number): Microseconds => Math.round(milliseconds * MILLISECOND);
 export const secondsToMicroseconds = (seconds: number): Microseconds => Math.round(seconds * SECOND);

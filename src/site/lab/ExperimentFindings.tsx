@@ -1,8 +1,11 @@
+import { group } from 'd3';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import {
   AWS_REGIONS,
   differsNotablyFromPaper,
   type Experiment,
+  experimentSettingsWith,
+  findExperiment,
   paperFigure16CurveFor,
   type SeriesResult,
   seriesSummaryValue,
@@ -15,14 +18,34 @@ interface FindingsProps {
   readonly results: readonly SeriesResult[];
 }
 
-/** What the experiment shows, above its plot. */
+/** What the experiment shows, and which trials its plot can't show. */
 export function ExperimentConclusion({ experiment, results }: FindingsProps) {
   const texts = useTexts(LAB_TEXTS);
+  const total = results.reduce((sum, { outcomes, leftOut }) => sum + outcomes.length + leftOut.length, 0);
+  const unfinished = results.reduce((sum, { summary }) => sum + summary.never, 0);
+  const reasons = group(
+    results.flatMap(({ leftOut }) => leftOut),
+    ({ leftOut }) => leftOut!,
+  );
+  const [now, usual] = [experiment, findExperiment(experiment.id) ?? experiment].map(({ settings }) =>
+    JSON.stringify(experimentSettingsWith(settings)),
+  );
+  const notes = [
+    ...(now === usual ? [] : [texts.changed]),
+    ...[...reasons].map(([reason, { length }]) => texts.leftOut(length, total, texts.leftOutReasons[reason])),
+    // Without a sweep, the curves already show how many trials didn't finish.
+    ...(unfinished > 0 && experiment.sweep !== null ? [texts.unfinished(unfinished, total)] : []),
+  ];
   return (
-    <section className="finding stack voice" aria-label={texts.finding}>
-      <p>{texts.experiments[experiment.id].finding}</p>
-      {experiment.id === 'continents' ? <BestLeader experiment={experiment} results={results} /> : null}
-    </section>
+    <>
+      <section className="finding stack voice" aria-label={texts.finding}>
+        <p>{texts.experiments[experiment.id].finding}</p>
+        {experiment.id === 'continents' && reasons.size === 0 ? (
+          <BestLeader experiment={experiment} results={results} />
+        ) : null}
+      </section>
+      {notes.length > 0 && <p className="lab__fault">{texts.notes(notes)}</p>}
+    </>
   );
 }
 
@@ -39,13 +62,7 @@ export function ExperimentFindings({ experiment, results }: FindingsProps) {
 }
 
 /** Explains where our numbers differ from the paper's by more than 15%, and why. */
-function Differences({
-  experiment,
-  results,
-}: {
-  readonly experiment: Experiment;
-  readonly results: readonly SeriesResult[];
-}) {
+function Differences({ experiment, results }: FindingsProps) {
   const texts = useTexts(LAB_TEXTS);
   const { common } = useTexts();
   const { differences } = texts;
@@ -122,13 +139,7 @@ export function paperDifferenceReasons(
 }
 
 /** The leader position with the lowest mean over all clients. */
-function BestLeader({
-  experiment,
-  results,
-}: {
-  readonly experiment: Experiment;
-  readonly results: readonly SeriesResult[];
-}) {
+function BestLeader({ experiment, results }: FindingsProps) {
   const texts = useTexts(LAB_TEXTS);
   if (results.some(({ outcomes }) => outcomes.length === 0)) return null;
   const means = AWS_REGIONS.map((_, i) => {

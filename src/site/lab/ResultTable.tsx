@@ -1,3 +1,4 @@
+import { group } from 'd3';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import {
   differsNotablyFromPaper,
@@ -69,7 +70,19 @@ function Row({ experiment, result, hasNever }: RowProps) {
   const text = (value: number) => (summary.count === 0 ? '' : measuredValueText(texts, experiment, value));
   return (
     <tr>
-      <th scope="row">{seriesName(texts, experiment, line)}</th>
+      <th scope="row">
+        {seriesName(texts, experiment, line)}
+        {[...group(result.leftOut, ({ leftOut }) => leftOut!)].map(([reason, all]) => (
+          <span key={reason} className="results__paper">
+            <OpenLink
+              experiment={experiment}
+              result={result}
+              outcome={all[0]}
+              label={texts.leftOutOfSeries(all.length, texts.leftOutReasons[reason])}
+            />
+          </span>
+        ))}
+      </th>
       <td>{summary.count.toLocaleString('en')}</td>
       {kind === 'median' ? null : (
         <td>

@@ -131,6 +131,17 @@ it('shows a complete saved experiment', async () => {
   expect(again.results).toEqual(expected);
 });
 
+it('remembers why trials were left out', async () => {
+  const store = new Memory();
+  const restless = { ...SMALL, settings: { ...SMALL.settings, heartbeat: 10_000 } };
+  const first = createExperimentRunner(restless, local(), store);
+  first.run();
+  await isDone(first);
+  const { results } = createExperimentRunner(restless, local(), store).getState();
+  expect(results[0][0].leftOut).toBe('earlyElection');
+  expect(results).toEqual(first.getState().results);
+});
+
 it('works with storage that is blocked, broken or full', async () => {
   const odd = new Memory();
   odd.setItem('raftarium.lab', '{"version":1,"kept":[{"address":"#lab=figure-16","lines":[["x"]]},7]}');

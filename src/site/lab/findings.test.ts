@@ -9,7 +9,7 @@ const lines = experimentSeriesOf(experimentPreset('figure-16') as Experiment);
 function resultOf(range: string, count: number, value: number | null) {
   const line = lines.find(({ variant }) => variant.id === range) as (typeof lines)[number];
   const values = new Array<number | null>(count).fill(value);
-  return { line, outcomes: [], summary: summarizeSample(values) };
+  return { line, outcomes: [], leftOut: [], summary: summarizeSample(values) };
 }
 
 it('every difference from the paper has an explanation, and equal numbers have none', () => {

@@ -1,5 +1,6 @@
 /** Picks the trials in a series that are worth opening, and opens their runs. */
 
+import { greatest } from 'd3';
 import { runAddress } from '../../activities/challenge/run-address';
 import { type Experiment, runOfTrial, type SeriesResult, type TrialOutcome } from '../../lab';
 import { navigate } from '../../store/address/url-writer';
@@ -14,13 +15,8 @@ export const medianTrialOutcome = ({ outcomes, summary }: SeriesResult): TrialOu
   outcomes.find(({ value }) => value === summary.median) ?? outcomes[0] ?? null;
 
 /** The first trial that never finished, or else the one with the highest value. Null if no trial has run. */
-export function worstTrialOutcome({ outcomes }: SeriesResult): TrialOutcome | null {
-  const lasted = ({ value }: TrialOutcome) => value ?? Number.POSITIVE_INFINITY;
-  return outcomes.reduce<TrialOutcome | null>(
-    (worst, one) => (worst && lasted(worst) >= lasted(one) ? worst : one),
-    null,
-  );
-}
+export const worstTrialOutcome = ({ outcomes }: SeriesResult): TrialOutcome | null =>
+  greatest(outcomes, ({ value }) => value ?? Number.POSITIVE_INFINITY) ?? null;
 
 /** The trials that finished, sorted from the lowest value to the highest. */
 export const finishedTrials = ({ outcomes }: SeriesResult): readonly (TrialOutcome & { readonly value: number })[] =>

@@ -1,6 +1,6 @@
 /** Saves the results of the latest experiments in the browser's storage, if available, within limits. */
 import { isRecord } from '../../engine/utils';
-import { type Experiment, experimentSeriesOf, type TrialOutcome } from '../../lab';
+import { type Experiment, experimentSeriesOf, LEFT_OUT_REASONS, type TrialOutcome } from '../../lab';
 import { type StorageArea, storedJson } from '../../store/browser-storage';
 import { labAddress } from './lab-address';
 
@@ -12,7 +12,7 @@ const CHARACTERS = 2_000_000;
 /** One experiment's results, identified by its URL. Each series is saved up to its first missing trial. */
 interface SavedResult {
   readonly address: string;
-  /** Each trial's value and time. A value of -1 means that the measured event never happened. */
+  /** Each trial's value and time. -1 means that it didn't finish, and -2 and below are the `LEFT_OUT_REASONS`. */
   readonly lines: readonly (readonly number[])[];
 }
 
@@ -25,7 +25,10 @@ export function saveExperimentResults(
   const address = labAddress(experiment);
   const saved = stored.load(store).find((kept) => kept.address === address)?.lines ?? [];
   const lines = results.map((outcomes, i) => {
-    const line = contiguousTrialOutcomes(outcomes).flatMap(({ value, at }) => [value ?? -1, at]);
+    const line = contiguousTrialOutcomes(outcomes).flatMap(({ value, at, leftOut }) => [
+      value ?? (leftOut ? -2 - LEFT_OUT_REASONS.indexOf(leftOut) : -1),
+      at,
+    ]);
     // Another tab may have run more trials. They're deterministic, so the longer series includes the shorter one.
     return saved[i]?.length > line.length ? saved[i] : line;
   });
@@ -67,7 +70,8 @@ function unpacked(numbers: readonly number[]): TrialOutcome[] {
   const outcomes: TrialOutcome[] = [];
   for (let i = 0; i + 1 < numbers.length; i += 2) {
     const [value, at] = [numbers[i], numbers[i + 1]];
-    outcomes.push({ trial: i / 2, value: value < 0 ? null : value, at });
+    const leftOut = LEFT_OUT_REASONS[-2 - value];
+    outcomes.push({ trial: i / 2, value: value < 0 ? null : value, at, ...(leftOut && { leftOut }) });
   }
   return outcomes;
 }

@@ -292,7 +292,7 @@ export const labTexts = {
   panel: ['More randomness', 'Shorter timeouts'],
   measures: {
     leaderless: 'time without a leader',
-    lostTerms: 'elections with a split vote',
+    lostTerms: 'elections that need more than one term',
     available: 'time with a leader that can commit',
     leaderChanges: 'leader changes per minute',
     elections: 'elections per hour',
@@ -312,7 +312,7 @@ export const labTexts = {
   logScale: 'log scale',
   /** A measured value with its unit. */
   value: (value: number, unit: 'ms' | 'percent' | 'perSecond' | 'perMinute' | 'perHour' | 'terms' | 'count') => {
-    if (!Number.isFinite(value)) return 'never';
+    if (!Number.isFinite(value)) return 'unfinished';
     switch (unit) {
       case 'ms':
         return formatMeasuredDuration(value, 'ms', 's');
@@ -349,7 +349,7 @@ export const labTexts = {
     most: 'Middle 80%',
     p99: '99th percentile',
     max: 'Maximum',
-    never: 'Never',
+    never: 'Unfinished',
     paper: 'paper',
     open: 'Open a run',
   },
@@ -357,6 +357,22 @@ export const labTexts = {
   openMax: 'largest',
   differs: (percent: number) => (percent > 0 ? `+${percent}%` : `−${Math.abs(percent)}%`),
   finding: 'What it shows',
+  notes: (sentences: readonly string[]) => sentences.join(' '),
+  changed: 'The description and the conclusion are about the default settings, which you’ve changed.',
+  leftOut: (count: number, total: number, reason: string) =>
+    `The results leave out ${formatNumber(count)} of ${formatNumber(total)} trials because ${reason}.`,
+  leftOutOfSeries: (count: number, reason: string) => `${formatNumber(count)} left out: ${reason}`,
+  leftOutReasons: {
+    leaderMoved: 'the wrong server became the leader',
+    earlyElection: 'an election began before the crash',
+    noLeader: 'no leader was elected in time',
+    noSnapshot: 'the leader had no snapshot to send',
+    unanswered: 'a request went unanswered',
+    overloaded: 'the simulator reached its limit',
+    followerBehind: 'a follower had fallen behind',
+  },
+  unfinished: (count: number, total: number) =>
+    `Time ran out in ${formatNumber(count)} of ${formatNumber(total)} trials. They count as the slowest, but have no dot.`,
   differences: {
     title: 'Where we differ from the paper by more than 15%',
     none: 'No number differs from the paper by more than 15%.',

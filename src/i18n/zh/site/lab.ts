@@ -242,7 +242,7 @@ export const labTexts: typeof en = {
   panel: ['增加随机性', '缩短超时'],
   measures: {
     leaderless: '没有领导者的时间',
-    lostTerms: '选票被瓜分的选举',
+    lostTerms: '一个任期内没有结果的选举',
     available: '有领导者能够提交的时间',
     leaderChanges: '每分钟更换领导者的次数',
     elections: '每小时的选举次数',
@@ -260,7 +260,7 @@ export const labTexts: typeof en = {
   shareOf: '试验所占比例',
   logScale: '对数刻度',
   value: (value, unit) => {
-    if (!Number.isFinite(value)) return '从未';
+    if (!Number.isFinite(value)) return '未完成';
     switch (unit) {
       case 'ms':
         return formatMeasuredDuration(value, '毫秒', '秒');
@@ -295,7 +295,7 @@ export const labTexts: typeof en = {
     most: '中间 80%',
     p99: '第 99 百分位',
     max: '最大值',
-    never: '从未',
+    never: '未完成',
     paper: '论文',
     open: '打开集群',
   },
@@ -303,6 +303,22 @@ export const labTexts: typeof en = {
   openMax: '最大',
   differs: (percent) => (percent > 0 ? `+${percent}%` : `−${Math.abs(percent)}%`),
   finding: '从中可以看到',
+  notes: (sentences) => sentences.join(''),
+  changed: '你改过设置，而实验说明和结论针对的是默认设置。',
+  leftOut: (count, total, reason) =>
+    `${formatNumber(total)} 次试验中有 ${formatNumber(count)} 次未计入结果，因为${reason}。`,
+  leftOutOfSeries: (count, reason) => `${formatNumber(count)} 次未计入：${reason}`,
+  leftOutReasons: {
+    leaderMoved: '当选的不是预定的节点',
+    earlyElection: '宕机之前就开始了选举',
+    noLeader: '没能及时选出领导者',
+    noSnapshot: '领导者没有快照可发',
+    unanswered: '有请求没得到回复',
+    overloaded: '模拟器达到了上限',
+    followerBehind: '有跟随者落后了',
+  },
+  unfinished: (count, total) =>
+    `${formatNumber(total)} 次试验中有 ${formatNumber(count)} 次到时限仍未完成。它们按最慢的计，但图上没有对应的点。`,
   differences: {
     title: '与论文相差超过 15% 之处',
     none: '没有一个数与论文相差超过 15%。',

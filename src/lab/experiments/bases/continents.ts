@@ -1,6 +1,6 @@
 /** A server on each of five continents. */
 import { createRaftCluster, createRaftRun, LOCAL_ROUND_TRIP, MILLISECOND, pairsOf } from '../../../engine/sim';
-import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-setup';
+import { durationRangeOf, onlyLeaders, secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-setup';
 
 /** The regions of S1 to S5: Amazon's us-east-1, sa-east-1, eu-west-1, ap-northeast-1 and ap-southeast-2. */
 export const AWS_REGIONS = ['virginia', 'saoPaulo', 'ireland', 'tokyo', 'sydney'] as const;
@@ -48,12 +48,13 @@ export const continentsTrialSetup: TrialSetup = {
     });
     // The first microseconds are unused, which keeps the results that were measured with these seeds.
     const start = { at: 2 * roundTrips.length + 1, action: { type: 'expireTimer', server: settings.leader } } as const;
+    const brokenPremise = onlyLeaders((id) => id === settings.leader);
     return (seed) => {
       const run = {
         ...createRaftRun(seed, { ...config, network, clients, sites: SITES, roundTrips }),
         actions: [start],
       };
-      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length), brokenPremise };
     };
   },
 };

@@ -62,10 +62,18 @@ export const failoverTrialSetup: TrialSetup = {
     const before = runBefore(settings);
     const start = createRaftCluster(before);
     advanceCluster(start, before, PREPARED);
+    const elected = electedAt(start, before);
     return (seed) => {
-      const run = { ...before, seed, actions: [...before.actions, crash(settings, seed, electedAt(start, before))] };
-      const cluster = cloneRaftCluster(start);
-      return { run, cluster, limit: FAILOVER_LIMIT };
+      const failure = crash(settings, seed, elected);
+      return {
+        run: { ...before, seed, actions: [...before.actions, failure] },
+        cluster: cloneRaftCluster(start),
+        limit: FAILOVER_LIMIT,
+        brokenPremise: ({ time, hosts }) =>
+          time < failure.at && hosts.some(({ id, server }) => id !== settings.servers && server.role !== 'follower')
+            ? 'earlyElection'
+            : null,
+      };
     };
   },
 };

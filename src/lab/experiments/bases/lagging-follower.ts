@@ -2,13 +2,16 @@
  * A follower restarts missing some entries, and holding just as many that no other server has, like (f) in Figure 7.
  */
 
+import { snapshotLastIndex } from '../../../engine/raft';
 import {
+  availableLeader,
   createRaftCluster,
   createRaftRun,
   MILLISECOND,
   type Microseconds,
   type RecordedAction,
   SECOND,
+  type SimulatedCluster,
 } from '../../../engine/sim';
 import { seededRandomBetween } from '../../../engine/utils';
 import type { ExperimentSettings } from '../experiment-parameters';
@@ -44,7 +47,16 @@ export const laggingFollowerTrialSetup: TrialSetup = {
     const config = { ...trialConfig(settings), initial: logsOf(settings) };
     return (seed) => {
       const run = { ...createRaftRun(seed, config), actions: actionsOf(settings, seed) };
-      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(60) };
+      const restart = run.actions[run.actions.length - 1].at;
+      const brokenPremise = (cluster: SimulatedCluster) => {
+        if (cluster.time < restart) return null;
+        const leader = availableLeader(cluster);
+        if (leader === null) return cluster.time === restart ? 'noLeader' : null;
+        return settings.snapshot === 1 && snapshotLastIndex(leader.server) < SHARED + settings.lag
+          ? 'noSnapshot'
+          : null;
+      };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(60), brokenPremise };
     };
   },
 };

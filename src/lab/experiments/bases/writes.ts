@@ -1,7 +1,14 @@
 /** Clients that write again soon after they get an answer. Some followers may have slow links. */
 import { createRaftCluster, createRaftRun, MILLISECOND, type RecordedAction } from '../../../engine/sim';
 import type { ExperimentSettings } from '../experiment-parameters';
-import { durationRangeOf, secondsToMicroseconds, type TrialSetup, trialConfig, trialLinkQuality } from '../trial-setup';
+import {
+  durationRangeOf,
+  onlyLeaders,
+  secondsToMicroseconds,
+  type TrialSetup,
+  trialConfig,
+  trialLinkQuality,
+} from '../trial-setup';
 
 /** About how long a client waits before its next write. */
 const THINK_TIME = MILLISECOND;
@@ -28,9 +35,10 @@ export const writeLoadTrialSetup: TrialSetup = {
     const config = trialConfig(settings);
     const clients = { ...config.clients, count: settings.writers, interval: THINK_TIME };
     const actions = actionsOf(settings);
+    const brokenPremise = onlyLeaders((id) => settings.slow === 0 || id <= settings.servers - settings.slowFollowers);
     return (seed) => {
       const run = { ...createRaftRun(seed, { ...config, clients }), actions };
-      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length) };
+      return { run, cluster: createRaftCluster(run), limit: secondsToMicroseconds(settings.length), brokenPremise };
     };
   },
 };

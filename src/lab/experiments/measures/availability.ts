@@ -6,11 +6,11 @@ import {
   type Microseconds,
   type SimulatedCluster,
 } from '../../../engine/sim';
-import type { ExperimentTrial, TrialMeasurement } from '../trial-setup';
+import { advanceTrial, type ExperimentTrial, leaveOut, type TrialMeasurement } from '../trial-setup';
 
 /**
- * The percentage of time in which the cluster is available, counting from the first such moment. `at` is the start
- * of the longest outage.
+ * The percentage of time in which the cluster is available, not counting the first election unless it takes more
+ * than three timeouts. `at` is the start of the longest outage.
  */
 export function availabilityPercent({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   let since = -1;
@@ -34,6 +34,7 @@ export function availabilityPercent({ cluster, run, limit }: ExperimentTrial): T
   });
   if (since < 0) return { value: 0, at: 0 };
   account(limit, wasUp);
+  since = Math.min(since, 3 * run.config.timing.electionMax);
   return { value: limit > since ? (up * 100) / (limit - since) : 100, at: longest.at };
 }
 
@@ -53,7 +54,7 @@ export function leaderChangesPerMinute({ cluster, run, limit }: ExperimentTrial)
     }
     return false;
   });
-  if (changes < 0) return { value: null, at: 0 };
+  if (changes < 0) return leaveOut('noLeader');
   return { value: limit > since ? (changes * 60_000_000) / (limit - since) : 0, at: at === 0 ? since : at };
 }
 
@@ -63,9 +64,8 @@ export function leaderChangesPerMinute({ cluster, run, limit }: ExperimentTrial)
  */
 export function electionsPerHour({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
   const newestTerm = ({ hosts }: SimulatedCluster) => Math.max(...hosts.map(({ server }) => server.currentTerm));
-  if (!advanceClusterUntil(cluster, run, limit, ({ hosts }) => hosts.some(({ server }) => server.role === 'leader'))) {
-    return { value: null, at: 0 };
-  }
+  if (!advanceClusterUntil(cluster, run, limit, ({ hosts }) => hosts.some(({ server }) => server.role === 'leader')))
+    return leaveOut('noLeader');
   const since = cluster.time;
   const first = newestTerm(cluster);
   const found = advanceClusterUntil(cluster, run, limit, (now) => newestTerm(now) > first);
@@ -79,12 +79,13 @@ export function electionsPerHour({ cluster, run, limit }: ExperimentTrial): Tria
 /**
  * Time in milliseconds from the last restart until that server has the same last entry and commit index as the leader.
  */
-export function measureRecoveryTime({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
+export function measureRecoveryTime(trial: ExperimentTrial): TrialMeasurement {
+  const { cluster, run, limit } = trial;
   const restart = run.actions.findLast(({ action }) => action.type === 'restart');
   if (restart === undefined || restart.action.type !== 'restart') return { value: null, at: 0 };
   const { server } = restart.action;
-  advanceCluster(cluster, run, restart.at);
-  const found = advanceClusterUntil(cluster, run, restart.at + limit, (now) => hasAll(now, server));
+  advanceTrial(trial, restart.at);
+  const found = advanceTrial(trial, restart.at + limit, (now) => hasAll(now, server));
   return { value: found ? (cluster.time - restart.at) / 1000 : null, at: restart.at };
 }
 

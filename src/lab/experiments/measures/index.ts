@@ -16,6 +16,7 @@ interface MeasureSummary {
 
 interface Measure extends MeasureSummary {
   readonly read: (trial: ExperimentTrial) => TrialMeasurement;
+  readonly isOfLeadership?: true;
 }
 
 /** A measure for runs that compare the four protocols. */
@@ -26,9 +27,9 @@ interface ProtocolMeasure extends MeasureSummary {
 const MEASURES = {
   leaderless: { unit: 'ms', read: measureLeaderlessTime, summary: 'median' },
   lostTerms: { unit: 'terms', read: measureTermsWithoutLeader, summary: 'share' },
-  available: { unit: 'percent', read: availabilityPercent, summary: 'mean' },
-  leaderChanges: { unit: 'perMinute', read: leaderChangesPerMinute, summary: 'mean' },
-  elections: { unit: 'perHour', read: electionsPerHour, summary: 'mean' },
+  available: { unit: 'percent', read: availabilityPercent, summary: 'mean', isOfLeadership: true },
+  leaderChanges: { unit: 'perMinute', read: leaderChangesPerMinute, summary: 'mean', isOfLeadership: true },
+  elections: { unit: 'perHour', read: electionsPerHour, summary: 'mean', isOfLeadership: true },
   operationRate: { unit: 'perSecond', read: measureOperationRate, summary: 'median' },
   writeLatency: { unit: 'ms', read: measureWriteLatency, summary: 'median' },
   readRate: { unit: 'perSecond', read: measureReadRate, summary: 'median' },

@@ -84,6 +84,14 @@ describe('availability', () => {
     expect(at).toBe(SECOND);
   });
 
+  it('counts a first election that drags on as an outage', () => {
+    const late = trialOf([[1900, stand(1)]]);
+    const timing = { ...late.run.config.timing, electionMax: 300 * MILLISECOND };
+    // The cluster keeps its own timers, so only the time that's allowed for the first election changes.
+    const run = { ...late.run, config: { ...late.run.config, timing } };
+    expect(read('available', { ...late, run }).value).toBeCloseTo((100 * 80) / 1100, 1);
+  });
+
   it('is lost behind a partition', () => {
     const cut = [LED, [1031, { type: 'isolate', server: 1 }]] as const;
     expect(read('available', trialOf(cut)).value).toBeCloseTo((100 * 1010) / 1979, 1);
