@@ -4,16 +4,14 @@ import { wonElection } from '../../engine/trace/explain/detect-server-changes';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 
-/** A round trip averages 15 ms, as in the paper's measurements. */
-const LATENCY = { min: 5 * MILLISECOND, max: 10 * MILLISECOND };
 const CRASH_AT = 100 * MILLISECOND;
 
-/** S1 wins term 1 and crashes. The timeouts are in milliseconds. */
+/** S1 wins term 1 and crashes, on the default network, as in the figure about outages. The timeouts are in milliseconds. */
 function runOf(seed: number, min: number, max: number): Run {
   const config = defaultRunConfig(5);
   const timing = { ...config.timing, electionMin: min * MILLISECOND, electionMax: max * MILLISECOND };
   return {
-    ...createRaftRun(seed, { ...config, timing, network: { ...config.network, latency: LATENCY } }),
+    ...createRaftRun(seed, { ...config, timing }),
     actions: [
       { at: 0, action: { type: 'expireTimer', server: 1 }, by: 'script' },
       { at: CRASH_AT, action: { type: 'crash', server: 1 }, by: 'script' },
@@ -41,7 +39,7 @@ export interface Runner {
 
 export function raceOf(seed: number, min: number, max: number): Runner[] {
   const run = runOf(seed, min, max);
-  const silence = CRASH_AT + LATENCY.max;
+  const silence = CRASH_AT + run.config.network.latency.max;
   const heardAt = new Map<ServerId, number>();
   const votes = new Map<ServerId, { at: number; votedFor: ServerId }>();
   simulateRaftRun(run, silence + max * MILLISECOND, ({ at, kind, server, after }) => {
