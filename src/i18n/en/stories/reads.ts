@@ -24,7 +24,7 @@ export const chapterCaptions = {
       say: 'A leader that has been replaced couldn’t commit this read, so the answer is never stale. But each read costs every server a disk write.',
     },
     'index-note': {
-      say: '**ReadIndex** skips the log. {leader} notes its commitIndex and sends heartbeats to check that it’s still the leader.',
+      say: '**ReadIndex** skips the log. Once {leader} has committed an entry from its own term, it notes its commitIndex and checks that it’s still the leader.',
     },
     'index-yes': {
       say: 'A majority confirms, so {leader} answers once it has applied up to that index. Consul’s “consistent” reads work this way.',
@@ -83,7 +83,7 @@ export const chapterCaptions = {
       tryIt: 'Cut off {leader} before it replies. Does {actor} still answer?',
     },
     'follower-index': {
-      say: '{leader} runs the same checks as for its own reads. It notes its commitIndex and confirms that it’s still the leader.',
+      say: '{leader} has committed an entry from its own term. As with any ReadIndex read, it notes its commitIndex and confirms that it’s still the leader.',
     },
     'follower-told': {
       say: 'Once a majority confirms that it’s still the leader, {leader} sends {reader} a read index, which says how far the log is committed.',

@@ -58,10 +58,10 @@ export const chapterCaptions = {
     },
     tail: {
       say: '{other}’s replies keep getting lost, so the leader thinks {other} is behind and sends a snapshot. In fact, {other}’s log goes further, to entry {has}.',
-      ask: 'Ask whether the follower should discard its whole log or keep the entries after the snapshot. It should keep them, because a commit may depend on those replicas.',
+      ask: 'Ask whether the follower should discard its whole log or keep the entries after the snapshot. It keeps them only if its entry at the snapshot’s last index has the same term.',
     },
     stays: {
-      say: 'This time {actor} discards only what the snapshot covers. It keeps entry {kept}, because a commit may depend on that copy.',
+      say: '{actor} keeps entry {kept}, which a commit may depend on. That’s safe only because its log has the snapshot’s last entry, with the same term.',
     },
     late: {
       say: 'The same snapshot arrives again. {actor} already has everything in it, so it just acknowledges it and leaves its log alone.',

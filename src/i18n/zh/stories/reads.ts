@@ -25,7 +25,7 @@ export const chapterCaptions: typeof en = {
       say: '领导者要是已被取代，就提交不了这个条目，所以绝不会读到旧值。代价是每读一次，每个节点都要写一次磁盘。',
     },
     'index-note': {
-      say: '**ReadIndex** 不用写日志。{leader} 记下自己的 commitIndex，再发一轮心跳，确认自己仍是领导者。',
+      say: '**ReadIndex** 不用写日志。{leader} 必须先提交过本任期的条目，然后记下 commitIndex，再发一轮心跳，确认自己仍是领导者。',
     },
     'index-yes': {
       say: '多数派确认了，{leader} 先把日志应用到记下的索引，再回复。Consul 的 consistent 模式就是这样读的。',
@@ -73,7 +73,9 @@ export const chapterCaptions: typeof en = {
       say: '跟随者也能提供最新的值。{actor} 手里的值可能是旧的，所以它先向领导者要一个读索引（read index）。',
       tryIt: '在 {leader} 回复之前把它隔离。{actor} 还会回复客户端吗？',
     },
-    'follower-index': { say: '{leader} 要做的检查和自己处理读取时一样：记下 commitIndex，再确认自己仍是领导者。' },
+    'follower-index': {
+      say: '{leader} 要做的检查和自己处理读取时一样：提交过本任期的条目后，记下 commitIndex，再确认自己仍是领导者。',
+    },
     'follower-told': {
       say: '{leader} 向多数派确认自己仍是领导者后，把读索引发给 {reader}，告诉它日志已经提交到了哪里。',
     },
