@@ -51,7 +51,7 @@ const CLAIMS: [claim: string, id: string, variant: number, settings: PartialExpe
     'the slow servers stay followers',
     'write-latency',
     2,
-    { length: 2, writers: 1, slow: 20 },
+    { length: 2, writers: 1, slow: 5, loss: 30 },
     ({ run }) => expect(Math.max(...leadersOf(run, 2 * SECOND))).toBeLessThan(3),
   ],
   [
@@ -71,13 +71,7 @@ const CLAIMS: [claim: string, id: string, variant: number, settings: PartialExpe
       expect(hosts[4].server.snapshot).not.toBeNull();
     },
   ],
-  [
-    'two-phase commit takes four messages per follower',
-    'decision-messages',
-    0,
-    {},
-    ({ outcome }) => expect(outcome.value).toBe(16),
-  ],
+  ['Raft takes two messages per follower', 'decision-messages', 3, {}, ({ outcome }) => expect(outcome.value).toBe(8)],
   ['every Zab server writes once', 'decision-writes', 2, {}, ({ outcome }) => expect(outcome.value).toBe(5)],
   ['every Raft server writes once', 'decision-writes', 3, {}, ({ outcome }) => expect(outcome.value).toBe(5)],
 ];
