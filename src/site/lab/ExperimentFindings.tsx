@@ -44,7 +44,13 @@ export function ExperimentConclusion({ experiment, results }: FindingsProps) {
           <BestLeader experiment={experiment} results={results} />
         ) : null}
       </section>
-      {notes.length > 0 && <p className="lab__fault">{texts.notes(notes)}</p>}
+      {notes.length > 0 && (
+        <div className="lab__fault">
+          {notes.map((note) => (
+            <p key={note}>{note}</p>
+          ))}
+        </div>
+      )}
     </>
   );
 }

@@ -357,7 +357,6 @@ export const labTexts = {
   openMax: 'largest',
   differs: (percent: number) => (percent > 0 ? `+${percent}%` : `−${Math.abs(percent)}%`),
   finding: 'What it shows',
-  notes: (sentences: readonly string[]) => sentences.join(' '),
   changed: 'The description and the conclusion are about the default settings, which you’ve changed.',
   leftOut: (count: number, total: number, reason: string) =>
     `The results leave out ${formatNumber(count)} of ${formatNumber(total)} trials because ${reason}.`,

@@ -303,7 +303,6 @@ export const labTexts: typeof en = {
   openMax: '最大',
   differs: (percent) => (percent > 0 ? `+${percent}%` : `−${Math.abs(percent)}%`),
   finding: '从中可以看到',
-  notes: (sentences) => sentences.join(''),
   changed: '你改过设置，而实验说明和结论针对的是默认设置。',
   leftOut: (count, total, reason) =>
     `${formatNumber(total)} 次试验中有 ${formatNumber(count)} 次未计入结果，因为${reason}。`,
