@@ -92,6 +92,8 @@ export interface RunBranch extends BranchName, OpenRun {
   readonly leftAt: Microseconds;
   /** How far the branch had been simulated by then. */
   readonly seen: Microseconds;
+  /** If a move in the past replaced this run, when that move began. Undoing it after a reload returns here. */
+  readonly replacedAt?: Microseconds | undefined;
 }
 
 export interface SavedRunBranch extends RunBranch {

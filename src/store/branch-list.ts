@@ -48,10 +48,15 @@ export const openRunOf = ({ run, scenario, group, client, waiting }: OpenRun): O
 });
 
 /** The branches with the open run added. The oldest go past the limit, except those with the reader's own work. */
-function withOpenRun(core: StoreInternals, branches: readonly RunBranch[], name: BranchName | null): RunBranch[] {
+function withOpenRun(
+  core: StoreInternals,
+  branches: readonly RunBranch[],
+  name: BranchName | null,
+  replacedAt?: number,
+): RunBranch[] {
   const { time, trace } = core.playhead;
   const left = { ...(name ?? nextBranchName(core)), ...openRunOf(core.state.getState().session) };
-  const all = [...branches, { ...left, leftAt: returnTime(core) ?? time, seen: trace.horizon }];
+  const all = [...branches, { ...left, leftAt: returnTime(core) ?? time, seen: trace.horizon, replacedAt }];
   const dropped = all.filter(({ run }) => !run.bookmarks).slice(0, -AUTOMATIC_BRANCHES_MAX);
   return all.filter((branch) => !dropped.includes(branch));
 }
@@ -64,14 +69,14 @@ const storedBranches = ({ saved }: RunSession, changing: number | null = null) =
   saved.filter(({ id, isStored }) => isStored && id !== changing);
 
 /** The branches after the open run is changed into `run`, with its old future among them. */
-export function branchesAfterChange(core: StoreInternals, run: AnyRun): SessionBranches {
+export function branchesAfterChange(core: StoreInternals, run: AnyRun, replacedAt?: number): SessionBranches {
   const { session } = core.state.getState();
   const { branches, current } = session;
   // Acting never takes anything away from a saved branch.
   const savedAs = isStartOf(session.run, run) ? session.savedAs : null;
   if ([...branches, ...storedBranches(session, savedAs)].some((branch) => hasSameContents(branch, session)))
     return { branches, current, savedAs };
-  return { branches: withOpenRun(core, branches, null), current: current ?? nextBranchName(core), savedAs };
+  return { branches: withOpenRun(core, branches, null, replacedAt), current: current ?? nextBranchName(core), savedAs };
 }
 
 /**

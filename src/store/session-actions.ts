@@ -63,7 +63,7 @@ import {
   setAutoSpeed,
 } from './playback/playback';
 import { MAX_PLAYHEAD_TIME, movePlayheadTo } from './playback/playhead';
-import { areRelated, isSameRun, isStartOf } from './run-relations';
+import { areRelated, isSameRun, isStartOf, playsTheSame } from './run-relations';
 import {
   patchAppState,
   replaceSession,
@@ -156,7 +156,7 @@ function recordMove(
   // Always keep a future that contains the scenario's climax, however short it is.
   const hasPoint = climax?.hasTriedSuggestion === false && from < climax.at && climax.at <= horizon;
   const isWorthKeeping = hasPoint || isFutureWorthSaving(session.run, horizon, from);
-  const kept = isWorthKeeping ? branchesAfterChange(core, run) : session;
+  const kept = isWorthKeeping ? branchesAfterChange(core, run, readersLastMove(run)?.from) : session;
   if (!sequel) core.past = undoStackWithCurrent(core);
   const waiting = session.waiting.filter(({ at }) => at <= playhead.time);
   replaceSession(core, { ...session, ...kept, run, trace, waiting }, time);
@@ -265,14 +265,19 @@ function restore(core: StoreInternals, last: UndoRecord): void {
 function takeOut(core: StoreInternals, { from }: Move): void {
   const { session } = core.state.getState();
   // Later bookmarks describe what the move led to, so they stay with the original run.
-  const run = runBefore(session.run, from);
+  const start = runBefore(session.run, from);
+  const replaced = session.branches.findLast(
+    (branch) => branch.replacedAt === from && playsTheSame(runBefore(branch.run, from), start),
+  );
+  const run = replaced?.run ?? start;
   // A run from a link cannot be reopened otherwise, so the original is saved as a branch.
   const losesNothing = branchesOf(session).some((branch) => isStartOf(session.run, branch.run));
-  const kept = losesNothing ? { savedAs: null } : branchesAfterChange(core, run);
+  const kept = losesNothing ? { ...session, savedAs: null } : branchesAfterChange(core, run);
   const trace = forkTrace(core.playhead.trace, runOfRaftGroup(run, session.group));
   const time = Math.max(0, Math.min(core.playhead.time, from - 1));
   extendTrace(trace, time);
-  replaceSession(core, { ...session, ...kept, run, trace, waiting: [] }, time);
+  const branches = kept.branches.filter((branch) => branch !== replaced);
+  replaceSession(core, { ...session, ...kept, branches, run, trace, waiting: [] }, time);
   showNotice(core, { type: 'undone', at: time });
   syncAfterSeek(core);
 }

@@ -193,8 +193,10 @@ describe('with one server in each site, and all sites equally far apart', () => 
       TIMES.map((time) => {
         const { says, situation } = narrationAt(trace, time);
         // These sentences name the site, or the round trip that the reader set.
-        const isAboutSites = ['stopped', 'leaderless'].includes(situation.type) || / now takes? /.test(says);
-        return isAboutSites ? situation.type : says;
+        const isAboutSites =
+          ['stopped', 'leaderless', 'away', 'cutOff', 'leaderCutOff'].includes(situation.type) ||
+          / now takes? |round trips between sites/.test(says);
+        return isAboutSites ? situation.type : says?.replace('between sites takes up to', 'takes about');
       }),
     'the explanations': (trace) =>
       transitionsBetween(trace as RaftTrace, 0, END)

@@ -1,10 +1,11 @@
 import { pairs } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { type Action, createRaftRun, MILLISECOND, withActions } from '../../engine/sim';
+import { type Action, createRaftRun, MILLISECOND, movesOf, withActions, withMove } from '../../engine/sim';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
 import type { ActionAt } from '../../testing/runs/led-trace';
-import { placeLandmarks } from './landmarks';
+import { moveMarkers, placeLandmarks } from './landmarks';
 
 const ms = (time: number) => time * MILLISECOND;
 const write: Action = { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value: '1' }, to: null };
@@ -89,4 +90,16 @@ test('the actions that keep two requests in order get no landmarks, because the 
   expect(landmarksOf(actions, 0, 1000, 900).actions.map(({ mark, others }) => [mark.kind, others])).toEqual([
     ['request', 0],
   ]);
+});
+
+test('crashing a site has one marker, which names the site', () => {
+  const sites = [
+    { name: 'East', servers: [1, 2] },
+    { name: 'West', servers: [3, 4, 5] },
+  ];
+  const crashes = [1, 2].map((server) => ({ type: 'crash', server }) as const);
+  const run = withMove(createRaftRun(3, { ...createRaftRun(3).config, sites }), ms(400), crashes);
+  const trace = createTrace(run) as Trace;
+  extendTrace(trace, ms(500));
+  expect(moveMarkers(trace, movesOf(run))).toMatchObject([{ kind: 'crash', site: 'East' }]);
 });

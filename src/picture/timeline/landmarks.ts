@@ -1,6 +1,6 @@
 /** Places the markers on a compact timeline, with the run's actions in one row and new leaders in another. */
 import { bisector, sort } from 'd3';
-import { type Move, movesOf } from '../../engine/sim';
+import { type Move, movesOf, siteOf } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { type TimeAxis, timeToX } from './time-axis';
@@ -25,13 +25,17 @@ const repeatsStart = ({ kind, at, server, term }: TimelineMarker, all: readonly 
   all.some((one) => one.kind === kind && one.server === server && one.at < at && at - one.at < STARTUP);
 
 /** One marker for each of these moves. */
-export const moveMarkers = ({ marks }: Trace, moves: readonly Move[]): TimelineMarker[] =>
-  moves.map(({ actions: [{ at, action }] }) => {
+export const moveMarkers = ({ marks, run }: Trace, moves: readonly Move[]): TimelineMarker[] =>
+  moves.map(({ at, actions }) => {
+    const [{ action }] = actions;
     const moment = marks[byTime.left(marks, at)];
     // In a recording, a server can start without having been seen to stop, which leaves no key moment.
     const plain = action.type === 'restart' ? { ...action, term: null } : undefined;
     const { type = 'action', server = null, term = null } = moment?.at === at ? moment : (plain ?? {});
-    return { kind: action.type === 'cut' ? 'link' : type, at, server, term, from: 0, to: 0 };
+    const site = siteOf(run.config.sites, server ?? 0);
+    const isWhole = actions.length > 1 && actions.length === site?.servers.length;
+    const kind = action.type === 'cut' ? 'link' : type;
+    return { kind, at, server, ...(isWhole && { site: site.name }), term, from: 0, to: 0 };
   });
 
 /** Places the actions and new leaders up to the time `known`, from left to right. */

@@ -32,13 +32,14 @@ const NAME = /^[A-Z\d]{1,6}$/;
 /** A branch's ID is the time when it was created. */
 const serializeName = ({ id, name, title }: BranchName) => ({ createdAt: id, name, title });
 
-const serializeRun = ({ run, scenario, group, waiting, leftAt, seen }: StoredRun) => ({
+const serializeRun = ({ run, scenario, group, waiting, leftAt, seen, replacedAt }: StoredRun) => ({
   run: encodeAnyRun(run),
   scenario,
   group,
   queue: waiting,
   leftAt,
   seen,
+  replacedAt,
 });
 
 export function serializeTree({ session, view: { comparison }, playback }: AppState): StoredTree {
@@ -92,6 +93,7 @@ export function readRun(store: AppStore, value: StoredTree): StoredRun | null {
     group: (isCount(value.group, run.value.config.groups ?? 1) && value.group) || 1,
     leftAt: readInstant(value.leftAt),
     seen: readInstant(value.seen),
+    replacedAt: typeof value.replacedAt === 'number' ? value.replacedAt : undefined,
     waiting: restoreQueue(store, readQueue(value.queue)),
   };
 }

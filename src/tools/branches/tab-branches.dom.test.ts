@@ -298,3 +298,19 @@ test.each([
   const branches = (tree.branches as object[]).map((branch) => ({ ...branch, seen }));
   expect(parseTree(store, { ...tree, branches })?.branches).toMatchObject([{ name: 'A', seen: read }]);
 });
+
+test('after a reload, undoing a move in the past brings back the future that it replaced', async () => {
+  const left = open('#seed=7&t=900');
+  left.act({ type: 'crash', server: 1 });
+  const before = left.getState().session.run;
+  left.seek(400_000);
+  left.act({ type: 'crash', server: 2 });
+  left.pause();
+  persistBranches(left)();
+
+  const reloaded = open(left.address() ?? '');
+  onTestFinished(persistBranches(reloaded));
+  await expect.poll(() => reloaded.getState().session.branches).toHaveLength(1);
+  reloaded.undo();
+  expect(reloaded.getState().session.run).toEqual(before);
+});

@@ -2,6 +2,7 @@ import { formatDuration, formatInstant, formatNumber } from '../../format-number
 import { commonPhrases } from './common-phrases';
 
 export type TimelineMarkerTextParams = {
+  readonly site?: string;
   readonly kind:
     | 'election'
     | 'leader'
@@ -38,7 +39,7 @@ const { server } = commonPhrases;
 /** "S3", or "the cluster". */
 const somebody = (id: number | null): string => (id === null ? 'the cluster' : server(id));
 
-const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextParams): string => {
+const moment = ({ kind, server: id, site, term, from, to, said }: TimelineMarkerTextParams): string => {
   if (said !== undefined) return said(somebody(id));
   switch (kind) {
     case 'election':
@@ -46,10 +47,10 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
     case 'leader':
       return `${somebody(id)} becomes the leader in term ${term}`;
     case 'crash':
-      return `${somebody(id)} crashes`;
+      return `${site ?? somebody(id)} crashes`;
     case 'restart':
       // The term is missing if a recording never showed the server stopping, so this may be its first start.
-      return `${somebody(id)} ${term === null ? 'starts up' : 'restarts'}`;
+      return `${site ?? somebody(id)} ${term === null ? 'starts up' : 'restarts'}`;
     case 'pause':
       return `${somebody(id)} pauses`;
     case 'resume':
@@ -59,7 +60,7 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
     case 'link':
       return 'a link is cut';
     case 'action':
-      return 'the cluster is changed by hand';
+      return 'the cluster is changed';
     case 'heal':
       return 'the network heals';
     case 'message':

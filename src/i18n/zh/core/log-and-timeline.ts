@@ -7,7 +7,7 @@ const { server } = commonPhrases;
 
 const somebody = (id: number | null): string => (id === null ? '集群' : server(id));
 
-const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextParams): string => {
+const moment = ({ kind, server: id, site, term, from, to, said }: TimelineMarkerTextParams): string => {
   if (said !== undefined) return said(somebody(id));
   switch (kind) {
     case 'election':
@@ -15,9 +15,9 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
     case 'leader':
       return `${somebody(id)} 成为任期 ${term} 的领导者`;
     case 'crash':
-      return `${somebody(id)} 宕机`;
+      return `${site ?? somebody(id)} 宕机`;
     case 'restart':
-      return `${somebody(id)} ${term === null ? '启动' : '重启'}`;
+      return `${site ?? somebody(id)} ${term === null ? '启动' : '重启'}`;
     case 'pause':
       return `${somebody(id)} 暂停`;
     case 'resume':
@@ -27,7 +27,7 @@ const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextPa
     case 'link':
       return '一条链路被切断';
     case 'action':
-      return '手动改变了集群';
+      return '集群被改动';
     case 'heal':
       return '网络恢复';
     case 'message':
