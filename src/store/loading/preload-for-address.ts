@@ -56,10 +56,8 @@ async function loadNamedScenarios(text: string): Promise<void> {
   else usual = (await import('../../content/scenarios/linkable-scenarios')).LINKABLE_RAFT_SCENARIOS;
 }
 
-/**
- * Matches URLs that may need a protocol other than Raft. The encoded runs of those protocols begin with `BA` or `BQ`.
- */
-export const NON_RAFT_ADDRESS_PATTERN = /protocol=|scenario=[\w-]+(?:\/|%2F)|run=B[AQ]/i;
+/** Matches URLs that may need a protocol other than Raft, whose encoded runs begin with `BA`, `BQ`, or `CA`. */
+export const NON_RAFT_ADDRESS_PATTERN = /protocol=|scenario=[\w-]+(?:\/|%2F)|run=(?:B[AQ]|CA)/i;
 
 /** Loads the protocol that a text names. */
 async function loadNamedProtocol(text: string): Promise<void> {

@@ -11,6 +11,7 @@ import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { decompressUserCode } from '../../engine/share/compress-text';
 import { decodeLecture, lectureFromJson } from '../../engine/share/lecture-file';
 import { runFromText } from '../../engine/share/parse-run-text';
+import { NON_RAFT_ADDRESS_PATTERN } from '../../store/loading/preload-for-address';
 import { parseRoute } from '../../store/route';
 import { linkOfTrace } from '../../tools/files/open-file';
 import { currentStepId } from '../../upgrade/renamed-steps';
@@ -30,6 +31,8 @@ test.each(rowsOf('runs.txt'))('saved run %# opens whole, as a link and as a file
   const hasMoves = JSON.parse(json).version > 10;
   expect(read.ok && (hasMoves ? read.value : unmarked(read.value))).toEqual(run);
   expect(runFromText(json)).toMatchObject({ ok: true, value: { run } });
+  // A page loads another protocol only if it recognizes the link.
+  expect(NON_RAFT_ADDRESS_PATTERN.test(`#run=${link}`)).toBe('protocol' in run);
 });
 
 test.each(rowsOf('lectures.txt'))('saved lecture %# opens whole, as a link and as a file', (link, json) => {
