@@ -24,7 +24,7 @@ test('a gap says how long it lasted, and opens the outcomes that the timeouts re
   await page.getByRole('link', { name: en.panels.sliders.experiments }).scrollIntoViewIfNeeded();
   expect(await accessibilityViolations(page)).toEqual([]);
 
-  // The dots change while the thumb is still held, before the run has a new action.
+  // The dots change while the thumb is still held, and the run changes only when the reader applies them.
   const longest = page.getByRole('slider', { name: en.panels.timing.electionMax });
   await longest.scrollIntoViewIfNeeded();
   const track = (await longest.boundingBox())!;
@@ -36,8 +36,12 @@ test('a gap says how long it lasted, and opens the outcomes that the timeouts re
   await page.mouse.down();
   await page.mouse.move(await xOf(stop - 5), track.y + track.height / 2, { steps: 5 });
   await expect.poll(splits).toBeGreaterThan(185);
-  expect(page.url()).toContain(link);
   await page.mouse.up();
+  await expect(page.locator('.spread__faint')).toHaveAttribute('d', /(M[^M]+){200}/);
+  expect(page.url()).toContain(link);
+  await page.getByRole('button', { name: en.dialogs.outages.apply }).click();
+  await expect(page.locator('.spread')).toHaveCount(0);
+  await expect.poll(() => page.url().split('&')[0]).not.toBe(link);
 });
 
 test('under load, the timeline plots each write and exports as SVG @slow', async ({ page }) => {

@@ -5,9 +5,10 @@ import type { RecordingParseError } from '../diagnose/recordings';
 import type { Operation, ServerId } from '../engine/cluster-model';
 import type { Violation } from '../engine/invariants/safety-property';
 import type { RunLinkError } from '../engine/share/link-errors';
-import type { AnyAction, AnyRun, BudgetLimit, Microseconds } from '../engine/sim';
+import type { AnyAction, AnyCluster, AnyRun, BudgetLimit, Microseconds } from '../engine/sim';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
 import type { Breakpoint, BreakpointHit } from '../engine/trace/breakpoints';
+import { type Outage, outageAt } from '../engine/trace/service-record';
 import type { Trace } from '../engine/trace/trace-types';
 import type { Language, UnreadableFileCause } from '../i18n';
 import type { Arrangement, StageView } from '../picture/stage/stage-view';
@@ -179,6 +180,19 @@ export interface ViewState {
    */
   readonly task: string | null;
   readonly comparison: Comparison | null;
+  readonly whatIf: WhatIf | null;
+}
+
+/** What a control in Timing does to a cluster. */
+export type SettingChange = (cluster: AnyCluster) => { actions: AnyAction[]; setUp?: AnyAction[] };
+
+/** The selected outage. While there is one, the controls in Timing change this draft instead of the cluster. */
+export interface WhatIf {
+  /** When the outage began. */
+  readonly from: Microseconds;
+  readonly changes: readonly SettingChange[];
+  /** What the changes come to for the cluster that failed. */
+  readonly actions: readonly AnyAction[];
 }
 
 export interface SwitchedRule {
@@ -355,6 +369,11 @@ export const canShowAlgorithm = ({ session: { trace } }: AppState): boolean =>
 /** The server whose events Next and Previous stay with. */
 export const followedServer = (state: AppState): ServerId | null =>
   state.view.selection?.type === 'server' && canShowAlgorithm(state) ? state.view.selection.id : null;
+
+export function selectedOutage({ view: { whatIf }, session: { trace } }: AppState): Outage | null {
+  const outage = whatIf && outageAt(trace, whatIf.from, trace.horizon);
+  return outage?.failure && outage.from === whatIf?.from ? outage : null;
+}
 
 export const isComparing = ({ view }: AppState): boolean => view.comparison !== null;
 

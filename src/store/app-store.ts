@@ -9,6 +9,7 @@ import {
   type PanelId,
   type StageSelection,
   type SwitchedRule,
+  selectedOutage,
   type TimeDirection,
   type UserSettings,
   type ViewState,
@@ -164,8 +165,9 @@ const COMMANDS = {
   },
   showPanel: (core: StoreInternals, panel: PanelId | null) => {
     if (panel !== null && ABOUT_THE_INSTANT.includes(panel)) playback.pause(core);
-    patchAppState(core, 'view', { panel });
+    patchAppState(core, 'view', panel === 'timing' ? { panel } : { panel, whatIf: null });
   },
+  setWhatIf: (core: StoreInternals, whatIf: ViewState['whatIf']) => patchAppState(core, 'view', { whatIf }),
   chooseClient: (core: StoreInternals, client: number) => patchAppState(core, 'session', { client }),
   showSideView: (core: StoreInternals, sideView: ViewState['sideView']) => {
     // Nobody can read code at the speed at which it runs.
@@ -236,6 +238,8 @@ export function createAppStoreWithEnvironment(
   const endings = [
     // Undo or another tab can take away the branch that's being compared.
     state.subscribe((now) => now.view.comparison?.branch && !comparedBranch(now) && comparison.closeComparison(core)),
+    // Undo, another branch, or a move in the past can take away the selected outage.
+    state.subscribe((now) => now.view.whatIf && !selectedOutage(now) && COMMANDS.setWhatIf(core, null)),
     environment.settings.subscribe((settings) => state.setState({ settings })),
     environment.onHashChange(() => openAddress(core)),
     environment.onMotionPreference(() => clock.request()),

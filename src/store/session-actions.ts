@@ -221,9 +221,13 @@ export function refusalReasonAtPlayhead(
   return actionRefusalReason(trace.kit, clusterAfter(core, preparations), action, core.links);
 }
 
-/** What the cluster at the play head would be after these actions. */
-export function clusterAfter({ playhead }: StoreInternals, actions: readonly AnyAction[]): AnyCluster {
-  const { trace, time } = playhead;
+/** What the cluster would be after these actions, by default at the play head. */
+export function clusterAfter(
+  { playhead }: StoreInternals,
+  actions: readonly AnyAction[],
+  time = playhead.time,
+): AnyCluster {
+  const { trace } = playhead;
   const cluster = clusterAt(trace, time);
   if (actions.length === 0) return cluster;
   const added = recordedTogether(time + 1, plannedBy(undefined, actions));
@@ -285,7 +289,7 @@ function takeOut(core: StoreInternals, { from }: Move): void {
 /** Clears whatever referred to the previous cluster. */
 function resetView(core: StoreInternals): void {
   patchAppState(core, 'playback', { loop: null, climax: null });
-  patchAppState(core, 'view', { selection: null, notice: null });
+  patchAppState(core, 'view', { selection: null, notice: null, whatIf: null });
 }
 
 /** Pauses and switches to another session, which by default has no branches. */

@@ -3,14 +3,18 @@ import type { ServerId } from '../engine/cluster-model';
 import type { RaftOptions } from '../engine/raft';
 import {
   type AnyAction,
+  type AnyCluster,
   type LinkQuality,
   linksWithOwnQuality,
   qualityOfLink,
+  readersLastMove,
   type Site,
+  settingOf,
   setUpToHandOver,
   siteOf,
   type Timing,
 } from '../engine/sim';
+import { type SettingChange, selectedOutage } from './app-state';
 import type { AppStore } from './app-store';
 
 export interface Link {
@@ -18,31 +22,84 @@ export interface Link {
   readonly to: ServerId;
 }
 
-/** The cluster that the reader's next move starts from. Building on a script's tricks would make them permanent. */
-const readersCluster = (store: AppStore) =>
-  store.clusterAfter(setUpToHandOver(store.getState().session.trace.run, store.time() + 1).map(({ action }) => action));
+/** A change starts by handing the cluster over, because building on a script's tricks would make them permanent. */
+const handingOver = (store: AppStore, time: number) =>
+  setUpToHandOver(store.getState().session.trace.run, time + 1).map(({ action }) => action);
+
+/** The last action for each setting. Timers restart at the end, when the timing is right. */
+function latestOf(store: AppStore, actions: readonly AnyAction[]): AnyAction[] {
+  const { run } = store.getState().session.trace;
+  const keys = actions.map((action) => settingOf(action, run) ?? JSON.stringify(action));
+  return actions
+    .filter((_, i) => keys.lastIndexOf(keys[i]) === i)
+    .sort((a, b) => Number(a.type === 'resetTimeout') - Number(b.type === 'resetTimeout'));
+}
+
+/** Records changes as one move at the play head. */
+function record(store: AppStore, changes: readonly SettingChange[]): void {
+  const { run } = store.getState().session.trace;
+  const asked = new Set<string | null>();
+  let [all, setUp]: AnyAction[][] = [[], []];
+  for (const change of changes) {
+    const move = change(store.clusterAfter([...handingOver(store, store.time()), ...all]));
+    for (const action of move.actions) asked.add(settingOf(action, run));
+    setUp = latestOf(store, [...setUp, ...(move.setUp ?? [])]);
+    all = latestOf(store, [...all, ...(move.setUp ?? []), ...move.actions]);
+  }
+  const actions = all.filter((action) => asked.has(settingOf(action, run)));
+  if (setUp.length > 0 || actions.some((action) => action.type !== 'resetTimeout' && store.refusal(action) === null))
+    store.actTogether(actions, { setUp });
+}
+
+const settingsOf = ({ timing, options, electionTimeouts, network, clients }: AnyCluster) =>
+  JSON.stringify([timing, options, { ...electionTimeouts }, { ...network, sent: 0 }, clients[0]?.interval]);
+
+/** Changes the cluster or, while an outage is selected, only the draft that it's repeated with. */
+export function changeSettings(store: AppStore, change: SettingChange): void {
+  const { view, session } = store.getState();
+  if (view.whatIf === null) {
+    record(store, [change]);
+    return;
+  }
+  const { from, changes } = view.whatIf;
+  const earlier = changes.length > 0 ? view.whatIf.actions : handingOver(store, from);
+  const move = change(store.clusterAfter(earlier, from));
+  const all = latestOf(store, [...earlier, ...(move.setUp ?? []), ...move.actions]);
+  const actions = all.filter((action) => settingOf(action, session.trace.run) !== null);
+  const isOriginal = settingsOf(store.clusterAfter(actions, from)) === settingsOf(store.clusterAfter([], from));
+  store.setWhatIf(isOriginal ? { from, changes: [], actions: [] } : { from, changes: [...changes, change], actions });
+}
+
+/** Records the draft as one move. It comes after the outage and all of the reader's moves, so that none of them is lost. */
+export function applyWhatIf(store: AppStore): void {
+  const { view, session } = store.getState();
+  const end = Math.max(selectedOutage(store.getState())?.to ?? 0, readersLastMove(session.run)?.to ?? 0);
+  if (store.time() < end) store.seek(Math.max(end, session.trace.horizon));
+  store.setWhatIf(null);
+  record(store, view.whatIf?.changes ?? []);
+}
 
 /** The running timers follow suit, so that new timeouts apply even if the next move is to crash the leader. */
 export function changeTiming(store: AppStore, change: Partial<Timing>, options?: Partial<RaftOptions>): void {
-  const cluster = readersCluster(store);
-  const { electionTimeouts, electionMins } = store.cluster();
-  const settings: AnyAction[] = [{ type: 'setTiming', timing: { ...cluster.timing, ...change } }];
-  if (options) settings.push({ type: 'setOptions', options: { ...(cluster.options as RaftOptions), ...options } });
-  const hosts = change.electionMin === undefined ? [] : cluster.hosts;
-  const resets = hosts.map(({ id }) => ({ type: 'resetTimeout', server: id }) as const);
-  // A leader that waited out its old, longer interval could be deposed before it used the new one.
-  const late = store
-    .frame()
-    .servers.filter(
-      ({ role, timer }) =>
-        role === 'leader' && timer !== null && timer.remaining > (change.heartbeat ?? timer.remaining),
-    );
-  const setUp = [
-    ...resets.filter(({ server }) => server in { ...electionTimeouts, ...electionMins }),
-    ...late.map(({ id }) => ({ type: 'expireTimer', server: id }) as const),
-  ];
-  if (setUp.length > 0 || settings.some((action) => store.refusal(action) === null))
-    store.actTogether([...settings, ...resets], { setUp });
+  changeSettings(store, (cluster) => {
+    const settings: AnyAction[] = [{ type: 'setTiming', timing: { ...cluster.timing, ...change } }];
+    if (options) settings.push({ type: 'setOptions', options: { ...(cluster.options as RaftOptions), ...options } });
+    const hosts = change.electionMin === undefined ? [] : cluster.hosts;
+    const resets = hosts.map(({ id }) => ({ type: 'resetTimeout', server: id }) as const);
+    const { electionTimeouts, electionMins } = store.cluster();
+    // A leader that waited out its old, longer interval could be deposed before it used the new one.
+    const late = store
+      .frame()
+      .servers.filter(
+        ({ role, timer }) =>
+          role === 'leader' && timer !== null && timer.remaining > (change.heartbeat ?? timer.remaining),
+      );
+    const setUp = [
+      ...resets.filter(({ server }) => server in { ...electionTimeouts, ...electionMins }),
+      ...late.map(({ id }) => ({ type: 'expireTimer', server: id }) as const),
+    ];
+    return { actions: [...settings, ...resets], setUp };
+  });
 }
 
 /** Whether a link takes the general latency, as opposed to half of a round trip between sites. */
@@ -50,23 +107,23 @@ export const isLocalLink = (sites: readonly Site[] | undefined, { from, to }: Li
   siteOf(sites, from) === siteOf(sites, to);
 
 export function changeAllLinks(store: AppStore, change: Partial<LinkQuality>): void {
-  const { network } = readersCluster(store);
-  const setUp = linksWithOwnQuality(network).flatMap((link): AnyAction | [] => {
-    const distance = isLocalLink(network.sites, link) ? {} : { latency: link.quality.latency };
-    const quality = { ...link.quality, ...change, ...distance };
-    return JSON.stringify(quality) === JSON.stringify(link.quality) ? [] : { type: 'setLink', ...link, quality };
-  });
-  store.actTogether([{ type: 'setNetwork', quality: { ...network.quality, ...change } }], { setUp });
+  changeSettings(store, ({ network }) => ({
+    actions: [{ type: 'setNetwork', quality: { ...network.quality, ...change } }],
+    setUp: linksWithOwnQuality(network).flatMap((link): AnyAction | [] => {
+      const distance = isLocalLink(network.sites, link) ? {} : { latency: link.quality.latency };
+      const quality = { ...link.quality, ...change, ...distance };
+      return JSON.stringify(quality) === JSON.stringify(link.quality) ? [] : { type: 'setLink', ...link, quality };
+    }),
+  }));
 }
 
 export function changeLinks(store: AppStore, links: readonly Link[], change: Partial<LinkQuality>): void {
-  const { network } = readersCluster(store);
-  store.actTogether(
-    links.map(({ from, to }) => ({
+  changeSettings(store, ({ network }) => ({
+    actions: links.map(({ from, to }) => ({
       type: 'setLink',
       from,
       to,
       quality: { ...qualityOfLink(network, from, to), ...change },
     })),
-  );
+  }));
 }

@@ -130,6 +130,7 @@ export function createStoreInternals(
         stepPicture: null,
         task: null,
         comparison: null,
+        whatIf: null,
       },
       settings: environment.settings.getState(),
     })),

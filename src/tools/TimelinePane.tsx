@@ -91,7 +91,7 @@ export function TimelinePicture({
           compact={compact}
           hasLandmarks={!isNearMiss}
           isPlain={isCompared}
-          onOutage={hasTiming ? (outage) => showOutage(store, outage) : undefined}
+          onOutage={hasTiming ? (outage) => showOutage(store, outage.from) : undefined}
           overlay={(axis, layout) => (
             <>
               <BookmarkFlags axis={axis} layout={layout} />

@@ -1,10 +1,11 @@
-import type { Outage } from '../engine/trace/service-record';
+import { outageAt } from '../engine/trace/service-record';
 import type { AppStore } from '../store';
 
-/** Opens the Timing panel, which shows the other outcomes of the latest outage before the play head. */
-export function showOutage(store: AppStore, { to }: Pick<Outage, 'to'>): void {
+/** Selects the latest outage that began by `time`, and opens the Timing panel to show its other outcomes. */
+export function showOutage(store: AppStore, time = store.time()): void {
+  const { session, view } = store.getState();
+  const outage = outageAt(session.trace, time);
   store.pause();
-  // A slider's change is an action, and inside the gap it would change the very outage that the panel is about.
-  if (to !== null && store.time() < to) store.seek(to);
   store.showPanel('timing');
+  if (outage && outage.from !== view.whatIf?.from) store.setWhatIf({ from: outage.from, changes: [], actions: [] });
 }

@@ -28,6 +28,13 @@ function resetOf(action: AnyAction, { config }: AnyRun): AnyAction | null {
   }
 }
 
+/** A key that two actions share if they change the same setting, or null for an action that doesn't change one. */
+export function settingOf(action: AnyAction, run: AnyRun): string | null {
+  if (action.type === 'setRoundTrip') return `${action.one} ${action.other}`;
+  const reset = action.type === 'setClients' ? action.type : resetOf(action, run);
+  return reset && JSON.stringify(reset);
+}
+
 /** The actions that end the tricks that are still in effect after these actions. */
 function endOfTricks(run: AnyRun, past: readonly RecordedAction<AnyAction>[]): AnyAction[] {
   const settings = new Map<string, { meant: AnyAction; isTricked: boolean }>();

@@ -8,66 +8,71 @@ import {
   canExchange,
   cloneRaftCluster,
   createRaftCluster,
+  hostClockTime,
   type Microseconds,
-  type NetworkState,
+  qualityOfLink,
+  type RecordedAction,
   type Run,
   SECOND,
   type SimulatedCluster,
-  type Timing,
+  settingOf,
 } from '../../engine/sim';
 import type { Outage } from '../../engine/trace/service-record';
+import { seededRandomBetween } from '../../engine/utils';
 
 export const OUTCOME_COUNT = 200;
 
-/** The settings to repeat a failure with, which needn't be the ones that it happened with. */
-export interface OutageSettings extends Pick<NetworkState, 'quality' | 'links'> {
-  readonly timing: Timing;
-}
-
-export interface OutageOutcome {
-  /** How long the cluster was unavailable, or null if it still was after `outcomeLimit`. */
-  readonly length: Microseconds | null;
-  readonly isSplit: boolean;
-}
+/** How an outage went, or `deposed` if the settings cost the leader its job before it could fail. */
+export type OutageOutcome =
+  | 'deposed'
+  | {
+      /** How long the cluster was unavailable, or null if it still was after `limit`. */
+      readonly length: Microseconds | null;
+      readonly limit: Microseconds;
+      readonly isSplit: boolean;
+    };
 
 export interface OutageRepeats {
   readonly run: Run;
   readonly outage: Outage;
-  readonly settings: OutageSettings;
-  /** Which outcomes to simulate. Outcome 0 keeps the run's seed, so with the run's settings it's the run itself. */
+  /** Actions that change the settings from those that the failure happened with. */
+  readonly changes: readonly Action[];
+  /** Which outcomes to simulate. */
   readonly first: number;
   readonly count: number;
 }
 
-/** Scaling the limit with the timeouts bounds the number of elections, and with it the work. */
-export const outcomeLimit = ({ electionMax }: Timing): Microseconds => 100 * electionMax;
-
-/** `settings` replaces these, and a message's key would mean another message under another seed. */
-export const NOT_REPEATED: readonly Action['type'][] = [
-  'setTiming',
-  'setNetwork',
-  'setLink',
-  'drop',
-  'duplicate',
-  'deliver',
-];
+/** These name a message by its key, which would mean another message under another seed. */
+const NOT_REPEATED: readonly Action['type'][] = ['drop', 'duplicate', 'deliver'];
+/** The random stream for the phase of the failure and the first timeouts. The simulator doesn't use it. */
+const STREAM = 1;
 
 export function* repeatOutage(input: OutageRepeats): Generator<null, OutageOutcome[], void> {
-  const { run, outage, settings, first, count } = input;
-  const start = yield* clusterBefore(run, outage);
-  const { timing, ...network } = settings;
-  const later = run.actions.slice(start.actionsDone).filter(({ at }) => at <= (outage.to ?? at));
-  const actions = [
-    { at: start.time, action: { type: 'setTiming', timing } as const },
-    ...later.filter(({ action }) => !NOT_REPEATED.includes(action.type)),
-  ];
+  const { run, outage, changes, first, count } = input;
+  const start = cloneRaftCluster(yield* clusterBefore(run, outage));
+  const changed = changes.map((action) => settingOf(action, run));
+  const rest = run.actions
+    .slice(start.actionsDone)
+    .filter(({ at }) => at <= (outage.to ?? at))
+    .filter(({ action }) => !NOT_REPEATED.includes(action.type) && !changed.includes(settingOf(action, run)));
+  const isEarlierSetting = ({ at, action }: RecordedAction) => at < outage.from && settingOf(action, run) !== null;
+  const moves = rest.filter((one) => !isEarlierSetting(one));
+  const settings = [...rest.filter(isEarlierSetting).map(({ action }) => action), ...changes];
+  const config = { ...run.config, timerStops: [] };
+  const actions = settings.map((action) => ({ at: start.time, action }));
+  start.actionsDone = 0;
+  advanceCluster(start, { ...run, config, actions }, start.time + actions.length);
   const outcomes: OutageOutcome[] = [];
   for (let i = first; i < first + count; i++) {
+    const seed = (run.seed + i) >>> 0;
     const cluster = { ...cloneRaftCluster(start), actionsDone: 0 };
-    Object.assign(cluster.network, network);
-    const other = { ...run, seed: (run.seed + i) >>> 0, actions };
-    advanceCluster(cluster, other, outage.from);
-    outcomes.push(outcomeOf(cluster, other, outage.from, outcomeLimit(timing)));
+    const shift = restartTimers(cluster, outage.before.leader as ServerId, seed) - moves[0].at;
+    const other = { ...run, config, seed, actions: moves.map(({ at, action }) => ({ at: at + shift, action })) };
+    const failsAt = outage.from + shift;
+    const isDeposed = () => cluster.hosts[(outage.before.leader as ServerId) - 1].server.role !== 'leader';
+    advanceClusterUntil(cluster, other, failsAt - 1, isDeposed);
+    const isLed = availableLeader(cluster)?.server.currentTerm === outage.before.term && !isDeposed();
+    outcomes.push(isLed ? outcomeOf(cluster, other, failsAt) : 'deposed');
     yield null;
   }
   return outcomes;
@@ -77,53 +82,73 @@ export function* repeatOutage(input: OutageRepeats): Generator<null, OutageOutco
 let latest: { readonly key: string; readonly cluster: SimulatedCluster } | null = null;
 
 /**
- * The cluster before the last heartbeat that reached every follower. At the failure itself, the followers have already
- * drawn their timeouts, so every outcome would be nearly the same.
+ * The cluster before the actions that led up to the failure. Those within one election timeout of it count, because the
+ * cluster hadn't absorbed them yet. For example, a write may have reached only some of the logs.
  */
 function* clusterBefore(run: Run, { from, before }: Outage): Generator<null, SimulatedCluster, void> {
-  const key = JSON.stringify([run.seed, run.config, run.actions.filter(({ at }) => at <= from), from]);
+  const past = run.actions.filter(({ at }) => at <= from);
+  const key = JSON.stringify([run.seed, run.config, past, from]);
   if (latest?.key === key) return latest.cluster;
+  const { timing } = past.map(({ action }) => action).findLast((action) => 'timing' in action) ?? run.config;
+  const end = (past.find(({ at }) => at > Math.max(before.from, from - timing.electionMax))?.at ?? from) - 1;
   const cluster = createRaftCluster(run);
-  const advanceTo = function* (end: Microseconds) {
-    for (let time = cluster.time; time < end; time += 10 * SECOND) {
-      advanceCluster(cluster, run, Math.min(end, time + 10 * SECOND));
-      yield null;
-    }
-  };
-  yield* advanceTo(Math.max(before.from, from - 10 * SECOND));
-  const atFailure = cloneRaftCluster(cluster);
-  advanceCluster(atFailure, run, from);
-  const { network, timing, hosts } = atFailure;
-  const delay = Math.max(...[network.quality, ...Object.values(network.links)].map(({ latency }) => latency.max));
-  yield* advanceTo(from - timing.heartbeat - delay - Math.max(...hosts.map(({ disk }) => disk.max)) - 1);
+  for (let time = 0; time <= end; time += 10 * SECOND) {
+    advanceCluster(cluster, run, Math.min(end, time + 10 * SECOND));
+    yield null;
+  }
   latest = { key, cluster };
   return cluster;
 }
 
-function outcomeOf(cluster: SimulatedCluster, run: Run, since: Microseconds, limit: Microseconds): OutageOutcome {
-  if (availableLeader(cluster) !== null) return { length: 0, isSplit: false };
+/**
+ * Replaces the timers and messages that came from the old settings, and returns a random time by which the cluster has
+ * settled. Nobody gives up on the leader just because the first heartbeat still has the whole way to go.
+ */
+function restartTimers(cluster: SimulatedCluster, leader: ServerId, seed: number): Microseconds {
+  const { hosts, network, time, electionTimeouts, timing } = cluster;
+  const { heartbeat, electionMin, electionMax } = timing;
+  const latency = (from: ServerId, to: ServerId) => qualityOfLink(network, from, to).latency.max;
+  const roundTrip = Math.max(...hosts.map(({ id }) => latency(leader, id) + latency(id, leader)));
+  cluster.flights = [];
+  for (const host of hosts) {
+    const { min, max } = electionTimeouts?.[host.id] ?? { min: electionMin, max: electionMax };
+    const timeout = latency(leader, host.id) + seededRandomBetween(seed, STREAM, host.id, min, max);
+    if (Number.isFinite(host.electionAt)) host.electionAt = time + timeout;
+    if (Number.isFinite(host.heartbeatAt)) host.heartbeatAt = time;
+    host.server.heardAt = host.server.heardAt.map((at) => Math.max(at, hostClockTime(host, time + roundTrip)));
+  }
+  // A whole timeout gives lost heartbeats the time to matter, and the upper bound limits the work.
+  const settled = time + roundTrip + Math.max(4 * heartbeat, Math.min(electionMax, 20 * heartbeat));
+  return settled + seededRandomBetween(seed, STREAM, 0, 0, heartbeat);
+}
+
+function outcomeOf(cluster: SimulatedCluster, run: Run, since: Microseconds): OutageOutcome {
+  const { hosts, network, timing } = cluster;
+  // Scaling the limit with the timeouts bounds the number of elections, and with it the work.
+  const limit = 100 * timing.electionMax;
+  const known = hosts.map(({ server }) => server.currentTerm);
   const ballots = new Map<Term, Map<ServerId, ServerId>>();
-  const known = cluster.hosts.map(({ server }) => server.currentTerm);
-  const isOver = advanceClusterUntil(cluster, run, since + limit, ({ hosts }) => {
-    for (const { id, server } of hosts) {
+  /** The terms in which a candidate could reach a majority that had voted, but nobody has won. */
+  const split = new Set<Term>();
+  advanceCluster(cluster, run, since);
+  const isOver = advanceClusterUntil(cluster, run, since + limit, () => {
+    for (const { id, server } of cluster.hosts) {
       const { currentTerm: term, votedFor } = server;
       if (votedFor === null || term <= (known[id - 1] ?? 0)) continue;
       known[id - 1] = term;
-      ballots.set(term, (ballots.get(term) ?? new Map()).set(id, votedFor));
+      const votes = ballots.get(term) ?? new Map<ServerId, ServerId>();
+      ballots.set(term, votes.set(id, votedFor));
+      const hasMajority = (counts: (candidate: ServerId, voter: ServerId) => boolean) =>
+        [...new Set(votes.values())].some((candidate) => {
+          const voters = [...votes.keys()].filter((voter) => counts(candidate, voter));
+          return isQuorum(cluster.hosts[candidate - 1].server.configuration, voters);
+        });
+      const isUp = (server: ServerId) => cluster.hosts[server - 1].status === 'up';
+      if (hasMajority((one, voter) => votes.get(voter) === one)) split.delete(term);
+      else if (hasMajority((one, voter) => isUp(one) && isUp(voter) && canExchange(network, one, voter)))
+        split.add(term);
     }
     return availableLeader(cluster) !== null;
   });
-  const isSplit = [...ballots.values()].some((votes) => isSplitVote(cluster, votes));
-  return { length: isOver ? cluster.time - since : null, isSplit };
-}
-
-/** Whether a candidate could reach a majority that had voted, but those votes went to several and elected nobody. */
-function isSplitVote({ hosts, network }: SimulatedCluster, votes: ReadonlyMap<ServerId, ServerId>): boolean {
-  const candidates = [...new Set(votes.values())];
-  const hasMajority = (candidate: ServerId, counts: (voter: ServerId) => boolean) =>
-    isQuorum(hosts[candidate - 1].server.configuration, [...votes.keys()].filter(counts));
-  return (
-    candidates.some((one) => hasMajority(one, (voter) => canExchange(network, one, voter))) &&
-    !candidates.some((one) => hasMajority(one, (voter) => votes.get(voter) === one))
-  );
+  return { length: isOver ? cluster.time - since : null, limit, isSplit: split.size > 0 };
 }

@@ -1,20 +1,23 @@
 import './outcome-dots.css';
-import { max, rollup, scaleLinear } from 'd3';
+import { group, max, scaleLinear } from 'd3';
 import type { outageTexts } from '../../i18n/en/sandbox/outages';
 
 /** Times are in microseconds. A `length` of null means that the outage never ended. */
 interface Outcome {
   readonly length: number | null;
+  readonly limit: number;
   readonly isSplit: boolean;
 }
 
+type Outcomes = readonly (Outcome | 'deposed')[];
+
 interface OutcomeDotsProps {
-  readonly outcomes: readonly Outcome[];
+  readonly outcomes: Outcomes;
+  /** The outcomes before the settings were changed, which are drawn faintly. */
+  readonly original?: Outcomes | undefined;
   /** The length to mark as the reader's own, or null if their outage hasn't ended. */
   readonly own: number | null;
   readonly ownLabel: string;
-  /** How long an outcome may take before it counts as never. */
-  readonly limit: number;
   readonly width: number;
   readonly height: number;
   readonly texts: typeof outageTexts;
@@ -23,27 +26,47 @@ interface OutcomeDotsProps {
 const DOT = 4.5;
 const [TOP, AXIS, SIDE, NEVER] = [18, 20, 12, 44];
 
+/** If most leaders were deposed before they could fail, the lucky rest would give a false impression. */
+function plotted(all: Outcomes): Outcome[] {
+  const kept = all.filter((one) => one !== 'deposed');
+  return 2 * kept.length < all.length ? [] : kept;
+}
+
 /** One dot for each way that an outage went, stacked over its length. Split votes are hollow as well as red. */
-export function OutcomeDots({ outcomes, own, ownLabel, limit, width, height, texts }: OutcomeDotsProps) {
+export function OutcomeDots({ outcomes: all, original = [], own, ownLabel, width, height, texts }: OutcomeDotsProps) {
+  const [outcomes, faint] = [all, original].map(plotted);
+  const both = [...outcomes, ...faint];
   const lengths = outcomes.map(({ length }) => length ?? Number.POSITIVE_INFINITY).sort((a, b) => a - b);
   const ended = lengths.filter(Number.isFinite);
   const never = lengths.length - ended.length;
   const splits = outcomes.filter(({ isSplit }) => isSplit).length;
-  const right = width - SIDE - (never > 0 ? NEVER : 0);
-  const x = scaleLinear([0, Math.max(ended.at(-1) ?? limit, own ?? 0, 1000)], [SIDE, right]).nice(4);
+  const deposed = all.filter((one) => one === 'deposed').length;
+  const limit = outcomes[0]?.limit ?? 0;
+  const hasNever = both.some(({ length }) => length === null);
+  const right = width - SIDE - (hasNever ? NEVER : 0);
+  const x = scaleLinear([0, Math.max(max(both, ({ length }) => length) ?? limit, own ?? 0, 1000)], [SIDE, right]).nice(
+    4,
+  );
   const neverAt = width - NEVER / 2;
   const columnOf = ({ length }: Outcome, i: number) =>
     length === null ? neverAt + ((i % 7) - 3) * DOT : SIDE + Math.round((x(length) - SIDE) / DOT) * DOT;
-  const stacks = rollup(
-    outcomes.toSorted((a, b) => Number(a.length === null) - Number(b.length === null) || +a.isSplit - +b.isSplit),
-    (stack) => stack,
-    columnOf,
-  );
   const bottom = height - AXIS;
-  const rise = Math.min(DOT, (bottom - TOP - DOT) / (max(stacks.values(), ({ length }) => length) ?? 1));
-  const dots = [...stacks].flatMap(([cx, stack]) => stack.map((one, i) => ({ one, cx, cy: bottom - 3 - i * rise })));
-  const pathOf = (isSplit: boolean) =>
-    dots.map(({ one, cx, cy }) => (one.isSplit === isSplit ? `M${cx} ${cy.toFixed(1)}h0` : '')).join('');
+  const [stacks, faintStacks] = [outcomes, faint].map((some) => [
+    ...group(
+      some.toSorted((a, b) => Number(a.length === null) - Number(b.length === null) || +a.isSplit - +b.isSplit),
+      columnOf,
+    ),
+  ]);
+  const pathOf = (some: typeof stacks, isSplit?: boolean) => {
+    const rise = Math.min(DOT, (bottom - TOP - DOT) / (max(some, ([, { length }]) => length) ?? 1));
+    return some
+      .flatMap(([cx, stack]) =>
+        stack.map((one, i) =>
+          one.isSplit === (isSplit ?? one.isSplit) ? `M${cx} ${(bottom - 3 - i * rise).toFixed(1)}h0` : '',
+        ),
+      )
+      .join('');
+  };
   const ticks = x.ticks(Math.floor(width / 70));
   const side = own !== null && x(own) > width / 2 ? -1 : 1;
   return (
@@ -58,14 +81,15 @@ export function OutcomeDots({ outcomes, own, ownLabel, limit, width, height, tex
             {texts.tick(time, ticks[ticks.length - 1])}
           </text>
         ))}
-        {never > 0 && (
+        {hasNever && (
           <text x={neverAt} y={height - 3}>
             {texts.never}
           </text>
         )}
-        <path className="spread__dots" d={pathOf(false)} />
-        <path className="spread__dots is-split" d={pathOf(true)} />
-        <path className="spread__dots is-hole" d={pathOf(true)} />
+        <path className="spread__faint" d={pathOf(faintStacks)} />
+        <path className="spread__dots" d={pathOf(stacks, false)} />
+        <path className="spread__dots is-split" d={pathOf(stacks, true)} />
+        <path className="spread__dots is-hole" d={pathOf(stacks, true)} />
         {own !== null && (
           <g className="spread__own" transform={`translate(${x(own)} 0)`}>
             <path d={`M0 2V${bottom}`} />
@@ -75,10 +99,15 @@ export function OutcomeDots({ outcomes, own, ownLabel, limit, width, height, tex
           </g>
         )}
       </svg>
-      <p>
-        {texts.summary({ median: lengths[(lengths.length - 1) >> 1], slowest: ended.at(-1) ?? 0, never, limit })}{' '}
-        <span className={splits > 0 ? 'spread__splits' : undefined}>{texts.splits(splits, outcomes.length)}</span>
-      </p>
+      {outcomes.length === 0 ? (
+        <p className="spread__splits">{texts.unstable(deposed, all.length)}</p>
+      ) : (
+        <p>
+          {texts.summary({ median: lengths[(lengths.length - 1) >> 1], slowest: ended.at(-1) ?? 0, never, limit })}{' '}
+          <span className={splits > 0 ? 'spread__splits' : undefined}>{texts.splits(splits, outcomes.length)}</span>
+          {deposed > 0 && <b> {texts.deposed(deposed)}</b>}
+        </p>
+      )}
     </div>
   );
 }

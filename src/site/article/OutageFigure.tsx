@@ -3,7 +3,7 @@ import { createRaftRun, MILLISECOND, type Run, SECOND } from '../../engine/sim';
 import { outageAt } from '../../engine/trace/service-record';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { OUTCOME_COUNT, type OutageRepeats, outcomeLimit, repeatOutage } from '../../lab/raft/repeat-outage';
+import { OUTCOME_COUNT, type OutageRepeats, repeatOutage } from '../../lab/raft/repeat-outage';
 import { runGeneratorToEnd } from '../../lab/run-generator-task';
 import { AvailabilityTrack } from '../../picture/timeline/AvailabilityTrack';
 import { OutcomeDots } from '../../picture/timeline/OutcomeDots';
@@ -32,7 +32,7 @@ function crashOf(longest: number): OutcomeRequest & { readonly trace: Trace } {
   do extendTrace(trace, trace.horizon + SECOND);
   while (trace.leadership.at(-1)?.leader === null);
   const outage = outageAt(trace, trace.horizon)!;
-  return { run, trace, outage, settings: { timing, quality: run.config.network, links: {} } };
+  return { run, trace, outage, changes: [] };
 }
 
 const simulate = (batch: OutageRepeats) => runGeneratorToEnd(repeatOutage, batch);
@@ -47,7 +47,7 @@ export function OutageFigure({ caption, words: { timeouts, outage: words, outage
     request,
     outcomes: simulate({ ...request, first: 0, count: OUTCOME_COUNT }),
   }))!;
-  const { trace, outage, settings } = found.request as typeof request;
+  const { trace, outage } = found.request as typeof request;
   const end = outage.to ?? trace.horizon;
   const axis = { from: 0, to: Math.max(1.2 * SECOND, end + CRASH_AT), left: 12, right: WIDTH - 12 };
   return (
@@ -82,7 +82,6 @@ export function OutageFigure({ caption, words: { timeouts, outage: words, outage
             outcomes={found.outcomes}
             own={end - outage.from}
             ownLabel={words.above}
-            limit={outcomeLimit(settings.timing)}
             width={WIDTH}
             height={130}
             texts={outages}

@@ -8,11 +8,13 @@ interface NumberSettingProps {
   readonly unit?: string;
   readonly value: number;
   readonly range: NumberInputRange;
+  /** Whether the value may stand for several that differ, so that typing it again can change something. */
+  readonly isSummary?: boolean;
   readonly onChange: (value: number) => void;
 }
 
 /** A number in the run's settings. It applies on Enter or blur, so that typing 100 doesn't also apply 1 and 10. */
-export function NumberSetting({ value, range, onChange, ...field }: NumberSettingProps) {
+export function NumberSetting({ value, range, isSummary, onChange, ...field }: NumberSettingProps) {
   const { faults } = useTexts(DIALOG_TEXTS).app;
   const [typed, setTyped] = useState<string | null>(null);
   const parsed = typed === null ? null : parseNumberInput(typed, range, faults);
@@ -20,7 +22,7 @@ export function NumberSetting({ value, range, onChange, ...field }: NumberSettin
     event.preventDefault();
     if (parsed?.fault !== null) return;
     setTyped(null);
-    if (parsed.value !== value) onChange(parsed.value);
+    if (isSummary || parsed.value !== value) onChange(parsed.value);
   };
   const text = typed ?? formatNumberInput(value, range);
   const form = useRef<HTMLFormElement>(null);
@@ -40,7 +42,7 @@ interface DurationRange {
   readonly max: number;
 }
 
-interface RangeSettingProps {
+interface RangeSettingProps extends Pick<NumberSettingProps, 'isSummary'> {
   readonly labels: readonly [min: string, max: string];
   readonly value: DurationRange;
   /** In milliseconds, the lowest value, and also how far apart the two must be. */
@@ -49,7 +51,7 @@ interface RangeSettingProps {
 }
 
 /** A shortest and a longest duration. Moving one past the other moves both, so they can be typed in either order. */
-export function RangeSetting({ labels, value: { min, max }, margin = 0, onChange }: RangeSettingProps) {
+export function RangeSetting({ labels, value: { min, max }, margin = 0, onChange, ...shared }: RangeSettingProps) {
   const range = MILLISECONDS_INPUT_RANGE;
   const gap = margin * range.factor;
   return (
@@ -57,6 +59,7 @@ export function RangeSetting({ labels, value: { min, max }, margin = 0, onChange
       <NumberSetting
         unit="ms"
         range={{ ...range, min: margin, max: range.max - margin }}
+        {...shared}
         label={labels[0]}
         value={min}
         onChange={(to) => onChange({ min: to, max: Math.max(to + gap, max) })}
@@ -64,6 +67,7 @@ export function RangeSetting({ labels, value: { min, max }, margin = 0, onChange
       <NumberSetting
         unit="ms"
         range={{ ...range, min: 2 * margin }}
+        {...shared}
         label={labels[1]}
         value={max}
         onChange={(to) => onChange({ min: Math.min(to - gap, min), max: to })}

@@ -1,15 +1,16 @@
-import { exactly, pairsOf, roundTripBetween, type Site } from '../../engine/sim';
+import { exactly, pairsOf, roundTripBetween } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useAppStore, useFrameSelector } from '../../store';
-import { shallowEqual } from '../../store/shallow-equal';
+import { useAppStore } from '../../store';
+import { changeSettings } from '../../store/setting-moves';
 import { NumberSetting } from './NumberSetting';
 import { MILLISECONDS_INPUT_RANGE } from './number-input';
+import type { Settings } from './useSettings';
 
 /** A field for the round trip between each two sites. */
-export function RoundTrips({ sites }: { readonly sites: readonly Site[] }) {
+export function RoundTrips({ network }: { readonly network: Settings }) {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).app.sliders;
-  const network = useFrameSelector(({ network }) => network, shallowEqual);
+  const { sites = [] } = network;
   return (
     <div className="field-grid">
       {pairsOf(sites).map(({ one, other }) => {
@@ -21,7 +22,9 @@ export function RoundTrips({ sites }: { readonly sites: readonly Site[] }) {
             unit="ms"
             value={(min + max) / 2}
             range={MILLISECONDS_INPUT_RANGE}
-            onChange={(value) => store.actTogether([{ type: 'setRoundTrip', one, other, time: exactly(value) }])}
+            onChange={(value) =>
+              changeSettings(store, () => ({ actions: [{ type: 'setRoundTrip', one, other, time: exactly(value) }] }))
+            }
           />
         );
       })}

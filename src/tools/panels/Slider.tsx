@@ -14,8 +14,8 @@ interface SliderProps {
   readonly format: (values: readonly number[]) => string;
   /** Called once per drag, or once per series of key presses. */
   readonly onCommit: (values: readonly number[]) => void;
-  /** Called with the values under the thumbs while they move, and with null once they're committed. */
-  readonly onDraft?: (values: readonly number[] | null) => void;
+  /** Whether to call `onCommit` for every step of a drag instead. */
+  readonly isLive: boolean;
 }
 
 /** A key that's pressed within this many real milliseconds continues the same change. */
@@ -26,13 +26,9 @@ const SETTLE_MS = 250;
  */
 const ENDS = ['change', 'pointerup', 'touchend', 'touchcancel'];
 
-export function Slider({ label, stops, values, names = [label], format, onCommit, onDraft }: SliderProps) {
+export function Slider({ label, stops, values, names = [label], format, onCommit, isLive }: SliderProps) {
   const box = useRef<HTMLDivElement>(null);
-  const [draft, keepDraft] = useState<readonly number[] | null>(null);
-  const setDraft = (next: typeof draft) => {
-    keepDraft(next);
-    onDraft?.(next);
-  };
+  const [draft, setDraft] = useState<readonly number[] | null>(null);
   const timer = useRef(0);
   const commit = useLatest(() => {
     if (draft !== null) onCommit(draft);
@@ -57,7 +53,8 @@ export function Slider({ label, stops, values, names = [label], format, onCommit
   /** Moves a thumb, pushing the other one ahead of it if they meet. */
   const move = (thumb: number, to: number) => {
     clearTimeout(timer.current);
-    setDraft(shown.map((value, i) => (i === thumb ? to : i < thumb ? Math.min(value, to) : Math.max(value, to))));
+    const next = shown.map((value, i) => (i === thumb ? to : i < thumb ? Math.min(value, to) : Math.max(value, to)));
+    (isLive ? onCommit : setDraft)(next);
   };
   const [to, from = 0] = places.map((place) => place / (stops.length - 1)).reverse();
   return (

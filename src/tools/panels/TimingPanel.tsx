@@ -1,15 +1,13 @@
 import { range } from 'd3';
-import { useCallback, useMemo, useState } from 'react';
-import { type AnyAction, LATENCY_SHAPES, latencyAcross, MILLISECOND, SECOND } from '../../engine/sim';
-import type { Frame } from '../../engine/trace/frame-types';
+import { LATENCY_SHAPES, latencyAcross, MILLISECOND, SECOND } from '../../engine/sim';
 import { ableLeaderOf } from '../../engine/trace/reach';
 import { hasAvailability, outageAt } from '../../engine/trace/service-record';
 import { DIALOG_TEXTS, formatDuration, useTexts } from '../../i18n';
 import { formatMillisecondRange, formatPercent } from '../../i18n/format-numbers';
 import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
-import { changeTiming } from '../../store/setting-moves';
-import { shallowEqual } from '../../store/shallow-equal';
+import { changeSettings, changeTiming } from '../../store/setting-moves';
 import { Button, SelectField } from '../../ui';
+import { showOutage } from '../../views/show-outage';
 import { Fold } from './Fold';
 import { NetworkLinkMatrix } from './NetworkLinkMatrix';
 import { NumberSetting, RangeSetting } from './NumberSetting';
@@ -18,6 +16,7 @@ import { OutageOutcomes } from './OutageOutcomes';
 import { RoundTrips } from './RoundTrips';
 import { Slider } from './Slider';
 import { spanOf, useChosenLinks } from './useChosenLinks';
+import { type Settings, useSettings } from './useSettings';
 
 /** The latency, timeout, and heartbeat sliders share one scale, so that any value can be dragged past another. */
 const TIMES = [
@@ -32,18 +31,11 @@ const LOADS = [0, 1, 2, 3, 5, 7, 10, 20];
 /** A request takes four hops: client to leader, leader to followers, and both replies. */
 const FLIGHTS_PER_REQUEST = 4;
 
-const settingsOf = (frame: Frame) => ({
-  timing: frame.timing,
-  usual: frame.network.quality,
-  links: frame.network.links,
-  interval: frame.clients[0]?.interval,
-  mode: frame.options.mode ?? '',
-  leader: ableLeaderOf(frame)?.id,
-});
-
 /** The span of all servers' timeouts, since a scenario can give some servers their own. */
-const timeoutsInEffect = ({ servers, timing, electionTimeouts }: Frame) =>
-  spanOf(servers.map(({ id }) => electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax }));
+const timeoutsInEffect = ({ count, timing, electionTimeouts }: Settings) =>
+  spanOf(
+    range(1, count + 1).map((id) => electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax }),
+  );
 
 function latencyAround(mean: number) {
   const third = Math.round(mean / 3 / MILLISECOND) * MILLISECOND;
@@ -56,38 +48,25 @@ const timeoutsOf = ([min, max]: readonly number[]) => ({
   electionMax: max > min ? max : min + MILLISECOND,
 });
 
-function useLatestOutage() {
-  const trace = useAppState(({ session }) => session.trace);
-  const select = useCallback(
-    ({ time }: Frame) => (hasAvailability(trace) ? outageAt(trace, time, trace.horizon) : null),
-    [trace],
-  );
-  return useFrameSelector(select, (a, b) => a?.from === b?.from && a?.to === b?.to);
-}
-
-/** Sliders for timeouts, message loss, latency, and client load, below what they would do to the latest outage. */
+/** Sliders for timeouts, message loss, latency, and client load. They change the cluster or the selected outage's replays. */
 export function TimingPanel() {
   const store = useAppStore();
-  const texts = useTexts(DIALOG_TEXTS).app;
+  const { app: texts, outages } = useTexts(DIALOG_TEXTS);
   const { few } = useTexts().app;
   const words = texts.sliders;
-  const { timing, usual, links, interval, mode, leader } = useFrameSelector(settingsOf, shallowEqual);
-  const latency = useFrameSelector(({ network }) => latencyAcross(network), shallowEqual);
-  const timeouts = useFrameSelector(timeoutsInEffect, shallowEqual);
-  const outage = useLatestOutage();
-  const [draft, setDraft] = useState<Partial<Frame['timing']> | null>(null);
-  const settings = useMemo(
-    () => ({ timing: { ...timing, ...draft }, quality: usual, links }),
-    [timing, draft, usual, links],
-  );
-  const { field, quality, leastLoss, isWithinSites, change } = useChosenLinks();
+  const settings = useSettings();
+  const { timing, interval } = settings;
+  const [latency, timeouts] = [latencyAcross(settings), timeoutsInEffect(settings)];
+  const mode = useFrameSelector(({ options }) => options.mode ?? '');
+  const leader = useFrameSelector((frame) => ableLeaderOf(frame)?.id);
+  const trace = useAppState(({ session }) => session.trace);
+  const failure = useFrameSelector(({ time }) => hasAvailability(trace) && outageAt(trace, time)?.failure);
+  const isExploring = useAppState(({ view }) => view.whatIf !== null);
+  const { field, quality, leastLoss, isWithinSites, change } = useChosenLinks(settings);
   const { network } = texts;
-  const sites = useAppState(({ session }) => session.run.config.sites);
   const hasOptions = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setElectionMin'));
   const hasTimers = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setTiming'));
   const sendsOnce = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'retryRequest'));
-  // Silently skip actions that would be rejected, as when a slider is dragged back to its original value.
-  const act = (action: AnyAction) => store.refusal(action) === null && store.act(action);
   const setTimeouts = (values: readonly number[]) => changeTiming(store, timeoutsOf(values));
   const imitateEtcd = () => changeTiming(store, ETCD_TIMING, { preVote: true, checkQuorum: true });
   const mean = (latency.min + latency.max) / 2;
@@ -97,48 +76,54 @@ export function TimingPanel() {
   const isNarrow = hasTimers && timeouts.max - timeouts.min <= 2 * mean && mean < timeouts.min / 2;
   return (
     <div className="sliders">
-      {outage?.failure && <OutageOutcomes outage={outage} settings={settings} />}
+      {isExploring && <OutageOutcomes />}
       {hasTimers && (
         <>
           <Slider
             label={texts.timing.range}
             names={[texts.timing.electionMin, texts.timing.electionMax]}
+            isLive={isExploring}
             stops={TIMES}
             values={[timeouts.min, timeouts.max]}
             format={(values) => formatMillisecondRange(values[0], timeoutsOf(values).electionMax)}
             onCommit={setTimeouts}
-            onDraft={(values) => setDraft(values && timeoutsOf(values))}
           />
-          {outage?.failure && <p className="quiet">{words.whyRandom}</p>}
+          {isExploring && <p className="quiet">{words.whyRandom}</p>}
           <Slider
             label={texts.timing.heartbeat}
+            isLive={isExploring}
             stops={TIMES}
             values={[timing.heartbeat]}
             format={([value]) => formatDuration(value)}
             onCommit={([heartbeat]) => changeTiming(store, { heartbeat })}
-            onDraft={(values) => setDraft(values && { heartbeat: values[0] })}
           />
         </>
       )}
       {interval !== undefined && (
         <Slider
           label={words.load}
+          isLive={isExploring}
           stops={LOADS}
           values={[interval && SECOND / interval]}
           format={([value]) => words.requests(Number(value.toPrecision(2)))}
           onCommit={([value]) =>
-            act({
-              type: 'setClients',
-              interval: value && Math.round(SECOND / value),
-              ...(value > 0 && sendsOnce && { steady: true }),
-            })
+            changeSettings(store, () => ({
+              actions: [
+                {
+                  type: 'setClients',
+                  interval: value && Math.round(SECOND / value),
+                  ...(value > 0 && sendsOnce && { steady: true }),
+                },
+              ],
+            }))
           }
         />
       )}
-      {sites && <RoundTrips sites={sites} />}
+      {settings.sites && <RoundTrips network={settings} />}
       <SelectField {...field} />
       <Slider
         label={words.loss}
+        isLive={isExploring}
         stops={LOSSES}
         values={[quality.loss]}
         format={([value]) =>
@@ -148,11 +133,17 @@ export function TimingPanel() {
       />
       <Slider
         label={isWithinSites ? words.latencyWithinSite : words.latency}
+        isLive={isExploring}
         stops={TIMES}
         values={[chosenMean]}
         format={([value]) => formatMillisecondRange(latencyOf(value).min, latencyOf(value).max)}
         onCommit={([value]) => change({ latency: latencyOf(value) })}
       />
+      {failure && !isExploring && (
+        <p>
+          <Button onClick={() => showOutage(store)}>{outages.explore}</Button>
+        </p>
+      )}
       {hasTimers && hasOptions && (
         <p className="wrap">
           <Button onClick={imitateEtcd}>{words.etcd}</Button>
@@ -164,6 +155,7 @@ export function TimingPanel() {
           <RangeSetting
             labels={isWithinSites ? [network.localMin, network.localMax] : [network.latencyMin, network.latencyMax]}
             value={quality.latency}
+            isSummary
             onChange={(to) => change({ latency: to })}
           />
           {(['loss', 'duplication'] as const).map((name) => (
@@ -172,6 +164,7 @@ export function TimingPanel() {
               label={network[name]}
               unit="%"
               value={quality[name]}
+              isSummary
               range={PERCENT_INPUT_RANGE}
               onChange={(to) => change({ [name]: to })}
             />
@@ -181,6 +174,7 @@ export function TimingPanel() {
               <RangeSetting
                 labels={[texts.timing.electionMin, texts.timing.electionMax]}
                 value={timeouts}
+                isSummary
                 margin={1}
                 onChange={({ min, max }) => setTimeouts([min, max])}
               />
@@ -201,16 +195,18 @@ export function TimingPanel() {
           onChange={(shape) => change({ shape })}
         />
       </Fold>
-      <Fold label={network.links}>
-        <NetworkLinkMatrix />
-      </Fold>
+      {!isExploring && (
+        <Fold label={network.links}>
+          <NetworkLinkMatrix />
+        </Fold>
+      )}
       <a href="#lab">{words.experiments}</a>
       {/* These hints come and go as the reader types, so they're last, where they can't move a field. */}
       {interval > 0 && interval < FLIGHTS_PER_REQUEST * mean && <p className="quiet">{words.waitsForReplies}</p>}
-      {isNarrow && !outage?.failure && leader !== undefined && (
+      {isNarrow && !isExploring && leader !== undefined && (
         <p className="wrap apart">
           {words.needsElection}{' '}
-          <Button onClick={() => act({ type: 'crash', server: leader })}>{few.crash(leader)}</Button>
+          <Button onClick={() => store.act({ type: 'crash', server: leader })}>{few.crash(leader)}</Button>
         </p>
       )}
       {inVain !== undefined && (

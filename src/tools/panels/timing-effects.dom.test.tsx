@@ -27,12 +27,14 @@ import { createFakeEnvironment } from '../../store/fake-environment';
 import { enableReactAct } from '../../testing/react-act';
 import { runsOf, TEST_SEED } from '../../testing/seeded-sample';
 import { createStrictRoot } from '../../testing/strict-root';
+import { showOutage } from '../../views/show-outage';
 import { TimingPanel } from './TimingPanel';
 
+vi.mock('./useOutcomes', () => ({ useOutcomes: () => null }));
 enableReactAct();
 afterEach(() => vi.useRealTimers());
 
-const { app: words } = await DIALOG_TEXTS.load('en');
+const { app: words, outages } = await DIALOG_TEXTS.load('en');
 
 type Start = () => { readonly run: AnyRun; readonly time: number };
 
@@ -73,7 +75,7 @@ function panelIn(box: HTMLElement) {
   return {
     shown: (name: string) => thumb(name).getAttribute('aria-valuetext')?.replaceAll('\u00a0', ' '),
     press: (label: string) => act(() => named('button', label).click()),
-    type(label: string, value: number) {
+    type(label: string, value: number | string) {
       enter(field(label), String(value));
       act(() => void field(label).form?.dispatchEvent(new Event('submit', { bubbles: true })));
     },
@@ -214,6 +216,51 @@ test('after taking over any scenario or tour step, each control has its effect i
 
 test.each(Object.keys(CONTROLS))('%s overrides a user’s own lines, with sites or without', async (control) => {
   for (const start of Object.values(WRITTEN)) await expectEffect(start, control);
+});
+
+test.each(Object.keys(CONTROLS))(
+  'with an outage selected, %s changes the run only when it’s applied',
+  async (control) => {
+    const [use, judge] = CONTROLS[control];
+    for (const start of Object.values(WRITTEN)) {
+      const store = await afterUsing(start, (panel, store) => {
+        act(() => {
+          store.seek(crashLeader(store) + 2 * SECOND);
+          showOutage(store);
+        });
+        const { run } = store.getState().session;
+        use(panel, run.config.sites !== undefined);
+        panel.type(network.duplication, control === 'duplication' ? 100 : 1);
+        expect(store.getState()).toMatchObject({ session: { run }, playback: { playing: false } });
+        panel.press(outages.apply);
+      });
+      expect(store.getState().view.whatIf).toBeNull();
+      expect(ownMoves(store)).toHaveLength(2);
+      judge(observe(store));
+    }
+  },
+);
+
+test('the controls read the draft back, and show the cluster again once the reader stops exploring', async () => {
+  await afterUsing(WRITTEN.own, (panel, store) => {
+    act(() => {
+      store.seek(crashLeader(store) + 2 * SECOND);
+      showOutage(store);
+    });
+    timeoutsOf1To2Seconds(panel);
+    act(() => store.seek(0));
+    expect(panel.shown(timing.electionMin)).toBe('1,000–2,000 ms');
+    act(() => store.seek(SECOND));
+    panel.press(outages.stop);
+    expect(panel.shown(timing.electionMin)).toBe('120–300 ms');
+  });
+});
+
+test('retyping the highest loss applies it to every link', async () => {
+  await afterUsing(WRITTEN.own, (panel) => {
+    panel.type(network.loss, '20.0');
+    expect(panel.shown(sliders.loss)).toBe('20%');
+  });
 });
 
 test('the controls show what servers and links have of their own, until the reader overrides it', async () => {

@@ -2,9 +2,9 @@ import { cross, range } from 'd3';
 import { useState } from 'react';
 import { type DurationRange, type LinkQuality, qualityOfLink } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useAppStore, useFrameSelector } from '../../store';
+import { useAppStore } from '../../store';
 import { changeAllLinks, changeLinks, isLocalLink } from '../../store/setting-moves';
-import { shallowEqual } from '../../store/shallow-equal';
+import type { Settings } from './useSettings';
 
 export const spanOf = (ranges: readonly DurationRange[]): DurationRange => ({
   min: Math.min(...ranges.map(({ min }) => min)),
@@ -15,11 +15,10 @@ export const spanOf = (ranges: readonly DurationRange[]): DurationRange => ({
  * Which links the loss and latency settings apply to, with their current quality and a function that changes it. Where
  * the links differ, `quality` has the whole span of their latencies and the highest of their rates.
  */
-export function useChosenLinks() {
+export function useChosenLinks(network: Settings) {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).app.network;
-  const ids = range(1, useFrameSelector(({ servers }) => servers.length) + 1);
-  const network = useFrameSelector(({ network }) => network, shallowEqual);
+  const ids = range(1, network.count + 1);
   const [value, onChange] = useState('all');
   const links = cross(ids, ids, (from, to) => ({ from, to })).filter(({ from, to }) => from !== to);
   const all = { value: 'all', label: words.all, links };

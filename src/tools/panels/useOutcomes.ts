@@ -13,13 +13,14 @@ const BATCH = 50;
 
 /** The latest complete set of outcomes, which belongs to an earlier request until those of this one are ready. */
 export function useOutcomes(
-  request: OutcomeRequest,
+  request: OutcomeRequest | null,
   simulate: (batch: OutageRepeats) => Promise<readonly OutageOutcome[]>,
   initial: () => FoundOutcomes | null = () => null,
 ): FoundOutcomes | null {
   const [found, setFound] = useState(initial);
   const isKnown = found?.request === request;
   useEffect(() => {
+    if (request === null) return;
     let isWanted = !isKnown;
     const collect = async () => {
       const outcomes: OutageOutcome[] = [];

@@ -55,7 +55,7 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
               className="why__link"
               data-in-sentence=""
               title={otherOutcomes}
-              onClick={() => showOutage(store, { to: null })}
+              onClick={() => showOutage(store)}
             >
               {link}
             </button>
@@ -79,6 +79,7 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
 }
 
 function applyRemedy(store: AppStore, remedy: Action): void {
+  store.setWhatIf(null);
   if (remedy.type === 'setTiming') changeTiming(store, remedy.timing);
   else if (remedy.type === 'setNetwork') changeAllLinks(store, { latency: remedy.quality.latency });
   else store.act(remedy);

@@ -26,5 +26,12 @@ export const outageTexts = {
   },
   splits: (count: number, all: number) =>
     count === 0 ? 'No vote was split.' : `${count} of ${all} had a split vote and needed another election.`,
-  laterActions: 'Your actions during the outage are repeated, too.',
+  deposed: (count: number) => `${count} more lost the leader before the failure.`,
+  unstable: (count: number, all: number) =>
+    `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure.`,
+  onlyDots: 'The controls below change only the dots.',
+  laterActions: 'Your moves during the outage are repeated, too.',
+  explore: 'Explore the latest outage',
+  apply: 'Apply to cluster',
+  stop: 'Stop exploring',
 };
