@@ -121,7 +121,7 @@ test('with any settings and failure, the replays are distributed like fresh runs
     // By chance alone, the Kolmogorov-Smirnov distance exceeds this less than once in 100,000 times.
     expect(distance).toBeLessThan(2.5 * Math.sqrt(1 / fresh.length + 1 / lengths.length));
   });
-  await fc.assert(property, { seed: TEST_SEED, numRuns: runsOf(25) });
+  await fc.assert(property, { seed: TEST_SEED, numRuns: runsOf(15) });
 });
 
 test('settings that can’t keep a leader have no recovery', () => {

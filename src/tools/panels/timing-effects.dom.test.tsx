@@ -30,7 +30,6 @@ import { createStrictRoot } from '../../testing/strict-root';
 import { showOutage } from '../../views/show-outage';
 import { TimingPanel } from './TimingPanel';
 
-vi.mock('./useOutcomes', () => ({ useOutcomes: () => null }));
 enableReactAct();
 afterEach(() => vi.useRealTimers());
 
