@@ -135,7 +135,9 @@ test('links that were cut just before the failure aren’t cut for the whole tim
 });
 
 test('votes that no majority could take part in aren’t split', () => {
-  const run = runOf(3, defaultRunConfig(6), SECOND, [{ type: 'partition', groups: [[1, 2, 3]] }]);
+  // Restarting the leader makes both sides hold elections.
+  const restart = (['crash', 'restart'] as const).map((type) => ({ type, server: 1 }));
+  const run = runOf(3, defaultRunConfig(6), SECOND, [{ type: 'partition', groups: [[1, 2, 3]] }, ...restart]);
   const healed = withRecordedAction(run, 3 * SECOND, { type: 'heal' });
   expect(repeatRun(healed, SECOND).splits).toBeLessThan(OUTCOME_COUNT / 2);
 });

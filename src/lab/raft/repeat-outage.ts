@@ -118,7 +118,7 @@ function restartTimers(cluster: SimulatedCluster, leader: ServerId, seed: number
     host.server.heardAt = host.server.heardAt.map((at) => Math.max(at, hostClockTime(host, time + roundTrip)));
   }
   // A whole timeout gives lost heartbeats the time to matter, and the upper bound limits the work.
-  const settled = time + roundTrip + Math.max(4 * heartbeat, Math.min(electionMax, 20 * heartbeat));
+  const settled = time + roundTrip + Math.max(3 * heartbeat, Math.min(electionMax, 10 * heartbeat));
   return settled + seededRandomBetween(seed, STREAM, 0, 0, heartbeat);
 }
 
@@ -128,8 +128,10 @@ function outcomeOf(cluster: SimulatedCluster, run: Run, since: Microseconds): Ou
   const limit = 100 * timing.electionMax;
   const known = hosts.map(({ server }) => server.currentTerm);
   const ballots = new Map<Term, Map<ServerId, ServerId>>();
-  /** The terms in which a candidate could reach a majority that had voted, but nobody has won. */
-  const split = new Set<Term>();
+  // A term is contested if, at the time of a vote, its candidate could reach a majority that had voted.
+  const [contested, won] = [new Set<Term>(), new Set<Term>()];
+  const canReach = (one: ServerId, other: ServerId) =>
+    cluster.hosts[other - 1].status === 'up' && canExchange(network, one, other);
   advanceCluster(cluster, run, since);
   const isOver = advanceClusterUntil(cluster, run, since + limit, () => {
     for (const { id, server } of cluster.hosts) {
@@ -138,17 +140,16 @@ function outcomeOf(cluster: SimulatedCluster, run: Run, since: Microseconds): Ou
       known[id - 1] = term;
       const votes = ballots.get(term) ?? new Map<ServerId, ServerId>();
       ballots.set(term, votes.set(id, votedFor));
-      const hasMajority = (counts: (candidate: ServerId, voter: ServerId) => boolean) =>
-        [...new Set(votes.values())].some((candidate) => {
-          const voters = [...votes.keys()].filter((voter) => counts(candidate, voter));
-          return isQuorum(cluster.hosts[candidate - 1].server.configuration, voters);
-        });
-      const isUp = (server: ServerId) => cluster.hosts[server - 1].status === 'up';
-      if (hasMajority((one, voter) => votes.get(voter) === one)) split.delete(term);
-      else if (hasMajority((one, voter) => isUp(one) && isUp(voter) && canExchange(network, one, voter)))
-        split.add(term);
+      const hasMajority = (one: ServerId, counts: (voter: ServerId) => boolean) =>
+        isQuorum(cluster.hosts[one - 1].server.configuration, [...votes.keys()].filter(counts));
+      if (hasMajority(votedFor, (voter) => votes.get(voter) === votedFor)) won.add(term);
+      else if (!contested.has(term) && hasMajority(votedFor, (voter) => canReach(votedFor, voter))) contested.add(term);
     }
     return availableLeader(cluster) !== null;
   });
-  return { length: isOver ? cluster.time - since : null, limit, isSplit: split.size > 0 };
+  return {
+    length: isOver ? cluster.time - since : null,
+    limit,
+    isSplit: [...contested].some((term) => !won.has(term)),
+  };
 }
