@@ -296,6 +296,10 @@ test('every type of action is in the registry', () => {
       | 'resetTimeout'
       | 'setClientTimeout'
       | 'awaitHeartbeats'
+      | 'talk'
+      | 'submit'
+      | 'letRun'
+      | 'lead'
     >,
     true
   > = {

@@ -39,7 +39,7 @@ export function requestByHand(
 /** The values that a run begins with, and those that were sent by hand. */
 export function valuesWrittenIn(run: AnyRun): string[] {
   const { actions, config } = run as Run;
-  const sent = actions.flatMap(({ action }) => (action.type === 'clientRequest' ? action.operation : []));
+  const sent = actions.flatMap(({ action }) => ('operation' in action ? action.operation : []));
   const given = config.initial?.flatMap(({ commands = [] }) => commands) ?? [];
   return [...given, ...sent].flatMap((one) => (one?.type === 'put' ? one.value : []));
 }

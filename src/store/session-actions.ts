@@ -10,6 +10,7 @@ import {
   type AnyCluster,
   type AnyRun,
   type Bookmark,
+  BY_HAND_ACTION_TYPES,
   lastActionTime,
   type Microseconds,
   type Move,
@@ -52,6 +53,7 @@ import {
 } from './branch-list';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
+import { finishExchange, playByHand } from './playback/play-by-hand';
 import {
   isClimaxTaskPending,
   isMotionReduced,
@@ -110,6 +112,7 @@ export interface MoveOptions {
 
 /** Runs an action on the cluster at the play head, or shows why it's refused. */
 export function performAction(core: StoreInternals, action: AnyAction, options: MoveOptions = {}): Result<void> {
+  finishExchange(core);
   const reason = action.type === 'inGroup' ? 'noChange' : refusalOfMove(core, action, options);
   if (reason === null) return recordMove(core, [action], options);
   showNotice(core, { type: 'refused', reason, action });
@@ -118,6 +121,7 @@ export function performAction(core: StoreInternals, action: AnyAction, options: 
 
 /** Runs those of the actions that are possible, as one move. The first of them names it. */
 export function performTogether(core: StoreInternals, actions: readonly AnyAction[], options: MoveOptions = {}): void {
+  finishExchange(core);
   const possible = actions.filter((action) => refusalOfMove(core, action, options) === null);
   if (possible.length > 0) recordMove(core, possible, options);
 }
@@ -175,14 +179,20 @@ function recordMove(
   if (playback.playing && core.publisher.isWatched()) core.startDelayMs ||= 1;
   // A run that was already paused stays paused after an action on a message, because the user may want to act on the
   // next one too.
-  const waits = core.isHeld || (!playback.playing && isOnMessage && !resumes);
+  const waits =
+    core.isHeld ||
+    (!playback.playing && trace.head.byHand !== undefined) ||
+    (!playback.playing && isOnMessage && !resumes);
   const hasTask = core.state.getState().view.task !== null;
   const isShown =
     core.showsOutcomes && !playback.playing && !resumes && !waits && (!hasTask || action.type === 'clientRequest');
   // A steady client load has no single outcome, and pausing would make it look stalled.
   const isSteady = action.type === 'setClients' && action.interval > 0;
   const isAnswered = isInvited || isShown;
-  if (isAnswered && !isSteady) playToAnswer(core, waits);
+  if (BY_HAND_ACTION_TYPES.includes(action.type)) {
+    patchAppState(core, 'playback', { climax: null });
+    playByHand(core, action);
+  } else if (isAnswered && !isSteady) playToAnswer(core, waits);
   else if (resumes) play(core);
   else if (!waits && (isAnswered || hasTask)) playUnlessStill(core);
   return okResult(undefined);

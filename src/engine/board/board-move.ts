@@ -1,7 +1,7 @@
 /** The moves on a puzzle's board, and the scenario lines that carry them out. */
 import type { ServerId, Term } from '../cluster-model';
 import type { Instruction, ServerAction } from '../scenario-text/scenario-types';
-import type { Run, ServerHost } from '../sim';
+import { awaitsVote, type Run, type ServerHost } from '../sim';
 
 export type BoardMove =
   /** If `from` is a leader, it sends its log to `to`. Otherwise it asks `to` for a vote. */
@@ -16,8 +16,7 @@ export type TalkKind = 'send' | 'stand' | 'ask';
 
 export function talkKindOf({ server }: ServerHost, to: ServerId): TalkKind {
   if (server.role === 'leader') return 'send';
-  const hasAnswered = server.votesGranted.includes(to) || server.votesRefused.includes(to);
-  return server.role === 'candidate' && server.peers.includes(to) && !hasAnswered ? 'ask' : 'stand';
+  return server.role === 'candidate' && awaitsVote(server, to) ? 'ask' : 'stand';
 }
 
 /** The term of a `talk` move's request: the sender's current term, or the next one if it starts an election. */

@@ -13,7 +13,11 @@ export function becomeLeader(server: RaftServer, out: EffectSink): void {
   out.clearTimer('election');
   out.rule('initLeader');
   initLeaderState(server);
-  if (server.options.noop) {
+  startLeading(server, true, out);
+}
+
+export function startLeading(server: RaftServer, needsNoop: boolean, out: EffectSink): void {
+  if (needsNoop && server.options.noop) {
     server.log = appendToLog(server.log, server.currentTerm, { type: 'noop' });
     server.matchIndex[server.id] = server.log.index;
     server.nextIndex[server.id] = server.log.index + 1;

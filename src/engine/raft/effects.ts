@@ -12,7 +12,9 @@ export type ServerInput =
   | { readonly type: 'electionTimeout' }
   | { readonly type: 'heartbeatTimeout' }
   | { readonly type: 'receive'; readonly message: Message }
-  /** Tells a candidate to resend its vote request to this server. */
+  /** Tells a leader to append its no-op if it skipped that, and to send heartbeats. */
+  | { readonly type: 'lead' }
+  /** Tells a candidate or pre-candidate to resend its request to this server. */
   | { readonly type: 'askVote'; readonly to: ServerId }
   | { readonly type: 'clientRequest'; readonly command: ClientCommand }
   | ConfigurationRequest

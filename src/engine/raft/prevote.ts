@@ -1,6 +1,7 @@
 /** PreVote (D§9.6): a server that cannot win keeps its term, so it does not disrupt the cluster when it returns. */
 
 import { believesLeaderExists } from './become-leader';
+import type { ServerId } from './configuration';
 import { hasMajorityOfVotes, isCandidateUpToDate, RAFT_DECISION_FUNCTIONS } from './decision-functions';
 import { decideWithOverride } from './decision-override';
 import type { EffectSink } from './effects';
@@ -38,11 +39,20 @@ function askForPreVotes(server: RaftServer, out: EffectSink): void {
     startElection(server, false, out);
     return;
   }
-  const { id: from, currentTerm: term, log } = server;
-  for (const to of server.peers) {
-    const last = { lastLogIndex: log.index, lastLogTerm: log.term };
-    out.send({ type: 'PreVote', id: 0, from, to, term, nextTerm: term + 1, ...last });
-  }
+  for (const to of server.peers) requestPreVote(server, to, out);
+}
+
+export function requestPreVote({ id: from, currentTerm: term, log }: RaftServer, to: ServerId, out: EffectSink): void {
+  out.send({
+    type: 'PreVote',
+    id: 0,
+    from,
+    to,
+    term,
+    nextTerm: term + 1,
+    lastLogIndex: log.index,
+    lastLogTerm: log.term,
+  });
 }
 
 /** Tells whether the server would grant its vote. Changes no term, vote or timer. */

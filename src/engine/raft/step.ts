@@ -1,5 +1,7 @@
 /** The whole protocol as one function: server and input in, new server and effects out. */
+
 import { assertNever } from '../utils';
+import { startLeading } from './become-leader';
 import type { ClientCommand } from './command';
 import { takeSnapshot } from './commitment';
 import type { EffectSink, ServerEffect, ServerInput } from './effects';
@@ -10,7 +12,7 @@ import { handleTimeoutNow, handleTransferRequest } from './leadership-transfer';
 import { handleConfigurationRequest } from './membership';
 import { type Message, type PreVote, responseSuccessOrNull } from './message';
 import { isRuleDisabled } from './options';
-import { handleElectionTimeout, handlePreVote, handlePreVoteResponse } from './prevote';
+import { handleElectionTimeout, handlePreVote, handlePreVoteResponse, requestPreVote } from './prevote';
 import { handleRead, handleReadIndex, handleReadIndexResponse } from './reads';
 import {
   handleAppendEntriesResponse,
@@ -50,7 +52,11 @@ export function stepServerInPlace(server: RaftServer, input: ServerInput, out: E
       handleHeartbeatTimeout(server, out);
       return;
     case 'askVote':
-      repeatVoteRequest(server, input.to, out);
+      if (server.role === 'precandidate') requestPreVote(server, input.to, out);
+      else repeatVoteRequest(server, input.to, out);
+      return;
+    case 'lead':
+      if (server.role === 'leader') startLeading(server, server.log.term < server.currentTerm, out);
       return;
     case 'receive':
       receiveMessage(server, input.message, out);

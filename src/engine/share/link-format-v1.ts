@@ -266,6 +266,9 @@ const onLink = recordCodec({ from: server, to: server });
 const onMessage = recordCodec({ message: naturalNumberCodec(9) });
 const request = recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), operation, to: nullableCodec(server) });
 
+const talk = recordCodec({ server, to: nullableCodec(server) });
+const submit = recordCodec({ server, operation });
+
 type Request = Extract<Action, { type: 'clientRequest' }>;
 type Flagged =
   | (Omit<Request, 'type'> & { readonly type: 'clientRequestOnce' })
@@ -313,6 +316,8 @@ const singleGroupActions = unionCodec<SingleGroupAction | Flagged>(
     clientRequestOnce: request,
     setClientsSteady: recordCodec({ interval: durationCodec }),
     spreadTimersLocal: recordCodec({}),
+    talk,
+    submit,
   },
   3,
 );
@@ -370,6 +375,10 @@ const actions = unionCodec<Action | Flagged>(
     resetTimeout: toServer,
     setClientTimeout: recordCodec({ timeout: durationCodec, patience: durationCodec }),
     awaitHeartbeats: recordCodec({}),
+    talk,
+    submit,
+    letRun: recordCodec({}),
+    lead: toServer,
   },
   3,
 );

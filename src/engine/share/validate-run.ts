@@ -289,6 +289,10 @@ function actionFields(servers: number): {
     setTiming: { timing },
     resetTimeout: one,
     awaitHeartbeats: {},
+    talk: { ...one, to: nullableValidator(server(servers)) },
+    submit: { ...one, operation },
+    letRun: {},
+    lead: one,
     setElectionMin: { ...one, electionMin: timer },
     setElectionTimeout: {
       ...one,

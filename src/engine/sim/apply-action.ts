@@ -19,12 +19,14 @@ import type { ProtocolActionOf, ProtocolTypes } from './protocol-types';
 import { WORLD_ACTION_TYPES, type WorldAction } from './run';
 import { crashClient, invokeOperation, restartClient, setClientInterval } from './simulated-clients';
 import { withRoundTrip } from './sites';
+import { timerExpiry, timerStopsOf, timerTimeBetween } from './timer-stops';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
 export function applyAction<P extends ProtocolTypes>(world: WorldContext<P>, action: ProtocolActionOf<P>): void {
   const { cluster, protocol } = world;
   if ('server' in action && cluster.hosts[(action.server as ServerId) - 1] === undefined) return;
+  if (cluster.byHand) cluster.byHand = { ...cluster.byHand, between: null };
   if (isOfWorld(action)) change(world, action);
   else protocol.act(action, world.host);
 }
@@ -213,8 +215,11 @@ function setClock<P extends ProtocolTypes>(
   offset: number,
 ): void {
   const { now } = world;
+  const hold = timerStopsOf(world.cluster, undefined);
   const rescaled = (at: number) =>
-    at === NEVER || at <= now ? at : now + Math.round(((at - now) * host.clockRate) / rate);
+    at === NEVER || at <= now
+      ? at
+      : timerExpiry(hold, now, Math.round((timerTimeBetween(hold, now, at) * host.clockRate) / rate));
   host.electionAt = rescaled(host.electionAt);
   host.heartbeatAt = rescaled(host.heartbeatAt);
   host.clockThen = hostClockTime(host, now);
@@ -262,7 +267,7 @@ function duplicateFlight<P extends ProtocolTypes>(world: WorldContext<P>, key: n
 }
 
 /** Delivers a message immediately, even through a held link, but not through a cut one. */
-function deliverFlight<P extends ProtocolTypes>(world: WorldContext<P>, key: number): void {
+export function deliverFlight<P extends ProtocolTypes>(world: WorldContext<P>, key: number): void {
   const { cluster, now } = world;
   const flight = findFlight(cluster, key);
   if (flight === null || cluster.hosts.some(({ inbox }) => inbox.includes(flight))) return;

@@ -9,6 +9,7 @@ import type { KeyValueAnswer } from './key-value-store';
 import type { ClientCommandOf, HostStatus, ProtocolTypes } from './protocol-types';
 import type { RaftTypes } from './raft-types';
 import type {
+  Action,
   ClientConfig,
   DurationRange,
   InitialServerState,
@@ -54,10 +55,22 @@ export interface SimulatedCluster<P extends ProtocolTypes = RaftTypes> {
    */
   electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
   electionMins?: Readonly<Record<ServerId, Microseconds>>;
+  /** Set while the cluster is directed by hand; see by-hand.ts. Replace it instead of mutating it. */
+  byHand?: Hold | undefined;
+  /** The actions that the cluster takes by itself as a hold ends. It's never empty. Replace it instead of mutating it. */
+  agenda?: readonly Action[] | undefined;
   /** Set once an action has changed how long the clients wait. */
   clientTimeouts?: Pick<ClientConfig, 'timeout' | 'patience'>;
   /** The servers that have ever lost their disk. Absent if there are none. Replace it instead of mutating it. */
   wiped?: readonly ServerId[];
+}
+
+interface Hold {
+  /** The times of the first move by hand, and of the latest. */
+  readonly since: Microseconds;
+  readonly last: Microseconds;
+  /** The servers that may exchange messages, or null after an ordinary action, whose messages all travel. */
+  readonly between: readonly ServerId[] | null;
 }
 
 interface DecidedFor {

@@ -2,7 +2,7 @@
 import { isLinkCut, type ServerHost, type SimulatedCluster } from './cluster-state';
 import { MILLISECOND, type Microseconds, type RaftAction, type RunConfig } from './run';
 import { latencyAcross, qualityOfLink } from './sites';
-import { timerExpiry, timerTimeBetween } from './timer-stops';
+import { timerExpiry, timerStopsOf, timerTimeBetween } from './timer-stops';
 
 /** The actions that make election timers expire. */
 export const ELECTION_TIMER_ACTION_TYPES: readonly string[] = ['expireTimer', 'alignTimers', 'spreadTimers'];
@@ -41,7 +41,8 @@ export function rescheduleElectionTimers(cluster: SimulatedCluster, now: Microse
  * The followers that would time out only because timers were stopped, each with a later deadline. A running leader
  * keeps several heartbeats in flight on a long link, but after a stop, the first one has the whole way to go.
  */
-export function lateFollowers(cluster: SimulatedCluster, now: Microseconds, { timerStops }: RunConfig) {
+export function lateFollowers(cluster: SimulatedCluster, now: Microseconds, config: RunConfig) {
+  const timerStops = timerStopsOf(cluster, config.timerStops);
   const { hosts, network, flights, electionTimeouts } = cluster;
   return hostsWithElectionTimer(cluster).flatMap((host) => {
     const leader = hosts[(host.server.leader ?? 0) - 1];

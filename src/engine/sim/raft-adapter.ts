@@ -36,7 +36,9 @@ import {
   stepServerInPlace,
 } from '../raft';
 import { assertNever, withoutKey } from '../utils';
-import { crashHost } from './apply-action';
+import { crashHost, deliverFlight } from './apply-action';
+import { availableLeader } from './availability';
+import { awaitsVote, holdCluster, letClusterRun } from './by-hand';
 import {
   type ClientAnswer,
   DIRECTED_LINK_INDEX_STRIDE,
@@ -57,7 +59,7 @@ import type { Protocol, WorldContext } from './protocol-interface';
 import { createRaftCluster, createRaftHost, summaryOf } from './raft-cluster';
 import type { RaftTypes, ServerSummary } from './raft-types';
 import type { Microseconds, RaftAction, RaftGroupAction, Run } from './run';
-import { retryLatestOperation } from './simulated-clients';
+import { invokeOperation, retryLatestOperation } from './simulated-clients';
 import { SimulatedWorld, type TransitionObserver } from './simulated-world';
 
 type RaftHost = ServerHost<RaftTypes>;
@@ -244,7 +246,20 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
         this.ask(host, { type: 'transferLeadership', to: action.to });
         return;
       case 'askVote':
-        this.ask(host, { type: 'askVote', to: action.to });
+        if (host?.server.role === 'candidate') this.ask(host, { type: 'askVote', to: action.to });
+        return;
+      case 'talk':
+        if (host?.status === 'up') this.talk(host, action.to);
+        return;
+      case 'submit':
+        if (host?.status === 'up') this.submit(host, action.operation);
+        return;
+      case 'letRun':
+        letClusterRun(this.world);
+        this.retime();
+        return;
+      case 'lead':
+        this.ask(host, { type: 'lead' });
         return;
       case 'compact':
         this.ask(host, { type: 'compact' });
@@ -268,6 +283,35 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     }
   }
 
+  private talk(host: RaftHost, to: ServerId | null): void {
+    const { cluster, now } = this.world;
+    const { server } = host;
+    holdCluster(this.world, to === null ? [] : [host.id, to]);
+    this.retime();
+    if (server.role === 'leader') {
+      host.heartbeatAt = now;
+      host.heartbeatCause = cluster.transitions;
+    } else if (server.role !== 'follower' && to !== null && awaitsVote(server, to)) {
+      this.ask(host, { type: 'askVote', to });
+    } else {
+      // With PreVote, the others would still trust a leader that's gone, since no election timeout has really passed.
+      if (availableLeader(cluster) === null)
+        for (const each of cluster.hosts) each.server.leaderHeardAt -= each.server.electionMin;
+      host.electionAt = now;
+      host.electionCause = cluster.transitions;
+    }
+  }
+
+  private submit({ id }: RaftHost, operation: Operation): void {
+    const { world } = this;
+    const [client] = world.cluster.clients;
+    if (client === undefined || client.crashed) return;
+    holdCluster(world, []);
+    this.retime();
+    invokeOperation(world, client, operation, id, true);
+    deliverFlight(world, world.cluster.flightCount);
+  }
+
   /** Erases a server's disk. It keeps its ID and initial configuration, which come from its settings. */
   private wipe(host: RaftHost): void {
     const { cluster } = this.world;
@@ -285,10 +329,11 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
     if (host?.status === 'up') stepServerInPlace(host.server, input, this);
   }
 
-  /** Passes the cluster's current options and timing to the server. */
+  /** Passes the cluster's current options and timing to the server. A leader that's elected by hand appends no no-op. */
   private updateSettings(host: RaftHost): void {
     const { cluster, now } = this.world;
-    changeServerSettings(host.server, cluster.options, electionMinOf(cluster, host), hostClockTime(host, now));
+    const options = cluster.byHand ? { ...cluster.options, noop: false } : cluster.options;
+    changeServerSettings(host.server, options, electionMinOf(cluster, host), hostClockTime(host, now));
   }
 
   private startElectionTimer(host: RaftHost): void {

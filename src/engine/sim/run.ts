@@ -199,6 +199,8 @@ export const SINGLE_GROUP_ACTION_TYPES = [
   'transfer',
   'compact',
   'decide',
+  'talk',
+  'submit',
 ] as const;
 
 export type SingleGroupAction = Extract<UngroupedAction, { readonly type: (typeof SINGLE_GROUP_ACTION_TYPES)[number] }>;
@@ -323,6 +325,18 @@ export type RaftAction =
   | { readonly type: 'retryRequest'; readonly client: number; readonly to: ServerId }
   /** A candidate sends its RequestVote to one server once more, in the same term (§5.1). */
   | { readonly type: 'askVote'; readonly server: ServerId; readonly to: ServerId }
+  // Moves by hand; see by-hand.ts.
+  /**
+   * One exchange between two servers. A leader sends its entries, a candidate asks for a vote that it's still waiting
+   * for, and otherwise the server starts an election. With `to` null, it asks nobody.
+   */
+  | { readonly type: 'talk'; readonly server: ServerId; readonly to: ServerId | null }
+  /** The first client's request reaches the server at once, and the server tells nobody. */
+  | { readonly type: 'submit'; readonly server: ServerId; readonly operation: Operation }
+  /** Ends a hold. The cluster does this by itself, followed by `lead` for each leader. */
+  | { readonly type: 'letRun' }
+  /** The leader appends the no-op that it skipped, if it has no entry from its term, and sends heartbeats. */
+  | { readonly type: 'lead'; readonly server: ServerId }
   /** Changes the options of all servers, including which rules are turned off. */
   | { readonly type: 'setOptions'; readonly options: RaftOptions }
   // Members (§6), snapshots (§7) and leadership (D§3.10).

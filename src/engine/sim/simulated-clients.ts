@@ -13,7 +13,7 @@ import type { WorldContext } from './protocol-interface';
 import type { ClientCommandOf, ProtocolTypes } from './protocol-types';
 import { clientRandomStream } from './random-streams';
 import type { Microseconds } from './run';
-import { areTimersStopped, timerExpiry } from './timer-stops';
+import { areTimersStopped, timerExpiry, timerStopsOf } from './timer-stops';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -151,7 +151,7 @@ function sendRequest<P extends ProtocolTypes>(
   const command: ClientCommandOf<P> = { type: 'client', client: client.id, serial, oldest, operation };
   world.transmit({ type: 'ClientRequest', id: ++cluster.messageCount, from: client.id, to: target, command });
   const { pinned, once, attempts, invokedAt } = pending;
-  const { timerStops } = run.config;
+  const timerStops = timerStopsOf(cluster, run.config.timerStops);
   const clients = cluster.clientTimeouts ?? run.config.clients;
   // A request that was sent `once` or while timers were stopped isn't retried. The client waits and then gives up.
   const wait = once || areTimersStopped(timerStops, invokedAt) ? clients.patience : clients.timeout;

@@ -29,7 +29,7 @@ import type { RaftTypes } from './raft-types';
 import { diskRandomStream, electionRandomStream } from './random-streams';
 import type { Microseconds } from './run';
 import { handleClientResponse, handleClientTimer } from './simulated-clients';
-import { timerExpiry } from './timer-stops';
+import { END_OF_HOLD, timerExpiry, timerStopsOf } from './timer-stops';
 import type { Transition, TransitionEvent, TransitionKind } from './transition-types';
 
 /** Called after each transition with the current cluster. Returning `false` ends the simulation. */
@@ -43,6 +43,9 @@ export type ProtocolFactory<P extends ProtocolTypes> = (world: WorldContext<P>) 
 
 const NEVER = Number.POSITIVE_INFINITY;
 const NONE: never[] = [];
+
+/** How long a hold outlasts the last thing that happens in it, so that the picture can finish showing that. */
+const LINGER: Microseconds = 8000;
 
 /**
  * Carries out transitions and their effects, modifying `cluster` in place. A shorter simulation is a prefix of a longer
@@ -106,7 +109,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
 
   // Finding the next event.
 
-  private nextKind: 'action' | 'host' | 'flight' | 'client' = 'action';
+  private nextKind: 'action' | 'host' | 'flight' | 'client' | 'agenda' = 'action';
   private nextHost: ServerHost<P> | null = null;
   /** When each server next acts on its own. Index 0 is S1. Only an action can change more than one of these times. */
   private due: number[] = [];
@@ -136,11 +139,15 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
       this.nextKind = 'flight';
     }
     for (const client of cluster.clients) {
-      if (client.wakeAt < due) {
+      if (client.wakeAt < due && cluster.byHand === undefined) {
         due = client.wakeAt;
         this.nextKind = 'client';
         this.nextClient = client;
       }
+    }
+    if (cluster.byHand === undefined ? cluster.agenda !== undefined : due >= END_OF_HOLD) {
+      due = cluster.time + (cluster.byHand === undefined ? 1 : LINGER);
+      this.nextKind = 'agenda';
     }
     if (due <= cluster.time) due = cluster.time + 1;
     if (cluster.actionsDone < run.actions.length) {
@@ -157,9 +164,14 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
     this.touched = null;
     switch (this.nextKind) {
       case 'action':
-        this.carryOutAction(this.run.actions[this.cluster.actionsDone].action);
-        this.updateDueTimes();
+        this.carryOutAction(this.run.actions[this.cluster.actionsDone++].action);
         return;
+      case 'agenda': {
+        const [next = { type: 'letRun' }, ...rest] = this.cluster.agenda ?? [];
+        this.cluster.agenda = rest.length > 0 ? rest : undefined;
+        this.carryOutAction(next);
+        return;
+      }
       case 'host':
         this.touched = this.nextHost as ServerHost<P>;
         this.wakeHost(this.touched);
@@ -174,11 +186,11 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   }
 
   private carryOutAction(action: ProtocolActionOf<P>): void {
-    this.cluster.actionsDone++;
     const host = 'server' in action ? (this.cluster.hosts[action.server - 1] ?? null) : null;
     const before = this.begin(host);
     applyAction(this, action);
     this.finish('action', 0, host, before, null, action, null);
+    this.updateDueTimes();
   }
 
   private wake(client: SimulatedClient<P>): void {
@@ -368,7 +380,7 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
   setTimer(timer: ServerTimerKind, length?: Microseconds): void {
     const host = this.host as ServerHost<P>;
     const { timing, transitions } = this.cluster;
-    const { timerStops } = this.run.config;
+    const timerStops = timerStopsOf(this.cluster, this.run.config.timerStops);
     if (timer === 'heartbeat') {
       host.heartbeatAt = timerExpiry(timerStops, this.now, toTrueTime(length ?? timing.heartbeat, host));
       host.heartbeatSetAt = this.now;
@@ -415,6 +427,9 @@ export class SimulatedWorld<P extends ProtocolTypes> implements WorldContext<P> 
 
   transmit(packet: Packet<P>): void {
     const { cluster, run } = this;
+    const between = cluster.byHand?.between;
+    if (between && isServerToServerPacket(packet) && !(between.includes(packet.from) && between.includes(packet.to)))
+      return;
     const flight = transmitPacket(cluster, run.seed, packet, this.now, cluster.transitions);
     const copy = maybeDuplicateFlight(cluster, run.seed, flight);
     if (this.observe === null) return;

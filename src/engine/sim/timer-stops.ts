@@ -4,6 +4,15 @@ import type { Microseconds, TimerStop } from './run';
 
 type Stops = readonly TimerStop[] | undefined;
 
+/** While a cluster is directed by hand, its timers are stopped until this time, which no run reaches. */
+export const END_OF_HOLD: Microseconds = 4e12;
+
+export const stopsOfHold = (since: Microseconds): Stops => [{ from: since, to: END_OF_HOLD }];
+
+/** The stops that apply to a cluster's timers. */
+export const timerStopsOf = ({ byHand }: Pick<SimulatedCluster, 'byHand'>, scripted: Stops): Stops =>
+  byHand === undefined ? scripted : stopsOfHold(byHand.since);
+
 export const areTimersStopped = (stops: Stops, time: Microseconds): boolean =>
   stops?.some(({ from, to }) => from <= time && time < to) ?? false;
 

@@ -10,6 +10,7 @@ import {
   type Microseconds,
   type ServerHost,
   type TimerStop,
+  timerStopsOf,
   timerTimeBetween,
   type WorldConfig,
 } from '../sim';
@@ -56,6 +57,7 @@ export function frameAt(trace: Trace, wanted: Microseconds): Frame {
     network: { ...cluster.network, sent: cluster.network.sent.slice() },
     clients: cluster.clients.map((client) => ({ ...client })),
     replies: repliesIn(cluster),
+    ...(cluster.byHand && { isByHand: true }),
     timing: cluster.timing,
     electionTimeouts: cluster.electionTimeouts,
     options: cluster.options,
@@ -114,10 +116,12 @@ export function serverViewsAt(
 
 /** A frame's timers and disk writes at a different time, assuming that no transition comes in between. */
 export function serverClocksAt(trace: Trace, { time: at, servers }: Frame, time: Microseconds): ServerClocks[] {
-  const { hosts } = clusterAt(trace, at);
+  const cluster = clusterAt(trace, at);
+  const { hosts } = cluster;
+  const stops = timerStopsOf(cluster, trace.run.config.timerStops);
   return servers.map((server) => ({
     server,
-    timer: viewTimer(hosts[server.id - 1], server.role === 'leader', time, trace.run.config.timerStops),
+    timer: viewTimer(hosts[server.id - 1], server.role === 'leader', time, stops),
     writing: writingOf(hosts[server.id - 1], time),
     diskTime: hosts[server.id - 1].disk.max,
     outbox: hosts[server.id - 1].outbox,
@@ -147,7 +151,7 @@ function viewServer(
     id: host.id,
     name: names?.[host.id - 1] ?? `S${host.id}`,
     status: host.status,
-    timer: viewTimer(host, own.role === 'leader', time, timerStops),
+    timer: viewTimer(host, own.role === 'leader', time, timerStopsOf(cluster, timerStops)),
     isolated: cluster.network.isolated[host.id - 1],
     writing: writingOf(host, time),
     waiting: host.inbox.length,

@@ -34,6 +34,8 @@ export interface Frame {
   readonly clients: readonly Readonly<SimulatedClient<AnyProtocolTypes>>[];
   /** Replies on their way to clients. */
   readonly replies: readonly ClientResponse[];
+  /** Set while the cluster is directed by hand, so that its timers and clients are held. */
+  readonly isByHand?: boolean;
   readonly timing: Readonly<Timing>;
   /** The servers that have election timeouts of their own. */
   readonly electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;

@@ -116,6 +116,7 @@ function markOfAction(type: AnyAction['type']): KeyMomentType | null {
     case 'duplicate':
     case 'deliver':
       return 'message';
+    case 'submit':
     case 'clientRequest':
       return 'request';
     case 'addServer':

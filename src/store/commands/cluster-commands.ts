@@ -157,7 +157,13 @@ export const serverUiCommands = [
     acts: ['expireTimer'],
     action: (context) => {
       const id = commandTargetServer(context);
-      return id === null ? null : { type: 'expireTimer', server: id };
+      if (id === null) return null;
+      // While the run is paused, the server becomes a candidate at once, and the reader chooses whom it asks.
+      const { store } = context;
+      const stand = { type: 'talk', server: id, to: null } as const;
+      const isPaused = store.isHeld() || store.frame().isByHand;
+      const stands = isPaused && store.refusal(stand) === null && store.frame().servers[id - 1].role !== 'leader';
+      return stands ? stand : { type: 'expireTimer', server: id };
     },
   }),
   server({ id: 'isolate', keys: ['i'], ...opposites(['isolate', 'rejoin'], isIsolated) }),

@@ -1,5 +1,5 @@
 import { range } from 'd3';
-import { LATENCY_SHAPES, latencyAcross, MILLISECOND, SECOND } from '../../engine/sim';
+import { ETCD_TIMING, LATENCY_SHAPES, latencyAcross, MILLISECOND, SECOND } from '../../engine/sim';
 import { ableLeaderOf } from '../../engine/trace/reach';
 import { hasAvailability, outageAt } from '../../engine/trace/service-record';
 import { DIALOG_TEXTS, formatDuration, useTexts } from '../../i18n';
@@ -22,8 +22,6 @@ import { type Settings, useSettings } from './useSettings';
 const TIMES = [
   3, 6, 15, 30, 50, 75, 100, 125, 150, 160, 175, 200, 225, 250, 300, 400, 600, 900, 1000, 1500, 2000, 3000,
 ].map((milliseconds) => milliseconds * MILLISECOND);
-/** The defaults in etcd's `server/embed/config.go`. Its Raft library draws each timeout between one and two times 1 s. */
-const ETCD_TIMING = { heartbeat: 100 * MILLISECOND, electionMin: SECOND, electionMax: 2 * SECOND };
 /** The message loss rates, in parts per million. */
 const LOSSES = [...range(0, 50, 5), ...range(50, 101, 10)].map((percent) => percent * 10_000);
 /** Requests per second. A client waits for each reply, so higher values make little difference. */

@@ -1,4 +1,12 @@
-import { isMembershipChanging, isRuleDisabled, membersOf, type ServerId, snapshotLastIndex, termAt } from '../../raft';
+import {
+  isMembershipChanging,
+  isRuleDisabled,
+  mayStartElection,
+  membersOf,
+  type ServerId,
+  snapshotLastIndex,
+  termAt,
+} from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type Action, hostsWithElectionTimer, type RaftTypes, type ServerHost, type SimulatedCluster } from '../../sim';
 import { type ActionRefusalReason, refuseUnlessChanged } from '../../trace/action-refusal-reasons';
@@ -19,6 +27,7 @@ export function raftActionRefusalReason(
     case 'retryRequest':
       return cluster.clients[action.client - 1]?.pending.length ? null : 'noChange';
     case 'awaitHeartbeats':
+    case 'letRun':
     case 'inGroup':
       return 'noChange';
     default:
@@ -40,6 +49,15 @@ function refuseServer(
     case 'askVote':
       if (status !== 'up') return status;
       return server.role === 'candidate' && server.peers.includes(action.to) ? null : 'noChange';
+    case 'talk':
+      if (status !== 'up') return status;
+      if (action.to !== null && !server.peers.includes(action.to)) return action.to === host.id ? 'noLink' : 'notVoter';
+      return server.role === 'leader' || mayStartElection(server) ? null : 'noSay';
+    case 'submit':
+      if (cluster.clients.length === 0) return 'noClient';
+      return cluster.clients[0].crashed ? 'clientCrashed' : refuseLeader(host);
+    case 'lead':
+      return 'noChange';
     case 'compact':
       if (status !== 'up') return status;
       return server.lastApplied > snapshotLastIndex(server) ? null : 'nothingToCompact';

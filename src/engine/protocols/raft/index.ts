@@ -69,6 +69,8 @@ export const RAFT_KIT: ProtocolKit<RaftTypes> = {
     'setElectionMin',
     'resetTimeout',
     'awaitHeartbeats',
+    'talk',
+    'submit',
     'wipe',
     'askVote',
   ],

@@ -113,7 +113,7 @@ function leaderIn(packet: Extract<Packet, { type: 'ClientResponse' }>): ServerId
 }
 
 function actionFacts(
-  { at, action, before, events }: Transition,
+  { at, action, before, events, rules }: Transition,
   cluster: SimulatedCluster,
   run: Run | null,
 ): PartialTransitionFacts {
@@ -123,6 +123,12 @@ function actionFacts(
       return { client: action.client, command: describeOperation(action.operation), other: action.to ?? 0 };
     case 'crashClient':
       return { client: action.client };
+    case 'talk':
+      return { other: action.to ?? 0 };
+    case 'submit':
+      return { command: describeOperation(action.operation) };
+    case 'lead':
+      return { count: Number(rules.includes('appendNoop')) };
     case 'askVote':
       return { other: action.to, count: events.length };
     case 'retryRequest':

@@ -235,6 +235,29 @@ export const simulatorEventExplanations = {
     () => 'The timers are about to run. A follower far from the leader allows for the first heartbeat’s trip.',
     () => 'The timers are about to run',
   ),
+  talk: words(
+    (f) => `Who can hear ${me(f)}?`,
+    (f) => `The timers are held, and ${f.other === 0 ? 'nobody' : `only ${you(f)}`} hears from ${me(f)}.`,
+    (f) => `${me(f)} is directed by hand`,
+  ),
+  submit: words(
+    (f) => `What does ${me(f)} do with the request?`,
+    (f) => `${me(f)} gets ${f.command} while the timers are held, and sends nothing to the others yet.`,
+    (f) => `${me(f)} gets ${f.command}`,
+  ),
+  letRun: words(
+    () => 'What happens now?',
+    () => 'The timers and the clients run again.',
+    () => 'The timers and the clients run again',
+  ),
+  lead: words(
+    (f) => `What does ${me(f)} do now?`,
+    (f) =>
+      f.count === 0
+        ? `${me(f)} sends every follower what it’s missing.`
+        : `${me(f)} appends a no-op, because it can commit older entries only along with one from its own term.`,
+    (f) => (f.count === 0 ? `${me(f)} sends heartbeats again` : `${me(f)} appends its no-op`),
+  ),
   drop: words(
     () => 'What happened to the message?',
     () => 'A message was dropped. Raft handles this by resending anything important.',
