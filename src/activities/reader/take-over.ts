@@ -19,7 +19,7 @@ const NEEDED: readonly StagePart[] = ['messages', 'roles', 'terms', 'timers', 'u
 const NEEDED_FOR_A_WRITE: readonly StagePart[] = ['logs', 'client'];
 
 const requestsUntil = ({ actions }: AnyRun, time = Number.POSITIVE_INFINITY) =>
-  actions.filter(({ at, action }) => at <= time && action.type === 'clientRequest').length;
+  actions.filter(({ at, action }) => at <= time && 'operation' in action).length;
 
 /** The parts of a step's picture that can stay hidden when the reader takes it over. */
 export function hideableParts({ picture, run }: Step): readonly StagePart[] {

@@ -5,6 +5,12 @@ interface RecordedActionOfType<Type> {
   readonly action: AnyAction & { readonly type: Type };
 }
 
+/** A `submit` is a client's request too. */
+const asRequest = (action: AnyAction): AnyAction =>
+  action.type === 'submit'
+    ? { type: 'clientRequest', client: 1, operation: action.operation, to: action.server, once: true }
+    : action;
+
 const actionsByType = new WeakMap<AnyRun, Partial<Record<AnyAction['type'], AnyRun['actions']>>>();
 
 /**
@@ -14,6 +20,9 @@ const actionsByType = new WeakMap<AnyRun, Partial<Record<AnyAction['type'], AnyR
 export function actionsOfType<Type extends AnyAction['type']>(run: AnyRun, type: Type) {
   const known = actionsByType.get(run) ?? {};
   actionsByType.set(run, known);
-  known[type] ??= run.actions.filter(({ action }) => action.type === type);
+  known[type] ??= run.actions.flatMap((one) => {
+    const action = type === 'clientRequest' ? asRequest(one.action) : one.action;
+    return action.type !== type ? [] : action === one.action ? one : { ...one, action };
+  });
   return known[type] as readonly RecordedActionOfType<Type>[];
 }

@@ -14,7 +14,7 @@ const hasRequestsSince = ({ traces }: ComparedRuns, time: Microseconds): boolean
   traces.some(({ run: { config, actions } }) => {
     let { interval } = config.clients;
     for (const { at, action } of actions) {
-      if (at >= time && (interval > 0 || action.type === 'clientRequest')) return true;
+      if (at >= time && (interval > 0 || 'operation' in action)) return true;
       if (action.type === 'setClients') interval = action.interval;
     }
     return interval > 0;
@@ -24,7 +24,7 @@ const hasRequestsSince = ({ traces }: ComparedRuns, time: Microseconds): boolean
 function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
   const { harms, scene } = runs.contrast;
   const latest = moveAt(runs.traces[0].run, time)?.actions[0];
-  if (scene !== null && latest?.action.type === 'clientRequest' && latest.at >= scene.end) return true;
+  if (scene !== null && latest && 'operation' in latest.action && latest.at >= scene.end) return true;
   const harm = harms[1] ?? harms[0];
   if (harm !== null) return harm.type !== 'twoLeaders' && harm.type !== 'deposed';
   return hasRequestsSince(runs, scene?.start ?? 0);

@@ -1,6 +1,8 @@
 /** The operations that the user requested, with their outcomes. They stay visible among automatic ones. */
+
 import type { Entry } from '../../engine/cluster-model';
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
+import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame } from '../../engine/trace/frame-types';
 import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
@@ -19,12 +21,10 @@ export function shownOperations(trace: Trace, frame: Frame, count: number): Oper
 
 /** The user's latest operations, found through the run's `clientRequest` actions. */
 export function userOperations(trace: Trace, frame: Frame, count: number): OperationRow[] {
-  const asked = trace.run.actions.flatMap(({ at, action }) =>
-    action.type === 'clientRequest' && at <= frame.time ? [{ at, client: action.client }] : [],
-  );
+  const asked = actionsOfType(trace.run, 'clientRequest').filter(({ at }) => at <= frame.time);
   if (asked.length === 0) return [];
   const rows = latestOperations(frame, Number.POSITIVE_INFINITY);
-  return asked.slice(-count).flatMap(({ at, client }) => {
+  return asked.slice(-count).flatMap(({ at, action: { client } }) => {
     const serial = serialOf(trace, at, client);
     // A stopped client sends nothing, and searching for the outcome would scan the whole trace on each render.
     if (serial === 0) return [];

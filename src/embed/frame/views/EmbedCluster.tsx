@@ -21,7 +21,8 @@ const EmbedContextMenu = lazyComponent<EmbedContextMenuProps>(
 function hasEntriesToShow(run: AnyRun): boolean {
   const { config, actions } = run as Run;
   const hasClient =
-    config.clients.interval > 0 || actions.some(({ action }) => ['clientRequest', 'setClients'].includes(action.type));
+    config.clients.interval > 0 ||
+    actions.some(({ action }) => ['clientRequest', 'submit', 'setClients'].includes(action.type));
   return hasClient || config.initial != null;
 }
 

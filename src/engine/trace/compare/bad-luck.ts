@@ -19,7 +19,7 @@ export const formatLuck = (mishaps: readonly Mishap[]): string =>
 /** A write gets a value that the reader's own writes don't have, so that the captions can tell them apart. */
 export function unluckyWrite({ actions }: Run) {
   const used = actions.flatMap(({ action }) =>
-    action.type === 'clientRequest' && action.operation.type === 'put' ? action.operation.value : [],
+    'operation' in action && action.operation.type === 'put' ? action.operation.value : [],
   );
   let number = 1;
   while (used.includes(String(number))) number++;

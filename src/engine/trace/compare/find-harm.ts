@@ -1,8 +1,10 @@
 /** Replays a run to find the harm that a reader would notice most. */
+
 import { type Entry, entryAt, type Log } from '../../cluster-model';
 import type { Violation } from '../../invariants/safety-property';
 import { lastActionTime, type Microseconds } from '../../sim';
 import { formatOperation, isReadOperation } from '../../sim/operation-text';
+import { actionsOfType } from '../actions-of-type';
 import { frameAt } from '../frame-at';
 import { deletedEntries, harmOf, holdsEntry, type RaftHarm, type RequestName, type RunHarm } from '../harm';
 import { ableLeaderOf } from '../reach';
@@ -72,9 +74,8 @@ function lostWrite(trace: RaftTrace, from: Microseconds, end: Microseconds): Raf
 
 /** Whether one of the run's actions sent the write. */
 export const isByHand = (trace: RaftTrace, { client, serial }: RequestName): boolean =>
-  trace.run.actions.some(
+  actionsOfType(trace.run, 'clientRequest').some(
     ({ at, action }) =>
-      action.type === 'clientRequest' &&
       action.client === client &&
       at <= trace.horizon &&
       transitionAt(trace, at)?.events.some((event) => event.type === 'invoke' && event.serial === serial),

@@ -1,5 +1,7 @@
 /** Finds the rounds of a protocol, such as "S1 asks everybody". Most of its events are part of a round. */
+
 import { type AnyTransition, type Microseconds, moveAt } from '../../sim';
+import { actionsOfType } from '../actions-of-type';
 import { findTransitionBefore } from '../find-transitions';
 import type { ProtocolKit } from '../protocol-kit';
 import { keyMomentOf, rolePeriodAt } from '../record-key-moments';
@@ -15,8 +17,8 @@ export function isManualRequest(
   trace: Trace,
   request: Pick<ClientRequestUpdate, 'client' | 'serial' | 'operation'>,
 ): boolean {
-  return trace.run.actions.some(({ at, action }) => {
-    if (action.type !== 'clientRequest' || action.client !== request.client) return false;
+  return actionsOfType(trace.run, 'clientRequest').some(({ at, action }) => {
+    if (action.client !== request.client) return false;
     if (JSON.stringify(action.operation) !== JSON.stringify(request.operation)) return false;
     if (at > trace.horizon) return true;
     // An automatic request may have the same operation, so the serial is compared too.
