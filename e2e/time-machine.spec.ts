@@ -135,6 +135,8 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   expect(text).not.toMatch(/class=|style=|var\(--|url\((?!&#34;data:)|href=/);
   for (const word of ['S1', 'S5', en.stage.role.leader, en.stage.chip(1)]) expect(text).toContain(word);
   expect(text).toMatch(caption);
+  const squeezed = (words: string | null) => words?.replaceAll(/<[^>]*>|\s/g, '');
+  expect(squeezed(text)).toContain(squeezed(await page.locator('.slot .why__sentence > span').first().textContent()));
 
   const [film] = await Promise.all([
     page.waitForEvent('download'),

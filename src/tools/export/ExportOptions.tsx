@@ -29,7 +29,7 @@ import { useNarrator } from '../../views/explain/load-narrator';
 import { describeStage } from '../../views/screen-reader/describe-stage';
 import { momentOf, useShownView } from '../../views/screen-reader/shown-view';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
-import { narrateSituation } from '../../views/why/narrate-situation';
+import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
 import { ComparisonExport } from '../compare/ComparisonExport';
 import { CopyableText } from './CopyableText';
 import {
@@ -83,16 +83,14 @@ function useTitle(): (time: number) => string {
   return (time) => at(run, formatInstant(time));
 }
 
-/**
- * Returns a function that explains the latest notable event in a sentence, which is empty if there's none. With sites,
- * it gives the sandbox's caption instead, because that has the times and the reasons that the picture is for.
- */
+/** Returns a function that narrates any moment, for a video's frames or a stage without a caption. */
 function useSentence(): (trace: Trace, time: number) => string {
   const narrator = useNarrator();
   const texts = useTexts(EXPLANATION_TEXTS);
+  const inWords = useShownView().view?.without?.includes('keys');
   return (trace, time) => {
-    if (trace.run.config.sites)
-      return narrateSituation(trace, frameAt(trace, time), { texts, narrator, isOwn: false }).says;
+    if (hasSituations(trace))
+      return narrateSituation(trace, frameAt(trace, time), { texts, narrator, isOwn: false, inWords }).says;
     const found = narrator.headline(trace, time);
     return found === null ? '' : narrator.explain(trace, found).why;
   };
@@ -104,6 +102,7 @@ function TextCopies({ address }: ExportOptionsProps) {
   const { stage } = useTexts();
   const title = useTitle();
   const sentence = useSentence();
+  const { caption } = useShownView();
   const [kind, setKind] = useState<ClipboardFormat>('markdown');
   const trace = useAppState((state) => state.session.trace);
   const time = useAppState((state) => state.playback.time);
@@ -112,10 +111,10 @@ function TextCopies({ address }: ExportOptionsProps) {
     () => ({
       address,
       title: title(time),
-      sentence: sentence(trace, time),
+      sentence: caption ?? sentence(trace, time),
       description: describeStage(store, stage),
     }),
-    [store, address, trace, time],
+    [store, address, trace, time, caption],
   );
   return (
     <section className="share-part">
@@ -163,7 +162,7 @@ function Pictures() {
       const broken = latestViolationOf(violations, time);
       const caption = {
         title: title(time),
-        sentence: sentence(trace, time),
+        sentence: (since === undefined && shown.caption) || sentence(trace, time),
         ...warningsAt(trace, time, broken),
         foot: site === null ? 'Raftarium' : `${site}${place && `${place}&t=${formatLinkTime(time)}`}`,
       };

@@ -9,7 +9,7 @@ export interface ClipboardContent {
   readonly address: string;
   /** A title, such as "Seed 8, at 600 ms". */
   readonly title: string;
-  /** A sentence that explains the latest notable event, or an empty string if there's none. */
+  /** The stage's caption, or an empty string if there's none. */
   readonly sentence: string;
   /** A description of the cluster's state. */
   readonly description: readonly string[];

@@ -1,4 +1,4 @@
-/** Shares the view that a page's stage is showing, so that an export's description matches it. */
+/** Shares the view and the caption that a page's stage is showing, so that an export matches them. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import type { StageMoment, StageView } from '../../picture/stage/stage-view';
 import { type AppStore, useAppStore } from '../../store';
@@ -8,6 +8,7 @@ import { useStoreSelector } from '../../ui/useStoreSelector';
 /** A view refers to particular servers and entries, so it's always shared together with its trace. */
 interface Shown extends Partial<Pick<StageMoment, 'trace'>> {
   readonly view?: Omit<StageView, 'wording'>;
+  readonly caption?: string;
   /** How many pictures show something else. */
   readonly others?: number;
 }
@@ -40,6 +41,16 @@ export function useShareView({ trace, view }: Pick<StageMoment, 'trace' | 'view'
     shared.setState({ trace, view: JSON.parse(text) });
     return () => shared.setState({ trace: undefined, view: undefined });
   }, [shared, trace, text]);
+}
+
+/** @param caption null while this component isn't the one that captions the stage */
+export function useShareCaption(caption: string | null): void {
+  const shared = stageOf(useAppStore());
+  useBrowserLayoutEffect(() => {
+    if (caption === null) return;
+    shared.setState({ caption });
+    return () => shared.setState({ caption: undefined });
+  }, [shared, caption]);
 }
 
 export const useShownView = (): Shown => useStoreSelector(stageOf(useAppStore()));

@@ -7,6 +7,7 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import { useNarrator } from '../explain/load-narrator';
 import type { NarratedEvent } from '../explain/narrator-types';
 import { useExplanation } from '../explain/useExplanation';
+import { useShareCaption } from '../screen-reader/shown-view';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { leaderAtStart } from './leader-at-start';
 import { PaperCitation } from './PaperCitation';
@@ -64,6 +65,7 @@ export function ExplanationPane({ brief = false, after }: ExplanationPaneProps) 
   const { question, why: sentence } = message ?? explanation ?? { question: words.quietQuestion, why: opening };
   const section = explanation?.section == null ? null : <Citation {...explanation} />;
   const wrongAt = useWrongInstant();
+  useShareCaption(brief && wrongAt === null ? sentence : null);
   if (brief && wrongAt !== null) return <LazyRecordingFinding at={wrongAt} />;
   if (brief) {
     return (

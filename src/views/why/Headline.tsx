@@ -8,6 +8,7 @@ import { type AppStore, useAppState, useAppStore, useSettledFrame } from '../../
 import { changeAllLinks, changeTiming } from '../../store/setting-moves';
 import { Button } from '../../ui';
 import { ComparisonLink } from '../ComparisonLink';
+import { useShareCaption } from '../screen-reader/shown-view';
 import { showOutage } from '../show-outage';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageNarration } from './ExplanationPane';
@@ -36,9 +37,10 @@ export function Headline({ hasButtons = false, inWords = false, pointed = null }
   const [situation, showItsMoment] = useUntilRead(useSituation(inWords));
   const ofMark = useMarkSentence(message === null ? pointed : null);
   const told = ofMark === null ? situation : { says: ofMark };
-  if (told === null) return <ExplanationPane brief after={hasButtons && <WhyButton />} />;
   // Without the "Why?" button, the reason for a message is appended to the sentence.
   const ofMessage = message && (isLost ? message.why : pane.before(message.question) + (hasButtons ? '' : message.why));
+  useShareCaption(told && (ofMessage?.trim() || told.says));
+  if (told === null) return <ExplanationPane brief after={hasButtons && <WhyButton />} />;
   const { says, button, link, remedy, replayWith }: Omit<NarratedSituation, 'situation'> = ofMessage
     ? { says: ofMessage.trim() }
     : told;
