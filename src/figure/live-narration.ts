@@ -1,5 +1,3 @@
-import type { Log } from '../engine/cluster-model';
-import { formatOperation } from '../engine/sim/operation-text';
 import type { Frame } from '../engine/trace/frame-types';
 import { ableLeaderOf, leadersOf, reachesMajority } from '../engine/trace/reach';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
@@ -9,7 +7,7 @@ import type { StageMoment } from '../picture/stage/stage-view';
 import { namingSites } from '../steps/narration/across-sites';
 import { asWord, type NarratedSituation, withWord } from '../steps/narration/narrated-situation';
 import { situationWithoutEventsAt } from '../steps/narration/situation';
-import { holds } from '../steps/narration/writes';
+import { holds, writeOf } from '../steps/narration/writes';
 
 /**
  * The caption under a live cluster.
@@ -32,8 +30,6 @@ export function narrate(
   return { situation, says: contrast ?? withServerNames(trace.run.config.names, usual) };
 }
 
-const lastWriteIn = ({ command }: Log) => (command.type === 'client' ? formatOperation(command.operation) : null);
-
 /** Contrasts the committed write with the stuck one, once the reader has written to the leaders on both sides. */
 function contrastOfWrites(frame: Frame, texts: ScenarioFigureTexts, inWords: boolean): string | null {
   const able = ableLeaderOf(frame);
@@ -41,7 +37,7 @@ function contrastOfWrites(frame: Frame, texts: ScenarioFigureTexts, inWords: boo
   if (able === undefined || stranded === undefined) return null;
   const isCommitted = able.log.term === able.term && able.commitIndex === able.log.index;
   const isStuck = stranded.commitIndex < stranded.log.index && !holds(able.log, stranded.log);
-  const [committed, stuck] = [able, stranded].map(({ log }) => lastWriteIn(log));
+  const [committed, stuck] = [able, stranded].map(({ log }) => writeOf(log));
   if (!isCommitted || !isStuck || committed === null || stuck === null) return null;
   const shown = inWords ? asWord : String;
   return texts.bothSides(able.name, shown(committed), stranded.name, shown(stuck));

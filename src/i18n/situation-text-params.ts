@@ -79,6 +79,8 @@ interface SituationFacts {
   returning: { readonly server: ServerId; readonly term: Term; readonly leader: ServerId };
   disrupted: { readonly server: ServerId; readonly leader: ServerId } & Preventable;
   stopped: { readonly server: ServerId; readonly isPaused: boolean; readonly site?: string };
+  /** A crash erased `count` entries that weren't on disk. `write` is the last of them, if it's a write. */
+  unsaved: { readonly server: ServerId; readonly write: string | null; readonly count: number; readonly site?: string };
   back: { readonly servers: readonly ServerId[]; readonly site?: string };
   /** `servers` is the site that was isolated, or else the smallest side of the partition. */
   cutOff: { readonly servers: readonly ServerId[]; readonly sides: number; readonly site?: string };
@@ -122,6 +124,15 @@ interface SituationFacts {
   lateWrite: { readonly write: string; readonly after: string };
   /** The leader is overwriting an entry that a majority stored but that was never committed. */
   overwriting: { readonly write: string | null; readonly index: number; readonly leader: ServerId };
+  /** A majority has acknowledged an entry from `term`, which is before the leader's. */
+  heldBack: {
+    readonly write: string | null;
+    readonly index: number;
+    readonly term: Term;
+    readonly leader: Leader;
+    readonly copies: number;
+    readonly all: number;
+  };
   reading: { readonly server: ServerId; readonly isChecked: boolean };
   readWaits: { readonly server: ServerId };
   read: OfRead & { readonly how: 'log' | 'confirmed' | 'lease' | 'unchecked' };
@@ -153,6 +164,13 @@ interface SituationFacts {
     readonly sites?: readonly [string, string];
   };
   staleCandidate: { readonly server: ServerId; readonly term: Term } & Deposing;
+  /** Before the server ran for `term`, too many voters had `voted` in it or `passed` it. */
+  staleTerm: {
+    readonly server: ServerId;
+    readonly term: Term;
+    readonly voted: readonly ServerId[];
+    readonly passed: readonly ServerId[];
+  };
   splitVote: { readonly term: Term };
   /** `author` accepted the writes, and `by`, the leader in `term`, overwrote them. */
   lostWrite: {

@@ -59,7 +59,8 @@ export function namingSites(trace: Trace, { servers, network }: Frame, situation
     return site?.servers.every((one) => servers[one - 1].status === 'crashed') ? site.name : undefined;
   };
   if (sites === undefined) return situation;
-  if (situation.type === 'stopped') return { ...situation, site: downWith(situation.server) };
+  if (situation.type === 'stopped' || situation.type === 'unsaved')
+    return { ...situation, site: downWith(situation.server) };
   if (situation.type === 'leaderless') return { ...situation, site: downWith(situation.fallen) };
   const siteOfAll = (ids: readonly ServerId[]) =>
     sites.find((site) => String(site.servers.toSorted()) === String(ids))?.name;

@@ -1,12 +1,15 @@
 /** Chooses the sentence that responds to the reader's action. */
-import type { ServerId } from '../../engine/cluster-model';
-import { isServerToServerPacket, moveAt } from '../../engine/sim';
+import { isMember, type ServerId } from '../../engine/cluster-model';
+import { isServerToServerPacket, type Microseconds, moveAt } from '../../engine/sim';
+import { truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import type { Frame } from '../../engine/trace/frame-types';
-import { transitionAt } from '../../engine/trace/trace-operations';
+import { hasMajority } from '../../engine/trace/reach';
+import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
-import { type ActionOfRun, frameBefore } from './per-action';
+import { type ActionOfRun, followsRules, frameBefore, frameBeforeSpan } from './per-action';
 import { brokenLink, routine, withoutOneLeader } from './standing';
+import { writeOf } from './writes';
 
 const standingOf = (trace: Trace, frame: Frame) => withoutOneLeader(trace, frame) ?? routine(trace, frame);
 
@@ -15,6 +18,29 @@ const serversOfMove = ({ run }: Trace, { time }: Frame, first: ActionOfRun): Ser
   (moveAt(run, first.at)?.actions ?? []).flatMap(({ at, action }) =>
     at <= time && action.type === first.action.type && 'server' in action ? action.server : [],
   );
+
+/** The entries that a move's crashes erased because they weren't on disk yet. */
+function unsavedIn(trace: Trace, { time }: Frame, { at }: ActionOfRun): Situation | null {
+  for (const step of transitionsBetween(trace, at - 1, Math.min(time, moveAt(trace.run, at)?.to ?? at))) {
+    const lost = step.action?.type === 'crash' ? truncatedEntriesOf(step)?.lost : undefined;
+    if (lost && step.server !== null)
+      return { type: 'unsaved', server: step.server, write: writeOf(lost[lost.length - 1]), count: lost.length };
+  }
+  return null;
+}
+
+/** Detects an election that was lost before it began, because the candidate had missed its term. */
+function staleTerm(trace: Trace, frame: Frame, server: ServerId, since: Microseconds): Situation | null {
+  const candidacy = trace.spans[server - 1].findLast(({ role, from }) => role === 'candidate' && from <= frame.time);
+  if (candidacy === undefined || candidacy.from < since || !followsRules(trace, frame)) return null;
+  const before = frameBeforeSpan(trace, candidacy);
+  const [own, term] = [before.servers[server - 1], candidacy.term];
+  const voters = before.servers.filter((one) => one !== own && isMember(own.configuration, one.id));
+  const voted = voters.filter((one) => one.term === term && one.votedFor !== null).map(({ id }) => id);
+  const passed = voters.filter((one) => one.term > term).map(({ id }) => id);
+  const canWin = hasMajority(before, own, ({ id }) => !voted.includes(id) && !passed.includes(id));
+  return canWin || term === own.term ? null : { type: 'staleTerm', server, term, voted, passed };
+}
 
 /**
  * The situation that describes an action, or null if none does. For a crash, pause, partition, or isolation, the
@@ -28,6 +54,8 @@ export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOf
     case 'pause': {
       const { id, status } = frame.servers[action.server - 1];
       if (status === 'up') return null;
+      const unsaved = unsavedIn(trace, frame, recorded);
+      if (unsaved !== null) return unsaved;
       const now = standingOf(trace, frame);
       const isNamed =
         now.type === 'tooFewUp' ||
@@ -40,6 +68,8 @@ export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOf
       const servers = serversOfMove(trace, frame, recorded).filter((id) => before[id - 1]?.status === 'crashed');
       return servers.length > 0 ? { type: 'back', servers: servers.sort(), decidedAt: at } : null;
     }
+    case 'expireTimer':
+      return staleTerm(trace, frame, action.server, at);
     case 'partition':
     case 'isolate': {
       const now = standingOf(trace, frame);

@@ -29,7 +29,7 @@ const serversIn = ({ servers }: Frame): string =>
 type Kind = NarratedSituation['situation']['type'];
 
 /** The situations whose sentences only another action can make false. */
-const OF_ACTIONS: readonly Kind[] = ['stopped', 'back', 'cutOff', 'healed'];
+const OF_ACTIONS: readonly Kind[] = ['stopped', 'unsaved', 'staleTerm', 'back', 'cutOff', 'healed'];
 
 /**
  * The situations whose sentences can be held while the servers' roles, terms, and configurations stay the same. They

@@ -2,7 +2,6 @@
 import { isMember } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
 import { type Microseconds, moveAt, type Transition } from '../../engine/sim';
-import { formatOperation } from '../../engine/sim/operation-text';
 import { leaderSteppedDown, truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import { type ExplanationTopic, TOPIC_HOLD_DURATIONS } from '../../engine/trace/explain/topic-priorities';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
@@ -17,7 +16,17 @@ import { changeInProgress, completedChange, newcomer } from './membership';
 import { type ActionKind, type ActionOfRun, followsRules, frameBefore } from './per-action';
 import { readResult, readUnderWay } from './reads';
 import { onlyBrokenLink, routine, withoutOneLeader } from './standing';
-import { holds, lateWrite, lostCommitAt, lostWrite, openRequest, overwriting, writeUnderWay } from './writes';
+import {
+  heldBack,
+  holds,
+  lateWrite,
+  lostCommitAt,
+  lostWrite,
+  openRequest,
+  overwriting,
+  writeOf,
+  writeUnderWay,
+} from './writes';
 
 /** An event that no situation covers, such as a snapshot or a changed setting. */
 export interface RecentEvent {
@@ -124,7 +133,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   newViolation: ({ trace, action, violation }) =>
     violation?.type === 'lostCommit' && action && violationIn(trace, frameBefore(trace, action)) ? null : violation,
   newOutcome: (context) => (context.voting ? null : requestOutcome(context, NEWS)),
-  droppedMessage: ({ ofAction }) => ofKind(ofAction, 'lostMessage'),
+  futileAction: ({ ofAction }) => ofKind(ofAction, 'lostMessage', 'staleTerm'),
   requestInProgress({ trace, frame, since, hasJustAsked, voting, leaderChange }) {
     if (!hasJustAsked && (voting || leaderChange)) return null;
     return writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since);
@@ -143,7 +152,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   },
   returnWithHigherTerm: ({ trace, frame, beforeReturn }) => beforeReturn && disruption(trace, frame, beforeReturn),
   election: ({ voting }) => voting,
-  leaderChange: ({ leaderChange }) => leaderChange,
+  leaderChange: ({ trace, frame, leaderChange }) => leaderChange && (heldBack(trace, frame) ?? leaderChange),
   earlierOutcome: (context) => aftermath(context, AFTERMATH),
   snapshotInFlight: ({ frame }) => snapshotSent(frame),
   membershipChange: ({ trace, frame }) => changeInProgress(trace, frame),
@@ -152,6 +161,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   disruptor: ({ disruptor }) => disruptor,
   withoutOneLeader: ({ standing }) => standing,
   wipedFollower: ({ frame }) => matchTooHigh(frame),
+  oldEntry: ({ trace, frame, ofAction }) => (ofAction ? null : heldBack(trace, frame)),
   catchUp: ({ trace, frame, beforeReturn, since }) => beforeReturn && catchUp(trace, frame, beforeReturn, since),
   earlierRecovery: ({ trace, frame, action }) =>
     recovery(trace, frame, Math.max(newsSince(trace, frame, AFTERMATH), action?.at ?? 0)),
@@ -243,6 +253,7 @@ const TOLD: readonly ExplanationTopic[] = [
   'appendEntries',
   'keepEntries',
   'commitByCounting',
+  'holdBackOldTerm',
   'failConsistencyCheck',
   'stepBack',
   'jumpBack',
@@ -268,9 +279,7 @@ function violationIn(trace: Trace, frame: Frame): Situation | null {
   if (rivals.length > 0) return { type: 'sharedTerm', servers: [newest.id, ...rivals].sort(), term: newest.term };
   const lost = lostCommitAt(trace, frame);
   if (lost === null) return null;
-  const { index, command } = lost.entry;
-  const write = command.type === 'client' ? formatOperation(command.operation) : null;
-  return { type: 'lostCommit', write, index, leader: lost.leader };
+  return { type: 'lostCommit', write: writeOf(lost.entry), index: lost.entry.index, leader: lost.leader };
 }
 
 /**

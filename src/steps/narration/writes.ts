@@ -1,6 +1,7 @@
 /** Finds what to narrate about writes: the progress of the reader's requests, and entries that were lost. */
 
 import { type Entry, entriesBetween, type Log, type Operation, type ServerId } from '../../engine/cluster-model';
+import { highestValueOnQuorum } from '../../engine/raft';
 import {
   type Action,
   allMessagesInFlight,
@@ -25,6 +26,9 @@ import { type ActionKind, followsRules, frameBeforeSpan, perAction } from './per
 
 export const holds = (log: Log, { index, term }: Pick<Entry, 'index' | 'term'>): boolean =>
   index <= log.index && (entryAtIndex(log, index)?.term ?? term) === term;
+
+export const writeOf = ({ command }: Entry): string | null =>
+  command.type === 'client' ? formatOperation(command.operation) : null;
 
 /**
  * A committed entry that the newest leader is missing, even though it was elected later. A lost write is preferred to a
@@ -188,6 +192,26 @@ export function lateWrite({ clients, servers }: Frame, since: Microseconds): Sit
 export const holdersOf = ({ servers }: Frame, { index, term }: Entry): ServerView[] =>
   servers.filter(({ log }) => entryAtIndex(log, index)?.term === term);
 
+/** Detects Figure 8(c), where a majority has acknowledged an entry that's too old for the leader to commit. */
+export function heldBack(trace: Trace, frame: Frame): Situation | null {
+  const leader = ableLeaderOf(frame);
+  if (leader === undefined || !followsRules(trace, frame)) return null;
+  const { id, log, matchIndex, commitIndex, configuration } = leader;
+  const index = highestValueOnQuorum(configuration, matchIndex ?? [], false);
+  const entry = index > commitIndex ? entryAtIndex(log, index) : null;
+  if (entry === null || entry.term === leader.term) return null;
+  if (committedEntries(trace, frame).some((last) => holds(last, entry))) return null;
+  const count = { copies: holdersOf(frame, entry).length, all: frame.servers.length };
+  return {
+    type: 'heldBack',
+    write: writeOf(entry),
+    index,
+    term: entry.term,
+    leader: { id, term: leader.term },
+    ...count,
+  };
+}
+
 /**
  * Detects the situation in the paper's Figure 8, where a leader was elected without an entry that a majority stored. It
  * lasts until just after the entry is gone from the servers that the leader can reach.
@@ -205,8 +229,7 @@ export function overwriting(trace: Trace, frame: Frame, since: Microseconds): Si
   if (entry === undefined || committedEntries(trace, frame).some((last) => holds(last, entry))) return null;
   const isLeft = holdersOf(frame, entry).some((one) => isUp(one) && talksTo(frame, one.id, leader.id));
   if (!isLeft && !wasOverwritten(trace, entry, since, frame.time)) return null;
-  const write = entry.command.type === 'client' ? formatOperation(entry.command.operation) : null;
-  return { type: 'overwriting', write, index: entry.index, leader: leader.id };
+  return { type: 'overwriting', write: writeOf(entry), index: entry.index, leader: leader.id };
 }
 
 const wasOverwritten = (trace: Trace, entry: Entry, since: Microseconds, time: Microseconds): boolean =>

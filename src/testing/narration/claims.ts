@@ -250,6 +250,38 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
   stopped: ({ server, isPaused }, past) => ({
     'it has stopped': serverOf(past, server).status === (isPaused ? 'paused' : 'crashed'),
   }),
+  unsaved: ({ server, write, count }, past) => {
+    const crash = lastAction(past, 'crash', server);
+    const lost = crash ? deletedIn(crash) : [];
+    return {
+      'its crash erased these entries': lost.length === count && textOf(lost[count - 1].command) === write,
+      'it was writing them': (past.worlds[(crash?.seq ?? 1) - 1].writing[server] ?? 0) > 0,
+    };
+  },
+  staleTerm: ({ server, term, voted, passed }, past) => {
+    const { servers } = past.worlds.findLast((world) => world.servers[server - 1].currentTerm < term)!;
+    const { currentTerm, configuration } = servers[server - 1];
+    return {
+      'it ran for this term': currentTerm + 1 === term,
+      'they had voted in it': voted.every((id) => servers[id - 1].currentTerm === term && servers[id - 1].votedFor),
+      'they had moved past it': passed.every((id) => servers[id - 1].currentTerm > term),
+      'the rest are too few': !isMajority(configuration, (id) => ![...voted, ...passed].includes(id)),
+      'it won’t win': !wouldWin(past, term, server) && !hasLed(past, server, term),
+    };
+  },
+  heldBack: ({ write, index, term, leader, copies, all }, past) => {
+    const own = serverOf(past, leader.id);
+    const entry = entriesOf(own.log).find((one) => one.index === index && one.term === term);
+    const holders = past.now.servers.filter((one) => stores(one, { index, term })).map(({ id }) => id);
+    return {
+      'the leader has it from an earlier term':
+        leads(past, leader.id) && own.currentTerm === leader.term && term < leader.term && entry !== undefined,
+      'it is this write': entry && textOf(entry.command) === write,
+      'this many store it': holders.length === copies && past.now.servers.length === all,
+      'they are a majority': isMajority(own.configuration, (id) => holders.includes(id)),
+      'it isn’t committed': !committedIn(past).some((one) => one.index === index && one.term === term),
+    };
+  },
   back: ({ servers }, past) => ({
     'they have restarted': servers.every((id) => runs(past.now, id) && lastAction(past, 'restart', id) !== undefined),
   }),

@@ -175,5 +175,16 @@ export const RARE_RUNS: Record<string, ActionAt[]> = {
   ]),
   wipedFollower: [write(100, '1', 1, true), [300, { type: 'wipe', server: 3 }]],
   droppedMessage: [[25, { type: 'drop', message: 1 }]],
+  staleTerm: [crash(100, 5), timeOut(110, 2), timeOut(200, 3), restart(300, 5), timeOut(301, 5)],
+  /** Figure 8(c). S2 wins without a no-op, and replicates a write that only it got from S1. */
+  oldEntryOnMajority: [
+    [100, { type: 'setOptions', options: { ...options, noop: false } }],
+    [110, { type: 'partition', groups: [[1, 2]] }],
+    write(120, '1', 1, true),
+    crash(170, 1),
+    heal(171),
+    timeOut(172, 2),
+  ],
+  crashWhileWriting: [...disks(100, 100, 1), write(300, '1', 1, true), crash(330, 1)],
   candidateCrashes: [link(130, 2, 1, DEAD), timeOut(140, 2), crash(162, 2)],
 };

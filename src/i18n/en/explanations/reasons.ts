@@ -93,6 +93,12 @@ export const reasonTexts: ReasonTexts = {
     'A client can’t tell a lost request from a slow one, so all it can do is wait or retry. A retried write keeps its serial number, so it isn’t applied twice.',
   lateWrite: () => 'The writes were concurrent, so either order is correct. The log determines which comes first.',
   overwriting: () => 'Counting replicas commits an entry only during the term in which it was created.',
+  heldBack: () =>
+    'A later leader could still overwrite an entry from an earlier term, even on a majority. It commits along with the first entry from the leader’s own term.',
+  unsaved: () =>
+    'A crash erases whatever is only in memory. That’s why a server writes an entry to disk before acknowledging it.',
+  staleTerm: () =>
+    'A candidate only adds one to the last term it knows about. Once it learns the current term, it can run in the next one.',
   reading: () => CHECKS,
   readWaits: () => CHECKS,
   twoLeaders: ({ leaders }) => `${list(leaders.map(({ id, term }) => `${server(id)} won term ${term}`))}. ${STRANDED}`,

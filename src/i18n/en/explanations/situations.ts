@@ -104,6 +104,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${server(id)} came back with a higher term and forced the leader, ${server(leader)}, to step down.`,
   stopped: ({ server: id, isPaused, site }) =>
     site ? `${site} is down.` : `${server(id)} ${isPaused ? 'is paused' : 'has crashed'}.`,
+  unsaved: ({ server: id, write, count, site }) =>
+    `${site ? `${site} is down. ` : ''}${server(id)} crashed before ${count > 1 ? `${number(count)} entries` : (write ?? 'its last entry')} reached its disk, so it lost ${count > 1 ? 'them' : 'that entry'}.`,
   back: ({ servers: ids, site }) => `${few(ids, 'has', 'have', site)} restarted with only what was saved on disk.`,
   cutOff: ({ servers: ids, sides, site }) =>
     sides > 2 && !site
@@ -139,6 +141,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${write} was sent before ${after} but reached the log later, so it took effect later.`,
   overwriting: ({ write, index, leader }) =>
     `${write ?? `Entry ${index}`} reached a majority but was never committed, so ${server(leader)} can overwrite it.`,
+  heldBack: ({ write, index, term, leader, copies, all }) =>
+    `${write ?? `Entry ${index}`} is on ${copies === all ? 'every server' : `${share(copies, all)} servers`} but isn’t committed. It’s from term ${term}, and ${server(leader.id)} only counts copies from term ${leader.term}.`,
   reading: ({ server: id, isChecked }) =>
     isChecked
       ? `${server(id)} answers the read only after a majority has replied.`
@@ -171,6 +175,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   },
   staleCandidate: ({ server: id, term, deposed }) =>
     `${deposed === undefined ? '' : `${server(deposed)} has stepped down, but `}${server(id)} can’t win term ${term} because its log is behind.`,
+  staleTerm: ({ server: id, term, voted, passed }) => {
+    const why = passed.length === 0 ? 'voted in it' : voted.length === 0 ? 'moved past it' : 'voted or moved on';
+    return `${server(id)}’s term was out of date, so it can’t win term ${term}. ${few([...voted, ...passed].sort(), 'has', 'have')} already ${why}.`;
+  },
   splitVote: ({ term }) => `The vote is split, so no candidate gets a majority in term ${term}.`,
   lostWrite: ({ writes, retried, by, isMinority }, isOwn) => {
     if (retried.length > 0)

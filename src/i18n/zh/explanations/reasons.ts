@@ -78,6 +78,10 @@ export const reasonTexts: ReasonTexts = {
   unanswered: () => '客户端分不清请求是丢了还是慢了，只能等待或重试。重试的写入带着同一个序号，所以不会执行两次。',
   lateWrite: () => '这两次写入是并发的，谁先谁后都正确，顺序由日志决定。',
   overwriting: () => '只有领导者当前任期的条目，才能靠统计副本数来提交。',
+  heldBack: () =>
+    '旧任期的条目即使已在多数节点上，仍可能被之后的领导者覆盖。等领导者提交了本任期的条目，它才随之提交。',
+  unsaved: () => '宕机会清空只在内存里的内容。所以节点要先把条目写入磁盘，再确认。',
+  staleTerm: () => '候选人只是把自己知道的任期加一。得知当前任期之后，它才能竞选下一个任期。',
   reading: () => CHECKS,
   readWaits: () => CHECKS,
   twoLeaders: ({ leaders }) =>

@@ -96,6 +96,8 @@ export const situationSentences: SituationTexts['sentences'] = {
   disrupted: ({ server: id, leader }) => `${server(id)} 带着更高的任期回来，迫使领导者 ${server(leader)} 退位。`,
   stopped: ({ server: id, isPaused, site }) =>
     site ? `${site}宕机了。` : `${server(id)} ${isPaused ? '暂停' : '宕机'}了。`,
+  unsaved: ({ server: id, write, count, site }) =>
+    `${site ? `${site}宕机了。` : ''}${server(id)} 宕机时，${count > 1 ? `有${number(count)}个条目` : write ? `${write} ` : '最后一个条目'}还没写入磁盘，所以从它的日志里消失了。`,
   back: ({ servers: ids, site }) => `${few(ids, site)}重启了，只保留了存在磁盘上的内容。`,
   cutOff: ({ servers: ids, sides, site }) =>
     sides > 2 && !site ? `网络被分成了${number(sides)}个分区。` : `${few(ids, site)}与其余节点断开了。`,
@@ -125,6 +127,8 @@ export const situationSentences: SituationTexts['sentences'] = {
   lateWrite: ({ write, after }) => `${write} 比 ${after} 先发出，却后进日志，所以也后生效。`,
   overwriting: ({ write, index, leader }) =>
     `${write ?? `条目 ${index}`} 曾在多数节点上，却没提交过，${server(leader)} 可以覆盖它。`,
+  heldBack: ({ write, index, term, leader, copies, all }) =>
+    `${copies === all ? '每个节点都' : `${number(all)}个节点中有${number(copies)}个`}存有${write ? ` ${write}` : `条目 ${index}`}，但它还没提交：它来自任期 ${term}，而 ${server(leader.id)} 只能靠数副本提交任期 ${leader.term} 的条目。`,
   reading: ({ server: id, isChecked }) =>
     isChecked ? `${server(id)} 要等多数派回应，才回答这次读。` : `客户端向 ${server(id)} 读取。`,
   readWaits: ({ server: id }) => `${server(id)} 联系不上多数派，所以回答不了这次读。`,
@@ -150,6 +154,11 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${(sites ?? [`${server(from)} `, ` ${server(to)} `]).join(isOneWay ? '到' : '和')}${isOneWay ? '' : '之间'}的链路断了${unled === null ? '' : `，${server(unled)} 收不到心跳`}。`,
   staleCandidate: ({ server: id, term, deposed }) =>
     `${deposed === undefined ? '' : `${server(deposed)} 退位了，可 `}${server(id)} 的日志落后，所以无法在任期 ${term} 当选。`,
+  staleTerm: ({ server: id, term, voted, passed }) => {
+    const why =
+      passed.length === 0 ? '在这个任期投过票' : voted.length === 0 ? '进入更高的任期' : '投过票或进入更高的任期';
+    return `${server(id)} 的任期过时了，无法在任期 ${term} 当选：${few([...voted, ...passed].sort())}已经${why}。`;
+  },
   splitVote: ({ term }) => `选票被瓜分了：任期 ${term} 没有候选人得票过半。`,
   lostWrite: ({ writes, retried, by, isMinority }, isOwn) =>
     retried.length === 0
