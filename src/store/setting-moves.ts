@@ -4,6 +4,7 @@ import type { RaftOptions } from '../engine/raft';
 import {
   type AnyAction,
   type AnyCluster,
+  directedLinkIndex,
   type LinkQuality,
   linksWithOwnQuality,
   qualityOfLink,
@@ -51,8 +52,34 @@ function record(store: AppStore, changes: readonly SettingChange[]): void {
     store.actTogether(actions, { setUp });
 }
 
-const settingsOf = ({ timing, options, electionTimeouts, network, clients }: AnyCluster) =>
-  JSON.stringify([timing, options, { ...electionTimeouts }, { ...network, sent: 0 }, clients[0]?.interval]);
+/** The actions that would give any cluster these settings, as far as the controls in Timing go. */
+function settingsOf({ timing, options, electionTimeouts, network, clients, hosts }: AnyCluster, rules = options) {
+  const { preVote, checkQuorum } = options as RaftOptions;
+  const [{ interval = 0, steady = undefined } = {}] = clients;
+  const ids = hosts.map(({ id }) => id);
+  const ofLink = (from: ServerId, to: ServerId): AnyAction => {
+    const quality = network.links[directedLinkIndex(from, to)];
+    return quality ? { type: 'setLink', from, to, quality } : { type: 'resetLink', from, to };
+  };
+  const ofServer = (server: ServerId): AnyAction => {
+    const timeout = electionTimeouts?.[server];
+    return timeout ? { type: 'setElectionTimeout', server, timeout } : { type: 'resetTimeout', server };
+  };
+  return [
+    { type: 'setTiming', timing },
+    { type: 'setOptions', options: { ...(rules as RaftOptions), preVote, checkQuorum } },
+    { type: 'setNetwork', quality: network.quality },
+    { type: 'setClients', interval, ...(steady && { steady }) },
+    ...(network.roundTrips ?? []).map((trip) => ({ type: 'setRoundTrip', ...trip })),
+    ...ids.flatMap((from) => [ofServer(from), ...ids.flatMap((to) => (to === from ? [] : ofLink(from, to)))]),
+  ] as AnyAction[];
+}
+
+/** The actions that give one cluster the settings of another. */
+function differences(cluster: AnyCluster, wanted: AnyCluster): AnyAction[] {
+  const has = settingsOf(cluster).map((action) => JSON.stringify(action));
+  return settingsOf(wanted, cluster.options).filter((action) => !has.includes(JSON.stringify(action)));
+}
 
 /** Changes the cluster or, while an outage is selected, only the draft that it's repeated with. */
 export function changeSettings(store: AppStore, change: SettingChange): void {
@@ -66,17 +93,24 @@ export function changeSettings(store: AppStore, change: SettingChange): void {
   const move = change(store.clusterAfter(earlier, from));
   const all = latestOf(store, [...earlier, ...(move.setUp ?? []), ...move.actions]);
   const actions = all.filter((action) => settingOf(action, session.trace.run) !== null);
-  const isOriginal = settingsOf(store.clusterAfter(actions, from)) === settingsOf(store.clusterAfter([], from));
+  const isOriginal = differences(store.clusterAfter([], from), store.clusterAfter(actions, from)).length === 0;
   store.setWhatIf(isOriginal ? { from, changes: [], actions: [] } : { from, changes: [...changes, change], actions });
 }
 
-/** Records the draft as one move. It comes after the outage and all of the reader's moves, so that none of them is lost. */
+/**
+ * Gives the cluster the settings that the plot shows, as one move, even those that the reader has changed since the
+ * outage. It comes after the outage and all of the reader's moves, so that none of them is lost.
+ */
 export function applyWhatIf(store: AppStore): void {
   const { view, session } = store.getState();
   const end = Math.max(selectedOutage(store.getState())?.to ?? 0, readersLastMove(session.run)?.to ?? 0);
   if (store.time() < end) store.seek(Math.max(end, session.trace.horizon));
   store.setWhatIf(null);
-  record(store, view.whatIf?.changes ?? []);
+  if (view.whatIf === null) return;
+  const { from, changes } = view.whatIf;
+  const then = store.clusterAfter(handingOver(store, from), from);
+  const wanted = store.getState().session.trace.kit.copy(then);
+  record(store, [(cluster) => ({ actions: differences(cluster, wanted) }), ...changes]);
 }
 
 /** The running timers follow suit, so that new timeouts apply even if the next move is to crash the leader. */

@@ -103,9 +103,9 @@ export function OutcomeDots({ outcomes: all, original = [], own, ownLabel, width
         <p className="spread__splits">{texts.unstable(deposed, all.length)}</p>
       ) : (
         <p>
+          {deposed > 0 && <b>{texts.deposed(deposed)} </b>}
           {texts.summary({ median: lengths[(lengths.length - 1) >> 1], slowest: ended.at(-1) ?? 0, never, limit })}{' '}
           <span className={splits > 0 ? 'spread__splits' : undefined}>{texts.splits(splits, outcomes.length)}</span>
-          {deposed > 0 && <b> {texts.deposed(deposed)}</b>}
         </p>
       )}
     </div>

@@ -255,6 +255,21 @@ test('the controls read the draft back, and show the cluster again once the read
   });
 });
 
+test('applying a draft gives the cluster what the plot showed, even if its settings have changed since', async () => {
+  await afterUsing(WRITTEN.sites, (panel, store) => {
+    const shown = () => [timing.electionMin, timing.heartbeat, sliders.loss].map(panel.shown);
+    act(() => store.seek(crashLeader(store) + 2 * SECOND));
+    timeoutsOf1To2Seconds(panel);
+    panel.type(network.loss, 10);
+    act(() => showOutage(store));
+    panel.type(timing.heartbeat, 30);
+    const explored = shown();
+    expect(explored[0]).toBe('120–300 ms');
+    panel.press(outages.apply);
+    expect(shown()).toEqual(explored);
+  });
+});
+
 test('retyping the highest loss applies it to every link', async () => {
   await afterUsing(WRITTEN.own, (panel) => {
     panel.type(network.loss, '20.0');

@@ -26,9 +26,9 @@ export const outageTexts = {
   },
   splits: (count: number, all: number) =>
     count === 0 ? 'No vote was split.' : `${count} of ${all} had a split vote and needed another election.`,
-  deposed: (count: number) => `${count} more lost the leader before the failure.`,
+  deposed: (count: number) => `In ${count} runs, these settings lost the leader before anything failed.`,
   unstable: (count: number, all: number) =>
-    `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure.`,
+    `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure. Try heartbeats that are well below the shortest timeout.`,
   onlyDots: 'The controls below change only the dots.',
   laterActions: 'Your moves during the outage are repeated, too.',
   explore: 'Explore the latest outage',

@@ -18,8 +18,9 @@ export const outageTexts: typeof en = {
   },
   splits: (count, all) =>
     count === 0 ? '没有出现选票被瓜分。' : `${all} 次中有 ${count} 次选票被瓜分，只能重新选举。`,
-  deposed: (count) => `另有 ${count} 次在故障之前就失去了领导者。`,
-  unstable: (count, all) => `这组设置保不住领导者：${all} 次中有 ${count} 次，故障还没发生，集群就失去了领导者。`,
+  deposed: (count) => `这组设置有 ${count} 次在故障发生之前就失去了领导者。`,
+  unstable: (count, all) =>
+    `这组设置保不住领导者：${all} 次中有 ${count} 次，故障还没发生，集群就失去了领导者。试试让心跳间隔远小于最短的超时。`,
   onlyDots: '下面的设置只改变图中的点。',
   laterActions: '你在不可用期间做的操作也会一并重演。',
   explore: '重演最近一次故障',
