@@ -193,7 +193,7 @@ function expectTrue({ outcome, hosts }: PlayedMove, before: Position, committed:
     outcome.term,
   ]);
   if (outcome.type !== 'taken') expect(from.server.votesGranted).toContain(to.id);
-  if (outcome.type === 'vote') return;
+  if ('votes' in outcome) return;
   expect(wordsOf(to)).toEqual(expect.arrayContaining([...outcome.copied]));
   expect(wordsOf(to).length).toBe(earlier.length + outcome.copied.length - outcome.deleted.length);
   expect(wordsOf(from, from.server.commitIndex)).toEqual(expect.arrayContaining([...outcome.committed]));

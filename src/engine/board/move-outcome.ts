@@ -3,15 +3,15 @@ import {
   type Entry,
   entriesBetween,
   entryAt,
-  type Log,
   type LogIndex,
   majoritySize,
   type ServerId,
   type Term,
 } from '../cluster-model';
 import { highestValueOnQuorum, isRuleDisabled, type RaftServer, type RuleId } from '../raft';
+import { isUpToDate } from '../raft/log';
 import type { ServerHost, Transition } from '../sim';
-import { holdsEntry } from '../trace/harm';
+import { deletedEntries, holdsEntry } from '../trace/harm';
 import { type BoardMove, talkKindOf, termOfTalk } from './board-move';
 
 /** The value that an entry writes or a read returns, or null if there's none. */
@@ -49,7 +49,8 @@ export type Refusal =
    */
   | { readonly type: 'laterTerm'; readonly term: Term; readonly mismatch: boolean }
   | { readonly type: 'voted'; readonly candidate: ServerId }
-  | { readonly type: 'lastTerm' | 'length' | 'silent' | 'other' };
+  | { readonly type: 'silent'; readonly cause: 'crashed' | 'paused' | 'cut' | 'hasLeader' | null }
+  | { readonly type: 'lastTerm' | 'length' | 'hasLeader' | 'other' };
 
 interface Pair {
   readonly from: ServerId;
@@ -59,8 +60,8 @@ interface Pair {
 }
 
 export type MoveOutcome =
-  | (Pair & { readonly type: 'noVote' | 'notTaken'; readonly refusal: Refusal })
-  | (Pair & { readonly type: 'vote'; readonly votes: number; readonly needed: number })
+  | (Pair & { readonly type: 'noVote' | 'noPreVote' | 'notTaken'; readonly refusal: Refusal })
+  | (Pair & { readonly type: 'vote' | 'preVote'; readonly votes: number; readonly needed: number })
   | (Pair & Replication & { readonly type: 'won' })
   /** `joins` is true if the request changed the receiver's term or made it step down to follower. */
   | (Pair & Replication & { readonly type: 'taken'; readonly joins: boolean })
@@ -134,7 +135,9 @@ function outcomeOfTalk(from: ServerId, to: ServerId, record: MoveRecord): MoveOu
     kind === 'deliver' && server === from && flight?.packet.from === to ? flight.packet : [],
   );
   const refusal = (): Refusal =>
-    replies.length === 0 ? { type: 'silent' } : refusalBy(otherAfter, before, pair.term, rulesOf(record, to));
+    replies.length === 0 || rulesOf(record, to).includes('ignoreWhileLed')
+      ? { type: 'silent', cause: silenceOf(to, record) }
+      : refusalBy(otherAfter, before, pair.term, rulesOf(record, to));
   if (kind === 'send') {
     const isTaken = replies.some((reply) =>
       reply.type === 'AppendEntriesResponse' ? reply.success : reply.type === 'InstallSnapshotResponse',
@@ -144,6 +147,10 @@ function outcomeOfTalk(from: ServerId, to: ServerId, record: MoveRecord): MoveOu
       ? { ...pair, ...replicationOf(from, to, record), type: 'taken', joins }
       : { ...pair, type: 'notTaken', refusal: refusal() };
   }
+  const last = replies.at(-1);
+  if (last?.type === 'PreVoteResponse' && !last.voteGranted) return { ...pair, type: 'noPreVote', refusal: refusal() };
+  if (last?.type === 'PreVoteResponse' && after.role === 'precandidate')
+    return { ...pair, type: 'preVote', votes: after.votesGranted.length, needed: votesNeeded(after) };
   if (!replies.some((reply) => reply.type === 'RequestVoteResponse' && reply.voteGranted))
     return { ...pair, type: 'noVote', refusal: refusal() };
   return rulesOf(record, from).includes('winElection')
@@ -154,12 +161,22 @@ function outcomeOfTalk(from: ServerId, to: ServerId, record: MoveRecord): MoveOu
 const votesNeeded = ({ configuration, options }: RaftServer): number =>
   isRuleDisabled(options, 'quorumHalf') ? Math.ceil(configuration.voters.length / 2) : majoritySize(configuration);
 
+function silenceOf(to: ServerId, record: MoveRecord) {
+  const { status } = record.after[to - 1];
+  if (status !== 'up') return status;
+  if (rulesOf(record, to).includes('ignoreWhileLed')) return 'hasLeader';
+  const events = record.transitions.flatMap(({ events }) => events);
+  return events.some((event) => event.type === 'send' && event.flight.dropReason === 'cut') ? 'cut' : null;
+}
+
 function refusalBy(refuser: RaftServer, asker: RaftServer, term: Term, rules: readonly RuleId[]): Refusal {
-  if (refuser.currentTerm > term)
+  const isPreVote = rules.includes('refusePreVote');
+  if (refuser.currentTerm > term - Number(isPreVote))
     return { type: 'laterTerm', term: refuser.currentTerm, mismatch: rules.includes('failConsistencyCheck') };
   if (rules.includes('refuseSecondVote') && refuser.votedFor !== null)
     return { type: 'voted', candidate: refuser.votedFor };
-  if (!rules.includes('refuseStaleLog')) return { type: 'other' };
+  if (isPreVote && isUpToDate(asker.log.term, asker.log.index, refuser.log)) return { type: 'hasLeader' };
+  if (!isPreVote && !rules.includes('refuseStaleLog')) return { type: 'other' };
   // An empty log has no last term to compare, and with a rule turned off a voter may compare only the lengths.
   const goesByTerm =
     asker.log.index > 0 && refuser.log.term > asker.log.term && !refuser.options.off.includes('lengthOnly');
@@ -169,17 +186,16 @@ function refusalBy(refuser: RaftServer, asker: RaftServer, term: Term, rules: re
 function replicationOf(from: ServerId, to: ServerId, record: MoveRecord): Replication {
   const [leaderBefore, leader] = serverIn(record, from);
   const [before, after] = serverIn(record, to);
-  const onlyIn = (log: Log, other: Log) => entriesBetween(log, 1, log.index).filter((one) => !holdsEntry(other, one));
   const committedBy = (earlier: RaftServer, { log, commitIndex }: RaftServer) =>
     entriesBetween(log, earlier.commitIndex + 1, commitIndex).map(wordOf);
-  const copied = onlyIn(after.log, before.log);
+  const copied = deletedEntries(after.log, before.log);
   const matched = leader.matchIndex[to] ?? 0;
   const known = leaderBefore.role === 'leader' ? leaderBefore.matchIndex[to] : 0;
   const news = entriesBetween(leader.log, Math.max(known, leaderBefore.commitIndex) + 1, matched);
   const waits = news.length > 0 ? waitOf(leader, matched, record) : null;
   return {
     copied: copied.map(wordOf),
-    deleted: onlyIn(before.log, after.log).map(wordOf),
+    deleted: deletedEntries(before.log, after.log).map(wordOf),
     confirmed: copied.length > 0 || waits?.type === 'unaware' ? [] : news.map(wordOf),
     isMisled: news.some((entry) => !holdsEntry(after.log, entry)),
     committed: committedBy(leaderBefore, leader),

@@ -1,9 +1,33 @@
-import type { Action, Microseconds } from '../../engine/sim';
-import type { Situation, SituationText, Trouble } from '../../i18n/situation-text-params';
+import type { MoveOutcome, TalkKind, Word } from '../../engine/board';
+import type { ServerId, Term } from '../../engine/cluster-model';
+import type { Action, Microseconds, Transition } from '../../engine/sim';
+import type { Situation, SituationOf, SituationText, Trouble } from '../../i18n/situation-text-params';
 import type { RecentEvent } from './situation';
 
+/** One sentence about a move by hand. */
+export type ByHandPart =
+  | MoveOutcome
+  | SituationOf<'heldBack' | 'splitVote' | 'staleCandidate' | 'sharedTerm' | 'lostCommit'>
+  | {
+      readonly type: 'talking';
+      readonly kind: TalkKind;
+      readonly from: ServerId;
+      readonly to: ServerId;
+      readonly term: Term;
+    }
+  | { readonly type: 'stands'; readonly server: ServerId; readonly term: Term; readonly isPreVote: boolean }
+  | { readonly type: 'uncommitted'; readonly words: readonly Word[] }
+  | { readonly type: 'noop'; readonly server: ServerId };
+
+export interface ByHand {
+  readonly type: 'byHand';
+  readonly parts: readonly ByHandPart[];
+  /** The event that answers "Why?", with only the rule that matters. */
+  readonly transition: Transition | undefined;
+}
+
 export interface NarratedSituation extends SituationText {
-  readonly situation: Situation | RecentEvent | Trouble;
+  readonly situation: Situation | RecentEvent | Trouble | ByHand;
   /** Whether "Why?" can give a general reason, from `ReasonTexts`. */
   readonly hasReason?: boolean;
   /** The time of the event that answers "Why?". */

@@ -273,7 +273,7 @@ function recentEvent(trace: Trace, { time }: Frame, since: Microseconds, action?
 }
 
 /** Detects two leaders in one term, or a lost committed entry. Neither can happen while `followsRules` is true. */
-function violationIn(trace: Trace, frame: Frame): Situation | null {
+export function violationIn(trace: Trace, frame: Frame): SituationOf<'sharedTerm' | 'lostCommit'> | null {
   const [newest, ...others] = leadersOf(frame);
   const rivals = others.filter(({ term }) => term === newest.term).map(({ id }) => id);
   if (rivals.length > 0) return { type: 'sharedTerm', servers: [newest.id, ...rivals].sort(), term: newest.term };

@@ -17,7 +17,7 @@ import { logIndexOfOperation } from '../../engine/trace/operation-index';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, reachesMajority, talksTo } from '../../engine/trace/reach';
 import { clusterAt, transitionAt, transitionByNumber, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace, WriteRecord } from '../../engine/trace/trace-types';
-import type { Situation } from '../../i18n/situation-text-params';
+import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { committedEntries, isContradicted } from '../../picture/logs/committed-entries';
 import { entryAtIndex, lastMatchingIndex } from '../../picture/logs/log-lookup';
 import { requestByHand } from '../requests-by-hand';
@@ -193,7 +193,7 @@ export const holdersOf = ({ servers }: Frame, { index, term }: Entry): ServerVie
   servers.filter(({ log }) => entryAtIndex(log, index)?.term === term);
 
 /** Detects Figure 8(c), where a majority has acknowledged an entry that's too old for the leader to commit. */
-export function heldBack(trace: Trace, frame: Frame): Situation | null {
+export function heldBack(trace: Trace, frame: Frame): SituationOf<'heldBack'> | null {
   const leader = ableLeaderOf(frame);
   if (leader === undefined || !followsRules(trace, frame)) return null;
   const { id, log, matchIndex, commitIndex, configuration } = leader;

@@ -8,6 +8,7 @@ import type { Transition } from '../../engine/sim';
 import type { SituationOf as Of, Situation, Trouble } from '../../i18n/situation-text-params';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { availabilityOf, commitsOf, isHung, leaderOf, passes } from './availability';
+import { byHandClauses } from './by-hand-claims';
 import { eventClauses } from './event-claims';
 import {
   answers,
@@ -764,6 +765,13 @@ export const kindOf = ({ situation }: NarratedSituation): string =>
 
 function clausesOf({ situation, says }: NarratedSituation, past: RunPast): Clauses {
   if (situation.type === 'event') return eventClauses(situation.transition, says, past);
+  if (situation.type === 'byHand')
+    return Object.assign(
+      {},
+      ...situation.parts.map(
+        (part) => byHandClauses(part, past) ?? SITUATIONS[part.type as 'heldBack'](part as never, past),
+      ),
+    );
   if (situation.type === 'trouble') return TROUBLES[situation.cause](situation as never, past);
   return SITUATIONS[situation.type](situation as never, past);
 }

@@ -3,7 +3,9 @@ import { MILLISECOND, type Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
+import { boardTexts as board } from '../../i18n/en/board/board';
 import { explanationTexts as texts } from '../../i18n/en/explanations/explanations';
+import * as byHand from '../../steps/narration/by-hand';
 import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { raftRuleNarrator } from '../../views/raft/raft-rule-narrator';
@@ -14,7 +16,7 @@ import { historyOf } from './history';
 export const narrator = raftRuleNarrator(texts);
 
 export const narrationAt = (trace: Trace, time: number, jumps = false): NarratedSituation =>
-  narrateSituation(trace, frameAt(trace, time), { texts, narrator, isOwn: true, jumps });
+  narrateSituation(trace, frameAt(trace, time), { texts, narrator, byHand: { ...byHand, board }, isOwn: true, jumps });
 
 const STRIDE = 5 * MILLISECOND;
 

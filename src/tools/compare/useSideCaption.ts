@@ -3,18 +3,19 @@ import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { DIALOG_TEXTS, EXPLANATION_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
+import { DIALOG_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
 import { moveMarkers } from '../../picture/timeline/landmarks';
-import { useNarrator } from '../../views/explain/load-narrator';
+import { useAppState } from '../../store';
 import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
+import { useNarration } from '../../views/why/useNarration';
 import { outcomeOf } from './outcome';
 
 /** Returns a function that captions one side with its outcome, or else with the sandbox's usual narration. */
 export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Frame) => string {
   const { comparison } = useTexts(DIALOG_TEXTS);
   const { safety } = useTexts(NOTICE_TEXTS);
-  const texts = useTexts(EXPLANATION_TEXTS);
-  const narrator = useNarrator();
+  const narration = useNarration(useAppState(({ session }) => session.trace));
+  const { texts, narrator } = narration;
   return (runs, side, frame) => {
     const trace = runs.traces[side];
     const since = runs.contrast.scene?.end ?? 0;
@@ -23,7 +24,7 @@ export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Fram
     const outcome = hasMovedOn ? '' : outcomeOf(runs, side, frame, { comparison, safety });
     if (outcome !== '') return outcome;
     if (hasSituations(trace))
-      return narrateSituation(trace, frame, { texts, narrator, isOwn: side === 0 && !runs.nearMiss }).says;
+      return narrateSituation(trace, frame, { ...narration, isOwn: side === 0 && !runs.nearMiss }).says;
     const latest = transitionAt(trace, frame.time);
     return latest === null ? '' : texts.pane.sentence(narrator.step(trace, latest));
   };

@@ -8,15 +8,7 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type Drawing, drawStills } from '../../figure/draw-stills';
-import {
-  EXPLANATION_TEXTS,
-  formatInstant,
-  formatPercent,
-  NOTICE_TEXTS,
-  PLAYBACK_TOOL_TEXTS,
-  useScenarioName,
-  useTexts,
-} from '../../i18n';
+import { formatInstant, formatPercent, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useScenarioName, useTexts } from '../../i18n';
 import type { StageMoment } from '../../picture/stage/stage-view';
 import type { AppStore } from '../../store';
 import { isComparing, latestViolationOf, useAppState, useAppStore } from '../../store';
@@ -25,11 +17,11 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import { scenarioAddress } from '../../store/route';
 import { violationSentence } from '../../store/texts/violation-text';
 import { Button, Checkbox, Icon, SelectField } from '../../ui';
-import { useNarrator } from '../../views/explain/load-narrator';
 import { describeStage } from '../../views/screen-reader/describe-stage';
 import { momentOf, useShownView } from '../../views/screen-reader/shown-view';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
 import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
+import { useNarration } from '../../views/why/useNarration';
 import { ComparisonExport } from '../compare/ComparisonExport';
 import { CopyableText } from './CopyableText';
 import {
@@ -85,12 +77,12 @@ function useTitle(): (time: number) => string {
 
 /** Returns a function that narrates any moment, for a video's frames or a stage without a caption. */
 function useSentence(): (trace: Trace, time: number) => string {
-  const narrator = useNarrator();
-  const texts = useTexts(EXPLANATION_TEXTS);
+  const narration = useNarration(useAppState(({ session }) => session.trace));
+  const { narrator } = narration;
   const inWords = useShownView().view?.without?.includes('keys');
   return (trace, time) => {
     if (hasSituations(trace))
-      return narrateSituation(trace, frameAt(trace, time), { texts, narrator, isOwn: false, inWords }).says;
+      return narrateSituation(trace, frameAt(trace, time), { ...narration, isOwn: false, inWords }).says;
     const found = narrator.headline(trace, time);
     return found === null ? '' : narrator.explain(trace, found).why;
   };

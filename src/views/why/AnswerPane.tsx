@@ -50,7 +50,7 @@ export function AnswerPane({ Offer }: AnswerPaneProps) {
     );
   }
   const { situation, hasReason } = told;
-  const reason = !caption && hasReason && situation.type !== 'event' && reasonText(reasons, situation);
+  const reason = !caption && hasReason && !('transition' in situation) && reasonText(reasons, situation);
   return (
     <section className="why">
       <p className="why__situation">

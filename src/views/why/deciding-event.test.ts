@@ -93,14 +93,14 @@ function isSubject(told: Situation, event: Transition, rule: string): boolean {
 }
 
 const reasonOf = ({ situation, hasReason }: NarratedSituation) =>
-  hasReason && situation.type !== 'event' ? reasonText(reasonTexts, situation) : null;
+  hasReason && !('transition' in situation) ? reasonText(reasonTexts, situation) : null;
 
 function isAnswered(trace: RaftTrace, told: NarratedSituation, time: number): boolean {
   const event = decidingEvent(trace, told);
   const { situation } = told;
   if (event === null) return hasAnswer(told) === (reasonOf(told) !== null);
   const { rule = '', why, steps } = narrator.explain(trace, event);
-  if (event.at > time || why === '' || situation.type === 'trouble') return false;
+  if (event.at > time || why === '' || situation.type === 'trouble' || situation.type === 'byHand') return false;
   return situation.type === 'event' ? `${steps.at(-1)?.text}.` === told.says : isSubject(situation, event, rule);
 }
 

@@ -30,6 +30,7 @@ const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: reado
  */
 export function decidingEvent(trace: RaftTrace, { situation, decidedAt }: NarratedSituation): Transition | null {
   if (situation.type === 'event') return decidedAt === undefined ? null : situation.transition;
+  if (situation.type === 'byHand') return situation.transition ?? null;
   const found = decidedAt === undefined ? null : transitionAt(trace, decidedAt);
   // A message may wait for its sender's disk write, so go back to the event that caused the write.
   const event = found?.kind === 'diskWrite' ? transitionByNumber(trace, found.cause) : found;

@@ -9,7 +9,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { outageAt } from '../../engine/trace/service-record';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
-import type { ExplanationTexts } from '../../i18n';
+import type { BoardTexts, ExplanationTexts } from '../../i18n';
 import {
   type Situation,
   situationText,
@@ -18,6 +18,7 @@ import {
   WITHOUT_REASON,
 } from '../../i18n/situation-text-params';
 import { namingSites } from '../../steps/narration/across-sites';
+import type * as ByHandNarrator from '../../steps/narration/by-hand';
 import { troubleOrSituationAt } from '../../steps/narration/lasting-trouble';
 import { type NarratedSituation, withWord } from '../../steps/narration/narrated-situation';
 import { followsRules } from '../../steps/narration/per-action';
@@ -28,6 +29,8 @@ import { inVariables } from './in-variables';
 export interface NarrationOptions {
   readonly texts: ExplanationTexts;
   readonly narrator: Narrator;
+  /** Needed only if the run has moves by hand. */
+  readonly byHand?: Pick<typeof ByHandNarrator, 'byHandAt' | 'byHandSentence'> & { readonly board: BoardTexts };
   /** Whether the run is the reader's own, because it isn't a scenario or because they've acted in it. */
   readonly isOwn: boolean;
   /** Whether the sentence omits the key from writes ("tea" instead of "x←tea"), to match the stage. */
@@ -47,19 +50,18 @@ export interface NarrationOptions {
 export const hasSituations = ({ kit, source }: Trace): boolean => !isNarratedInRounds(kit) && source.origin === null;
 
 export function narrateSituation(trace: Trace, frame: Frame, options: NarrationOptions): NarratedSituation {
-  const { texts, narrator, isOwn, inWords, jumps, isStepping, hasVariables } = options;
+  const { texts, narrator, byHand, isOwn, inWords, jumps, isStepping, hasVariables } = options;
   const ofEvent = (situation: RecentEvent): NarratedSituation => ({
     situation,
     says: texts.pane.sentence(narrator.step(trace, situation.transition)),
     decidedAt: hasCause(situation.transition) ? situation.transition.at : undefined,
   });
-  const tell = (one: Frame): NarratedSituation => {
-    const situation = troubleOrSituationAt(trace, one, jumps);
+  const textOf = (situation: Situation, one = frame) =>
+    situationText(texts.situations, namingSites(trace, one, inWords ? withWord(situation) : situation), isOwn);
+  const tell = (one: Frame, situation = troubleOrSituationAt(trace, one, jumps)): NarratedSituation => {
     if (situation.type === 'event') return ofEvent(situation);
     const { says, button, link } =
-      situation.type === 'trouble'
-        ? troubleText(texts.troubles, situation)
-        : situationText(texts.situations, namingSites(trace, one, inWords ? withWord(situation) : situation), isOwn);
+      situation.type === 'trouble' ? troubleText(texts.troubles, situation) : textOf(situation, one);
     const rule = 'replayWith' in situation ? situation.replayWith : undefined;
     return {
       situation,
@@ -73,6 +75,13 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
       replayWith: rule !== undefined && !isRuleOn(trace.run, rule) ? rule : undefined,
     };
   };
+  const directed = byHand?.byHandAt(trace, frame);
+  if (byHand && directed) {
+    if (directed.type !== 'byHand') return tell(frame, directed);
+    // The board's sentences name an entry by its value.
+    const says = byHand.byHandSentence(directed, byHand.board, (part) => textOf(withWord(part)).says);
+    return { situation: directed, says, decidedAt: directed.transition?.at };
+  }
   const transition = isStepping || hasVariables ? transitionAt(trace as RaftTrace, frame.time) : null;
   if (transition?.at !== frame.time || transition.action !== null) return tell(frame);
   const says = hasVariables && followsRules(trace, frame) && inVariables(trace as RaftTrace, transition, texts);

@@ -1,10 +1,9 @@
 import { useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
-import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
-import { useNarrator } from '../explain/load-narrator';
 import { hasSituations, narrateSituation } from './narrate-situation';
+import { useNarration } from './useNarration';
 
 /**
  * Describes the cluster's situation. Returns null for recordings and for protocols that are narrated in rounds.
@@ -13,9 +12,8 @@ import { hasSituations, narrateSituation } from './narrate-situation';
  */
 export function useSituation(inWords = false): NarratedSituation | null {
   const store = useAppStore();
-  const texts = useTexts(EXPLANATION_TEXTS);
-  const narrator = useNarrator();
   const trace = useAppState(({ session }) => session.trace);
+  const narration = useNarration(trace);
   const isOwn = useAppState(({ session }) => session.scenario === null || session.undoable);
   const hasVariables = useAppState(
     ({ view, playback }) => !playback.playing && view.drawers?.includes('variables') === true,
@@ -24,14 +22,14 @@ export function useSituation(inWords = false): NarratedSituation | null {
     (frame: Frame): NarratedSituation | null => {
       if (!hasSituations(trace)) return null;
       const [jumps, isStepping] = [store.isMotionReduced(), store.isHeld()];
-      return narrateSituation(trace, frame, { texts, narrator, isOwn, inWords, jumps, isStepping, hasVariables });
+      return narrateSituation(trace, frame, { ...narration, isOwn, inWords, jumps, isStepping, hasVariables });
     },
-    [store, trace, narrator, texts, isOwn, inWords, hasVariables],
+    [store, trace, narration, isOwn, inWords, hasVariables],
   );
   return useFrameSelector(select, isSame);
 }
 
 const asText = (told: NarratedSituation | null): string =>
-  JSON.stringify(told, (key, value) => (key === 'transition' ? value.seq : value));
+  JSON.stringify(told, (key, value) => (key === 'transition' ? value?.seq : value));
 
 const isSame = (a: NarratedSituation | null, b: NarratedSituation | null): boolean => asText(a) === asText(b);

@@ -12,12 +12,18 @@ const entries = (words: readonly Word[]): string =>
     ? list(words.map((word) => quoted(word)))
     : `${words.length} entries`;
 
-function reasonOf(refusal: Refusal): string {
+function reasonOf(refusal: Refusal, refuser: number): string {
   switch (refusal.type) {
+    case 'silent':
+      if (refusal.cause === null) return '';
+      if (refusal.cause === 'cut') return ' because the link between them is cut';
+      return ` because ${server(refuser)} ${{ crashed: 'is down', paused: 'is paused', hasLeader: 'still believes there’s a leader' }[refusal.cause]}`;
+    case 'hasLeader':
+      return ' because it still believes there’s a leader';
     case 'laterTerm':
       return ` because it’s already in term ${refusal.term}`;
     case 'voted':
-      return ` because it already voted for ${server(refusal.candidate)}`;
+      return ` because it already voted for ${refusal.candidate === refuser ? 'itself' : server(refusal.candidate)}`;
     case 'lastTerm':
       return ' because its own log ends in a later term';
     case 'length':
@@ -75,15 +81,22 @@ function outcome(what: MoveOutcome): string {
 
 function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
   const [from, to] = [server(what.from), server(what.to)];
+  const reason = 'refusal' in what ? reasonOf(what.refusal, what.to) : '';
   switch (what.type) {
+    case 'noPreVote':
+      return `${to} wouldn’t vote for ${from} in term ${what.term}${reason}.`;
+    case 'preVote':
+      return `${to} would vote for ${from} in term ${what.term}. ${from} has ${what.votes} of the ${what.needed} pre-votes it needs.`;
     case 'noVote':
       return what.refusal.type === 'silent'
-        ? `${from} asks ${to} for its vote but gets no answer.`
-        : `${from} runs in term ${what.term}, but ${to} votes no${reasonOf(what.refusal)}.`;
+        ? `${from} asks ${to} for its vote but gets no answer${reason}.`
+        : `${from} runs in term ${what.term}, but ${to} votes no${reason}.`;
     case 'notTaken':
       if (what.refusal.type === 'laterTerm')
         return `${to} rejects the request from ${from}${what.refusal.mismatch ? ' (their logs don’t match)' : ''} and reports term ${what.refusal.term}, so ${from} steps down.`;
-      return what.refusal.type === 'silent' ? `${from} gets no answer from ${to}.` : `${to} rejects ${from}’s entries.`;
+      return what.refusal.type === 'silent'
+        ? `${from} gets no answer from ${to}${reason}.`
+        : `${to} rejects ${from}’s entries.`;
     case 'vote':
       return `${to} votes for ${from} in term ${what.term}. ${from} has ${what.votes} of the ${what.needed} votes it needs.`;
     case 'won':
@@ -146,6 +159,19 @@ export const moveTexts = {
     wipe: (id: number): string => `Wipe ${server(id)}’s disk`,
   },
   outcome,
+  /** What the caption of a cluster that's directed by hand says besides a move's outcome. */
+  byHand: {
+    talking: (preview: string): string => `${preview}.`,
+    stands: (id: number, term: number, isPreVote: boolean): string =>
+      isPreVote
+        ? `${server(id)} needs pre-votes from a majority before it can start term ${term}.`
+        : `${server(id)} becomes a candidate in term ${term} and votes for itself.`,
+    uncommitted: (words: readonly Word[]): string =>
+      `That’s safe because ${words.length === 1 ? `${quoted(words[0], 'the old entry')} was` : 'the old entries were'} never committed.`,
+    noop: (id: number): string =>
+      `${server(id)} appends its no-op. Committing an entry from its own term also commits all earlier ones.`,
+    together: (sentences: readonly string[]): string => sentences.join(' '),
+  },
   /** Shown after a leader steps down, which would otherwise look like a wasted move. */
   mayStand: (id: number): string => `Now ${server(id)} can start a new election.`,
   harm,

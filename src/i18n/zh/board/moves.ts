@@ -12,12 +12,18 @@ const entries = (words: readonly Word[]): string =>
     ? words.map((word) => quoted(word)).join('')
     : ` ${words.length} 个条目`;
 
-function reasonOf(refusal: Refusal): string {
+function reasonOf(refusal: Refusal, refuser: number): string {
   switch (refusal.type) {
+    case 'silent':
+      if (refusal.cause === null) return '';
+      if (refusal.cause === 'cut') return '：两者之间的链路断了';
+      return `：${server(refuser)} ${{ crashed: '宕机了', paused: '暂停了', hasLeader: '认为领导者还在' }[refusal.cause]}`;
+    case 'hasLeader':
+      return '：它认为领导者还在';
     case 'laterTerm':
       return `：它已到任期 ${refusal.term}`;
     case 'voted':
-      return `：它已投给 ${server(refusal.candidate)}`;
+      return `：它已投给${refusal.candidate === refuser ? '自己' : ` ${server(refusal.candidate)}`}`;
     case 'lastTerm':
       return '：它末尾条目的任期更大';
     case 'length':
@@ -71,15 +77,22 @@ function outcome(what: MoveOutcome): string {
 
 function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
   const [from, to] = [server(what.from), server(what.to)];
+  const reason = 'refusal' in what ? reasonOf(what.refusal, what.to) : '';
   switch (what.type) {
+    case 'noPreVote':
+      return `${to} 不愿在任期 ${what.term} 投给 ${from}${reason}。`;
+    case 'preVote':
+      return `${to} 愿意在任期 ${what.term} 投给 ${from}。它有了 ${what.votes} 张预投票，发起选举要 ${what.needed} 张。`;
     case 'noVote':
       return what.refusal.type === 'silent'
-        ? `${from} 向 ${to} 拉票，没有回音。`
-        : `${from} 竞选任期 ${what.term}，${to} 不投${reasonOf(what.refusal)}。`;
+        ? `${from} 向 ${to} 拉票，没有回音${reason}。`
+        : `${from} 竞选任期 ${what.term}，${to} 不投${reason}。`;
     case 'notTaken':
       if (what.refusal.type === 'laterTerm')
         return `${what.refusal.mismatch ? '日志对不上，' : ''}${to} 拒绝 ${from}，告诉它已是任期 ${what.refusal.term}，${from} 退位。`;
-      return what.refusal.type === 'silent' ? `${to} 没有回复 ${from}。` : `${to} 拒收 ${from} 的日志。`;
+      return what.refusal.type === 'silent'
+        ? `${from} 没有收到 ${to} 的回复${reason}。`
+        : `${to} 拒收 ${from} 的日志。`;
     case 'vote':
       return `${to} 在任期 ${what.term} 投给 ${from}。它有了 ${what.votes} 票，当选要 ${what.needed} 票。`;
     case 'won':
@@ -88,7 +101,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
       const deeds = deedsOf(what, to);
       if (deeds.length > 0) return `${from} ${deeds.join('，')}。${waitOf(what)}`;
       if (what.learned.length > 0) return `${from} 告诉 ${to}，它已提交${entries(what.learned)}。`;
-      if (what.joins) return `${to} 收到 ${from} 的心跳，在任期 ${what.term} 跟随它。${waitOf(what)}`;
+      if (what.joins) return `${to} 收到 ${from} 的消息，在任期 ${what.term} 跟随它。${waitOf(what)}`;
       return `${from} 没有新内容给 ${to}。${waitOf(what)}`;
     }
   }
@@ -136,6 +149,17 @@ export const moveTexts: typeof english = {
     wipe: (id) => `清空 ${server(id)} 的磁盘`,
   },
   outcome,
+  byHand: {
+    talking: (preview) => `${preview}。`,
+    stands: (id, term, isPreVote) =>
+      isPreVote
+        ? `${server(id)} 要先得到多数派的预投票，才能发起任期 ${term} 的选举。`
+        : `${server(id)} 成为任期 ${term} 的候选人，并投票给自己。`,
+    uncommitted: (words) =>
+      `这是安全的，因为${words.length === 1 ? quoted(words[0], '原来的条目') : '原来的条目'}从未提交。`,
+    noop: (id) => `${server(id)} 追加一个空条目（no-op）。本任期的条目一提交，之前的条目也随之提交。`,
+    together: (sentences) => sentences.join(''),
+  },
   mayStand: (id) => `这一步不白走：${server(id)} 现在才能再次竞选。`,
   harm,
   playedOn: (leader, words) =>
