@@ -16,8 +16,8 @@ test('the article opens with a running cluster on the first screen, and links to
   await page.goto('./book.html');
   const cluster = figureOf(page, 'experiment#cluster');
   await expect(cluster.getByRole('button', { name: figureTexts.pause })).toBeInViewport({ ratio: 1 });
-  await cluster.getByRole('button', { name: en.clusterAction.crashLeader }).click();
-  await expect(cluster.getByRole('button', { name: en.clusterAction.restart('S1') })).toBeVisible();
+  await cluster.getByRole('button', { name: en.move.crash(1) }).click();
+  await expect(cluster.getByRole('button', { name: en.move.restart('S1') })).toBeVisible();
   await expect(cluster.locator('.is-narrow svg [tabindex="0"]')).toHaveCount(5);
   await page.locator('.head a[href*="?search"]').click();
   await expect(page.getByRole('dialog').getByRole('combobox')).toBeVisible();
@@ -91,8 +91,8 @@ test('under Save-Data, the engine loads on first use, and figures work without m
   expect(await splits.count()).toBeLessThan(whenNarrow / 2);
 
   const cluster = figureOf(page, 'experiment#cluster');
-  await cluster.getByRole('button', { name: startingWith(en.clusterAction.partition) }).click();
-  await expect(cluster.getByRole('button', { name: startingWith(en.clusterAction.heal) })).toBeVisible();
+  await cluster.getByRole('button', { name: startingWith(en.move.partition) }).click();
+  await expect(cluster.getByRole('button', { name: startingWith(en.move.heal) })).toBeVisible();
   await expect(cluster.getByRole('heading', { name: figureTexts.description })).toBeAttached();
   await expect(cluster.locator('section')).toContainText(
     matching(

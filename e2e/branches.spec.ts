@@ -164,7 +164,7 @@ test('a new bookmark takes the focus, but an old one doesn’t when the run bran
   await expect(name).toHaveValue('');
   await seek(600);
   await seek(700);
-  await page.getByRole('button', { name: en.app.few.cut }).click();
+  await page.getByRole('button', { name: en.move.partition }).click();
   await expect(marked).toHaveCount(1);
   await page.keyboard.press('m');
   await expect(marked).toHaveCount(2);

@@ -38,7 +38,7 @@ test('Rules names what the run depended on, and its link plays the run beside th
 
   await page.reload();
   await expect(side(page, WITHOUT)).toContainText(comparison.harm(LOST_WRITE));
-  await page.getByRole('button', { name: en.app.few.crash(5) }).click();
+  await page.getByRole('button', { name: en.move.crash(5) }).click();
   for (const title of [comparison.yours, WITHOUT])
     await expect(serverIn(page, title, 5)).toHaveAccessibleName(inState('crashed'));
   await expect(page.locator('.notice')).toHaveCount(0);
@@ -109,14 +109,14 @@ test('Why? offers the comparison after a denied vote, and the image shows both s
 
 test('acting in a comparison says where the later actions went @slow', async ({ page }) => {
   await goTo(page, `${LAGGING}&t=700&compare=noElectionRestriction`);
-  await page.getByRole('button', { name: en.app.few.crash(4) }).click();
+  await page.getByRole('button', { name: en.move.crash(4) }).click();
   await expect(side(page, comparison.yours)).toContainText(comparison.notes.dropped('A'));
 });
 
 test('two branches use the same screen, and closing it returns to where the reader was @slow', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, `${LAGGING}&t=700`);
-  await page.getByRole('button', { name: en.app.few.crash(4) }).click();
+  await page.getByRole('button', { name: en.move.crash(4) }).click();
   await expect(page).not.toHaveURL(new RegExp(`${LAGGING}&`));
   const left = timeInAddress(page);
   await chooseFromMenu(page, en.app.header.menu, en.commands.branches.label);

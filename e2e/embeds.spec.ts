@@ -578,21 +578,24 @@ test('a narrow embed offers the actions that its author allows', async ({ page, 
   await page.goto(`${baseURL}embed.html?seed=1&t=1000&speed=0.2`);
   const actions = page.locator('.embed__actions button');
   const press = (hasText: string | RegExp) => actions.filter({ hasText }).click();
-  await expect(actions).toHaveText([en.clusterAction.write, en.clusterAction.crashLeader, en.clusterAction.partition]);
-  await press(en.clusterAction.partition);
+  const { crash, restart, partition, heal, write } = en.stage.moves.labels;
+  const atRest = [crash(4), restart(), partition(), write()];
+  await expect(actions).toHaveText(atRest);
+  await press(partition());
   await expect(actions).toHaveText([
-    en.clusterAction.writeTo('S4'),
-    matching(...['S1', 'S2', 'S5'].map(en.clusterAction.writeTo)),
-    matching(...['S1', 'S2', 'S5'].map(en.clusterAction.crash)),
-    en.clusterAction.heal,
+    matching(...[1, 2, 5].map(crash)),
+    restart(),
+    heal(),
+    write(4),
+    matching(...[1, 2, 5].map(write)),
   ]);
   for (const one of await actions.all()) await expect(one).toBeInViewport({ ratio: 1 });
-  await press(en.clusterAction.heal);
-  await press(en.clusterAction.crashLeader);
-  await press(matching(en.clusterAction.restart(ANY_TEXT)));
-  await expect(actions).toHaveText([en.clusterAction.write, en.clusterAction.crashLeader, en.clusterAction.partition]);
+  await press(heal());
+  await press(matching(crash(ANY_TEXT)));
+  await press(matching(restart(ANY_TEXT)));
+  await expect(actions).toHaveText([matching(crash(ANY_TEXT)), ...atRest.slice(1)]);
   await page.goto(`${baseURL}embed.html?seed=1&t=1000&allow=partition`);
-  await expect(actions).toHaveText([en.clusterAction.partition]);
+  await expect(actions).toHaveText([partition()]);
 });
 
 test('an embed says what its author got wrong', async ({ page, baseURL }) => {
@@ -709,7 +712,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(views.getByRole('heading', { name: /^S\d/ })).toBeVisible();
   expect(await views.evaluate((box) => box.scrollHeight - box.clientHeight)).toBe(0);
   await page.getByRole('button', { name: en.embed.act }).click();
-  await page.getByRole('menuitem', { name: en.clusterAction.crashLeader }).click();
+  await page.getByRole('menuitem', { name: en.move.crash(4) }).click();
   await expect(page.getByRole('button', { name: inState('crashed') }).first()).toBeVisible();
   await page.getByRole('button', { name: en.embed.act }).click();
   await page.getByRole('menuitem', { name: en.commands.restartAll.label }).click();

@@ -20,7 +20,7 @@ async function click(tab: BrowserTab, name: string): Promise<void> {
 
 const JOURNEYS: Readonly<Record<string, (tab: BrowserTab) => Promise<void>>> = {
   '#home': async (tab) => {
-    await click(tab, en.home.crash(4));
+    await click(tab, en.move.crash(4));
     await expect.poll(() => textOf(tab, '.hero__say')).toMatch(matching(en.home.say.elected(facts({ word: null }))));
   },
   '#story=leader-election': async (tab) => {

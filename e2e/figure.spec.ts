@@ -50,7 +50,7 @@ test('the article is read with keys, words, a button and scrolling, under a stri
   await expect(sentence(write)).toContainText('catches up');
 
   const crash = figureOf(page, 'A leader dies');
-  await button(crash, en.clusterAction.crashLeader).click();
+  await button(crash, 'Crash the leader').click();
   await expect(leaders(crash)).toHaveAttribute(
     'aria-label',
     matching(...[2, 3, 4, 5].map((id) => describeServer(id, 'leader', 2))),
@@ -151,15 +151,15 @@ test('in a sandbox the reader may do anything, and a link opens the same', async
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openHost(page, block('# Yours\nfigure sandbox\nservers 5\nelect S1'));
   const figure = figureOf(page, 'Yours');
-  await button(figure, en.clusterAction.write).click();
+  await button(figure, en.move.write()).click();
   await figure.getByRole('button', { name: /^S3, / }).press('Enter');
-  await button(figure, en.figure.timeOut).click();
-  await expect(leaders(figure)).toHaveAttribute('aria-label', inOrder(describeServer(3, 'leader', 2), 'x←1'));
-  await button(figure, en.figure.isolate('S3')).click();
+  await button(figure, en.move.expireTimer()).click();
+  await expect(leaders(figure)).toHaveAttribute('aria-label', inOrder(describeServer(3, 'leader', 2), 'x←8'));
+  await button(figure, en.move.isolate('S3')).click();
   await expect(leaders(figure)).toHaveCount(2);
   await expectMarksPainted(figure);
-  await button(figure, en.clusterAction.heal).click();
-  await button(figure, en.clusterAction.crash('S3')).click();
+  await button(figure, en.move.heal).click();
+  await button(figure, en.move.crash('S3')).click();
   await figure.getByRole('link', { name: en.figure.open }).click();
   await expect(page.locator('#root').getByRole('button', { name: serverLabel(3, 'crashed') })).toBeVisible();
 });
@@ -169,7 +169,7 @@ test('a sandbox has no link when only figure.js was uploaded', async ({ page }) 
   const probed = page.waitForResponse('**/alone/cluster.svg');
   await openHost(page, block('# Yours\nfigure sandbox\nservers 3'), '<script src="alone/figure.js"></script>');
   await probed;
-  await button(figureOf(page, 'Yours'), en.clusterAction.crash('S1')).click();
+  await button(figureOf(page, 'Yours'), en.move.crash('S1')).click();
   await expect(page.getByRole('link')).toHaveCount(0);
 });
 
@@ -193,24 +193,24 @@ test('one download and one paste give a post a cluster to partition, write to, a
   const storing = (word: string) => figure.getByRole('button', { name: new RegExp(`^S\\d, .*${word}`) });
   const height = await heightOf(figure);
   await expect(leaders(figure)).toHaveCount(1);
-  await button(figure, en.clusterAction.partition).click();
+  await button(figure, en.move.partition).click();
   await figure
-    .getByRole('button', { name: matching(en.clusterAction.write, en.clusterAction.writeTo(ANY_TEXT)) })
+    .getByRole('button', { name: matching(en.move.write(), en.move.write(ANY_TEXT)) })
     .first()
     .click();
   await expect(leaders(figure)).toHaveCount(2);
   await figure
-    .getByRole('button', { name: matching(en.clusterAction.writeTo(ANY_TEXT)) })
+    .getByRole('button', { name: matching(en.move.write(ANY_TEXT)) })
     .last()
     .click();
-  await expect(storing(en.figure.words[0])).toHaveCount(2);
-  await expect(storing(en.figure.words[1])).toHaveCount(3);
-  await expect(figure.locator('[part=caption]')).toContainText(en.figure.words[1]);
+  await expect(storing(en.stage.moves.words[0])).toHaveCount(2);
+  await expect(storing(en.stage.moves.words[1])).toHaveCount(3);
+  await expect(figure.locator('[part=caption]')).toContainText(en.stage.moves.words[1]);
   for (const one of await figure.locator('button').all()) await expect(one).toBeInViewport({ ratio: 1 });
   expect(await heightOf(figure)).toBe(height);
-  await button(figure, en.clusterAction.heal).click();
-  await expect(storing(en.figure.words[1])).toHaveCount(5);
-  await expect(storing(en.figure.words[0])).toHaveCount(0);
+  await button(figure, en.move.heal).click();
+  await expect(storing(en.stage.moves.words[1])).toHaveCount(5);
+  await expect(storing(en.stage.moves.words[0])).toHaveCount(0);
   await expect(leaders(figure)).toHaveCount(1);
   expect(requests).toEqual(['post.html', 'figure.js']);
 });

@@ -33,10 +33,10 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
   const first = await serverIdOf(serversInState(page, 'leader'));
   await expect(page.locator(`[data-server="${first}"]`)).toContainText(en.stage.chip(1));
   await seen('.stage-svg .pill.is-heartbeat');
-  await press(en.app.few.write);
+  await press(en.move.write());
   await expect(page.locator('[data-cell]', { hasText: 'x←8' })).toHaveCount(5);
 
-  await press(en.app.few.crash(first));
+  await press(en.move.crash(first));
   await expect(serversInState(page, 'crashed')).toHaveCount(1);
   const second = await serverIdOf(serversInState(page, 'leader'));
   expect(second).not.toBe(first);
@@ -51,7 +51,7 @@ test('by default one sees timers, a vote, a term, a heartbeat and an entry; a cr
 test('the leader can be crashed at once, and Undo brings it back', { tag: '@slow' }, async ({ page }) => {
   await openPage(page, '#seed=3');
   const leader = await serverIdOf(serversInState(page, 'leader').first());
-  await page.getByRole('button', { name: en.app.few.crash(leader) }).click();
+  await page.getByRole('button', { name: en.move.crash(leader) }).click();
   await expect(serversInState(page, 'crashed')).toHaveCount(1);
   // The remaining servers elect a new leader.
   await expect(serversInState(page, 'leader')).toHaveCount(1);
@@ -63,7 +63,7 @@ test('the leader can be crashed at once, and Undo brings it back', { tag: '@slow
   const task = page.getByText(en.scenarioClimax['first-election'].tries);
   await page.getByRole('button', { name: en.app.few.task }).click();
   await expect(task).toBeVisible();
-  await page.getByRole('button', { name: en.app.few.crash(4) }).click();
+  await page.getByRole('button', { name: en.move.crash(4) }).click();
   await expect(page.locator('.why__sentence')).toContainText(
     matching(narration('leaderless', { fallen: 4 }), narration('stopped', { server: 4 })),
   );
@@ -71,8 +71,8 @@ test('the leader can be crashed at once, and Undo brings it back', { tag: '@slow
 
   // A reader who acts before the first task appears isn't given one.
   await openPage(page, '#scenario=two-phase-commit/all-say-yes');
-  await page.getByRole('button', { name: en.app.few.crash(1) }).click();
-  await expect(page.getByRole('button', { name: en.app.few.restart(1) })).toBeVisible();
+  await page.getByRole('button', { name: en.move.crash(1) }).click();
+  await expect(page.getByRole('button', { name: en.move.restart(1) })).toBeVisible();
   await expect(page.getByRole('button', { name: en.app.few.task })).toBeHidden();
 });
 
@@ -95,8 +95,8 @@ test('choosing a message pauses, so that it can be dropped', async ({ page }) =>
 test('an embed without parameters is a running cluster in which only the reader writes', async ({ page }) => {
   await page.goto('./embed.html');
   await expect(serversInState(page, 'leader')).toHaveCount(1);
-  await page.getByRole('button', { name: en.clusterAction.write }).click();
-  await expect(page.locator('[data-cell]', { hasText: '←' })).toHaveText(Array(5).fill(/x←1/));
+  await page.getByRole('button', { name: en.move.write() }).click();
+  await expect(page.locator('[data-cell]', { hasText: '←' })).toHaveText(Array(5).fill(/x←8/));
 });
 
 test('after Enter on a server, the next stop crashes it', async ({ page }) => {
@@ -104,9 +104,7 @@ test('after Enter on a server, the next stop crashes it', async ({ page }) => {
   for (const hasInspector of [false, true]) {
     if (hasInspector) await expect(await openInspector(page)).toBeVisible();
     await serverLocator(page, 2).press('Enter');
-    const crash = page
-      .getByRole('button', { name: matching(en.commands.crash.states![0], en.app.few.crash(2)) })
-      .first();
+    const crash = page.getByRole('button', { name: matching(en.commands.crash.states![0], en.move.crash(2)) }).first();
     await expect(crash).toBeVisible();
     await page.keyboard.press('Tab');
     await expect(crash).toBeFocused();
@@ -119,7 +117,7 @@ test('another protocol is a new cluster, and looks the same', async ({ page }) =
   await chooseFromMenu(page, en.app.few.more, en.commands.newCluster.label);
   await page.getByRole('combobox', { name: en.app.header.protocol }).selectOption(en.app.header.protocols.paxos);
   await expect(page.locator('.head__run')).toContainText(en.app.header.protocols.paxos);
-  await expect(page.getByRole('button', { name: startingWith(en.app.few.crash(ANY)) })).toBeVisible();
+  await expect(page.getByRole('button', { name: startingWith(en.move.crash(ANY)) })).toBeVisible();
   await expect(page.getByRole('button', { name: /^S1, / })).toBeVisible();
 });
 
@@ -160,7 +158,7 @@ for (const viewport of [
       for (const control of await controls.all()) await expect(control).toBeInViewport();
 
       const old = await serverIdOf(serversInState(page, 'leader'));
-      await press(en.app.few.cut);
+      await press(en.move.partition);
       await expect(sentence).toContainText(
         matching(
           narration('twoLeaders', {
@@ -177,7 +175,7 @@ for (const viewport of [
       await expect(sentence).toContainText(matching(narration('committed', { write: 'x←7', isByRules: true })));
       // The old leader still has one follower.
       await expect(page.locator('[data-cell]', { hasText: 'x←2' })).toHaveCount(2);
-      await press(en.app.few.heal);
+      await press(en.move.heal);
       await page.locator('#stage').focus();
       await letSecondsPass(page, 4);
       await expect(sentence).toContainText(

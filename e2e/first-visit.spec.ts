@@ -65,7 +65,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await page.getByRole('textbox', { name: en.home.word }).fill('apples');
   await page.keyboard.press('Enter');
   await expect(says).toHaveText(en.home.say.kept(facts({ word: 'apples', leader: 4, isFirst: true })));
-  await live.getByRole('button', { name: en.home.crash(4) }).click();
+  await live.getByRole('button', { name: en.move.crash(4) }).click();
   await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));
   await expect(says).toContainText(matching(en.home.say.asks(facts({ again: false, isFirst: true }))));
   const won = matching(en.home.say.elected(facts({ votes: 3, all: 5, word: 'apples', knows: true })));
@@ -79,7 +79,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
     live.locator('[data-cell]:has(.entry__body:not([stroke-dasharray]))', { hasText: en.home.suggestions[0] }).first(),
   ).toBeVisible();
   for (const _ of [1, 2]) {
-    const name = await live.getByRole('button', { name: startingWith(en.home.crash(ANY)) }).innerText();
+    const name = await live.getByRole('button', { name: startingWith(en.move.crash(ANY)) }).innerText();
     await live.getByRole('button', { name, exact: true }).click();
     await expect(live.getByRole('button', { name, exact: true })).toHaveCount(0);
   }
@@ -113,9 +113,9 @@ test('the home page replaces its leader by itself, and then the visitor partitio
   await page.goto('./');
   await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'), { timeout: 30_000 });
   await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('follower'), { timeout: 30_000 });
-  await page.getByRole('button', { name: en.home.partition.label }).click();
+  await page.getByRole('button', { name: en.move.partition }).click();
   await expect(serversInState(page, 'leader')).toHaveCount(2, { timeout: 30_000 });
-  await page.getByRole('button', { name: en.home.heal.label }).click();
+  await page.getByRole('button', { name: en.move.heal }).click();
   await expect(serversInState(page, 'leader')).toHaveCount(1);
   await expect(serversInState(page, 'crashed')).toHaveCount(0);
 });
@@ -320,10 +320,12 @@ test('a press in the drawing does not pass for a key', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 844 });
   const release = await holdScripts(page);
   await page.goto('./#play', { waitUntil: 'commit' });
-  const cut = await page.locator('[data-prerendered] button', { hasText: en.app.few.cutShort }).boundingBox();
+  const cut = await page
+    .locator('[data-prerendered] button', { hasText: en.stage.moves.labels.partition() })
+    .boundingBox();
   await page.mouse.click((cut?.x ?? 0) + 20, (cut?.y ?? 0) + 10);
   release();
-  await expect(page.getByRole('button', { name: en.app.few.heal })).toBeVisible();
+  await expect(page.getByRole('button', { name: en.move.heal })).toBeVisible();
   await expect(page.locator(':focus-visible')).toHaveCount(0);
 });
 
@@ -387,7 +389,7 @@ test('in the sandbox a leader is elected within seconds, with an explanation', a
       timeout: 500,
     });
   }).toPass();
-  await expect(page.getByRole('button', { name: en.app.few.crash(id) })).toBeVisible();
+  await expect(page.getByRole('button', { name: en.move.crash(id) })).toBeVisible();
   await expect(page.getByRole('region', { name: en.app.regions.inspector })).toBeHidden();
   await why.getByRole('button', { name: en.app.few.why }).click();
   await expect(page.getByRole('dialog')).toContainText(

@@ -41,7 +41,7 @@ test('a write that waits for a leader is shown, and goes before the next one', a
   await openAt(page, runWith([200, { type: 'crash', server: 1 }], [210, { type: 'expireTimer', server: 2 }]), 205);
   await send(page, 'x←3');
   await expect(page.locator('.stage-svg')).toContainText('x←3');
-  await expect(page.getByRole('button', { name: en.app.few.crash(2) })).toBeVisible();
+  await expect(page.getByRole('button', { name: en.move.crash(2) })).toBeVisible();
   await send(page, 'x←5');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(inOrder(en.stage.holds(['x = 5']), 'x←3', 'x←5'));
 });
@@ -50,7 +50,7 @@ test('writes that wait for a leader reach it in the order in which they were sen
   await openAt(page, runWith([200, { type: 'crash', server: 1 }]), 205);
   await page.locator('#stage').press('ArrowRight');
   await send(page, 'x←3');
-  await page.getByRole('button', { name: en.app.few.write, exact: true }).click();
+  await page.getByRole('button', { name: en.move.write(), exact: true }).click();
   await send(page, 'x←5');
   await expect(page.getByText(en.notices.queued({ count: 2 }))).toBeVisible();
   await page.getByRole('button', { name: en.app.transport.play, exact: true }).click();
@@ -77,7 +77,7 @@ test('the menus have at most 36 items', async ({ page }) => {
 test('a selection ends with its action', async ({ page }) => {
   await openAt(page, runWith(), 200);
   await actOnServer(page, 3, en.commands.isolate.states![0]);
-  await expect(page.locator('[data-crash]')).toHaveText(en.app.few.crash(1));
+  await expect(page.locator('[data-crash]')).toHaveText(en.move.crash(1));
 });
 
 test('one drag narrows the timeouts, and is one action; then the votes split', async ({ page }) => {
@@ -98,7 +98,7 @@ test('one drag narrows the timeouts, and is one action; then the votes split', a
   await drag();
   await page
     .getByRole('dialog')
-    .getByRole('button', { name: en.app.few.crash(1) })
+    .getByRole('button', { name: en.move.crash(1) })
     .click();
   const { says } = en.trouble.similarTimeouts(facts({ timing: facts({ electionMin: 150_000, electionMax: 151_000 }) }));
   await page.waitForFunction((text) => document.querySelector('.why__sentence')?.textContent?.includes(text), says);
@@ -190,7 +190,7 @@ test('a calm cluster proposes an experiment, and says what it showed', async ({ 
   await letSecondsPass(page, 1);
   await expect(page.getByText(en.proposal.cutLeader[1]('S1'))).toBeVisible();
   // The next experiment needs a healthy cluster.
-  await page.getByRole('button', { name: en.app.few.heal }).click();
+  await page.getByRole('button', { name: en.move.heal }).click();
   await letSecondsPass(page, 1);
   await page.getByRole('button', { name: en.app.few.draw }).click();
   await expect(page.getByText(en.notices.howToCut())).toBeVisible();
@@ -223,14 +223,14 @@ test.describe('on a phone', () => {
     await expectAbove(page.getByRole('dialog'));
     for (const slider of await page.getByRole('dialog').getByRole('slider').all())
       await expect(slider).toBeInViewport();
-    for (const name of [exactly(en.app.few.write), exactly(en.app.transport.play, en.app.transport.pause)])
+    for (const name of [exactly(en.move.write()), exactly(en.app.transport.play, en.app.transport.pause)])
       await page.getByRole('button', { name }).tap({ trial: true });
   });
 
   test('the buttons fit at 320 px, even with one for a restart', async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 568 });
     await openAt(page, runWith([200, { type: 'crash', server: 3 }]), 400);
-    await expect(page.getByRole('button', { name: en.app.few.restart(3) })).toBeVisible();
+    await expect(page.getByRole('button', { name: en.move.restart(3) })).toBeVisible();
     const overflowing = await page
       .locator('.few, .few .button:visible')
       .evaluateAll((all) =>
@@ -240,4 +240,15 @@ test.describe('on a phone', () => {
       );
     expect(overflowing).toEqual([]);
   });
+});
+
+test('Read asks for the key that was typed', async ({ page }) => {
+  await openPage(page, '#play');
+  await send(page, 'y←1');
+  const form = await openSendForm(page);
+  await form.getByLabel(en.client.operation).fill('x?');
+  await form.getByRole('button', { name: en.client.read, exact: true }).click();
+  await expect(page.getByRole('region', { name: en.app.regions.client }).getByRole('listitem').last()).toContainText(
+    'x?',
+  );
 });

@@ -96,10 +96,10 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
   await heardUntil(page, matching(en.screenReader.pausedAt(ANY), en.screenReader.pausedWhen(`${ANY} ms`)));
 
   const leader = await serverIdOf(serversInState(page, 'leader'));
-  const request = en.simulatorEventExplanations.clientRequest.step(facts({ client: 1, command: 'x←1' }));
+  const request = en.simulatorEventExplanations.clientRequest.step(facts({ client: 1, command: 'x←8' }));
   const written = matching(en.screenReader.happened(ANY, 0, request));
   await page.keyboard.press('w');
-  await heardUntil(page, /x←1/);
+  await heardUntil(page, /x←8/);
   await page.keyboard.press('ArrowLeft');
   await heardUntil(page, /^[\d,]+\sms.*\.$/);
   await page.keyboard.press('ArrowRight');
@@ -216,7 +216,7 @@ test('the sandbox says that there are two leaders and that a write was lost, and
   await page.keyboard.press('k');
   const afterWrite = await heardUntil(page, /S5.*majority/);
   expect(afterWrite.join()).not.toContain('x←8');
-  await page.getByRole('button', { name: en.app.few.heal }).click();
+  await page.getByRole('button', { name: en.move.heal }).click();
   said.push(...afterWrite);
   await expect(page.locator('.why__sentence')).toContainText(/lost/);
   said.push(...(await heardUntil(page, /lost/)));
@@ -289,7 +289,7 @@ test('a comparison announces the outcome on each side', async ({ page }) => {
   await page.getByRole('button', { name: en.proposal.rules }).click();
   await page.locator('.rule-consequence').first().getByRole('link').click();
   const heard = await heardUntil(page, matching(comparison.harm(LOST_WRITE)));
-  expect(heard.join(' ')).toContain(comparison.spared.writeCommitted('x←1'));
+  expect(heard.join(' ')).toContain(comparison.spared.writeCommitted('x←8'));
 });
 
 test('a busy, playing picture exposes only its servers, under names that stay the same', async ({ page }) => {

@@ -92,7 +92,7 @@ const VISITS: readonly (readonly [(size: number) => string, Record<string, Input
     busyLink,
     {
       stepBack: press('ArrowLeft', '#stage'),
-      write: click(button(en.app.few.write)),
+      write: click(button(en.move.write())),
       undo: click(button(en.commands.undo.label)),
       showVariables: showView(en.app.tools.names.variables),
       followServer: after((page) => serverLocator(page, 3).click(), press('ArrowLeft')),
@@ -122,11 +122,11 @@ const VISITS: readonly (readonly [(size: number) => string, Record<string, Input
     {
       crashSite: after(
         (page) => button(SITES[1].name)(page).click(),
-        click((page) => page.getByRole('menuitem', { name: en.stage.sites.crash(SITES[1].name) })),
+        click((page) => page.getByRole('menuitem', { name: en.move.crash(SITES[1].name) })),
       ),
     },
   ],
-  [(size) => `${busyLink(size)}&compare=noElectionRestriction`, { writeInComparison: click(button(en.app.few.write)) }],
+  [(size) => `${busyLink(size)}&compare=noElectionRestriction`, { writeInComparison: click(button(en.move.write())) }],
   [
     (size) => exampleAddress(scenarioOf(10 * size)),
     { typeInScenario: after((page) => page.locator('.cm-line').nth(2).click(), press('x')) },

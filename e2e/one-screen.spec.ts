@@ -113,7 +113,7 @@ for (const servers of [3, 9]) {
 
     await page.keyboard.press('2');
     await page.keyboard.press('c');
-    await expect(page.getByRole('button', { name: en.app.few.restart(2) })).toBeVisible();
+    await expect(page.getByRole('button', { name: en.move.restart(2) })).toBeVisible();
     expect(await layoutFaults(page, [...PARTS, '.few'])).toEqual([]);
     // The timeline doesn't cut off the server's state.
     await openInspector(page);

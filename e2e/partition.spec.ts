@@ -71,7 +71,7 @@ test('two sides, two leaders: only the majority answers, and healing overwrites 
   expect(doomed).toContain('x←1');
   for (const id of majority) expect((await entriesOf(page, id)).join()).not.toContain('x←1');
 
-  await page.getByRole('button', { name: en.app.few.heal }).click();
+  await page.getByRole('button', { name: en.move.heal }).click();
   await expect(words).not.toContainText(PARTITIONED);
   await letSecondsPass(page, 1);
   await expect(serversInState(page, 'leader')).toHaveCount(1);
@@ -106,7 +106,7 @@ test('a line dragged across the picture cuts the network between the servers on 
       [2, 3],
     ]),
   );
-  const heal = page.getByRole('button', { name: en.app.few.heal });
+  const heal = page.getByRole('button', { name: en.move.heal });
   await heal.click();
   await expect(words).not.toContainText(PARTITIONED);
   await waitForPaint(page);

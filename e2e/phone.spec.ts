@@ -76,7 +76,7 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   await expect(serversInState(page, 'leader')).toHaveCount(1);
   await playback.getByRole('button', { name: en.app.transport.pause }).tap();
   expect(await serverIdOf(serversInState(page, 'leader'))).not.toBe(id);
-  await actions.getByRole('button', { name: matching(en.app.few.restart(ANY)) }).tap();
+  await actions.getByRole('button', { name: matching(en.move.restart(ANY)) }).tap();
   await expect(serverLocator(page, id)).toHaveAccessibleName(inState('follower'));
 });
 
@@ -91,7 +91,7 @@ test('the most important controls are at least 44 pixels large and not covered',
   const actions = page.getByRole('group', { name: en.app.few.label });
   await actOnServer(page, 1, en.commands.crash.states![0]);
   await expect(page.locator('.slot').getByRole('status').getByRole('button')).toBeVisible();
-  await actions.getByRole('button', { name: matching(en.app.few.restart(ANY)) }).tap();
+  await actions.getByRole('button', { name: matching(en.move.restart(ANY)) }).tap();
   await expect(serverLocator(page, 1)).toHaveAccessibleName(inState('follower'));
 });
 
@@ -123,16 +123,16 @@ test('touch is enough to cut and heal the network, write, and crash the leader',
       [3, 4],
     ]),
   );
-  await tools.getByRole('button', { name: en.app.few.heal }).tap();
+  await tools.getByRole('button', { name: en.move.heal }).tap();
   await expect(words).not.toContainText(PARTITIONED);
 
   const leader = await serverIdOf(serversInState(page, 'leader'));
-  await tools.getByRole('button', { name: en.app.few.write, exact: true }).tap();
+  await tools.getByRole('button', { name: en.move.write(), exact: true }).tap();
   await openSendForm(page);
   await expect(page.getByRole('region', { name: en.app.regions.client }).getByRole('listitem')).toHaveCount(1);
-  await tools.getByRole('button', { name: en.app.few.crash(leader) }).tap();
+  await tools.getByRole('button', { name: en.move.crash(leader) }).tap();
   await expect(serverLocator(page, leader)).toHaveAccessibleName(inState('crashed'));
-  await expect(tools.getByRole('button', { name: en.app.few.crash(leader) })).toHaveCount(0);
+  await expect(tools.getByRole('button', { name: en.move.crash(leader) })).toHaveCount(0);
 });
 
 test('every server is seen with its log, held sideways, too, where a chapter goes on', async ({ page }) => {
@@ -177,7 +177,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
     await expect(page.locator(beside)).toBeInViewport({ ratio: 0.9 });
   }
   await openPage(page, '#protocol=paxos');
-  await page.getByRole('button', { name: startingWith(en.app.few.crash(ANY)) }).tap();
+  await page.getByRole('button', { name: startingWith(en.move.crash(ANY)) }).tap();
   await goTo(page, '#protocol=zab');
   await expect(page.locator('.head__run')).toHaveText(startingWith(en.app.header.protocols.zab));
   await expect(page.locator('.slot').getByRole('button', { name: en.notices.back })).toBeInViewport();
@@ -206,7 +206,7 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
   await page.setViewportSize({ width: 360, height: 612 });
   await page.goto('./#home');
   await page.getByRole('button', { name: en.home.tell, exact: true }).tap();
-  await expect(page.getByRole('button', { name: exactly(en.home.crash(ANY)) })).toBeInViewport({ ratio: 0.9 });
+  await expect(page.getByRole('button', { name: exactly(en.move.crash(ANY)) })).toBeInViewport({ ratio: 0.9 });
 });
 
 test('picture, sentence, field and Crash of the first page fit a small phone', async ({ page }) => {

@@ -27,7 +27,7 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: `S1, ${en.protocolStage.status.crashed}` }).click();
-  await page.getByRole('button', { name: en.app.few.restart(1) }).click();
+  await page.getByRole('button', { name: en.move.restart(1) }).click();
   await page.getByRole('button', { name: en.app.transport.play, exact: true }).first().click();
   await expect(
     page.getByRole('button', { name: startingWith(`S${ANY}, ${en.protocolStage.states.aborted([])}`) }),
@@ -210,7 +210,7 @@ test('a changed scenario is not shared under its name, and what is shared says w
   await expect(
     page.getByText(`${en.app.header.protocols['two-phase-commit']} · ${en.protocols.scenes['coordinator-gone'].title}`),
   ).toBeVisible();
-  await page.getByRole('button', { name: en.app.few.crash(1) }).click();
+  await page.getByRole('button', { name: en.move.crash(1) }).click();
   await expect(page.getByText(en.app.header.changed(en.protocols.scenes['coordinator-gone'].title))).toBeVisible();
   await runPaletteCommand(page, en.commands.share.label);
   const panel = page.getByRole('dialog');
@@ -299,7 +299,7 @@ test('on a projector, a server that is down can be restarted, and arrows step af
 }) => {
   await presetSettings(page, { theme: 'projector' });
   await page.goto('./#protocol=zab&scenario=leader-dies&t=900');
-  await expect(page.getByRole('button', { name: en.app.few.restart(5) })).toBeVisible();
+  await expect(page.getByRole('button', { name: en.move.restart(5) })).toBeVisible();
   await page.getByRole('button', { name: startingWith(en.app.transport.speed) }).click();
   await page.getByRole('menuitemradio', { name: '1/20' }).click();
   await page.keyboard.press('ArrowLeft');

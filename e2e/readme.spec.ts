@@ -8,7 +8,7 @@ import { embedSnippet } from '../src/engine/share/embed-snippet';
 import { en } from '../src/testing/wording';
 import { expectMarksPainted } from './painted-marks.ts';
 
-const { clusterAction: actions, embedBuilder: builder, home } = en;
+const { move: actions, embedBuilder: builder } = en;
 
 const test = base.extend<{ startedUrl: string }>({
   startedUrl: async ({ page }, use) => {
@@ -39,8 +39,8 @@ test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
 test('npm start serves the home page, the article, and figure.js', async ({ page, startedUrl }) => {
   await page.goto(startedUrl);
-  await page.getByRole('button', { name: home.partition.label }).click();
-  await expect(page.getByRole('button', { name: home.heal.label })).toBeVisible();
+  await page.getByRole('button', { name: en.move.partition }).click();
+  await expect(page.getByRole('button', { name: en.move.heal })).toBeVisible();
   // Only React's slower development build adds `_debugOwner`. Finding `stateNode` shows that these are React's fields.
   const fiberFields = await page.locator('#root').evaluate((root) => Object.values(root).flatMap(Object.keys));
   expect(fiberFields).toContain('stateNode');

@@ -104,7 +104,7 @@ test('a recording opens at its mistake, plays, cannot be changed, and makes way 
   await page.keyboard.press('Escape');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(serverLabel(2, 'follower'));
   await expect(page.getByRole('button', { name: en.app.header.copy })).toBeDisabled();
-  await expect(page.getByRole('button', { name: en.app.few.cut })).toHaveCount(0);
+  await expect(page.getByRole('button', { name: en.move.partition })).toHaveCount(0);
   await page.keyboard.press('2');
   await page.keyboard.press('c');
   await expect(page.getByText(en.actionRefusal.recorded(facts({})))).toBeVisible();

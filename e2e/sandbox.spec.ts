@@ -102,12 +102,12 @@ test('the survey notices overlapping text', async ({ page }) => {
 
 test('a double click on Crash, Restart, or Partition acts once', async ({ page }) => {
   await openAt(page, runWith([200, { type: 'crash', server: 2 }], [210, { type: 'crash', server: 3 }]), 300);
-  await button(page, en.app.few.restart(3)).dblclick();
+  await button(page, en.move.restart(3)).dblclick();
   await expect(serversInState(page, 'crashed')).toHaveCount(1);
-  await button(page, en.app.few.crash(1)).dblclick();
+  await button(page, en.move.crash(1)).dblclick();
   await expect(serversInState(page, 'crashed')).toHaveCount(2);
-  await button(page, en.app.few.cut).dblclick();
-  await expect(button(page, en.app.few.heal)).toBeVisible();
+  await button(page, en.move.partition).dblclick();
+  await expect(button(page, en.move.heal)).toBeVisible();
 });
 
 test('a drag from one server to another cuts only that link, and a second one repairs it', async ({ page }) => {
@@ -117,7 +117,7 @@ test('a drag from one server to another cuts only that link, and a second one re
   await expect.poll(() => descriptionOf(page)).toContain(en.stage.link('both', 1, 3));
   expect(await descriptionOf(page)).not.toMatch(PARTITIONED);
   await drag();
-  await expect(button(page, en.app.few.cut)).toBeVisible();
+  await expect(button(page, en.move.partition)).toBeVisible();
   await button(page, en.commands.undo.label).click();
   await expect.poll(() => descriptionOf(page)).toContain(en.stage.link('both', 1, 3));
 });
@@ -159,7 +159,7 @@ test.describe('on a phone', () => {
     await button(page, en.app.close).tap();
     for (const id of [1, 3]) await actOnServer(page, id, en.app.few.writeHere);
     await letSecondsPass(page, 1);
-    await button(page, en.app.few.heal).tap();
+    await button(page, en.move.heal).tap();
     await expect(page.locator('.slot')).toContainText(
       en.situationSentences.lostWrite(facts({ writes: ['x←8'], retried: [], by: 3, isMinority: true }), true),
     );

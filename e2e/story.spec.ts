@@ -214,7 +214,7 @@ test.describe('on a screen of 1280 × 720', () => {
     // This chapter hides the logs, but they appear when the reader sends a write.
     const slots = page.locator('[data-cell]');
     await expect(slots).toHaveCount(0);
-    await page.getByRole('button', { name: en.app.few.write, exact: true }).click();
+    await page.getByRole('button', { name: en.move.write(), exact: true }).click();
     await expect(slots.first()).toBeVisible();
     await page.reload();
     await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));
@@ -285,7 +285,7 @@ test.describe('on a screen of 1280 × 720', () => {
     await expect(page.getByRole('main')).toContainText(en.readsChapter.tryIt);
     // The task takes several actions, so it stays after the first.
     await page.emulateMedia({ reducedMotion: 'no-preference' });
-    await page.getByRole('button', { name: en.app.few.crash(1) }).click();
+    await page.getByRole('button', { name: en.move.crash(1) }).click();
     await expect(serverLocator(page, 1)).toHaveAccessibleName(inState('crashed'));
     await expect(page.getByRole('main')).toContainText(en.readsChapter.tryIt);
     await emulateReducedMotion(page);

@@ -81,7 +81,7 @@ for (const width of [680, 358]) {
     await page.goto('./embed.html#story=tour');
     await doTheTour(page, ['page-has-heading-one']);
     await page.getByRole('button', { name: en.pages.story.takeOver }).click();
-    await expect(page.getByRole('button', { name: en.clusterAction.crashLeader })).toBeVisible();
+    await expect(page.getByRole('button', { name: startingWith(en.move.crash(ANY_TEXT)) })).toBeVisible();
     await page.getByRole('button', { name: en.tour.backToStory }).click();
     await expect(sentence(page)).toContainText(captionOf('tour/end'));
   });

@@ -45,7 +45,12 @@ const CHUNKS: InlineConfig = {
   // Workers load from the site's origin, so they can be ES modules.
   worker: { format: 'es' },
   experimental: { renderBuiltUrl: (file) => ({ runtime: JSON.stringify(`./${file}`) }) },
-  define: { ...SITE_URL_DEFINE, 'import.meta.url': 'document.baseURI', 'process.env.NODE_ENV': '"production"' },
+  define: {
+    ...SITE_URL_DEFINE,
+    'import.meta.env.RAFTARIUM_EMBED': 'true',
+    'import.meta.url': 'document.baseURI',
+    'process.env.NODE_ENV': '"production"',
+  },
   build: {
     // A strict Content Security Policy blocks inline styles added by scripts, so emit CSS files.
     cssCodeSplit: true,

@@ -2,8 +2,11 @@ import { useSyncExternalStore } from 'react';
 import type { ServerId } from '../engine/cluster-model';
 import { frameAt } from '../engine/trace/frame-at';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
+import { serverMovesAt } from '../steps/cluster-actions';
 import { Button } from './Button';
 import type { FigurePlayer, FigureState } from './figure-player';
+import { figureMovesAt, siteCrashesAt } from './live-cluster';
+import { MoveButtons } from './MoveButtons';
 import { SandboxLink, type SiteProps } from './SandboxLink';
 
 interface FigureButtonsProps {
@@ -73,34 +76,11 @@ export function FigureButtons(props: FigureButtonsProps) {
   );
 }
 
-function SandboxButtons({ state, player, selected, texts }: FigureButtonsProps) {
+/** The moves on the selected server. A live cluster already has buttons for the rest. */
+function SandboxButtons({ player, selected, texts }: FigureButtonsProps) {
   const { trace, time } = useSyncExternalStore(player.subscribe, player.picture, player.picture);
-  const { servers, network } = frameAt(trace, time);
-  const { status, role } = servers[selected - 1];
-  const names = state.step.scene.table.rows.map(({ name }) => name);
-  const name = names[selected - 1];
-  const verb = ({ up: 'crash', crashed: 'restart', paused: 'resume' } as const)[status];
-  const isCut = new Set(network.groups).size > 1;
-  const others = names.filter((other) => other !== name).join(' ');
-  const value = 1 + Math.max(...servers.map(({ log }) => log.index));
-  return (
-    <>
-      <Button isMain onClick={() => player.act(`${verb} ${name}`)}>
-        {verb === 'resume' ? texts.resume(name) : texts.actions[verb](name)}
-      </Button>
-      <Button isOff={status !== 'up' || role === 'leader'} onClick={() => player.act(`${name} times out`)}>
-        {texts.timeOut}
-      </Button>
-      <Button onClick={() => player.act(isCut ? 'heal' : `cut ${name} | ${others}`)}>
-        {isCut ? texts.actions.heal : texts.isolate(name)}
-      </Button>
-      {!player.isLive && (
-        <Button
-          onClick={() => player.act(`write x←${value} at ${role === 'leader' && status === 'up' ? name : 'leader'}`)}
-        >
-          {texts.actions.write}
-        </Button>
-      )}
-    </>
-  );
+  const frame = frameAt(trace, time);
+  const writes = figureMovesAt(trace, frame, texts.stage.moves.words).filter(({ name }) => name === 'write');
+  const rest = player.isLive ? [] : [...writes, ...siteCrashesAt(trace, frame)];
+  return <MoveButtons moves={[...serverMovesAt(frame, selected), ...rest]} player={player} texts={texts} />;
 }

@@ -1,16 +1,13 @@
 import { useRef, useSyncExternalStore } from 'react';
 import type { Frame } from '../engine/trace/frame-types';
-import { minorityPartition } from '../engine/trace/minority-partition';
-import { leaderOrCandidate } from '../engine/trace/reach';
-import { crashOrRestartSite } from '../engine/trace/site-actions';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
-import { clusterActionsAt } from '../steps/cluster-actions';
 import { type HeldSentence, holdSentence } from '../steps/narration/hold-sentence';
 import { announceRef } from '../ui/announcer';
 import { Button } from './Button';
 import type { FigurePlayer } from './figure-player';
-import { nextWrite } from './live-cluster';
+import { figureMovesAt, siteCrashesAt } from './live-cluster';
 import { narrate } from './live-narration';
+import { MoveButtons } from './MoveButtons';
 
 interface LiveControlsProps {
   readonly player: FigurePlayer;
@@ -25,53 +22,22 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
   useSyncExternalStore(player.subscribe, player.isOverBudget, player.isOverBudget);
   const frame = player.frame();
   const { isLooping: isRunning } = player.state();
-  const { hasOneLeader, writeTargets, crashed, canHeal } = clusterActionsAt(frame);
-  const toCrash = leaderOrCandidate(frame);
-  const nameOf = (id: number) => frame.servers[id - 1].name;
-  const { actions } = texts;
-  const { sites } = player.picture().trace.run.config;
+  const { trace, view } = player.picture();
+  const isInWords = view.without?.includes('keys') || undefined;
+  const rows = [figureMovesAt(trace, frame, texts.stage.moves.words, isInWords), siteCrashesAt(trace, frame)];
   return (
     <div className="live">
       <Narration player={player} texts={texts} frame={frame} />
-      <div className="live__actions">
-        <div className="live__pair">
-          {writeTargets.map((target, i) => (
-            <Button
-              // biome-ignore lint/suspicious/noArrayIndexKey: the first button keeps the focus when a second one appears.
-              key={i}
-              onClick={() => player.perform(nextWrite(player.picture().trace, player.frame(), target, texts.words))}
-            >
-              {target === null ? actions.write : actions.writeTo(nameOf(target))}
-            </Button>
-          ))}
-        </div>
-        <div className="live__pair">
-          <Button isOff={crashed.includes(toCrash)} onClick={() => player.perform({ type: 'crash', server: toCrash })}>
-            {hasOneLeader ? actions.crashLeader : actions.crash(nameOf(toCrash))}
-          </Button>
-          <Button onClick={() => player.perform(canHeal ? { type: 'heal' } : minorityPartition(frame))}>
-            {canHeal ? actions.heal : actions.partition}
-          </Button>
-        </div>
-      </div>
-      {sites && (
-        <div className="live__actions">
-          <div className="live__pair">
-            {sites.map((site) => {
-              const change = crashOrRestartSite(frame, site);
-              return (
-                <Button key={site.name} onClick={() => player.perform(...change)}>
-                  {texts.stage.sites[change[0].type](site.name)}
-                </Button>
-              );
-            })}
-          </div>
-        </div>
+      {rows.map(
+        (moves, i) =>
+          moves.length > 0 && (
+            // biome-ignore lint/suspicious/noArrayIndexKey: the rows never move.
+            <div key={i} className="live__actions">
+              <MoveButtons moves={moves} player={player} texts={texts} />
+            </div>
+          ),
       )}
       <div className="live__playback">
-        <Button isOff={crashed.length === 0} onClick={() => player.perform({ type: 'restart', server: crashed[0] })}>
-          {crashed.length === 0 ? texts.restartAny : actions.restart(nameOf(crashed[0]))}
-        </Button>
         <Button onClick={() => player.setLooping(!isRunning)}>{isRunning ? texts.pause : texts.play}</Button>
         <Button onClick={() => player.reset()}>{texts.startOver}</Button>
       </div>

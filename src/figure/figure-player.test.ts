@@ -4,13 +4,11 @@ import { compileLesson } from '../engine/scenario-text';
 import { type Action, movesOf, SIMULATOR_BUDGET } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
 import { minorityPartition } from '../engine/trace/minority-partition';
-import { crashOrRestartSite } from '../engine/trace/site-actions';
 import { figureTextsIn } from '../i18n/figure-texts';
 import { stagePicture } from '../picture/stage/stage-picture';
-import { clusterActionsAt } from '../steps/cluster-actions';
 import { stepsOfFigure } from './figure-content';
 import { FigurePlayer } from './figure-player';
-import { LIVE_CLUSTER, nextWrite, threeSites } from './live-cluster';
+import { figureMovesAt, LIVE_CLUSTER, siteCrashesAt, threeSites } from './live-cluster';
 import { narrate } from './live-narration';
 
 const STEPS = 'servers 5\n>\nS1 times out\n>\nwrite x←1\n>\nS1 sends heartbeats';
@@ -177,12 +175,17 @@ test('a player takes any range of steps', () => {
 const LIVE = 'servers 5\nfigure live';
 const texts = figureTextsIn('en');
 
+const WORDS = ['tea', 'milk', ...[...'abcdefghijklmnopqrstuvwxyzABCD'].map((letter) => `pi${letter}`)];
+const writesOf = (player: FigurePlayer) =>
+  figureMovesAt(player.picture().trace, player.frame(), WORDS, true).filter(({ name }) => name === 'write');
+const targetsOf = (player: FigurePlayer) => writesOf(player).map(({ target }) => target as number | null);
+
 function liveFigureOf(text = LIVE, isMotionReduced = false) {
   const figure = figureOf(text, isMotionReduced);
   const { player } = figure;
   player.autoplay();
   const write = (target: number | null) =>
-    player.perform(nextWrite(player.picture().trace, player.frame(), target, ['tea', 'milk']));
+    player.perform(...writesOf(player).find((one) => one.target === target)!.actions);
   return { ...figure, write, says: () => narrate(player.picture(), player.frame(), texts).says };
 }
 
@@ -192,7 +195,7 @@ test.each([3, 4, 5, 7, 9])('in a live cluster of %i, only the majority side of a
   const [old] = leaders();
   player.perform(minorityPartition(player.frame()));
   run(60);
-  const { leader, writeTargets } = clusterActionsAt(player.frame());
+  const [leader, writeTargets] = [leaders().find((id) => id !== old), targetsOf(player)];
   expect(writeTargets).toEqual([old, leader]);
   for (const target of writeTargets) write(target);
   const afterCommit = new Set<string>();
@@ -211,11 +214,14 @@ test('the suggested cluster starts with a leader, and a partition gets a second 
   for (let seconds = 0; seconds < 12; seconds += 0.7) {
     const { player, run, leaders } = liveFigureOf(LIVE_CLUSTER);
     run(seconds);
-    expect([leaders(), clusterActionsAt(player.frame()).hasOneLeader]).toEqual([[1], true]);
+    expect([leaders(), targetsOf(player)]).toEqual([[1], [null]]);
     player.perform(minorityPartition(player.frame()));
     run(12);
     expect(player.frame().servers.map(({ term }) => term)).toEqual([1, 1, 2, 2, 2]);
-    expect([leaders(), clusterActionsAt(player.frame()).hasOneLeader]).toEqual([[1, 4], false]);
+    expect([leaders(), targetsOf(player)]).toEqual([
+      [1, 4],
+      [1, 4],
+    ]);
   }
 });
 
@@ -233,7 +239,7 @@ test('a new leader of a live cluster counts the reader’s write, and no entry t
       const { player, run, write } = liveFigureOf(IN_WORDS);
       player.perform(fault(player.frame()));
       run(delay);
-      write(clusterActionsAt(player.frame()).writeTargets.at(-1) ?? null);
+      write(targetsOf(player).at(-1) ?? null);
       for (let i = 0; i < 120; i++) {
         run(0.1);
         if (i === 80) player.perform(fault === minorityPartition ? { type: 'heal' } : { type: 'restart', server: 1 });
@@ -304,7 +310,7 @@ test('an action in a live cluster reuses the past instead of simulating it again
 
 test('crashing a site is one move, even with reduced motion', () => {
   const { player } = liveFigureOf(`${threeSites(['Virginia', 'Ohio', 'Oregon'])}\nelect S1\nfigure live`, true);
-  player.perform(...crashOrRestartSite(player.frame(), player.state().step.run.config.sites![0]));
+  player.perform(...siteCrashesAt(player.picture().trace, player.frame())[0].actions);
   const moves = movesOf(player.state().step.run).filter(({ isReaders }) => isReaders);
   expect(moves.map(({ actions, at, to }) => [actions.length, to - at])).toEqual([[2, 1]]);
 });

@@ -1,9 +1,11 @@
 /** Controls a figure's playback (step by step, looping, or as a live cluster) and applies the reader's actions. */
+
 import type { ServerId } from '../engine/cluster-model';
 import { continueRun, type ScenarioError } from '../engine/scenario-text';
-import { type Action, lastActionTime, type Microseconds, withMove } from '../engine/sim';
+import { type Action, lastActionTime, type Microseconds, type Run, withMove } from '../engine/sim';
 import type { Frame } from '../engine/trace/frame-types';
 import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
+import { crashOrRestart } from '../steps/cluster-actions';
 import type { TextStep } from '../steps/scenario-steps';
 import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/standalone-playback';
 import { narratedStepIndex } from '../steps/step';
@@ -12,7 +14,7 @@ import { stageAnimationOf, viewOfStep } from '../steps/step-stage';
 import { narratedStep, sequelOf } from '../steps/turns';
 import { wordsOf } from './figure-content';
 import { livePace, liveStepOf, liveViewOf } from './live-cluster';
-import { restOf, stepAfterAction } from './reader-action';
+import { restOf, stepAfterMove } from './reader-action';
 
 export interface FigureState {
   /** The index of the author's current step, which stays the same while the reader acts. */
@@ -180,34 +182,34 @@ export class FigurePlayer {
 
   /** Runs one scenario line at the current time. */
   act(line: string): void {
-    const { step } = this.currentState;
     const time = this.playback.time();
+    const continued = continueRun(this.currentState.step.run, time, line);
+    if (continued.ok) this.playMove(continued.value.run, time, continued.value.end);
+    else this.update({ refusal: continued.error });
+  }
+
+  /** Applies actions at the current time, as one move. */
+  perform(...actions: readonly Action[]): void {
+    const run = withMove(this.currentState.step.run, this.playback.time() + 1, actions);
+    this.playMove(run, this.isLive ? lastActionTime(run) : this.playback.time(), lastActionTime(run));
+  }
+
+  private playMove(run: Run, time: Microseconds, end: Microseconds): void {
+    const step = { ...this.currentState.step, run, time };
     if (this.isLive) {
-      const continued = continueRun(step.run, time, line);
-      if (continued.ok) this.continueLive({ ...step, run: continued.value.run, time }, time, continued.value.end);
-      else this.update({ refusal: continued.error });
+      this.continueLive(step, time, end);
       return;
     }
     this.setLooping(false, false);
-    const next = stepAfterAction(step, time, line);
-    this.update({ refusal: next.ok ? null : next.error });
-    if (!next.ok) return;
-    this.change([{ ...step, run: next.value.run, time }, next.value], 0);
+    this.update({ refusal: null });
+    this.change([step, stepAfterMove(step, run, end)], 0);
     this.player.next();
-  }
-
-  /** Applies actions to a live cluster at the current time, as one move. */
-  perform(...actions: readonly Action[]): void {
-    const { step } = this.currentState;
-    const run = withMove(step.run, this.playback.time() + 1, actions);
-    this.continueLive({ ...step, run, time: lastActionTime(run) });
   }
 
   /** Whether the simulator's budget has stopped the cluster. */
   readonly isOverBudget = (): boolean => this.playback.limit() !== null;
 
-  readonly crashOrRestart = (server: ServerId): void =>
-    this.perform({ type: this.frame().servers[server - 1].status === 'crashed' ? 'restart' : 'crash', server });
+  readonly crashOrRestart = (server: ServerId): void => this.perform(...crashOrRestart(this.frame(), server).actions);
 
   /**
    * Goes back to the author's step. Returns whether the reader had left it, which is always true for a live cluster.

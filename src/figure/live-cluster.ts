@@ -1,14 +1,16 @@
 /**
  * Sets up the cluster of a scenario that says `figure live`, and decides how fast it runs and what its readers write.
  */
+
 import type { ServerId } from '../engine/cluster-model';
-import type { Action, Microseconds } from '../engine/sim';
+import type { Microseconds } from '../engine/sim';
 import { virtualTimeAtAutoSpeed } from '../engine/trace/auto-speed';
 import type { Frame } from '../engine/trace/frame-types';
 import { leadersOf, reachesMajority } from '../engine/trace/reach';
 import type { Trace } from '../engine/trace/trace-types';
 import type { StageView } from '../picture/stage/stage-view';
-import { requestByHand, valuesWrittenIn } from '../steps/requests-by-hand';
+import { type ClusterMove, clusterMovesAt, siteMovesAt } from '../steps/cluster-actions';
+import { unusedValue, valuesWrittenIn } from '../steps/requests-by-hand';
 import type { TextStep } from '../steps/scenario-steps';
 import { SILENCE } from '../steps/step';
 
@@ -66,10 +68,21 @@ export function livePace(trace: Trace, time: Microseconds, elapsed: number): Mic
   return virtualTimeAtAutoSpeed(trace, time, elapsed * SPEEDUP);
 }
 
-/** Returns a request to write the next value in `words`. Uses client 2 if the receiver can't reach a majority. */
-export function nextWrite(trace: Trace, frame: Frame, target: ServerId | null, words: readonly string[]): Action {
-  const receiver = target === null ? leadersOf(frame)[0] : frame.servers[target - 1];
-  const client = receiver === undefined || reachesMajority(frame, receiver) ? 1 : 2;
-  const value = words[valuesWrittenIn(trace.run).length % words.length];
-  return requestByHand(trace, frame, client, { type: 'put', key: 'x', value }, receiver?.id);
+/** The moves in a figure. Client 2 writes to a leader that can't reach a majority, if the figure has two clients. */
+export function figureMovesAt(
+  trace: Trace,
+  frame: Frame,
+  words: readonly string[],
+  isInWords?: boolean,
+): ClusterMove[] {
+  const clientFor = (to: ServerId | null) => {
+    const receiver = to === null ? leadersOf(frame)[0] : frame.servers[to - 1];
+    return receiver && frame.clients.length > 1 && !reachesMajority(frame, receiver) ? 2 : 1;
+  };
+  return clusterMovesAt(trace, frame, { clientFor, value: unusedValue(valuesWrittenIn(trace.run), words, isInWords) });
+}
+
+/** The moves that crash or restart each site. */
+export function siteCrashesAt({ run: { config } }: Trace, frame: Frame): ClusterMove[] {
+  return config.sites?.map((site, _, sites) => siteMovesAt(frame, site, sites)[0]) ?? [];
 }

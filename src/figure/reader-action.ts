@@ -1,5 +1,4 @@
 /** Turns a reader's action in a figure into an extra step. */
-import { continueRun, type ScenarioResult } from '../engine/scenario-text';
 import { MILLISECOND, type Microseconds, type Run, type ServerSummary, simulateRaftRun } from '../engine/sim';
 import type { TextStep } from '../steps/scenario-steps';
 import { SILENCE } from '../steps/step';
@@ -18,18 +17,7 @@ export function restOf(run: Run, from: Microseconds): Microseconds {
   return last;
 }
 
-/**
- * Creates a step without a caption that runs one scenario line at `time` in another step's run. It ends when the
- * cluster has settled.
- */
-export function stepAfterAction(
-  { run: before, picture, scene, voice, number }: TextStep,
-  time: Microseconds,
-  line: string,
-): ScenarioResult<TextStep> {
-  const continued = continueRun(before, time, line);
-  if (!continued.ok) return continued;
-  const { run, end } = continued.value;
-  const silent = { sentence: SILENCE, line: null, scene, voice, number };
-  return { ok: true, value: { ...silent, id: 'reader', run, time: restOf(run, end), picture } };
+/** Creates a step without a caption that continues another one in `run`. It ends when the cluster settles after `end`. */
+export function stepAfterMove({ picture, scene, voice, number }: TextStep, run: Run, end: Microseconds): TextStep {
+  return { sentence: SILENCE, line: null, scene, voice, number, id: 'reader', run, time: restOf(run, end), picture };
 }

@@ -141,7 +141,8 @@ test.each(LANGUAGES)('every lazy bundle finds its file and its export in %s', as
 });
 
 test.each(LANGUAGES)('in %s, a button’s short label is part of its full name, for voice control', (language) => {
-  const { few } = createPageTexts(language).app;
-  for (const button of ['cut', 'heal', 'timing'] as const)
-    expect(few[button].toLowerCase()).toContain(few[`${button}Short`].toLowerCase());
+  const { app, stage } = createPageTexts(language);
+  const { labels, inFull } = stage.moves;
+  expect(app.few.timing.toLowerCase()).toContain(app.few.timingShort.toLowerCase());
+  for (const move of ['partition', 'heal'] as const) expect(inFull[move]).toContain(labels[move]());
 });

@@ -5,6 +5,7 @@ import { importLanguageFile, usedBundles } from './text-bundle-loader';
 import {
   BOOKMARK_TEXTS,
   CLIENT_TEXTS,
+  HOME_TEXTS,
   PLAYBACK_TOOL_TEXTS,
   SCREEN_READER_TEXTS,
   STEP_QUESTION_TEXTS,
@@ -12,7 +13,11 @@ import {
 import type { Texts } from './texts-context';
 
 /** Small bundles that many views read. The build puts them into one file with the core texts. */
-const COMMON_BUNDLES = [BOOKMARK_TEXTS, CLIENT_TEXTS, PLAYBACK_TOOL_TEXTS, SCREEN_READER_TEXTS, STEP_QUESTION_TEXTS];
+const COMMON_BUNDLES = [SCREEN_READER_TEXTS, STEP_QUESTION_TEXTS];
+/** The same for the site. An embed loads these only if one of its views reads them. */
+const SITE_BUNDLES = import.meta.env?.RAFTARIUM_EMBED
+  ? []
+  : [BOOKMARK_TEXTS, CLIENT_TEXTS, HOME_TEXTS, PLAYBACK_TOOL_TEXTS];
 
 const FIRST = import.meta.glob<Pick<Texts, 'common' | 'stage'>>('./*/core/startup-texts.ts', {
   import: 'startupTexts',
@@ -31,7 +36,7 @@ const TEXTS = createLazyCache(async (language) => {
 
 /** Loads the texts of a language, with all bundles used so far. Returns the same object each time. */
 export async function loadTexts(language: Language): Promise<Texts> {
-  const bundles = [...COMMON_BUNDLES, ...usedBundles].map((bundle) => bundle.load(language));
+  const bundles = [...COMMON_BUNDLES, ...SITE_BUNDLES, ...usedBundles].map((bundle) => bundle.load(language));
   const [texts] = await Promise.all([TEXTS.load(language), ...bundles]);
   return texts;
 }

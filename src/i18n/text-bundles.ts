@@ -31,6 +31,7 @@ import type { scenarioErrorTexts } from './en/scenario-text/scenario-errors';
 import type { stepQuestionTexts } from './en/scenario-text/step-question';
 import type { screenReaderTexts } from './en/screen-reader/screen-reader';
 import type { articleTexts } from './en/site/article';
+import type { homePageTexts } from './en/site/home';
 import type { labTexts } from './en/site/lab';
 import type { levelTexts } from './en/site/levels';
 import type { linkPreviewTexts } from './en/site/link-previews';
@@ -310,4 +311,8 @@ export const ARTICLE_TEXTS = lazyTextBundle(
 
 export const PRACTICE_TEXTS = lazyTextBundle(
   import.meta.glob<typeof practiceTexts>('./*/site/practice.ts', { import: 'practiceTexts' }),
+);
+
+export const HOME_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof homePageTexts>('./*/site/home.ts', { import: 'homePageTexts' }),
 );

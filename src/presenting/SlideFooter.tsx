@@ -73,7 +73,7 @@ function Keys() {
     ['K', words.play, 'play'],
     ['1–9', words.servers, 'selectServer'],
     ['C', words.crash, 'crash'],
-    ['P', words.partition, 'partition'],
+    ['P', words.partition, 'heal'],
     ['B', words.black, 'black'],
     ['S', words.presenter, 'presenter'],
     ['F2', words.edit, 'editSlide'],

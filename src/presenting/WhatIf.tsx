@@ -1,4 +1,5 @@
 /** "What if?" on a slide. The instructor makes a move, or edits a log in a scenario, and the slide shows the result. */
+
 import { useMemo } from 'react';
 import { withoutUsualTerms } from '../activities/example/table-edits';
 import { useLogAnswers } from '../activities/example/useLogAnswers';
@@ -9,6 +10,7 @@ import { frameAt } from '../engine/trace/frame-at';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../i18n';
 import { useAppState, useAppStore } from '../store';
 import { LiveStage, type LiveStageProps } from '../views/LiveStage';
+import { useSiteMenus } from '../views/useSiteMenus';
 import { useLecturePermissions, useLectureState } from './lecture-hooks';
 import type { SlideStep } from './plan/lecture-plan';
 import { useSlideBoard } from './useSlideBoard';
@@ -32,6 +34,7 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const allows = useLecturePermissions();
   const mayChange = allows('write');
   const board = useSlideBoard(mayChange && allows('expireTimer'));
+  const sites = useSiteMenus(allows);
   const paused = usePausedTable();
   const table = board.editsTable ? paused : null;
   const show = (next: LogTable) => {
@@ -57,11 +60,13 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
           <>
             {editor.overlay(layout, columns)}
             {board.overlay(layout, columns, marks)}
+            {sites.overlay(layout, columns, marks)}
           </>
         )}
       />
       {board.words}
       {editor.menu}
+      {sites.menu}
     </>
   );
 }

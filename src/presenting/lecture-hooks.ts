@@ -90,7 +90,7 @@ export function useLectureKeys(
   useLayoutEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
       const found = lectureCommandForKey(event, store.getState().settings.shortcuts);
-      if (found === null || !allows(found.entry.id)) return;
+      if (found === null || !allows(found.entry.needs ?? found.entry.id)) return;
       const isPress =
         event.key === 'Enter' && event.target instanceof Element && event.target.closest('button, a[href]');
       // While a panel is open, only Escape and the keys of a presenter's remote reach the lecture.

@@ -36,6 +36,9 @@ export function requestByHand(
   return { type: 'clientRequest', client, operation, to };
 }
 
+/** The reader's writes all go to one key, so that each server shows the latest. */
+export const putX = (value: string): Operation => ({ type: 'put', key: 'x', value });
+
 /** The values that a run begins with, and those that were sent by hand. */
 export function valuesWrittenIn(run: AnyRun): string[] {
   const { actions, config } = run as Run;
@@ -49,4 +52,14 @@ export function unusedNumber(used: readonly string[], least: number): string {
   let number = least;
   while (used.includes(String(number))) number++;
   return String(number);
+}
+
+/** A value that hasn't been written yet. It's one of the `words` if the cluster holds words, and otherwise a number. */
+export function unusedValue(
+  used: readonly string[],
+  words: readonly string[],
+  isInWords = used.some((value) => /^\p{L}{2,}$/u.test(value)),
+): string {
+  // The digits are shuffled, so that a value isn't mistaken for an index.
+  return [...(isInWords ? words : []), ...'8359271460'].find((one) => !used.includes(one)) ?? unusedNumber(used, 10);
 }

@@ -17,6 +17,7 @@ import {
 } from '../engine/sim';
 import { type ActionRefusalReason, refuseUnlessChanged } from '../engine/trace/action-refusal-reasons';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
+import { isHealthy } from '../engine/trace/reach';
 import { protocolSupportsAction } from '../engine/trace/supported-actions';
 import { assertNever } from '../engine/utils';
 import type { LinkCodec } from './link-codec-type';
@@ -199,11 +200,6 @@ function refuseRequest(
 /**
  * Whether the network has no partitions, isolated servers, or cut or held links, in which case `heal` would do nothing.
  */
-function isHealthy({ network }: AnyCluster): boolean {
-  const { groups, isolated, cuts, holds } = network;
-  return new Set(groups).size < 2 && ![isolated, cuts, holds].some((flags) => flags.includes(true));
-}
-
 /** Whether two groupings separate the same servers, whatever the numbers of their groups. */
 function hasSameCuts(a: readonly number[], b: readonly number[]): boolean {
   return a.every((group, i) => a.every((other, j) => (group === other) === (b[i] === b[j])));

@@ -6,8 +6,8 @@ import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../engine/protocols/scenario-name';
 import { continueRun } from '../engine/scenario-text';
 import { type AnyAction, type AnyRun, exactly, lastActionTime, MILLISECOND, type Run, SECOND } from '../engine/sim';
-import { crashOrRestartSite } from '../engine/trace/site-actions';
 import { threeSites } from '../figure/live-cluster';
+import { siteMovesAt } from '../steps/cluster-actions';
 import { actionArbitrary } from '../testing/arbitrary/arbitrary-actions';
 import { lessonOrThrow } from '../testing/runs/scenario-helpers';
 import { runsOf } from '../testing/seeded-sample';
@@ -50,7 +50,8 @@ function makeMove(store: AppStore, move: typeof moveArbitrary extends fc.Arbitra
   const { sites = [{ name: 'Some', servers: [1, 2] }], groups = 1 } = run.config;
   if ('action' in move) store.act(move.action);
   else if ('together' in move) store.actTogether(move.together);
-  else if ('site' in move) store.actTogether(crashOrRestartSite(store.frame(), sites[move.site % sites.length]));
+  else if ('site' in move)
+    store.actTogether(siteMovesAt(store.frame(), sites[move.site % sites.length], sites)[0].actions);
   else if ('roundTrip' in move)
     store.act({ type: 'setRoundTrip', one: 0, other: 1, time: exactly(move.roundTrip * MILLISECOND) } as AnyAction);
   else if (!('protocol' in run) && groups === 1) {

@@ -1,23 +1,27 @@
 /** The row of buttons below an interactive cluster, such as crash, partition, and write, with a menu for the rest. */
 import './quick-actions.css';
-import { useCallback, useRef } from 'react';
-import type { Frame } from '../engine/trace/frame-types';
-import { minorityPartition } from '../engine/trace/minority-partition';
-import { leaderOrCandidate } from '../engine/trace/reach';
+import { useRef } from 'react';
 import { useTexts } from '../i18n';
-import { useAppState, useAppStore, useFrameSelector } from '../store';
+import { defaultRequestReceiver, useAppState, useAppStore, useFrameSelector } from '../store';
 import { useUiCommand } from '../store/commands/command-hooks';
-import { Button, Icon, onSingleClick } from '../ui';
+import { Button, Icon } from '../ui';
 import { ClusterMenu, type ClusterMenuProps } from './ClusterMenu';
-import { useExampleWrite } from './client/example-write';
+import { MoveButton } from './MoveButton';
+import { useClusterMoves } from './useClusterMoves';
 
 /** Every button keeps its place and its width, so a button that has nothing to do is disabled instead of removed. */
 export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
   const { app, actions } = useTexts();
   const { few } = app;
   const store = useAppStore();
-  const write = useExampleWrite();
-  const hasClient = useUiCommand('write', null).enabled;
+  const { moves, make } = useClusterMoves();
+  const [crash, restart, network, ...writes] = moves;
+  // The row has room for one write. It goes to the selected leader, or else to the one that the client knows.
+  const selection = useAppState(({ view }) => view.selection);
+  const client = useAppState(({ session }) => session.client);
+  const known = useFrameSelector((frame) => defaultRequestReceiver(frame, client) ?? frame.clients[client - 1]?.leader);
+  const writeTo = (id: unknown) => writes.find(({ target }) => target === id);
+  const write = writeTo(selection?.type === 'server' && selection.id) ?? writeTo(known) ?? writes[writes.length - 1];
   const undo = useUiCommand('undo', null);
   const hasForm = useAppState(({ view }) => view.panel === 'write');
   const isTuning = useAppState(({ view }) => view.panel === 'timing');
@@ -25,12 +29,11 @@ export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
   return (
     <div className="few-box">
       <fieldset className="few" aria-label={few.label}>
-        <CrashAndRestart />
-        <CutButton />
+        <MoveButton data-crash="" move={crash} onMove={make} />
+        <MoveButton move={restart} onMove={make} />
+        <MoveButton move={network} onMove={make} />
         <div className="few__write">
-          <Button variant="primary" disabled={!hasClient} onClick={() => write()}>
-            {few.write}
-          </Button>
+          <MoveButton variant="primary" move={write} onMove={make} />
           <Button
             variant="primary"
             aria-label={actions.compose.label}
@@ -58,64 +61,5 @@ export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
         <ClusterMenu onDraw={onDraw} isRowShort={() => timing.current?.offsetParent === null} />
       </fieldset>
     </div>
-  );
-}
-
-/**
- * Crash targets the selected server, or else the leader, a candidate, or any running server. Restart targets the
- * selected server if it's down, or else the last one to crash.
- */
-function CrashAndRestart() {
-  const store = useAppStore();
-  const { app, actions } = useTexts();
-  const run = useAppState(({ session }) => session.run);
-  const selected = useAppState(({ view: { selection } }) => (selection?.type === 'server' ? selection.id : 0));
-  const down = useFrameSelector(
-    useCallback(
-      ({ servers, time }: Frame) => {
-        const crashedAt = (id: number) =>
-          run.actions.findLastIndex(({ at, action }) => at <= time && action.type === 'crash' && action.server === id);
-        const all = servers.filter(({ status }) => status === 'crashed').map(({ id }) => id);
-        return all.includes(selected) ? selected : (all.sort((a, b) => crashedAt(b) - crashedAt(a))[0] ?? 0);
-      },
-      [run, selected],
-    ),
-  );
-  const up = useFrameSelector(
-    useCallback(
-      (frame: Frame) => {
-        const server = frame.servers[(selected || leaderOrCandidate(frame)) - 1];
-        if (server === undefined || server.status === 'crashed') return 0;
-        // After a crash, the button waits for a new leader instead of targeting some other server.
-        const isSuccessor = server.role === 'leader' && server.term >= (frame.servers[down - 1]?.term ?? 0);
-        return selected !== 0 || down === 0 || isSuccessor ? server.id : 0;
-      },
-      [selected, down],
-    ),
-  );
-  const [crash, restart] = actions.crash.states ?? [];
-  return (
-    <>
-      <Button data-crash="" disabled={up === 0} onClick={onSingleClick(() => store.act({ type: 'crash', server: up }))}>
-        {up === 0 ? crash : app.few.crash(up)}
-      </Button>
-      <Button disabled={down === 0} onClick={onSingleClick(() => store.act({ type: 'restart', server: down }))}>
-        {down === 0 ? restart : app.few.restart(down)}
-      </Button>
-    </>
-  );
-}
-
-/** Leaves the leader in a minority, or heals the network. */
-function CutButton() {
-  const store = useAppStore();
-  const { few } = useTexts().app;
-  const heal = useUiCommand('heal', null);
-  const [name, short] = heal.enabled ? [few.heal, few.healShort] : [few.cut, few.cutShort];
-  const cut = () => store.act(minorityPartition(store.frame()));
-  return (
-    <Button className="few__cut" aria-label={name} onClick={onSingleClick(heal.enabled ? heal.run : cut)}>
-      {short}
-    </Button>
   );
 }

@@ -1,92 +1,76 @@
-/** Makes each site's name on the stage a button, whose menu acts on the whole site. */
-import { useState } from 'react';
-import { type Action, groupsWithout, groupsWithSiteApart, linksBetween, type Site } from '../engine/sim';
-import { directedLinkIndex } from '../engine/sim/cluster-state';
-import { crashOrRestartSite } from '../engine/trace/site-actions';
+/** The buttons on the sites' names, and their menu. Only a cluster with sites loads these. */
+import './site-menus.css';
+import type { Site } from '../engine/sim';
 import { useTexts } from '../i18n';
 import { boxOfMark } from '../picture/marks/mark-box';
 import type { Mark } from '../picture/marks/mark-types';
-import { useAppState, useAppStore } from '../store';
+import { siteMovesAt, wordsOfMove } from '../steps/cluster-actions';
+import { type UiCommandId, useAppStore } from '../store';
+import { commandOfMove, makeMove } from '../store/commands/cluster-moves';
 import { Menu, type MenuItem, type Rect } from '../ui';
 
-export function useSiteMenus() {
-  const sites = useAppState(({ session }) => session.run.config.sites);
-  const [open, setOpen] = useState<{ readonly site: Site; readonly anchor: Rect } | null>(null);
-  const overlay = (_layout: unknown, _columns: unknown, marks: readonly Mark[]) =>
-    sites?.map((site, i) => {
-      const name = marks.find(({ key }) => key === `site ${i}`);
-      const box = name && boxOfMark(name);
-      if (!box) return null;
-      const show = (button: Element) => setOpen({ site, anchor: button.getBoundingClientRect() });
-      return (
-        <g key={site.name} className="site-button" transform={`translate(${box.x} ${box.y + box.height / 2})`}>
-          <path d={`M${box.width * 1.06 + 4} -2l4 4l4 -4`} opacity={name.opacity} />
-          {/* biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG. */}
-          <rect
-            x={-8}
-            y={-15}
-            width={box.width + 28}
-            height={30}
-            rx={8}
-            role="button"
-            tabIndex={0}
-            aria-haspopup="menu"
-            aria-label={site.name}
-            onPointerDown={(event) => event.stopPropagation()}
-            onClick={(event) => {
-              event.stopPropagation();
-              show(event.currentTarget);
-            }}
-            onKeyDown={(event) => {
-              if (event.key !== 'Enter' && event.key !== ' ') return;
-              event.preventDefault();
-              event.stopPropagation();
-              show(event.currentTarget);
-            }}
-          />
-        </g>
-      );
-    });
-  return { overlay, menu: sites && open && <SiteMenu {...open} sites={sites} onClose={() => setOpen(null)} /> };
+export interface OpenSite {
+  readonly site: Site;
+  readonly anchor: Rect;
 }
 
-interface SiteMenuProps {
-  readonly site: Site;
+export interface SiteButtonsProps {
   readonly sites: readonly Site[];
-  readonly anchor: Rect;
+  readonly marks: readonly Mark[];
+  readonly onOpen: (open: OpenSite) => void;
+}
+
+export function SiteButtons({ sites, marks, onOpen }: SiteButtonsProps) {
+  return sites.map((site, i) => {
+    const name = marks.find(({ key }) => key === `site ${i}`);
+    const box = name && boxOfMark(name);
+    if (!box) return null;
+    const show = (button: Element) => onOpen({ site, anchor: button.getBoundingClientRect() });
+    return (
+      <g key={site.name} className="site-button" transform={`translate(${box.x} ${box.y + box.height / 2})`}>
+        <path d={`M${box.width * 1.06 + 4} -2l4 4l4 -4`} opacity={name.opacity} />
+        {/* biome-ignore lint/a11y/useSemanticElements: there is no button element in SVG. */}
+        <rect
+          x={-8}
+          y={-15}
+          width={box.width + 28}
+          height={30}
+          rx={8}
+          role="button"
+          tabIndex={0}
+          aria-haspopup="menu"
+          aria-label={site.name}
+          onPointerDown={(event) => event.stopPropagation()}
+          onClick={(event) => {
+            event.stopPropagation();
+            show(event.currentTarget);
+          }}
+          onKeyDown={(event) => {
+            if (event.key !== 'Enter' && event.key !== ' ') return;
+            event.preventDefault();
+            event.stopPropagation();
+            show(event.currentTarget);
+          }}
+        />
+      </g>
+    );
+  });
+}
+
+export interface SiteMenuProps extends OpenSite {
+  readonly sites: readonly Site[];
+  readonly allows: (id: UiCommandId) => boolean;
   readonly onClose: () => void;
 }
 
-export function SiteMenu({ site, sites, anchor, onClose }: SiteMenuProps) {
+export function SiteMenu({ site, sites, anchor, allows, onClose }: SiteMenuProps) {
   const store = useAppStore();
-  const words = useTexts().stage.sites;
-  const frame = store.frame();
-  const { groups, cuts, isolated, holds } = frame.network;
-  const item = (label: string, actions: readonly Action[]): MenuItem => ({
-    type: 'item',
-    id: label,
-    label,
-    onSelect: () => store.actTogether(actions),
-  });
-  const status = crashOrRestartSite(frame, site);
-  const side = groups[site.servers[0] - 1];
-  const isApart = side > 0 && groups.every((group, i) => (group === side) === site.servers.includes(i + 1));
-  const sides = (isApart ? groupsWithout : groupsWithSiteApart)(groups, site.servers);
-  const heals = sides.length === 0 && ![...cuts, ...isolated, ...holds].includes(true);
-  const items = [
-    item(words[status[0].type](site.name), status),
-    item(words[isApart ? 'rejoin' : 'isolate'](site.name), [
-      heals ? { type: 'heal' } : { type: 'partition', groups: sides },
-    ]),
-    ...sites.flatMap((other) => {
-      if (other === site) return [];
-      const links = linksBetween(site, other);
-      const type = links.every(({ from, to }) => cuts[directedLinkIndex(from, to)]) ? 'repair' : 'cut';
-      return item(
-        words[type](other.name),
-        links.map((link) => ({ type, ...link })),
-      );
-    }),
-  ];
+  const texts = useTexts().stage.moves;
+  const items = siteMovesAt(store.frame(), site, sites)
+    .filter((move) => allows(commandOfMove(move)))
+    .map((move): MenuItem => {
+      const { label } = wordsOfMove(move, texts);
+      return { type: 'item', id: label, label, onSelect: () => makeMove(store, move) };
+    });
   return <Menu label={site.name} titled items={items} anchor={anchor} onClose={onClose} />;
 }

@@ -12,6 +12,12 @@ export const leadersOf = ({ servers }: Frame): ServerView[] =>
 export const talksTo = ({ network }: Frame, one: ServerId, other: ServerId): boolean =>
   one === other || !(isLinkCut(network, one, other) || isLinkCut(network, other, one));
 
+/** Whether the network has nothing to heal. */
+export function isHealthy({ network }: { network: Pick<Frame['network'], 'groups' | 'isolated' | 'cuts' | 'holds'> }) {
+  const { groups, isolated, cuts, holds } = network;
+  return new Set(groups).size < 2 && ![isolated, cuts, holds].some((flags) => flags.includes(true));
+}
+
 /** Whether the servers that satisfy `counts` form a majority of the given server's configuration. */
 export const hasMajority = ({ servers }: Frame, { configuration }: ServerView, counts: (one: ServerView) => boolean) =>
   isQuorum(

@@ -3,9 +3,9 @@ import { runToTakeOver } from '../../activities/reader/take-over';
 import { compileScenario, lessonOfRun } from '../../engine/scenario-text';
 import { type AnyRun, handOver, pairsOf, type Run, roundTripBetween, SECOND, withMove } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
-import { crashOrRestartSite } from '../../engine/trace/site-actions';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { threeSites } from '../../figure/live-cluster';
+import { siteMovesAt } from '../../steps/cluster-actions';
 import { storyOfLesson } from '../../steps/lesson-story';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { textOfEdit } from './text-of-edit';
@@ -33,7 +33,11 @@ test('a scenario that was taken over at its end still has its steps', () => {
 });
 
 test('a what-if keeps the round trips, and names the site that crashes', () => {
-  const run = withMove(slide.run as Run, slide.time + 1, crashOrRestartSite(frameOf(slide.run, slide.time), sites[0]));
+  const run = withMove(
+    slide.run as Run,
+    slide.time + 1,
+    siteMovesAt(frameOf(slide.run, slide.time), sites[0], sites)[0].actions,
+  );
   const [first] = momentsOf(run, slide, story.steps);
   expect(first.says).toEqual([{ type: 'crashSite', site: 'Virginia' }]);
   expect(roundTripsIn(nextConsequence(run, slide, story.steps, first.at)!.run)).toEqual([12, 70, 50]);

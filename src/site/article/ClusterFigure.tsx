@@ -17,9 +17,9 @@ import type { ArticleFigureProps } from './figure-props';
 const HEIGHT = 320;
 
 /** The cluster starts with a leader and a committed write, so that there's something to break right away. */
-function startCluster({ words, errors, stage }: ScenarioFigureTexts, hasSites: boolean): FigurePlayer {
+function startCluster({ errors, stage }: ScenarioFigureTexts, hasSites: boolean): FigurePlayer {
   const lesson = compileLesson(
-    `${hasSites ? threeSites(stage.sites.examples) : 'servers 5'}\nfigure live\nhide keys\nhide indexes\nelect S1\nwrite x←${words[0]}\nS1 sends heartbeats`,
+    `${hasSites ? threeSites(stage.sites.examples) : 'servers 5'}\nfigure live\nhide keys\nhide indexes\nelect S1\nwrite x←${stage.moves.words[0]}\nS1 sends heartbeats`,
   );
   if (!lesson.ok) throw new Error(errors.error(lesson.error));
   return playerOf(stepsOfFigure(lesson.value));

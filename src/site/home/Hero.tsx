@@ -2,11 +2,11 @@ import { type FormEvent, type ReactNode, type RefObject, useCallback, useMemo, u
 import { LazyMainLinks } from '../../activities/progress/LazyNextStepLink';
 import type { Action, Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
-import { minorityPartition } from '../../engine/trace/minority-partition';
 import { leadersOf } from '../../engine/trace/reach';
-import { useTexts } from '../../i18n';
+import { HOME_TEXTS, useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
 import type { StageView } from '../../picture/stage/stage-view';
+import { type ClusterMove, crashOrRestart, moveOnServer, partitionOrHeal } from '../../steps/cluster-actions';
 import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { navigate, shareableUrl } from '../../store/address/url-writer';
@@ -16,6 +16,7 @@ import { Button, Icon, IconButton } from '../../ui';
 import { announceRef } from '../../ui/announcer';
 import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { MoveButton } from '../../views/MoveButton';
 import { ClickServerHint } from './ClickServerHint';
 import { type HomeNarrationEvent, isPartitioned } from './home-narration';
 import { storeWordAction, withOneKey } from './home-page-run';
@@ -36,7 +37,7 @@ const VIEW: StageView = {
 /** The headline, next to a cluster that stores the reader's word. */
 export function Hero({ isLost, isShared }: { readonly isLost: boolean; readonly isShared: boolean }) {
   const store = useAppStore();
-  const texts = useTexts().pages.hero;
+  const texts = useTexts(HOME_TEXTS);
   const stays = useRef(false);
   const act = (action: Parameters<AppStore['act']>[0]) => {
     stays.current = false;
@@ -60,7 +61,7 @@ export function Hero({ isLost, isShared }: { readonly isLost: boolean; readonly 
 /** The text field in which the reader enters a word. */
 function WordField({ onWord }: { readonly onWord: (word: string, key: number) => void }) {
   const store = useAppStore();
-  const texts = useTexts().pages.hero;
+  const texts = useTexts(HOME_TEXTS);
   const used = valuesWrittenIn(useAppState(({ session }) => session.run));
   const [word, setWord] = useState<string | null>(null);
   const suggestion = texts.suggestions.find((one) => !used.includes(one)) ?? unusedNumber(used, 1);
@@ -104,7 +105,8 @@ function WordField({ onWord }: { readonly onWord: (word: string, key: number) =>
 /** Links to the tour (or to what's next, for a returning reader), to its first vote, and to this cluster in the sandbox. */
 function WaysOn() {
   const store = useAppStore();
-  const { hero: texts, tour } = useTexts().pages;
+  const texts = useTexts(HOME_TEXTS);
+  const { tour } = useTexts().pages;
   const openSandbox = () => {
     // The link opens the cluster as it is now, including what the user did.
     const taken = { run: withOneKey(store.getState().session.run as Run), time: store.time() };
@@ -170,15 +172,15 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
   const store = useAppStore();
   const { narration, words } = useHomeNarration(stays);
   const texts = useTexts();
-  const { hero } = texts.pages;
+  const hero = useTexts(HOME_TEXTS);
   const playing = useAppState((state) => state.playback.playing);
   const down = useFrameSelector(
     useCallback((frame: Frame) => frame.servers.filter(({ status }) => status === 'crashed').map(({ id }) => id), []),
     isSameList,
   );
   const demo = useHomeDemo(narration, isShared);
-  const isSplit = useFrameSelector(isPartitioned);
-  const network = isSplit ? hero.heal : hero.partition;
+  useFrameSelector(isPartitioned);
+  const onMove = ({ actions }: ClusterMove) => onAct(actions[0]);
   const saying = narration?.event;
   const next = saying === undefined ? null : nextOf(saying, store.frame());
   // TypeScript can't tell that the text function for this event type accepts this event, so it needs a cast.
@@ -195,7 +197,7 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
   const deletedAt = saying?.type === 'replaced' ? narration?.at : undefined;
   const view = useMemo(() => ({ ...VIEW, deletedAt }), [deletedAt]);
   const select = (target: StageSelectionTarget | null) => {
-    if (target?.type === 'server') onAct({ type: down.includes(target.id) ? 'restart' : 'crash', server: target.id });
+    if (target?.type === 'server') onMove(crashOrRestart(store.frame(), target.id));
   };
   return (
     <section
@@ -214,22 +216,15 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
         {sentence}
       </p>
       <div className="hero__next">
-        {children}
         <div className="hero__go">
-          {next === null ? null : (
-            <Button onClick={() => onAct({ type: next.type, server: next.server })}>
-              {hero[next.type](next.server)}
-            </Button>
-          )}
+          {next && <MoveButton move={moveOnServer(next.type, next.server)} onMove={onMove} />}
         </div>
-        <Button
+        <MoveButton
           className="hero__network"
-          aria-label={network.label}
-          onClick={() => onAct(isSplit ? { type: 'heal' } : minorityPartition(store.frame()))}
-        >
-          <span className="hero__long">{network.label}</span>
-          <span className="hero__short">{network.short}</span>
-        </Button>
+          move={partitionOrHeal(store.frame())}
+          onMove={() => onMove(partitionOrHeal(store.frame()))}
+        />
+        {children}
         <div className="hero__more">
           {demo.isRunning ? null : <ShareButton />}
           <IconButton
@@ -261,7 +256,8 @@ const isSameList = (a: readonly number[], b: readonly number[]): boolean => a.jo
 /** Copies a link that replays the run. It appears once the run has a crash or a partition. */
 function ShareButton() {
   const store = useAppStore();
-  const { pages, app } = useTexts();
+  const { app } = useTexts();
+  const hero = useTexts(HOME_TEXTS);
   const run = useAppState((state) => state.session.run);
   const [sent, setSent] = useState<object | null>(null);
   if (!run.actions.some(({ action }) => action.type === 'crash' || action.type === 'partition')) return null;
@@ -279,13 +275,13 @@ function ShareButton() {
     <>
       <IconButton
         tip="end"
-        label={isSent ? app.header.copied : pages.hero.send}
+        label={isSent ? app.header.copied : hero.send}
         icon={<Icon name={isSent ? 'check' : 'share'} />}
         onClick={send}
         onBlur={() => setSent(null)}
       />
       <span className="unseen" role="status">
-        {isSent ? pages.hero.sent : ''}
+        {isSent ? hero.sent : ''}
       </span>
     </>
   );

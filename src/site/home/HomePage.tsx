@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useState } from 'react';
-import { useTexts } from '../../i18n';
+import { HOME_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 import { openAsLectureOrHandout } from '../../store/address/open-as-lecture';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
@@ -37,7 +37,7 @@ export function HomePage({ sent }: { readonly sent: string | null }) {
  */
 function useHomeRun(sent: string | null): boolean | null {
   const store = useAppStore();
-  const { words } = useTexts().pages.hero;
+  const { words } = useTexts(HOME_TEXTS);
   const [isLost, setLost] = useState<boolean | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: other words do not open the run again.
   useLayoutEffect(() => setLost(!openHomePageRun(store, words, sent)), [store, sent]);

@@ -15,7 +15,7 @@ import { becameLeader, startedElection, truncatedEntriesOf } from '../../engine/
 import { wordWrittenByAction } from './home-page-run';
 import type { PacedNarrationEvent } from './narration-pacer';
 
-/** An event to narrate, whose text is in `texts.pages.hero.say`. `up` of the `all` servers are running. */
+/** An event to narrate, whose text is in `homePageTexts.say`. `up` of the `all` servers are running. */
 export type HomeNarrationEvent = { readonly up: number; readonly all: number } & (
   | { readonly type: 'leads'; readonly server: ServerId }
   /** The reader entered a word. `leader` is the server that receives it, if any. */

@@ -1,7 +1,7 @@
 /** Plays the home page's demo until the visitor takes over. */
 import { useEffect, useState } from 'react';
 import type { Run } from '../../engine/sim';
-import { useTexts } from '../../i18n';
+import { HOME_TEXTS, useTexts } from '../../i18n';
 import { type AppStore, useAppState, useAppStore } from '../../store';
 import { nextDemoAction } from './demo-script';
 import type { NarratedHomeEvent } from './home-narration';
@@ -15,7 +15,7 @@ const takenOver = new WeakSet<AppStore>();
 /** @param isShared whether the run came from a link, in which case it must play as it was sent */
 export function useHomeDemo(narration: NarratedHomeEvent | undefined, isShared: boolean) {
   const store = useAppStore();
-  const { words } = useTexts().pages.hero;
+  const { words } = useTexts(HOME_TEXTS);
   const playing = useAppState((state) => state.playback.playing);
   const [isStopped, setStopped] = useState(takenOver.has(store));
   const isRunning = !isStopped && !isShared && !store.isMotionReduced();

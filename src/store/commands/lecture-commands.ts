@@ -3,9 +3,8 @@
  * they're kept out of that registry and load with the lecture or the help panel.
  */
 
-import { minorityPartition } from '../../engine/trace/minority-partition';
-import { leaderOrCandidate } from '../../engine/trace/reach';
-import { defineActionCommand } from './cluster-commands';
+import { partitionOrHeal } from '../../steps/cluster-actions';
+import { clusterMovesOf, makeMove } from './cluster-moves';
 import { UI_COMMAND_REGISTRY, type UiCommandId, uiCommandById } from './registry';
 import { type KeyPress, unclaimedShortcutKey } from './shortcuts';
 import type { LectureControls, UiCommand, UiCommandContext, UiCommandGroup } from './ui-command';
@@ -52,15 +51,19 @@ export const SINGLE_CLUSTER_ONLY_COMMAND_IDS: ReadonlySet<string> = new Set([
   'focusServer',
 ]);
 
-interface LectureEntry extends Pick<UiCommand<UiCommandId | LectureCommandId>, 'id' | 'keys' | 'enabled' | 'run'> {}
+interface LectureEntry extends Pick<UiCommand<UiCommandId | LectureCommandId>, 'id' | 'keys' | 'enabled' | 'run'> {
+  /** The command whose permission this one needs, if not its own. */
+  readonly needs?: UiCommandId;
+}
 
-/** A panel would cover the slide, so the P key immediately cuts off a minority of the servers instead. */
-const PARTITION_NOW = defineActionCommand('network', {
+/** A panel would cover the slide, so the P key does what the Partition button does. */
+const PARTITION_NOW: LectureEntry = {
   id: 'partition',
   keys: ['p'],
-  acts: ['partition'],
-  action: ({ store }) => minorityPartition(store.frame()),
-});
+  needs: 'heal',
+  enabled: () => true,
+  run: ({ store }) => makeMove(store, partitionOrHeal(store.frame())),
+};
 
 /** With nothing selected, C crashes the leader if there is one, which is what a class usually asks about. */
 const CRASH: LectureEntry = {
@@ -68,8 +71,8 @@ const CRASH: LectureEntry = {
   enabled: () => true,
   run: (context, key) => {
     const { store } = context;
-    if (store.getState().view.selection === null)
-      store.select({ type: 'server', id: leaderOrCandidate(store.frame()) });
+    const [{ target }] = clusterMovesOf(store);
+    if (store.getState().view.selection === null) store.select({ type: 'server', id: Number(target) });
     const crash = uiCommandById('crash');
     if (crash.enabled(context)) crash.run(context, key);
   },

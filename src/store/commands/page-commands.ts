@@ -1,9 +1,8 @@
 /** Commands for playback, clients, the view and the run. */
 
-import type { Operation } from '../../engine/cluster-model';
 import { type Action, SECOND } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { unusedNumber } from '../../steps/requests-by-hand';
+import { putX, unusedValue } from '../../steps/requests-by-hand';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
 import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
 import { readByHand, sendByHand, valuesByHand } from './send-by-hand';
@@ -75,20 +74,13 @@ export const playbackUiCommands = [
   ),
 ] as const;
 
-/** The next write of the selected client: x, y and z in turn, each with a new value. */
-export function nextWrite({ store }: Pick<UiCommandContext, 'store'>): Operation {
-  const state = store.getState();
-  const sent = (store.frame().clients[state.session.client - 1]?.serial ?? 0) + state.session.waiting.length;
-  return { type: 'put', key: 'xyz'[sent % 3], value: unusedNumber(valuesByHand(state), sent + 1) };
-}
-
 const write: UiCommand<'write'> = {
   id: 'write',
   group: 'client',
   keys: ['w'],
   acts: ['clientRequest'],
   enabled: (context) => clientOf(context) !== null,
-  run: (context) => sendByHand(context.store, nextWrite(context)),
+  run: (context) => sendByHand(context.store, putX(unusedValue(valuesByHand(context.store.getState()), []))),
 };
 
 const clientOf = ({ store }: UiCommandContext) => store.frame().clients[store.getState().session.client - 1] ?? null;

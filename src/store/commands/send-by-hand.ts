@@ -81,11 +81,16 @@ export const usualReadMode = ({ options }: Frame): ReadModeChoice =>
 export const readOf = (key: string, mode: ReadModeChoice): Operation =>
   mode === 'log' ? { type: 'get', key } : { type: 'read', key, mode };
 
-/** Reads the key of the selected client's last request, or else x. */
-export function readByHand(store: AppStore, chosen: ServerId | null, mode = usualReadMode(store.frame())): void {
+/** Reads the `typed` key, or else the key of the selected client's last request, or else x. */
+export function readByHand(
+  store: AppStore,
+  chosen: ServerId | null,
+  mode = usualReadMode(store.frame()),
+  typed?: string,
+): void {
   const last = store.frame().clients[store.getState().session.client - 1];
   const { key = 'x' } = ((last?.pending.at(-1) ?? last?.recent.at(-1))?.operation ?? {}) as Partial<Operation>;
-  sendByHand(store, readOf(key, mode), chosen);
+  sendByHand(store, readOf(typed ?? key, mode), chosen);
 }
 
 /** The values in the run's initial logs and those written by hand, including writes that are still queued. */

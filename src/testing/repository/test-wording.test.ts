@@ -25,7 +25,7 @@ const OWN_TEXT: Readonly<Record<string, readonly string[]>> = {
   'embed-challenge.spec.ts': ['S4 .*leader in term 1'],
   'embeds.spec.ts': ['A Raft cluster', 'An election', 'S4 .*leader in term 1'],
   'example.spec.ts': ['No'],
-  'figure.spec.ts': ['An election', 'Election', 'More', 'two of three', '^Who is next', 'Yes'],
+  'figure.spec.ts': ['Crash the leader', 'An election', 'Election', 'More', 'two of three', '^Who is next', 'Yes'],
   'follow.spec.ts': ['An election'],
   'iphone.spec.ts': ['it has no 0'],
   'package.spec.ts': ['Crash S2'],
@@ -110,7 +110,7 @@ test('browser tests take their wording from keys and steps that exist', () => {
 
 test.each([
   `page.getByText(${JSON.stringify(wording.en.app.close)})`,
-  `press(/^${wording.en.app.few.crash(2)}/)`,
+  `press(/^${wording.en.client.toServer(2)}/)`,
   `press(${JSON.stringify(wording.zh.app.header.copy)})`,
   `expect(caption).toContainText(${JSON.stringify(wording.captionOf('tour/server').slice(5))})`,
   `press(en.tour.asides['renamed'])`,

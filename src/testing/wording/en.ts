@@ -2,6 +2,7 @@
 import { startupTexts } from '../../i18n/en/core/startup-texts';
 
 export const { stage } = startupTexts;
+export const move = { ...stage.moves.labels, ...stage.moves.inFull };
 
 export { boardTexts as board } from '../../i18n/en/board/board';
 export { unwinnableTexts as unwinnable } from '../../i18n/en/board/unwinnable';
@@ -24,7 +25,6 @@ export { recordingImportTexts as recordingImport } from '../../i18n/en/diagnose/
 export { logReportTexts as logReport } from '../../i18n/en/diagnose/log-report';
 export { mistakeSentence } from '../../i18n/en/diagnose/mistakes';
 export { traceFormatTexts as traceFormat } from '../../i18n/en/diagnose/trace-format';
-export { clusterActionTexts as clusterAction } from '../../i18n/en/embed/cluster-actions';
 export { customElementTexts as customElement } from '../../i18n/en/embed/element';
 export { embedTexts as embed } from '../../i18n/en/embed/embed';
 export { embedBuilderTexts as embedBuilder } from '../../i18n/en/embed/embed-builder';

@@ -5,7 +5,7 @@ import { ALGORITHM_TEXTS, serverName, useTexts } from '../../i18n';
 import { useAppStore, useFrameSelector } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
 import { Button } from '../../ui';
-import { useExampleWrite } from '../../views/client/example-write';
+import { useExampleWrite } from '../../views/useClusterMoves';
 
 interface IdleOfferProps {
   /** The followed server, or null if every server is followed. */

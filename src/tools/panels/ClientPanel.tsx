@@ -13,9 +13,9 @@ import {
 } from '../../store/commands/send-by-hand';
 import { parseOperation } from '../../store/texts/operation-text';
 import { Button, SegmentedControl, SelectField } from '../../ui';
-import { useExample } from '../../views/client/example-write';
 import { RecentOperations } from '../../views/client/RecentOperations';
 import { AUTOMATIC_REQUEST_TARGET, requestTargetOf, useRequestTargets } from '../../views/client/request-targets';
+import { useNextValue } from '../../views/useClusterMoves';
 import { Fold } from './Fold';
 
 const HISTORY_ROWS = 6;
@@ -29,7 +29,7 @@ export function ClientPanel() {
   const { regions } = useTexts().app;
   const faultId = useId();
   const targets = useRequestTargets();
-  const example = useExample();
+  const example = texts.example(useNextValue());
   const [chosen, setTarget] = useState(AUTOMATIC_REQUEST_TARGET);
   // Undo may have removed the chosen server.
   const target = Number(chosen) < targets.length ? chosen : AUTOMATIC_REQUEST_TARGET;
@@ -53,6 +53,8 @@ export function ClientPanel() {
     const lacksMode = operation.type === 'get' && !/log\s*$/i.test(text);
     if (sendByHand(store, lacksMode ? readOf(operation.key, mode) : operation, server)) setText('');
   };
+  // The field may hold a whole operation, or only a key.
+  const read = () => readByHand(store, server, mode, (parseOperation(`${text}?`) ?? parseOperation(text))?.key);
   if (!useUiCommand('write', null).enabled) return <p>{texts.noClients}</p>;
   return (
     <section className="panel-stack" aria-label={regions.client}>
@@ -87,7 +89,7 @@ export function ClientPanel() {
           />
         )}
         {operations.includes('get') && (
-          <Button type="button" variant="primary" onClick={() => readByHand(store, server, mode)}>
+          <Button type="button" variant="primary" onClick={read}>
             {texts.read}
           </Button>
         )}

@@ -50,7 +50,7 @@ const timeoutsOf = ([min, max]: readonly number[]) => ({
 export function TimingPanel() {
   const store = useAppStore();
   const { app: texts, outages } = useTexts(DIALOG_TEXTS);
-  const { few } = useTexts().app;
+  const { labels } = useTexts().stage.moves;
   const words = texts.sliders;
   const settings = useSettings();
   const { timing, interval } = settings;
@@ -204,7 +204,7 @@ export function TimingPanel() {
       {isNarrow && !isExploring && leader !== undefined && (
         <p className="wrap apart">
           {words.needsElection}{' '}
-          <Button onClick={() => store.act({ type: 'crash', server: leader })}>{few.crash(leader)}</Button>
+          <Button onClick={() => store.act({ type: 'crash', server: leader })}>{labels.crash(leader)}</Button>
         </p>
       )}
       {inVain !== undefined && (

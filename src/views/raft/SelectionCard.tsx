@@ -10,7 +10,7 @@ import { type StageSelection, type UiCommandId, useAppState, useAppStore, useFra
 import { uiCommandContextOf, useUiCommand } from '../../store/commands/command-hooks';
 import { commandMenuItems } from '../../store/commands/command-menu-items';
 import { Button, Icon, MenuButton, onSingleClick } from '../../ui';
-import { useExampleWrite } from '../client/example-write';
+import { useExampleWrite } from '../useClusterMoves';
 import { useSelectedMessage } from '../useSelectedMessage';
 
 const COMMANDS = {

@@ -38,7 +38,13 @@ async function open(language: Language = 'en', reduced = false) {
           <StoreProvider value={store}>
             <Headline hasButtons />
             {site !== undefined && (
-              <SiteMenu site={sites[site]} sites={sites} anchor={host.getBoundingClientRect()} onClose={() => {}} />
+              <SiteMenu
+                site={sites[site]}
+                sites={sites}
+                anchor={host.getBoundingClientRect()}
+                allows={() => true}
+                onClose={() => {}}
+              />
             )}
           </StoreProvider>
         </TextsProvider>,
@@ -59,7 +65,7 @@ async function open(language: Language = 'en', reduced = false) {
     },
     async choose(site: number, item: 'crash' | 'restart' | 'isolate' | 'rejoin' | 'cut' | 'repair', named = site) {
       await render(site);
-      press(words[item](sites[named].name));
+      press(texts.stage.moves.labels[item](sites[named].name));
       await render();
     },
     says: () => host.querySelector('.why__sentence span')?.textContent?.replaceAll('\u00a0', ' '),

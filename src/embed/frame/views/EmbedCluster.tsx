@@ -9,8 +9,10 @@ import { useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { LiveStage, type LiveStageProps } from '../../../views/LiveStage';
 import type { StageMenuState } from '../../../views/StageMenu';
+import { useSiteMenus } from '../../../views/useSiteMenus';
 import { isUnnamedCluster } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
+import { isCommandPermitted } from '../permissions';
 import type { EmbedContextMenuProps } from './EmbedContextMenu';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
 
@@ -67,6 +69,7 @@ export function InteractiveEmbedCluster() {
   const words = useTexts(EMBED_TEXTS);
   const { options, resting, player } = useEmbedState((state) => state);
   const view = useEmbedView();
+  const sites = useSiteMenus((id) => isCommandPermitted(id, options.allow));
   const [menu, setMenu] = useState<StageMenuState | null>(null);
   // Preloads the menu, so that it opens without delay.
   useEffect(() => void EmbedContextMenu.load(texts.language).catch(() => undefined), [texts.language]);
@@ -85,6 +88,7 @@ export function InteractiveEmbedCluster() {
             store.pick(target);
           }}
           onMenu={onMenu}
+          overlay={sites.overlay}
         />
         {resting ? (
           <button type="button" className="embed__rest" onClick={() => model.play()}>
@@ -93,6 +97,7 @@ export function InteractiveEmbedCluster() {
         ) : null}
       </section>
       {/* The menu is outside the stage, which would clip it. */}
+      {sites.menu}
       {menu === null ? null : (
         <EmbedErrorBoundary>
           <EmbedContextMenu state={menu} onClose={() => setMenu(null)} />

@@ -2,8 +2,8 @@ import { FEATURED_SCENARIOS } from '../../../content/featured-scenarios';
 import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
 import type { Frame } from '../../../engine/trace/frame-types';
-import { leaderOrCandidate, leadersOf } from '../../../engine/trace/reach';
 import { EMBED_TEXTS, formatPlaybackRate, SCENARIO_TEXTS, useLocalizedResource, useTexts } from '../../../i18n';
+import { wordsOfMove } from '../../../steps/cluster-actions';
 import {
   commandSuitsProtocol,
   PLAYBACK_RATES,
@@ -21,6 +21,7 @@ import { fetchEmbedContent } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
 import { useShortcutNames } from '../playback/useShortcutNames';
+import { useAllowedMoves } from './ActionButtons';
 
 /** The speed menu and the menu of actions that need no selection, shown if the frame has room. */
 export function EmbedMenus() {
@@ -70,7 +71,7 @@ function Speed() {
   );
 }
 
-const ACTIONS = ['write', 'alignTimers', 'spreadTimers', 'restartAll', 'addServer', 'heal', 'undo'] as const;
+const ACTIONS = ['alignTimers', 'spreadTimers', 'restartAll', 'addServer', 'undo'] as const;
 
 const fewOf = (protocol: string): readonly string[] =>
   Object.hasOwn(FEATURED_SCENARIOS, protocol) ? FEATURED_SCENARIOS[protocol as keyof typeof FEATURED_SCENARIOS] : [];
@@ -92,6 +93,7 @@ function Actions() {
   const { allow } = options;
   const names: Readonly<Record<string, string>> = useLocalizedResource(SCENARIO_TEXTS).data ?? {};
   const nameOf = useShortcutNames();
+  const { moves, make } = useAllowedMoves();
   const itemOf = (id: UiCommandId): MenuItem => {
     const context = uiCommandContextOf(store);
     const undoesScript = id === 'undo' && model.isUntouched();
@@ -102,19 +104,6 @@ function Actions() {
       keyName: nameOf(id),
       disabled: undoesScript || !uiCommandById(id).enabled(context),
       onSelect: () => uiCommandById(id).run(context),
-    };
-  };
-  const crashFirst = (): MenuItem => {
-    const id = leaderOrCandidate(store.frame());
-    const { role, status } = store.frame().servers[id - 1];
-    // Non-Raft protocols may have no leader, or another name for it.
-    const { hasRoles } = store.getState().session.trace.kit;
-    return {
-      type: 'item',
-      id: 'crash',
-      label: hasRoles && leadersOf(store.frame()).length < 2 ? words.actions.crashLeader : texts.app.few.crash(id),
-      disabled: status !== 'up' || (hasRoles && role !== 'leader'),
-      onSelect: () => uiCommandById('crash').run(uiCommandContextOf(store, { type: 'server', id })),
     };
   };
   const items = (): MenuItem[] => {
@@ -142,7 +131,11 @@ function Actions() {
       ),
       sceneOf('newCluster', words.newCluster, { protocol, servers: SERVER_COUNT_RANGE.usual }),
     ];
-    const actions = [...(isCommandPermitted('crash', allow) ? [crashFirst()] : []), ...offered.map(itemOf)];
+    const main = moves.map((move, i): MenuItem => {
+      const { label, fullName = label } = wordsOfMove(move, texts.stage.moves);
+      return { type: 'item', id: `move ${i}`, label: fullName, disabled: !!move.refusal, onSelect: () => make(move) };
+    });
+    const actions = [...main, ...offered.map(itemOf)];
     return isUnrestricted(options) ? [...actions, { type: 'rule' }, ...scenes] : actions;
   };
   return (

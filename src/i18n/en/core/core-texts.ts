@@ -1,4 +1,3 @@
-import { homePageTexts } from '../site/home';
 import { appTexts } from './app';
 import { commonPhrases } from './common-phrases';
 import { logAndTimelineTexts } from './log-and-timeline';
@@ -46,8 +45,6 @@ export const pageTexts = {
     lab: 'This election is a tie. How often does that happen?',
     questions: 'Can there really be two leaders at once?',
   },
-
-  hero: homePageTexts,
 
   cards: {
     algorithmTitle: 'Run the algorithm',

@@ -6,6 +6,7 @@ import type { ServerStateLabel } from '../../../engine/trace/frame-types';
 import { formatMillisecondRange } from '../../format-numbers';
 import { serverName } from '../../server-display-names';
 import { type RuleName, ruleNames } from '../sandbox/option-names';
+import { clusterMoveTexts } from './cluster-moves';
 import { commonPhrases } from './common-phrases';
 import { decisionCardTexts } from './decision-cards';
 import { lessonLabels } from './lesson-labels';
@@ -85,13 +86,8 @@ const stage = {
       trips.map(([site, time], i) => `${i === 0 ? 'RTT ' : ''}${time} to ${site}`).join(', '),
     describe: (site: string, ids: readonly number[], trips: readonly (readonly [string, string])[]): string =>
       `Site ${site} has ${commonPhrases.servers(ids)}.${trips.map(([other, time]) => ` A round trip to ${other} takes ${time}.`).join('')}`,
-    crash: (site: string): string => `Crash ${site}`,
-    restart: (site: string): string => `Restart ${site}`,
-    isolate: (site: string): string => `Isolate ${site}`,
-    rejoin: (site: string): string => `Reconnect ${site}`,
-    cut: (other: string): string => `Cut the link to ${other}`,
-    repair: (other: string): string => `Repair the link to ${other}`,
   },
+  moves: clusterMoveTexts,
   poorLink: { slow: 'slow', lossy: 'lossy' },
   /** A link that is cut in one direction or in both, or whose messages are held. */
   link: (fault: 'one' | 'both' | 'held' | 'slow' | 'lossy', from: number, to: number): string =>

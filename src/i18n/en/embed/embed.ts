@@ -1,5 +1,4 @@
 import { formatInstant } from '../../format-numbers';
-import { clusterActionTexts } from './cluster-actions';
 
 const badge: Record<string, string> = {
   leader: 'leader',
@@ -23,7 +22,6 @@ export const embedTexts = {
   track: 'Time',
   lecture: 'Lecture',
   act: 'Actions',
-  actions: clusterActionTexts,
   newCluster: 'Start a new cluster',
   /** @param end the end of the slider's range, in microseconds */
   trackValue: (time: number, end: number) => `${formatInstant(time)} of ${formatInstant(end)}`,

@@ -2,13 +2,11 @@
 import { startupTexts } from '../core/startup-texts';
 import { situationSentences } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
-import { clusterActionTexts } from './cluster-actions';
 
 export const figureTexts = {
   stage: startupTexts.stage,
   errors: refusalTexts,
   situations: situationSentences,
-  actions: clusterActionTexts,
   back: 'Back',
   next: 'Next',
   again: 'Start over',
@@ -20,16 +18,10 @@ export const figureTexts = {
   step: (number: number, count: number): string => `Step ${number} of ${count}`,
   right: 'Correct',
   wrong: 'Incorrect',
-  resume: (server: string): string => `Resume ${server}`,
-  timeOut: 'Time out',
-  isolate: (server: string): string => `Isolate ${server}`,
-  restartAny: 'Restart server',
-  /** Resets a live cluster. “Reset” would look too much like the button that restarts a server. */
   description: 'Text description of the figure',
+  /** Resets a live cluster. “Reset” would look too much like the button that restarts a server. */
   startOver: 'Start over',
   overBudget: 'There’s too much to simulate, so the cluster stopped here. Start over to try again.',
-  /** The values that readers write to a live cluster. */
-  words: ['tea', 'milk', 'jam', 'cake', 'rice', 'egg', 'pie', 'soup', 'fig', 'nut', 'corn', 'kiwi'],
   bothSides: (leader: string, committed: string, stranded: string, stuck: string): string =>
     `${leader} has a majority, so ${committed} commits. ${stranded} doesn’t, so ${stuck} can’t.`,
   open: 'Open in the sandbox',

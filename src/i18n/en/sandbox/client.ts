@@ -92,7 +92,7 @@ export const clientTexts = {
   operation: 'Operation',
   /** Shows an operation the way the reader would type it, such as "x? stale". */
   written: (operation: string): string => operation,
-  placeholder: 'x ← 8',
+  example: (value: string) => `x ← ${value}`,
   read: 'Read',
   send: 'Send',
   badOperation: (onlyWrites: boolean): string =>

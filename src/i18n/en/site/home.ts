@@ -36,10 +36,6 @@ export const homePageTexts = {
   send: 'Copy a link to this run',
   sent: 'Link copied. Anyone who opens it will see what you did.',
   noLink: 'That link is broken, so here’s a new cluster instead.',
-  crash: (id: number): string => `Crash ${server(id)}`,
-  restart: (id: number): string => `Restart ${server(id)}`,
-  partition: { label: 'Partition the network', short: 'Partition' },
-  heal: { label: 'Heal the network', short: 'Heal' },
   /** Labels on the server that the reader is invited to crash or restart. */
   crashMe: 'Crash me',
   restartMe: 'Restart me',

@@ -3,7 +3,6 @@ import type {
   formatPaperCitation as enCitation,
   pageTexts as enPages,
 } from '../../en/core/core-texts';
-import { homePageTexts } from '../site/home';
 import { appTexts } from './app';
 import { logAndTimelineTexts } from './log-and-timeline';
 import { startupTexts } from './startup-texts';
@@ -47,8 +46,6 @@ const pages: typeof enPages = {
     lab: '平票了。这种事有多常见？',
     questions: '同时有两个领导者，这允许吗？',
   },
-
-  hero: homePageTexts,
 
   cards: {
     algorithmTitle: '运行算法',

@@ -2,6 +2,7 @@ import type { startupTexts as en, VoterCounts } from '../../en/core/startup-text
 import { formatMillisecondRange } from '../../format-numbers';
 import { serverName } from '../../server-display-names';
 import { ruleNames } from '../sandbox/option-names';
+import { clusterMoveTexts } from './cluster-moves';
 import { commonPhrases } from './common-phrases';
 import { decisionCardTexts } from './decision-cards';
 import { lessonLabels } from './lesson-labels';
@@ -55,13 +56,8 @@ const stage: Stage = {
     roundTrips: (trips) => trips.map(([site, time]) => `往返${site} ${time}`).join('，'),
     describe: (site, ids, trips) =>
       `机房“${site}”有 ${commonPhrases.servers(ids)}。${trips.map(([other, time]) => `到“${other}”往返需要 ${time}。`).join('')}`,
-    crash: (site) => `让${site}宕机`,
-    restart: (site) => `重启${site}`,
-    isolate: (site) => `隔离${site}`,
-    rejoin: (site) => `让${site}重新联网`,
-    cut: (other) => `切断到${other}的链路`,
-    repair: (other) => `修复到${other}的链路`,
   },
+  moves: clusterMoveTexts,
   poorLink: { slow: '慢', lossy: '丢包' },
   link: (fault, from, to) =>
     `${{ one: '单向断开', both: '双向断开', held: '被拦截', slow: '延迟高', lossy: '丢包多' }[fault]}：${server(from)} 到 ${server(to)}。`,

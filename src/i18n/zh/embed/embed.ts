@@ -1,6 +1,5 @@
 import type { embedTexts as english } from '../../en/embed/embed';
 import { formatInstant } from '../core/format-times';
-import { clusterActionTexts } from './cluster-actions';
 
 export const embedTexts: typeof english = {
   title: '一个 Raft 集群',
@@ -24,7 +23,6 @@ export const embedTexts: typeof english = {
   },
   lecture: '讲课',
   act: '试一试',
-  actions: clusterActionTexts,
   newCluster: '换一个新集群',
   narration: '刚刚发生了什么',
   logs: '日志',

@@ -2,13 +2,11 @@ import type { figureTexts as en } from '../../en/embed/figure';
 import { startupTexts } from '../core/startup-texts';
 import { situationSentences } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
-import { clusterActionTexts } from './cluster-actions';
 
 export const figureTexts: typeof en = {
   stage: startupTexts.stage,
   errors: refusalTexts,
   situations: situationSentences,
-  actions: clusterActionTexts,
   back: '上一步',
   next: '下一步',
   again: '从头再看',
@@ -20,14 +18,9 @@ export const figureTexts: typeof en = {
   step: (number, count) => `第 ${number} 步，共 ${count} 步`,
   right: '答对了',
   wrong: '不对',
-  resume: (server) => `恢复 ${server}`,
-  timeOut: '超时',
-  isolate: (server) => `隔离 ${server}`,
-  restartAny: '重启节点',
   description: '插图的文字说明',
   startOver: '从头再来',
   overBudget: '要模拟的内容太多，集群停在了这里。可以从头再来。',
-  words: ['茶', '牛奶', '果酱', '蛋糕', '米饭', '鸡蛋', '饺子', '汤', '苹果', '花生', '玉米', '面条'],
   bothSides: (leader, committed, stranded, stuck) =>
     `${leader} 能联系上多数派，所以 ${committed} 已提交；${stranded} 联系不上多数派，所以 ${stuck} 无法提交。`,
   open: '在沙盒中打开',

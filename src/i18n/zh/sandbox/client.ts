@@ -59,7 +59,7 @@ export const clientTexts: typeof en = {
   toServer: (id) => `发给 ${server(id)}`,
   operation: '操作',
   written: formatOperation,
-  placeholder: 'x ← 8',
+  example: (value) => `x ← ${value}`,
   read: '读取',
   send: '发送',
   badOperation: (onlyWrites) =>
