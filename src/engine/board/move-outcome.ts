@@ -191,13 +191,15 @@ function replicationOf(from: ServerId, to: ServerId, record: MoveRecord): Replic
   const copied = deletedEntries(after.log, before.log);
   const matched = leader.matchIndex[to] ?? 0;
   const known = leaderBefore.role === 'leader' ? leaderBefore.matchIndex[to] : 0;
-  const news = entriesBetween(leader.log, Math.max(known, leaderBefore.commitIndex) + 1, matched);
-  const waits = news.length > 0 ? waitOf(leader, matched, record) : null;
+  const firstNew = Math.max(known, leaderBefore.commitIndex) + 1;
+  const waits = firstNew <= matched ? waitOf(leader, matched, record) : null;
+  // A restarted leader knows of no commits, so its whole log would be news.
+  const news = waits?.type === 'unaware' ? [] : entriesBetween(leader.log, firstNew, matched);
   return {
     copied: copied.map(wordOf),
     deleted: deletedEntries(before.log, after.log).map(wordOf),
-    confirmed: copied.length > 0 || waits?.type === 'unaware' ? [] : news.map(wordOf),
-    isMisled: news.some((entry) => !holdsEntry(after.log, entry)),
+    confirmed: copied.length > 0 ? [] : news.map(wordOf),
+    isMisled: copied.length === 0 && news.some((entry) => !holdsEntry(after.log, entry)),
     committed: committedBy(leaderBefore, leader),
     learned: committedBy(before, after),
     waits,
