@@ -215,7 +215,7 @@ test('the sandbox says that there are two leaders and that a write was lost, and
   await page.keyboard.press('Escape');
   await page.keyboard.press('k');
   const afterWrite = await heardUntil(page, /S5.*majority/);
-  expect(afterWrite.join()).not.toContain('x←8');
+  expect(afterWrite.join()).not.toContain('x←1');
   await page.getByRole('button', { name: en.move.heal }).click();
   said.push(...afterWrite);
   await expect(page.locator('.why__sentence')).toContainText(/lost/);
@@ -289,7 +289,7 @@ test('a comparison announces the outcome on each side', async ({ page }) => {
   await page.getByRole('button', { name: en.proposal.rules }).click();
   await page.locator('.rule-consequence').first().getByRole('link').click();
   const heard = await heardUntil(page, matching(comparison.harm(LOST_WRITE)));
-  expect(heard.join(' ')).toContain(comparison.spared.writeCommitted('x←8'));
+  expect(heard.join(' ')).toContain(comparison.spared.writeCommitted('x←1'));
 });
 
 test('a busy, playing picture exposes only its servers, under names that stay the same', async ({ page }) => {
