@@ -24,11 +24,18 @@ const REQUIRE_INLINED_STYLES: Plugin = {
   },
 };
 
+/** By default, each top-level `const` becomes a `var`, which leaves the script larger. */
+const KEEP_CONSTANTS: Plugin = {
+  name: 'raftarium:figure-constants',
+  config: () => ({ build: { rolldownOptions: { output: { topLevelVar: false } } } }),
+};
+
 const NOTICE =
   '/*! Raftarium (MIT), with Preact (MIT) and D3 (ISC). Their notices are in licences.txt of the same build. */';
 
 async function figureScript(): Promise<string> {
-  const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, [ON_PREACT, REQUIRE_INLINED_STYLES]);
+  const plugins = [ON_PREACT, REQUIRE_INLINED_STYLES, KEEP_CONSTANTS];
+  const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, plugins);
   return `${COMPILE_HINT}${NOTICE}\n${code}`;
 }
 
