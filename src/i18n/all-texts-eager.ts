@@ -22,6 +22,7 @@ const FILES = import.meta.glob<Record<string, unknown>>(
     './*/core/core-texts.ts',
     './*/core/startup-texts.ts',
     './*/explanations/explanations.ts',
+    './*/explanations/pointers.ts',
     './*/sandbox/bookmarks.ts',
     './*/sandbox/client.ts',
     './*/sandbox/dialogs.ts',
@@ -48,6 +49,8 @@ export const labTextsSync = (language: Language) =>
   read<typeof import('./en/site/lab').labTexts>(language, 'site/lab', 'labTexts');
 export const lectureTextsSync = (language: Language) =>
   read<typeof import('./en/teaching/lecture').lectureTexts>(language, 'teaching/lecture', 'lectureTexts');
+export const pointerTextsSync = (language: Language) =>
+  read<typeof import('./en/explanations/pointers').pointerTexts>(language, 'explanations/pointers', 'pointerTexts');
 export const bookmarkTextsSync = (language: Language) =>
   read<typeof import('./en/sandbox/bookmarks').bookmarkTexts>(language, 'sandbox/bookmarks', 'bookmarkTexts');
 

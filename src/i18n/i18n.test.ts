@@ -6,6 +6,7 @@ import {
   dialogTextsSync,
   labTextsSync,
   lectureTextsSync,
+  pointerTextsSync,
 } from './all-texts-eager';
 import {
   formatDuration,
@@ -25,6 +26,7 @@ const createTexts = (language: Language) => ({
   more: dialogTextsSync(language),
   lab: labTextsSync(language),
   bookmarks: bookmarkTextsSync(language),
+  ...pointerTextsSync(language),
   lecture: lectureTextsSync(language),
 });
 

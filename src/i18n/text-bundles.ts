@@ -12,6 +12,7 @@ import type { embedTexts } from './en/embed/embed';
 import type { embedBuilderTexts } from './en/embed/embed-builder';
 import type { figureTexts } from './en/embed/figure';
 import type { explanationTexts } from './en/explanations/explanations';
+import type { pointerTexts } from './en/explanations/pointers';
 import type { nonRaftStageTexts } from './en/protocols/protocol-stage';
 import type { nonRaftProtocolTexts } from './en/protocols/protocols';
 import type { algorithmTexts } from './en/sandbox/algorithm';
@@ -82,6 +83,11 @@ export const SCREEN_READER_TEXTS = lazyTextBundle(
 export type ExplanationTexts = typeof explanationTexts;
 export const EXPLANATION_TEXTS = lazyTextBundle(
   import.meta.glob<typeof explanationTexts>('./*/explanations/explanations.ts', { import: 'explanationTexts' }),
+);
+
+/** What the caption says about a mark that the reader points at, and the experiments that it points out. */
+export const POINTER_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof pointerTexts>('./*/explanations/pointers.ts', { import: 'pointerTexts' }),
 );
 
 /** A rule of the protocol, or an event outside of it. */

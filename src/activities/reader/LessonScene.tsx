@@ -5,7 +5,7 @@ import { narratedStep } from '../../steps/turns';
 import './reader.css';
 import { type ComponentType, type ReactNode, useSyncExternalStore } from 'react';
 import type { Sentence } from '../../engine/scenario-text';
-import { EXPLANATION_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
+import { EXPLANATION_TEXTS, POINTER_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
@@ -55,7 +55,13 @@ const PlainWords = ({ sentence }: { readonly sentence: Sentence }) => (
 
 const MarkSentence = lazyComponent<MarkSentenceProps>(
   async (language) =>
-    (await Promise.all([import('../../views/why/MarkSentence'), EXPLANATION_TEXTS.load(language)]))[0].MarkSentence,
+    (
+      await Promise.all([
+        import('../../views/why/MarkSentence'),
+        EXPLANATION_TEXTS.load(language),
+        POINTER_TEXTS.load(language),
+      ])
+    )[0].MarkSentence,
   ({ usual }) => usual,
 );
 

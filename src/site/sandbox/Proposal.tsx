@@ -1,6 +1,6 @@
 import { useCallback, useEffect, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
-import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { POINTER_TEXTS, useTexts } from '../../i18n';
 import type { ProposalId } from '../../i18n/situation-text-params';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
@@ -44,7 +44,7 @@ export function Proposal(props: ProposalProps) {
 function Experiment({ onFinding, onDraw, onRunning }: ProposalProps & { readonly onRunning: (is: boolean) => void }) {
   const store = useAppStore();
   const { app, common } = useTexts();
-  const { proposals } = useTexts(EXPLANATION_TEXTS);
+  const { proposals } = useTexts(POINTER_TEXTS);
   const run = useAppState(({ session }) => session.run);
   const situation = useSituation()?.situation;
   const type = situation?.type === 'trouble' ? situation.cause : situation?.type;

@@ -3,7 +3,7 @@ import { firstFaultOf } from '../../engine/trace/faults';
 import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf, leadersOf } from '../../engine/trace/reach';
 import type { Trace } from '../../engine/trace/trace-types';
-import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { POINTER_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
 import { hasSituations } from '../../views/why/narrate-situation';
@@ -20,7 +20,7 @@ function hasRecovered({ run, marks }: Trace, frame: Frame): boolean {
 /** After the cluster recovers from a failure, offers to show which rules it needed. */
 export function RulesOffer() {
   const store = useAppStore();
-  const { proposals } = useTexts(EXPLANATION_TEXTS);
+  const { proposals } = useTexts(POINTER_TEXTS);
   const trace = useAppState(({ session }) => session.trace);
   const isDue = useFrameSelector(useCallback((frame: Frame) => hasRecovered(trace, frame), [trace]));
   if (!isDue || !hasSituations(trace)) return null;

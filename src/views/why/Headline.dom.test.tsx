@@ -1,7 +1,7 @@
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { MILLISECOND as MS } from '../../engine/sim';
-import { DIALOG_TEXTS, EXPLANATION_TEXTS, TextsProvider } from '../../i18n';
+import { DIALOG_TEXTS, EXPLANATION_TEXTS, POINTER_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { StoreProvider } from '../../store/store-hooks';
@@ -11,12 +11,12 @@ import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
 import { createStrictRoot } from '../../testing/strict-root';
 import { en, facts, matching, narration } from '../../testing/wording';
 import { AnswerPane } from './AnswerPane';
-import { Headline, type HeadlineProps } from './Headline';
+import { SandboxHeadline, type SandboxHeadlineProps } from './SandboxHeadline';
 
 enableReactAct();
 
-async function open(at: number, actions: ActionAt[], props: HeadlineProps = {}) {
-  await Promise.all([DIALOG_TEXTS, EXPLANATION_TEXTS].map((bundle) => bundle.load('en')));
+async function open(at: number, actions: ActionAt[], props: SandboxHeadlineProps = {}) {
+  await Promise.all([DIALOG_TEXTS, EXPLANATION_TEXTS, POINTER_TEXTS].map((bundle) => bundle.load('en')));
   const { store, page } = createFakeEnvironment();
   store.openRun(ledTrace(...actions).run, at * MS);
   const host = document.createElement('div');
@@ -30,7 +30,7 @@ async function open(at: number, actions: ActionAt[], props: HeadlineProps = {}) 
       <TextsProvider value={loadAllTextsSync('en')}>
         <StoreProvider value={store}>
           <header>
-            <Headline hasButtons {...props} />
+            <SandboxHeadline {...props} />
           </header>
           <aside>
             <AnswerPane />

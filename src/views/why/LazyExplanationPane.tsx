@@ -5,7 +5,7 @@ import { EXPLANATION_TEXTS, type Language, useTexts } from '../../i18n';
 import { useAppState, useFrameSelector } from '../../store';
 import { type LazyPlaceholder, lazyComponent } from '../../store/loading/lazy-component';
 import type { ExplanationPaneProps } from './ExplanationPane';
-import type { HeadlineProps, NarratedDeletionProps } from './Headline';
+import type { NarratedDeletionProps } from './Headline';
 import { leaderAtStart } from './leader-at-start';
 
 const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, children }) => {
@@ -43,10 +43,12 @@ export const LazyExplanationPane = lazyComponent<ExplanationPaneProps>(
 const loadHeadline = async (language: Language) =>
   (await Promise.all([import('./Headline'), EXPLANATION_TEXTS.load(language)]))[0];
 
+export const HeadlinePlaceholder: LazyPlaceholder<object> = ({ children }) => <Box brief>{children}</Box>;
+
 /** Loads `Headline` and its texts on demand. */
-export const LazyHeadline = lazyComponent<HeadlineProps>(
+export const LazyHeadline = lazyComponent<object>(
   async (language) => (await loadHeadline(language)).Headline,
-  ({ children }) => <Box brief>{children}</Box>,
+  HeadlinePlaceholder,
 );
 
 export const LazyNarratedDeletion = lazyComponent<NarratedDeletionProps>(

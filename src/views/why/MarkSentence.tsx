@@ -1,7 +1,7 @@
 import { type ReactNode, useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { StagePart } from '../../engine/trace/step-subject';
-import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { EXPLANATION_TEXTS, POINTER_TEXTS, useTexts } from '../../i18n';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
 import { useAppState, useFrameSelector } from '../../store';
 import { useNarrator } from '../explain/load-narrator';
@@ -9,7 +9,8 @@ import { factsOfMark } from '../raft/mark-facts';
 
 /** The sentence that explains a mark, or null if the mark is gone or has nothing to explain. */
 export function useMarkSentence(mark: PointedMark | null, without?: readonly StagePart[]): string | null {
-  const { marks, pane } = useTexts(EXPLANATION_TEXTS);
+  const { marks } = useTexts(POINTER_TEXTS);
+  const { pane } = useTexts(EXPLANATION_TEXTS);
   const narrator = useNarrator();
   const trace = useAppState(({ session }) => session.trace);
   const tell = useCallback(

@@ -3,7 +3,7 @@ import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { exactly, MILLISECOND as MS, pairsOf, SECOND } from '../../engine/sim';
 import { ableLeaderOf } from '../../engine/trace/reach';
-import { EXPLANATION_TEXTS, type Language, TextsProvider } from '../../i18n';
+import { EXPLANATION_TEXTS, type Language, POINTER_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { LANGUAGES } from '../../i18n/language';
 import { type AppStore, StoreProvider } from '../../store';
@@ -14,13 +14,13 @@ import { expectGolden } from '../../testing/golden';
 import { enableReactAct } from '../../testing/react-act';
 import { createStrictRoot } from '../../testing/strict-root';
 import { SiteMenu } from '../SiteMenus';
-import { Headline } from './Headline';
+import { SandboxHeadline } from './SandboxHeadline';
 
 enableReactAct();
 
 /** Opens 2+2+1 with S2 as the leader. */
 async function open(language: Language = 'en', reduced = false) {
-  await EXPLANATION_TEXTS.load(language);
+  await Promise.all([EXPLANATION_TEXTS.load(language), POINTER_TEXTS.load(language)]);
   const texts = loadAllTextsSync(language);
   const words = texts.stage.sites;
   const sites = [[1, 2], [3, 4], [5]].map((servers, i) => ({ name: words.examples[i], servers }));
@@ -36,7 +36,7 @@ async function open(language: Language = 'en', reduced = false) {
       root.render(
         <TextsProvider value={texts}>
           <StoreProvider value={store}>
-            <Headline hasButtons />
+            <SandboxHeadline />
             {site !== undefined && (
               <SiteMenu
                 site={sites[site]}

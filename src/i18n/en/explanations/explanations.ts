@@ -1,10 +1,8 @@
 /** Explanations of why something happened. */
 
 import { serverName } from '../../server-display-names';
-import { markTexts } from './marks';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
-import { proposalTexts } from './proposals';
 import { recordedEventExplanations } from './recorded-events';
 import { mismatch, ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
@@ -22,8 +20,6 @@ export const explanationTexts = {
   messages: messageTitles,
   situations: situationTexts,
   troubles: troubleTexts,
-  marks: markTexts,
-  proposals: proposalTexts,
   pane: {
     quietQuestion: 'What is happening?',
     /** The caption while clients keep sending requests. */

@@ -1,9 +1,7 @@
 import type { explanationTexts as en } from '../../en/explanations/explanations';
 import { serverName } from '../../server-display-names';
-import { markTexts } from './marks';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
-import { proposalTexts } from './proposals';
 import { recordedEventExplanations } from './recorded-events';
 import { mismatch, ruleExplanations } from './rules';
 import { simulatorEventExplanations } from './simulator-events';
@@ -20,8 +18,6 @@ export const explanationTexts: typeof en = {
   messages: messageTitles,
   situations: situationTexts,
   troubles: troubleTexts,
-  marks: markTexts,
-  proposals: proposalTexts,
   pane: {
     quietQuestion: '正在发生什么？',
     stream: ({ server, hasDecisions }) =>

@@ -1,0 +1,4 @@
+import { markTexts } from './marks';
+import { proposalTexts } from './proposals';
+
+export const pointerTexts = { marks: markTexts, proposals: proposalTexts };
