@@ -117,6 +117,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   // The code spells out its no-break space, which a page in another encoding would garble.
   expect(title?.replace('&#160;', ' '), copied).toMatch(exactly(en.playback.share.at(ANY_TEXT, '700 ms')));
 
+  const onScreen = await page.locator('.slot .why__sentence > span').first().textContent();
   const saved = async (name: string) => {
     const download = page.waitForEvent('download');
     await panel.getByRole('button', { name, exact: true }).click();
@@ -136,7 +137,7 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   for (const word of ['S1', 'S5', en.stage.role.leader, en.stage.chip(1)]) expect(text).toContain(word);
   expect(text).toMatch(caption);
   const squeezed = (words: string | null) => words?.replaceAll(/<[^>]*>|\s/g, '');
-  expect(squeezed(text)).toContain(squeezed(await page.locator('.slot .why__sentence > span').first().textContent()));
+  expect(squeezed(text)).toContain(squeezed(onScreen));
 
   const [film] = await Promise.all([
     page.waitForEvent('download'),

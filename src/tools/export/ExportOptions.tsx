@@ -22,6 +22,7 @@ import { momentOf, useShownView } from '../../views/screen-reader/shown-view';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
 import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
 import { useNarration } from '../../views/why/useNarration';
+import { useSituation } from '../../views/why/useSituation';
 import { ComparisonExport } from '../compare/ComparisonExport';
 import { CopyableText } from './CopyableText';
 import {
@@ -88,13 +89,20 @@ function useSentence(): (trace: Trace, time: number) => string {
   };
 }
 
+/** The caption on the screen, or the one that a notice such as "Saved" is covering. */
+function useCaption(): string | undefined {
+  const { caption, view } = useShownView();
+  const covered = useSituation(view?.without?.includes('keys'));
+  return caption ?? covered?.says;
+}
+
 function TextCopies({ address }: ExportOptionsProps) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const { stage } = useTexts();
   const title = useTitle();
   const sentence = useSentence();
-  const { caption } = useShownView();
+  const caption = useCaption();
   const [kind, setKind] = useState<ClipboardFormat>('markdown');
   const trace = useAppState((state) => state.session.trace);
   const time = useAppState((state) => state.playback.time);
@@ -141,6 +149,7 @@ function Pictures() {
   const { stage } = useTexts();
   const [isCaptioned, setCaptioned] = useState(false);
   const shown = useShownView();
+  const onScreen = useCaption();
   const pausedAt = useAppState(({ playback }) => playback.time);
   const warningsAt = (trace: Trace, time: number, broken: Violation<string> | null) => ({
     broken: broken === null ? '' : violationSentence(broken, notes),
@@ -154,7 +163,7 @@ function Pictures() {
       const broken = latestViolationOf(violations, time);
       const caption = {
         title: title(time),
-        sentence: (since === undefined && shown.caption) || sentence(trace, time),
+        sentence: (since === undefined && onScreen) || sentence(trace, time),
         ...warningsAt(trace, time, broken),
         foot: site === null ? 'Raftarium' : `${site}${place && `${place}&t=${formatLinkTime(time)}`}`,
       };
@@ -181,7 +190,7 @@ function Pictures() {
         height,
       });
     },
-    [store, shown, pausedAt, isCaptioned, stage],
+    [store, shown, onScreen, pausedAt, isCaptioned, stage],
   );
   return (
     <section className="share-part">
