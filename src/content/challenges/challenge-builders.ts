@@ -138,14 +138,14 @@ export const rangeAnswerChoice = (from: number, to: number | null): AnswerChoice
 export const integersBetween = (from: number, to: number): number[] =>
   Array.from({ length: to - from + 1 }, (_, i) => from + i);
 
-/** A question with exactly one right choice, or null if none of the choices is right. */
+/** A question with exactly one right choice. If none of the choices is right, the situation is drawn again. */
 export function singleChoiceQuestion(
   id: string,
   choices: readonly AnswerChoice[],
   right: (choice: AnswerChoice) => boolean,
-): ChallengeQuestionPart | null {
+): ChallengeQuestionPart {
   const place = choices.findIndex(right);
-  return place < 0 ? null : { id, form: 'one', choices, answer: [place] };
+  return { id, form: 'one', choices, answer: place < 0 ? [] : [place] };
 }
 
 const isServer =
@@ -171,13 +171,13 @@ export const whichServerQuestion = (
   among: readonly ServerId[],
   right: ServerId | null,
   orNobody = false,
-): ChallengeQuestionPart | null =>
+): ChallengeQuestionPart =>
   singleChoiceQuestion(id, [...among.map(serverAnswerChoice), ...(orNobody ? [NOBODY] : [])], isServer(right));
 
-export const howManyQuestion = (id: string, from: number, to: number, right: number): ChallengeQuestionPart | null =>
+export const howManyQuestion = (id: string, from: number, to: number, right: number): ChallengeQuestionPart =>
   singleChoiceQuestion(id, integersBetween(from, to).map(numberAnswerChoice), matchesNumberChoice(right));
 
-export const yesOrNoQuestion = (id: string, right: boolean): ChallengeQuestionPart | null =>
+export const yesOrNoQuestion = (id: string, right: boolean): ChallengeQuestionPart =>
   singleChoiceQuestion(id, [wordAnswerChoice('yes'), wordAnswerChoice('no')], matchesWordChoice(right ? 'yes' : 'no'));
 
 /** A question with any number of right choices. */
@@ -188,13 +188,6 @@ export function multipleChoiceQuestion(
   form: ChallengeQuestionPart['form'] = 'several',
 ): ChallengeQuestionPart {
   return { id, form, choices, answer: choices.flatMap((choice, place) => (isRight(choice, place) ? [place] : [])) };
-}
-
-/** The given questions, or null if any of them is null. */
-export function questionPartsIfNoneMissing(
-  ...parts: readonly (ChallengeQuestionPart | null)[]
-): readonly ChallengeQuestionPart[] | null {
-  return parts.every((part) => part !== null) ? parts : null;
 }
 
 export function isSameAnswer(a: ChosenAnswerIndexes, b: ChosenAnswerIndexes): boolean {
@@ -223,7 +216,7 @@ export function challengeInstanceOf(challenge: Pick<Challenge, 'id' | 'draw'>, v
 function generateFairChallengeInstance(challenge: Pick<Challenge, 'id' | 'draw'>, variant: number): ChallengeInstance {
   for (let attempt = 0; attempt < MAX_DRAWS; attempt++) {
     const posed = challenge.draw(new SeededRandom(seededRandom(streamOf(challenge.id), variant, attempt), variant));
-    if (posed !== null) return posed;
+    if (posed?.parts.every(({ form, answer }) => form !== 'one' || answer.length > 0)) return posed;
   }
   throw new Error(`Challenge ${challenge.id}.${variant}: no fair situation found.`);
 }

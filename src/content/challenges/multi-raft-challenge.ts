@@ -3,12 +3,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import { createRaftRun, type Run, runOfRaftGroup, SECOND } from '../../engine/sim';
 import { randomTimeoutConfig, toRecordedActions } from '../scenarios';
 import { act, fact, ms, on } from '../vocabulary';
-import {
-  type Challenge,
-  multipleChoiceQuestion,
-  questionPartsIfNoneMissing,
-  valueAnswerChoice,
-} from './challenge-builders';
+import { type Challenge, multipleChoiceQuestion, valueAnswerChoice } from './challenge-builders';
 import {
   firstMatchingTransition,
   raftRunForkedWithAction,
@@ -44,18 +39,16 @@ export const multiRaftChallenge: Challenge = {
     const isPlain = elects.every((elect, i) => elect === down.includes(leaders[i]));
     if (!isSet || !isPlain || answers.some((answer) => answer !== down.length < 3)) return null;
     const choices = LETTERS.map(valueAnswerChoice);
-    const parts = questionPartsIfNoneMissing(
-      multipleChoiceQuestion('elect', choices, (_, i) => elects[i]),
-      multipleChoiceQuestion('answer', choices, (_, i) => answers[i]),
-    );
-    if (parts === null) return null;
     const [other] = serversExcept(5, ...down);
     const [alpha, beta, gamma] = leaders.map((id) => fact.servers(id));
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [
+        multipleChoiceQuestion('elect', choices, (_, i) => elects[i]),
+        multipleChoiceQuestion('answer', choices, (_, i) => answers[i]),
+      ],
       ask: kind,
       facts: {
         alpha,

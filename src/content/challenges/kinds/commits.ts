@@ -14,7 +14,6 @@ import {
   integersBetween,
   matchesWordChoice,
   multipleChoiceQuestion,
-  questionPartsIfNoneMissing,
   singleChoiceQuestion,
   whichServerQuestion,
   wordAnswerChoice,
@@ -75,16 +74,14 @@ export const replyBeforePersistChallenge: Challenge = {
       survives !== (start.log(won.server)[2] === 1) ||
       !timersDecide(start, isOff ? serversExcept(5, leader) : [one_, two], won.server);
     if (needsLuck && random.isForTest) return null;
-    const parts = questionPartsIfNoneMissing(
-      whichServerQuestion('leader', serversExcept(5, leader), won.server),
-      yesOrNoQuestion('survives', survives),
-    );
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: won.at + ms(40) },
-      parts,
+      parts: [
+        whichServerQuestion('leader', serversExcept(5, leader), won.server),
+        yesOrNoQuestion('survives', survives),
+      ],
       ask: isOff ? 'off' : 'on',
       facts: {
         leader: fact.servers(leader),
@@ -144,16 +141,14 @@ export const deposedLeaderChallenge: Challenge = {
     const isDone = decided.after?.role === 'leader';
     if (isDone !== (wanted === 'late')) return null;
     const { matchIndex } = runStateAt(run, isDone ? decided.at : decided.at - 1).server(leader);
-    const parts = questionPartsIfNoneMissing(
-      yesOrNoQuestion('commits', isDone),
-      yesOrNoQuestion('holds', start.log(next).length >= 3 && start.log(next)[2] === 1),
-    );
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: decided.at },
-      parts,
+      parts: [
+        yesOrNoQuestion('commits', isDone),
+        yesOrNoQuestion('holds', start.log(next).length >= 3 && start.log(next)[2] === 1),
+      ],
       facts: {
         leader: fact.servers(leader),
         next: fact.servers(next),
@@ -212,16 +207,11 @@ export const figureEightChallenge: Challenge = {
     const end = runStateAt(run, until);
     const committed = start.server(leader).commitIndex >= 2;
     const survives = end.holders(2, old).length >= end.majority;
-    const parts = questionPartsIfNoneMissing(
-      yesOrNoQuestion('committed', committed),
-      yesOrNoQuestion('survives', survives),
-    );
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [yesOrNoQuestion('committed', committed), yesOrNoQuestion('survives', survives)],
       ask: ending,
       facts: {
         leader: fact.servers(leader),
@@ -274,16 +264,11 @@ export const stuckCommitIndexChallenge: Challenge = {
     const until = instant + ms(480);
     const quiet = runStateAt(run, instant + ms(299)).server(next).commitIndex;
     const after = runStateAt(run, until).server(next).commitIndex;
-    const parts = questionPartsIfNoneMissing(
-      howManyQuestion('quiet', own, last + 2, quiet),
-      howManyQuestion('after', own, last + 2, after),
-    );
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [howManyQuestion('quiet', own, last + 2, quiet), howManyQuestion('after', own, last + 2, after)],
       ask: noop ? 'noop' : 'plain',
       facts: {
         leader: fact.servers(leader),
@@ -337,13 +322,12 @@ export const whoseAckCommitsChallenge: Challenge = {
     const alive = serversExcept(servers, leader, ...down);
     const start = runStateAt(run, instant);
     if (done === null || start.leaders[0] !== leader || start.term !== 1) return null;
-    const parts = questionPartsIfNoneMissing(whichServerQuestion('server', alive, from));
-    if (parts === null || from === null) return null;
+    if (from === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: done.at },
-      parts,
+      parts: [whichServerQuestion('server', alive, from)],
       ask: down.length > 0 ? 'crashed' : 'all',
       facts: {
         leader: fact.servers(leader),
@@ -411,21 +395,19 @@ export const fullClusterRestartChallenge: Challenge = {
       : apply.rules.includes('winElection')
         ? 'election'
         : 'ownEntry';
-    const parts = questionPartsIfNoneMissing(
-      multipleChoiceQuestion('kept', STATE_FIELDS.map(wordAnswerChoice), (_, i) => isKept[STATE_FIELDS[i]]),
-      howManyQuestion('commit', 0, before.log.index, back.commitIndex),
-      singleChoiceQuestion(
-        'apply',
-        ['restart', 'election', 'ownEntry'].map(wordAnswerChoice),
-        matchesWordChoice(reason),
-      ),
-    );
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: apply.at },
-      parts,
+      parts: [
+        multipleChoiceQuestion('kept', STATE_FIELDS.map(wordAnswerChoice), (_, i) => isKept[STATE_FIELDS[i]]),
+        howManyQuestion('commit', 0, before.log.index, back.commitIndex),
+        singleChoiceQuestion(
+          'apply',
+          ['restart', 'election', 'ownEntry'].map(wordAnswerChoice),
+          matchesWordChoice(reason),
+        ),
+      ],
       ask: hasSnapshot ? 'snapshot' : 'plain',
       facts: {
         leader: fact.servers(leader),

@@ -2,13 +2,7 @@
 import { createRaftRun } from '../../../engine/sim';
 import { paperFigureConfig, randomTimeoutConfig, toRecordedActions } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
-import {
-  type Challenge,
-  howManyQuestion,
-  questionPartsIfNoneMissing,
-  whichServerQuestion,
-  yesOrNoQuestion,
-} from '../challenge-builders';
+import { type Challenge, howManyQuestion, whichServerQuestion, yesOrNoQuestion } from '../challenge-builders';
 import {
   countVotesFor,
   firstMatchingTransition,
@@ -60,11 +54,6 @@ export const firstCandidateChallenge: Challenge = {
     const isBehind = isLate && stood.server === late;
     // A near tie is a separate challenge.
     if (isWon ? second.at - soonest.at < ms(35) || isBehind : !isBehind || second.at - soonest.at < ms(25)) return null;
-    const parts = questionPartsIfNoneMissing(
-      whichServerQuestion('first', serversExcept(5, leader), stood.server),
-      yesOrNoQuestion('wins', isWon),
-    );
-    if (parts === null) return null;
     const lastReply = runTransitionsBetween(run, stood.at, won.at).findLast(
       ({ server, kind, after }) => server === stood.server && kind === 'deliver' && after?.role === 'candidate',
     );
@@ -72,7 +61,7 @@ export const firstCandidateChallenge: Challenge = {
       run,
       instant,
       play: { run, from: instant, until: (isWon ? won : (lastReply ?? won)).at },
-      parts,
+      parts: [whichServerQuestion('first', serversExcept(5, leader), stood.server), yesOrNoQuestion('wins', isWon)],
       facts: {
         leader: fact.servers(leader),
         term: fact.number(1),
@@ -108,9 +97,8 @@ export const nearlySimultaneousTimeoutsChallenge: Challenge = {
     if (two.at - one.at > ms(9) || three.at - one.at < ms(45)) return null;
     const won = firstMatchingTransition(run, instant, ms(2500), on.elected());
     const term = won?.after?.currentTerm ?? 0;
-    const parts = questionPartsIfNoneMissing(howManyQuestion('term', 2, 5, term));
     // Alternate the two outcomes between variants, so that they're equally common.
-    if (won === null || parts === null || term > 2 !== random.cycle([false, true])) return null;
+    if (won === null || term > 2 !== random.cycle([false, true])) return null;
     // Both servers must be candidates in the next term, and if it has no winner, each must have two votes.
     const seen = runTransitionsBetween(run, instant, won.at);
     const both = [one.id, two.id].every((id) => seen.some((each) => on.electionStart(id)(each)));
@@ -120,7 +108,7 @@ export const nearlySimultaneousTimeoutsChallenge: Challenge = {
       run,
       instant,
       play: { run, from: instant, until: won.at },
-      parts,
+      parts: [howManyQuestion('term', 2, 5, term)],
       facts: {
         leader: fact.servers(leader),
         both: fact.servers(...[one.id, two.id].sort((a, b) => a - b)),
@@ -178,16 +166,14 @@ export const shortLogCandidateChallenge: Challenge = {
       votes >= start.majority ? won.server === stale : timersDecide(start, others.filter(has), won.server);
     const needsLuck = votes !== lacking.length || !isDecided;
     if (needsLuck && random.isForTest) return null;
-    const parts = questionPartsIfNoneMissing(
-      howManyQuestion('votes', 1, 4, votes),
-      whichServerQuestion('leader', serversExcept(5, leader), won.server),
-    );
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: won.at + ms(won.server === stale ? 25 : 0) },
-      parts,
+      parts: [
+        howManyQuestion('votes', 1, 4, votes),
+        whichServerQuestion('leader', serversExcept(5, leader), won.server),
+      ],
       needsLuck,
       facts: {
         leader: fact.servers(leader),
@@ -235,13 +221,11 @@ export const longLogChallenge: Challenge = {
     const [instant, until] = [ms(29), ms(55)];
     const votes = countVotesFor(candidate, 3, runTransitionsBetween(run, instant, until));
     const wins = firstMatchingTransition(run, instant, until, on.elected(candidate)) !== null;
-    const parts = questionPartsIfNoneMissing(howManyQuestion('votes', 1, 4, votes), yesOrNoQuestion('wins', wins));
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [howManyQuestion('votes', 1, 4, votes), yesOrNoQuestion('wins', wins)],
       facts: { leader: fact.servers(leader), candidate: fact.servers(candidate), rival: fact.servers(rival) },
       tally: tallyOfVotes(votes, runStateAt(run, instant).majority),
       outcome: wins ? 'later' : 'longer',
@@ -285,16 +269,12 @@ export const forgottenVoteChallenge: Challenge = {
       ({ rules, after }) => rules.includes('winElection') && after?.currentTerm === 1,
     ).length;
     const votes = countVotesFor(second, 1, runTransitionsBetween(run, instant, ms(150)));
-    const parts = questionPartsIfNoneMissing(
-      howManyQuestion('votes', 1, 5, votes),
-      howManyQuestion('leaders', 0, 2, leaders),
-    );
-    if (parts === null || (isOff && leaders > 1 !== (wanted === 'two'))) return null;
+    if (isOff && leaders > 1 !== (wanted === 'two')) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: won === null ? until : won.at + ms(30) },
-      parts,
+      parts: [howManyQuestion('votes', 1, 5, votes), howManyQuestion('leaders', 0, 2, leaders)],
       ask: isOff ? 'off' : 'on',
       facts: {
         leader: fact.servers(leader),

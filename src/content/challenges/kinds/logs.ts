@@ -9,7 +9,6 @@ import {
   howManyQuestion,
   matchesWordChoice,
   multipleChoiceQuestion,
-  questionPartsIfNoneMissing,
   type RunSegment,
   singleChoiceQuestion,
   wordAnswerChoice,
@@ -237,22 +236,18 @@ function repairSituation(
   const next = start.server(leader).nextIndex[follower];
   const own = start.server(follower).log.index;
   const deletes = seen.some(({ rules }) => rules.includes('truncateConflict'));
-  const parts = questionPartsIfNoneMissing(
-    howManyQuestion('refusals', 0, 5, refusals),
-    yesOrNoQuestion('deletes', deletes),
-  );
   // A heartbeat that's sent while a rejection is in flight is rejected too, which the reader can't predict.
   const common = start.log(follower).filter((term, i) => start.log(leader)[i] === term).length;
   const needsLuck = refusals !== Math.max(0, next - 1 - common);
   if (needsLuck && isForTest) return null;
   const isSmall = outcome === 'small' && next <= own;
-  if (parts === null || (outcome === 'small' ? !isSmall : next <= own && outcome === 'large')) return null;
+  if (outcome === 'small' ? !isSmall : next <= own && outcome === 'large') return null;
   const hinting: Run = { ...run, config: { ...run.config, options: { ...run.config.options, conflictHint: true } } };
   return {
     run,
     instant,
     play: { run, from: instant, until: match.at },
-    parts,
+    parts: [howManyQuestion('refusals', 0, 5, refusals), yesOrNoQuestion('deletes', deletes)],
     facts: {
       leader: fact.servers(leader),
       follower: fact.servers(follower),
@@ -305,13 +300,11 @@ export const reorderedAppendEntriesChallenge: Challenge = {
     const upTo = prevLogIndex + entries.length;
     const length = runStateAt(run, late.at).server(follower).log.index;
     if (start.leaders[0] !== leader || entries.length === 0 || own <= upTo || own !== 2 + more) return null;
-    const parts = questionPartsIfNoneMissing(howManyQuestion('length', 0, own, length));
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: late.at + ms(1) },
-      parts,
+      parts: [howManyQuestion('length', 0, own, length)],
       ask: isOff ? 'off' : 'on',
       facts: {
         leader: fact.servers(leader),
@@ -383,20 +376,18 @@ export const snapshotGapChallenge: Challenge = {
     const gap = start.server(follower).log.index < snapshot.last.index;
     if (whole === null || gap === isEarly) return null;
     const base = runStateAt(run, whole.at).server(follower).snapshot?.last.index ?? 0;
-    const parts = questionPartsIfNoneMissing(
-      singleChoiceQuestion(
-        'rpc',
-        [wordAnswerChoice('AppendEntries'), wordAnswerChoice('InstallSnapshot'), wordAnswerChoice('RequestVote')],
-        matchesWordChoice(type),
-      ),
-      howManyQuestion('first', 1, log.index, base + 1),
-    );
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: whole.at },
-      parts,
+      parts: [
+        singleChoiceQuestion(
+          'rpc',
+          [wordAnswerChoice('AppendEntries'), wordAnswerChoice('InstallSnapshot'), wordAnswerChoice('RequestVote')],
+          matchesWordChoice(type),
+        ),
+        howManyQuestion('first', 1, log.index, base + 1),
+      ],
       facts: {
         leader: fact.servers(leader),
         follower: fact.servers(follower),

@@ -2,13 +2,7 @@
 import { createRaftRun, type Run, SECOND } from '../../../engine/sim';
 import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
-import {
-  type Challenge,
-  multipleChoiceQuestion,
-  questionPartsIfNoneMissing,
-  whichServerQuestion,
-  wordAnswerChoice,
-} from '../challenge-builders';
+import { type Challenge, multipleChoiceQuestion, whichServerQuestion, wordAnswerChoice } from '../challenge-builders';
 import { runStateAt, runTransitionsBetween, serversExcept, withRaftOptions } from '../run-queries';
 
 /** A leader removes itself. In most variants, it steps down without waiting for the change to be committed. */
@@ -39,14 +33,13 @@ export const leaderRemovesItselfEarlyChallenge: Challenge = {
     const end = runStateAt(run, until);
     if (start.leaders[0] !== leader || start.term !== 1) return null;
     const now = end.leaders.length === 0 ? null : end.leaders[0];
-    const parts = questionPartsIfNoneMissing(whichServerQuestion('leader', serversExcept(servers), now, true));
     const isStuck = isOff && crashes && servers === 4;
-    if (parts === null || (now === null) !== isStuck) return null;
+    if ((now === null) !== isStuck) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [whichServerQuestion('leader', serversExcept(servers), now, true)],
       ask: `${isOff ? 'off' : 'on'}${crashes ? 'Crashed' : ''}`,
       facts: {
         leader: fact.servers(leader),
@@ -132,11 +125,8 @@ export const jointMajorityChallenge: Challenge = {
         return false;
       });
     const answers = [canCommit(sides[0], 1), canCommit(sides[1], 2)];
-    const parts = questionPartsIfNoneMissing(
-      multipleChoiceQuestion('commit', [wordAnswerChoice('sideA'), wordAnswerChoice('sideB')], (_, i) => answers[i]),
-    );
     const isBoth = answers[0] && answers[1];
-    if (parts === null || isBoth !== (mode === 'jump')) return null;
+    if (isBoth !== (mode === 'jump')) return null;
     const able = sides.filter((_, i) => answers[i]).flat();
     // One side always has a majority, but split votes can keep it from committing before the run ends.
     if (able.length === 0) return null;
@@ -146,7 +136,9 @@ export const jointMajorityChallenge: Challenge = {
       instant,
       play: { run, from: instant, until },
       decidedAt: lastCommit?.at,
-      parts,
+      parts: [
+        multipleChoiceQuestion('commit', [wordAnswerChoice('sideA'), wordAnswerChoice('sideB')], (_, i) => answers[i]),
+      ],
       ask: mode,
       facts: {
         leader: fact.servers(3),

@@ -11,7 +11,6 @@ import {
   howManyQuestion,
   matchesWordChoice,
   multipleChoiceQuestion,
-  questionPartsIfNoneMissing,
   singleChoiceQuestion,
   valueAnswerChoice,
   wordAnswerChoice,
@@ -67,22 +66,21 @@ export const minorityLeaderChallenge: Challenge = {
     const end = runStateAt(run, until);
     const told = answered(run, instant, until);
     const isOf = (client: number) => told.has(client);
-    const parts = questionPartsIfNoneMissing(
-      howManyQuestion('leaders', 0, 3, end.leaders.length),
-      multipleChoiceQuestion('answered', [wordAnswerChoice('client1'), wordAnswerChoice('client2')], (_, i) =>
-        isOf(i + 1),
-      ),
-    );
     // Skip the situation unless the run ends with the expected number of leaders, and only the write on the majority's
     // side has succeeded.
     const isPlain =
       end.leaders.length === (isMinor && !checkQuorum ? 2 : 1) && isOf(1) !== isMinor && isOf(2) === isMinor;
-    if (parts === null || !isPlain) return null;
+    if (!isPlain) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [
+        howManyQuestion('leaders', 0, 3, end.leaders.length),
+        multipleChoiceQuestion('answered', [wordAnswerChoice('client1'), wordAnswerChoice('client2')], (_, i) =>
+          isOf(i + 1),
+        ),
+      ],
       ask: checkQuorum ? 'quorum' : 'plain',
       facts: {
         leader: fact.servers(leader),
@@ -144,15 +142,14 @@ export const partitionHealingChallenge: Challenge = {
     const commands = [...lost.map((value) => `x←${value}`), ...kept.map((value) => `y←${value}`), 'x←1'];
     const shuffled = random.shuffle(commands).map(valueAnswerChoice);
     const isGone = (text: string) => !commandsOf(end, leader).includes(text) && !commandsOf(end, next).includes(text);
-    const parts = questionPartsIfNoneMissing(
+    const parts = [
       singleChoiceQuestion(
         'log',
         logs,
         (choice) => choice.type === 'log' && choice.terms.join() === end.log(leader).join(),
       ),
       multipleChoiceQuestion('gone', shuffled, (choice) => choice.type === 'text' && isGone(choice.text)),
-    );
-    if (parts === null) return null;
+    ];
     // The answer's picture shows the deleted entries only if it stops soon after the last deletion.
     const deletion = runTransitionsBetween(run, instant, until).findLast(truncatedEntriesOf);
     return {
@@ -218,13 +215,11 @@ export const clusterSizeChallenge: Challenge = {
     if (runStateAt(run, instant).leaders[0] !== leader) return null;
     const survived = order.findIndex((_, i) => !isWritten(run, i));
     const until = ms(200 + RECOVERY_MS * (survived + 1) - 100);
-    const parts = questionPartsIfNoneMissing(howManyQuestion('crashes', 0, 5, survived));
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [howManyQuestion('crashes', 0, 5, survived)],
       facts: {
         all: fact.count(servers),
         majority: fact.count(Math.floor(servers / 2) + 1),
@@ -289,20 +284,18 @@ export const staleReadChallenge: Challenge = {
     if (!start.leaders.includes(leader) || start.value(leader, 'x') !== old || isNew === isEarly) return null;
     if ((ahead === null) !== isEarly) return null;
     const value = answer?.event.type === 'return' ? answer.event.value : null;
-    const parts = questionPartsIfNoneMissing(
-      singleChoiceQuestion(
-        'answer',
-        [valueAnswerChoice(`x=${old}`), valueAnswerChoice(`x=${fresh}`), wordAnswerChoice('none')],
-        (choice) =>
-          value === null ? matchesWordChoice('none')(choice) : choice.type === 'text' && choice.text === `x=${value}`,
-      ),
-    );
-    if (parts === null) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until: answer?.time ?? until },
-      parts,
+      parts: [
+        singleChoiceQuestion(
+          'answer',
+          [valueAnswerChoice(`x=${old}`), valueAnswerChoice(`x=${fresh}`), wordAnswerChoice('none')],
+          (choice) =>
+            value === null ? matchesWordChoice('none')(choice) : choice.type === 'text' && choice.text === `x=${value}`,
+        ),
+      ],
       ask: !isEarly ? mode : value === null ? 'expiredEarly' : `${mode}Early`,
       // By the time that the client hears, the lease may be over.
       decidedAt: runTransitionsBetween(run, instant, until).find(on.rule('readByLease'))?.at,
@@ -378,8 +371,6 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | nu
   const ahead = end.leaders[0];
   if (ahead === undefined) return null;
   const value = Number(end.value(ahead, 'x'));
-  const parts = questionPartsIfNoneMissing(howManyQuestion('value', before, before + 3, value));
-  if (parts === null) return null;
   // The answer waits for the followers, so that every running server shows the same counter.
   const applied = runTransitionsBetween(run, until, until + ms(120)).findLast(({ events }) =>
     events.some(({ type }) => type === 'apply'),
@@ -388,7 +379,7 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | nu
     run,
     instant,
     play: { run, from: instant, until: applied?.at ?? until },
-    parts,
+    parts: [howManyQuestion('value', before, before + 3, value)],
     ask: isOff ? 'off' : 'on',
     facts: {
       leader: fact.servers(leader),

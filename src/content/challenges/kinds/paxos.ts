@@ -128,15 +128,13 @@ export const paxosChosenValueChallenge: Challenge = {
     const texts = [`x=${old}`, `x=${wanted}`];
     const winner = texts.find((text) => end.serversStoring(text, 'sure').length > 0) ?? null;
     if (winner !== { seen: texts[0], unseen: texts[1], few: null }[kind]) return null;
-    const part = singleChoiceQuestion(
-      'chosen',
-      [...texts.map(valueAnswerChoice), wordAnswerChoice('none')],
-      (choice) => (choice.type === 'text' ? choice.text === winner : winner === null),
-    );
-    if (part === null) return null;
     return {
       ...challengeRunFromTrace(trace, instant, until),
-      parts: [part],
+      parts: [
+        singleChoiceQuestion('chosen', [...texts.map(valueAnswerChoice), wordAnswerChoice('none')], (choice) =>
+          choice.type === 'text' ? choice.text === winner : winner === null,
+        ),
+      ],
       facts: {
         first: fact.servers(first),
         dead: fact.servers(...dead.slice().sort((a, b) => a - b)),
@@ -269,15 +267,13 @@ export const paxosDuelingProposersChallenge: Challenge = {
     const isFirst = end.serversStoring(texts[0], 'sure').length > 0;
     // Skip runs that need a second attempt, because their outcome depends on luck.
     if (isFirst !== (kind === 'first') || until > instant + ms(100)) return null;
-    const part = singleChoiceQuestion(
-      'chosen',
-      [...texts.map(valueAnswerChoice), wordAnswerChoice('none')],
-      (choice) => (choice.type === 'text' ? choice.text === texts[isFirst ? 0 : 1] : false),
-    );
-    if (part === null) return null;
     return {
       ...challengeRunFromTrace(trace, instant, until),
-      parts: [part],
+      parts: [
+        singleChoiceQuestion('chosen', [...texts.map(valueAnswerChoice), wordAnswerChoice('none')], (choice) =>
+          choice.type === 'text' ? choice.text === texts[isFirst ? 0 : 1] : false,
+        ),
+      ],
       facts: {
         early: fact.servers(early),
         late: fact.servers(late),

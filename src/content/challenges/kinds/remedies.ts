@@ -10,7 +10,6 @@ import {
   type Challenge,
   matchesNumberChoice,
   matchesWordChoice,
-  questionPartsIfNoneMissing,
   rangeAnswerChoice,
   singleChoiceQuestion,
   valueAnswerChoice,
@@ -55,13 +54,15 @@ export const serialNumberChallenge: Challenge = {
     );
     const { run, instant, play } = situation;
     const value = `x=${runStateAt(run, play.until).value(leader, 'x')}`;
-    const parts = questionPartsIfNoneMissing(
-      singleChoiceQuestion('value', [own, other].map(valueAnswerChoice), (one) => 'text' in one && one.text === value),
-    );
-    if (parts === null) return null;
     return {
       ...situation,
-      parts,
+      parts: [
+        singleChoiceQuestion(
+          'value',
+          [own, other].map(valueAnswerChoice),
+          (one) => 'text' in one && one.text === value,
+        ),
+      ],
       facts: { leader: fact.servers(leader), old: fact.servers(old), own: fact.text(own), other: fact.text(other) },
       outcome: value === own ? 'applied' : 'skipped',
       rule: 'awaitCommand',
@@ -102,18 +103,16 @@ export const safeReadChallenge: Challenge = {
     const fires = (rule: 'serveRead' | 'readAwaitsOwnTerm') =>
       runTransitionsBetween(run, instant, play.until).some(on.rule(rule));
     const outcome = fires('serveRead') ? 'answers' : fires('readAwaitsOwnTerm') ? 'ownTerm' : 'majority';
-    const parts = questionPartsIfNoneMissing(
-      singleChoiceQuestion(
-        'read',
-        ['answers', 'majority', 'ownTerm'].map(wordAnswerChoice),
-        matchesWordChoice(outcome),
-      ),
-    );
-    if (parts === null) return null;
     return {
       ...situation,
       decidedAt: runTransitionsBetween(run, instant, play.until).find(on.rule('serveRead'))?.at,
-      parts,
+      parts: [
+        singleChoiceQuestion(
+          'read',
+          ['answers', 'majority', 'ownTerm'].map(wordAnswerChoice),
+          matchesWordChoice(outcome),
+        ),
+      ],
       facts: { leader: fact.servers(leader), side: fact.count(reached + 1), all: fact.count(5) },
       outcome,
       rule: 'serveRead',
@@ -154,11 +153,6 @@ export const slowVotesChallenge: Challenge = {
     const [min, max] = TIMEOUTS[1];
     const [enough] = TIMEOUTS[elections.findIndex(({ wins }) => wins)];
     const ranges = TIMEOUTS.map(([from, to]) => rangeAnswerChoice(from, to));
-    const parts = questionPartsIfNoneMissing(
-      yesOrNoQuestion('wins', usual.wins),
-      singleChoiceQuestion('timeout', ranges, matchesNumberChoice(enough)),
-    );
-    if (parts === null) return null;
     const { run, instant } = (usual.wins ? elections[0] : longest).situation;
     const { run: played, instant: from, play } = usual.situation;
     const again = runTransitionsBetween(played, from, play.until).filter(
@@ -176,7 +170,10 @@ export const slowVotesChallenge: Challenge = {
       untold: again && flights.filter((one) => !isOfElection(one)).map(({ key }) => key),
       // The requests in flight would cover the tally.
       tally: usual.wins ? undefined : null,
-      parts,
+      parts: [
+        yesOrNoQuestion('wins', usual.wins),
+        singleChoiceQuestion('timeout', ranges, matchesNumberChoice(enough)),
+      ],
       facts: {
         candidate: fact.servers(candidate),
         broadcast: fact.number(broadcast),

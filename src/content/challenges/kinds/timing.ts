@@ -8,7 +8,6 @@ import {
   integersBetween,
   matchesNumberChoice,
   numberAnswerChoice,
-  questionPartsIfNoneMissing,
   rangeAnswerChoice,
   singleChoiceQuestion,
   whichServerQuestion,
@@ -67,11 +66,6 @@ export const highLatencyTimeoutChallenge: Challenge = {
     const until = instant + 10 * SECOND;
     const elections = countElections(run, instant, until);
     const stable = TIMEOUTS.find((timeout) => isStable(run, latency, timeout)) ?? 0;
-    const parts = questionPartsIfNoneMissing(
-      singleChoiceQuestion('elections', ELECTIONS, matchesNumberChoice(elections)),
-      singleChoiceQuestion('timeout', TIMEOUTS.map(numberAnswerChoice), matchesNumberChoice(stable)),
-    );
-    if (parts === null) return null;
     const outcome = elections > 0 ? 'never' : stable === 150 ? 'calm' : 'fragile';
     const wider = { ...run.config.timing, electionMin: ms(stable), electionMax: ms(2 * stable) };
     // If the timeouts are already long enough, the follow-up moves the servers farther apart.
@@ -83,7 +77,10 @@ export const highLatencyTimeoutChallenge: Challenge = {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [
+        singleChoiceQuestion('elections', ELECTIONS, matchesNumberChoice(elections)),
+        singleChoiceQuestion('timeout', TIMEOUTS.map(numberAnswerChoice), matchesNumberChoice(stable)),
+      ],
       facts: {
         leader: fact.servers(leader),
         near: fact.number(5),
@@ -129,26 +126,25 @@ export const oneWayLinkFailureChallenge: Challenge = {
     const end = runStateAt(run, until);
     if (start.leaders[0] !== leader || start.term !== 1) return null;
     const growth = end.term - start.term;
-    const parts = questionPartsIfNoneMissing(
-      singleChoiceQuestion(
-        'growth',
-        [rangeAnswerChoice(0, 0), rangeAnswerChoice(1, 2), rangeAnswerChoice(3, null)],
-        matchesNumberChoice(growth),
-      ),
-      whichServerQuestion('leader', serversExcept(5), end.leaders[0] ?? null, true),
-    );
     const isCalm = growth === 0 && end.leaders[0] === leader;
     const isExpected = preVote
       ? isCalm
       : hearsOthers
         ? growth > 0 && growth < 3 && end.leaders.length === 1
         : growth > 2;
-    if (parts === null || !isExpected) return null;
+    if (!isExpected) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [
+        singleChoiceQuestion(
+          'growth',
+          [rangeAnswerChoice(0, 0), rangeAnswerChoice(1, 2), rangeAnswerChoice(3, null)],
+          matchesNumberChoice(growth),
+        ),
+        whichServerQuestion('leader', serversExcept(5), end.leaders[0] ?? null, true),
+      ],
       ask: `${hearsOthers ? 'leader' : 'all'}${preVote ? 'PreVote' : ''}`,
       facts: {
         leader: fact.servers(leader),
@@ -194,18 +190,16 @@ export const inflatedTermChallenge: Challenge = {
     const end = runStateAt(run, until);
     if (start.leaders[0] !== leader || (far === near) !== preVote) return null;
     const terms = preVote ? integersBetween(near, near + 3) : [near, near + 1, far, far + 1, far + 2];
-    const parts = questionPartsIfNoneMissing(
-      whichServerQuestion('leader', serversExcept(5), end.leaders[0] ?? null, true),
-      singleChoiceQuestion('term', terms.map(numberAnswerChoice), matchesNumberChoice(end.term)),
-    );
-    if (parts === null) return null;
     const now = end.leaders[0] ?? null;
     if (now === null || (preVote && now !== leader)) return null;
     return {
       run,
       instant,
       play: { run, from: instant, until },
-      parts,
+      parts: [
+        whichServerQuestion('leader', serversExcept(5), end.leaders[0] ?? null, true),
+        singleChoiceQuestion('term', terms.map(numberAnswerChoice), matchesNumberChoice(end.term)),
+      ],
       ask: preVote ? 'preVote' : 'plain',
       facts: {
         leader: fact.servers(leader),
@@ -258,16 +252,14 @@ function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeInstan
   if (runStateAt(run, instant).leaders[0] !== leader) return null;
   const reign = longestLeadership(run, leader, instant, until);
   const elections = countElections(run, instant, until);
-  const parts = questionPartsIfNoneMissing(
-    singleChoiceQuestion('elections', ELECTIONS, matchesNumberChoice(elections)),
-    singleChoiceQuestion('reign', REIGNS, matchesNumberChoice(Math.floor(reign / 1000))),
-  );
-  if (parts === null) return null;
   return {
     run,
     instant,
     play: { run, from: instant, until },
-    parts,
+    parts: [
+      singleChoiceQuestion('elections', ELECTIONS, matchesNumberChoice(elections)),
+      singleChoiceQuestion('reign', REIGNS, matchesNumberChoice(Math.floor(reign / 1000))),
+    ],
     facts: {
       leader: fact.servers(leader),
       heartbeat: fact.number(heartbeat),

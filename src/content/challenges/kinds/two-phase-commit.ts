@@ -59,15 +59,16 @@ export const twoPhaseCommitOrAbortChallenge: Challenge = {
     const until = instant + ms(420);
     const text = `x=${value}`;
     const end = fateOf(traceStateAt(trace, until), text);
-    const part = singleChoiceQuestion(
-      'end',
-      ['stored', 'dropped', 'open'].map(wordAnswerChoice),
-      (choice) => 'id' in choice && choice.id === end,
-    );
-    if (part === null || fateOf(traceStateAt(trace, instant), text) !== 'open') return null;
+    if (fateOf(traceStateAt(trace, instant), text) !== 'open') return null;
     return {
       ...challengeRunFromTrace(trace, instant, until),
-      parts: [part],
+      parts: [
+        singleChoiceQuestion(
+          'end',
+          ['stored', 'dropped', 'open'].map(wordAnswerChoice),
+          (choice) => 'id' in choice && choice.id === end,
+        ),
+      ],
       ask: kind,
       facts: { first: fact.servers(1), who: fact.servers(who), value: fact.text(text) },
       outcome: kind,
@@ -112,12 +113,11 @@ export const twoPhaseBlockingChallenge: Challenge = {
     const { trace, time: instant } = posed;
     const until = instant + ms(1000);
     const count = traceStateAt(trace, until).who('inDoubt').length;
-    const part = howManyQuestion('waiting', 0, servers - 1, count);
     const isExpected = count === { none: servers - 1, some: 0, refused: 0, both: servers - 2 }[kind];
-    if (part === null || !isExpected) return null;
+    if (!isExpected) return null;
     return {
       ...challengeRunFromTrace(trace, instant, until),
-      parts: [part],
+      parts: [howManyQuestion('waiting', 0, servers - 1, count)],
       ask: kind,
       facts: {
         first: fact.servers(1),
@@ -163,12 +163,11 @@ export const twoPhaseCoordinatorRestartChallenge: Challenge = {
     const text = `x=${value}`;
     const says = fateOf(traceStateAt(trace, until), text);
     const choices = ['stored', 'dropped', 'again'].map(wordAnswerChoice);
-    const part = singleChoiceQuestion('says', choices, (choice) => 'id' in choice && choice.id === says);
     const isExpected = says === (kind === 'written' ? 'stored' : 'dropped');
-    if (part === null || !isExpected || traceStateAt(trace, instant).who('inDoubt').length !== servers - 1) return null;
+    if (!isExpected || traceStateAt(trace, instant).who('inDoubt').length !== servers - 1) return null;
     return {
       ...challengeRunFromTrace(trace, instant, until),
-      parts: [part],
+      parts: [singleChoiceQuestion('says', choices, (choice) => 'id' in choice && choice.id === says)],
       ask: kind === 'early' ? 'early' : 'late',
       facts: { first: fact.servers(1), value: fact.text(text) },
       outcome: kind,

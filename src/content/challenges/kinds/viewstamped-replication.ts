@@ -58,12 +58,11 @@ export const viewstampedNextPrimaryChallenge: Challenge = {
     const { trace, time: instant } = posed;
     const begun = nextMatchingTransition(trace, instant, on.rule('startView'));
     const best = kind === 'skipped' ? next + 1 : next;
-    const part = whichServerQuestion('leader', serversExcept(5, ...dead), best);
-    if (part === null || begun?.server !== best) return null;
+    if (begun?.server !== best) return null;
     const until = begun.at + ms(40);
     return {
       ...challengeRunFromTrace(trace, instant, until),
-      parts: [part],
+      parts: [whichServerQuestion('leader', serversExcept(5, ...dead), best)],
       ask: kind,
       facts: {
         old: fact.servers(old),
@@ -113,11 +112,10 @@ export const viewstampedPartlySentRequestChallenge: Challenge = {
     const until = (committed ?? begun)?.at;
     if (until === undefined) return null;
     const survives = traceStateAt(trace, until + ms(100)).serversStoring(text, 'sure').length === 3;
-    const part = yesOrNoQuestion('survives', survives);
-    if (part === null || survives !== isKept) return null;
+    if (survives !== isKept) return null;
     return {
       ...challengeRunFromTrace(trace, instant, until + ms(100)),
-      parts: [part],
+      parts: [yesOrNoQuestion('survives', survives)],
       ask: isKept ? 'kept' : 'lost',
       facts: {
         old: fact.servers(1),
@@ -167,12 +165,11 @@ export const viewstampedMemoryLossChallenge: Challenge = {
     const until = time + ms(500);
     const end = traceStateAt(trace, until);
     const goesOn = end.who('leadsView').length === 1 && end.who('leadsView', 'backsUp').length === 5;
-    const part = yesOrNoQuestion('on', goesOn);
-    if (part === null || goesOn !== (kind !== 'three')) return null;
+    if (goesOn !== (kind !== 'three')) return null;
     const sorted = [...forgetful].sort((a, b) => a - b);
     return {
       ...challengeRunFromTrace(trace, instant, until),
-      parts: [part],
+      parts: [yesOrNoQuestion('on', goesOn)],
       ask: kind,
       facts: {
         who: fact.servers(...(kind === 'turn' ? forgetful : sorted)),

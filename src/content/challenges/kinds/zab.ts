@@ -7,7 +7,6 @@ import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
   multipleChoiceQuestion,
-  questionPartsIfNoneMissing,
   singleChoiceQuestion,
   valueAnswerChoice,
   whichServerQuestion,
@@ -60,11 +59,10 @@ export const zabElectionChallenge: Challenge = {
     const { trace, time: instant } = posed;
     const active = nextMatchingTransition(trace, instant, on.rule('activate'));
     const best = Math.max(...serversExcept(4, ...away));
-    const part = whichServerQuestion('leader', serversExcept(4), best);
-    if (part === null || active?.server !== best) return null;
+    if (active?.server !== best) return null;
     return {
       ...challengeRunFromTrace(trace, instant, active.at + ms(10)),
-      parts: [part],
+      parts: [whichServerQuestion('leader', serversExcept(4), best)],
       facts: {
         old: fact.servers(FIRST_LEADER),
         away: fact.servers(...away.sort((a, b) => a - b)),
@@ -190,16 +188,17 @@ export const zabNextZxidChallenge: Challenge = {
     if (stored === null) return null;
     const [{ id }] = decideEventsOf(stored);
     const numbers = [...new Set([`1.${count + 1}`, '2.1', `2.${count + 1}`, '3.1', `3.${count + 1}`])].sort();
-    const part = singleChoiceQuestion(
-      'number',
-      numbers.map(valueAnswerChoice),
-      (choice) => choice.type === 'text' && choice.text === id,
-    );
     const expected = { leader: '2.1', follower: `1.${count + 1}`, twice: '3.1' }[kind];
-    if (part === null || id !== expected) return null;
+    if (id !== expected) return null;
     return {
       ...challengeRunFromTrace(trace, instant, stored.at + ms(10)),
-      parts: [part],
+      parts: [
+        singleChoiceQuestion(
+          'number',
+          numbers.map(valueAnswerChoice),
+          (choice) => choice.type === 'text' && choice.text === id,
+        ),
+      ],
       ask: kind,
       facts: {
         leader: fact.servers(FIRST_LEADER),
@@ -254,14 +253,10 @@ export const zabCrashDuringWriteChallenge: Challenge = {
     const text = `x=${value}`;
     const survives = traceStateAt(trace, until).serversStoring(text, 'sure').length > 2;
     const live = serversExcept(4, ...dead);
-    const parts = questionPartsIfNoneMissing(
-      yesOrNoQuestion('survives', survives),
-      whichServerQuestion('leader', live, best),
-    );
-    if (parts === null || survives !== (kind === 'heard')) return null;
+    if (survives !== (kind === 'heard')) return null;
     return {
       ...challengeRunFromTrace(trace, instant, until),
-      parts,
+      parts: [yesOrNoQuestion('survives', survives), whichServerQuestion('leader', live, best)],
       ask: kind,
       facts: {
         old: fact.servers(FIRST_LEADER),
