@@ -127,6 +127,13 @@ export type ChallengeServerAnnotation =
 
 // Helpers for writing challenges.
 
+/** A run that's paused at `instant`, and then plays until the answer is clear. */
+export const pausedRun = <R extends AnyRun>(run: R, instant: Microseconds, until: Microseconds) => ({
+  run,
+  instant,
+  play: { run, from: instant, until },
+});
+
 export const serverAnswerChoice = (id: ServerId): AnswerChoice => ({ type: 'server', id });
 export const numberAnswerChoice = (value: number): AnswerChoice => ({ type: 'number', value });
 export const wordAnswerChoice = (id: string): AnswerChoice => ({ type: 'word', id });

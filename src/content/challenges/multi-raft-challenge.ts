@@ -3,7 +3,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import { createRaftRun, type Run, runOfRaftGroup, SECOND } from '../../engine/sim';
 import { randomTimeoutConfig, toRecordedActions } from '../scenarios';
 import { act, fact, ms, on } from '../vocabulary';
-import { type Challenge, multipleChoiceQuestion, valueAnswerChoice } from './challenge-builders';
+import { type Challenge, multipleChoiceQuestion, pausedRun, valueAnswerChoice } from './challenge-builders';
 import {
   firstMatchingTransition,
   raftRunForkedWithAction,
@@ -42,9 +42,7 @@ export const multiRaftChallenge: Challenge = {
     const [other] = serversExcept(5, ...down);
     const [alpha, beta, gamma] = leaders.map((id) => fact.servers(id));
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [
         multipleChoiceQuestion('elect', choices, (_, i) => elects[i]),
         multipleChoiceQuestion('answer', choices, (_, i) => answers[i]),

@@ -14,7 +14,6 @@ import {
   type ScenarioPlan,
 } from '../protocols/scenario-plan';
 import { ms, on } from '../vocabulary';
-import type { ChallengeInstance } from './challenge-builders';
 
 interface ChallengePlan extends Pick<ScenarioPlan, 'steps' | 'config'> {
   readonly protocol: NonRaftProtocolId;
@@ -35,13 +34,6 @@ export const nonRetryingClientsConfig = (count: number): NonRaftRunConfig['clien
 export function runFromPlanSteps({ protocol, seed, servers = 5, config, steps }: ChallengePlan) {
   return performPlanSteps(initialRunOfPlan(protocol, { seed, config: { servers, ...config } }), steps);
 }
-
-/** A run that's paused at `instant`, and then plays until the answer is clear. */
-export const challengeRunFromTrace = (
-  { run }: Trace,
-  instant: Microseconds,
-  until: Microseconds,
-): Pick<ChallengeInstance, 'run' | 'instant' | 'play'> => ({ run, instant, play: { run, from: instant, until } });
 
 export const traceStateAt = ({ run }: Trace, time: Microseconds): ClusterAtStep => raftGroupClusterAt(run, 1, time);
 

@@ -14,6 +14,7 @@ import {
   integersBetween,
   matchesWordChoice,
   multipleChoiceQuestion,
+  pausedRun,
   singleChoiceQuestion,
   whichServerQuestion,
   wordAnswerChoice,
@@ -75,9 +76,7 @@ export const replyBeforePersistChallenge: Challenge = {
       !timersDecide(start, isOff ? serversExcept(5, leader) : [one_, two], won.server);
     if (needsLuck && random.isForTest) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: won.at + ms(40) },
+      ...pausedRun(run, instant, won.at + ms(40)),
       parts: [
         whichServerQuestion('leader', serversExcept(5, leader), won.server),
         yesOrNoQuestion('survives', survives),
@@ -142,9 +141,7 @@ export const deposedLeaderChallenge: Challenge = {
     if (isDone !== (wanted === 'late')) return null;
     const { matchIndex } = runStateAt(run, isDone ? decided.at : decided.at - 1).server(leader);
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: decided.at },
+      ...pausedRun(run, instant, decided.at),
       parts: [
         yesOrNoQuestion('commits', isDone),
         yesOrNoQuestion('holds', start.log(next).length >= 3 && start.log(next)[2] === 1),
@@ -208,9 +205,7 @@ export const figureEightChallenge: Challenge = {
     const committed = start.server(leader).commitIndex >= 2;
     const survives = end.holders(2, old).length >= end.majority;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [yesOrNoQuestion('committed', committed), yesOrNoQuestion('survives', survives)],
       ask: ending,
       facts: {
@@ -265,9 +260,7 @@ export const stuckCommitIndexChallenge: Challenge = {
     const quiet = runStateAt(run, instant + ms(299)).server(next).commitIndex;
     const after = runStateAt(run, until).server(next).commitIndex;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [howManyQuestion('quiet', own, last + 2, quiet), howManyQuestion('after', own, last + 2, after)],
       ask: noop ? 'noop' : 'plain',
       facts: {
@@ -324,9 +317,7 @@ export const whoseAckCommitsChallenge: Challenge = {
     if (done === null || start.leaders[0] !== leader || start.term !== 1) return null;
     if (from === null) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: done.at },
+      ...pausedRun(run, instant, done.at),
       parts: [whichServerQuestion('server', alive, from)],
       ask: down.length > 0 ? 'crashed' : 'all',
       facts: {
@@ -396,9 +387,7 @@ export const fullClusterRestartChallenge: Challenge = {
         ? 'election'
         : 'ownEntry';
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: apply.at },
+      ...pausedRun(run, instant, apply.at),
       parts: [
         multipleChoiceQuestion('kept', STATE_FIELDS.map(wordAnswerChoice), (_, i) => isKept[STATE_FIELDS[i]]),
         howManyQuestion('commit', 0, before.log.index, back.commitIndex),

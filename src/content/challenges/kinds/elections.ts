@@ -2,7 +2,13 @@
 import { createRaftRun } from '../../../engine/sim';
 import { paperFigureConfig, randomTimeoutConfig, toRecordedActions } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
-import { type Challenge, howManyQuestion, whichServerQuestion, yesOrNoQuestion } from '../challenge-builders';
+import {
+  type Challenge,
+  howManyQuestion,
+  pausedRun,
+  whichServerQuestion,
+  yesOrNoQuestion,
+} from '../challenge-builders';
 import {
   countVotesFor,
   firstMatchingTransition,
@@ -58,9 +64,7 @@ export const firstCandidateChallenge: Challenge = {
       ({ server, kind, after }) => server === stood.server && kind === 'deliver' && after?.role === 'candidate',
     );
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: (isWon ? won : (lastReply ?? won)).at },
+      ...pausedRun(run, instant, (isWon ? won : (lastReply ?? won)).at),
       parts: [whichServerQuestion('first', serversExcept(5, leader), stood.server), yesOrNoQuestion('wins', isWon)],
       facts: {
         leader: fact.servers(leader),
@@ -105,9 +109,7 @@ export const nearlySimultaneousTimeoutsChallenge: Challenge = {
     const isTie = [one.id, two.id].every((id) => countVotesFor(id, 2, seen) === 2);
     if (!both || (term > 2 && !isTie)) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: won.at },
+      ...pausedRun(run, instant, won.at),
       parts: [howManyQuestion('term', 2, 5, term)],
       facts: {
         leader: fact.servers(leader),
@@ -167,9 +169,7 @@ export const shortLogCandidateChallenge: Challenge = {
     const needsLuck = votes !== lacking.length || !isDecided;
     if (needsLuck && random.isForTest) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: won.at + ms(won.server === stale ? 25 : 0) },
+      ...pausedRun(run, instant, won.at + ms(won.server === stale ? 25 : 0)),
       parts: [
         howManyQuestion('votes', 1, 4, votes),
         whichServerQuestion('leader', serversExcept(5, leader), won.server),
@@ -222,9 +222,7 @@ export const longLogChallenge: Challenge = {
     const votes = countVotesFor(candidate, 3, runTransitionsBetween(run, instant, until));
     const wins = firstMatchingTransition(run, instant, until, on.elected(candidate)) !== null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [howManyQuestion('votes', 1, 4, votes), yesOrNoQuestion('wins', wins)],
       facts: { leader: fact.servers(leader), candidate: fact.servers(candidate), rival: fact.servers(rival) },
       tally: tallyOfVotes(votes, runStateAt(run, instant).majority),
@@ -271,9 +269,7 @@ export const forgottenVoteChallenge: Challenge = {
     const votes = countVotesFor(second, 1, runTransitionsBetween(run, instant, ms(150)));
     if (isOff && leaders > 1 !== (wanted === 'two')) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: won === null ? until : won.at + ms(30) },
+      ...pausedRun(run, instant, won === null ? until : won.at + ms(30)),
       parts: [howManyQuestion('votes', 1, 5, votes), howManyQuestion('leaders', 0, 2, leaders)],
       ask: isOff ? 'off' : 'on',
       facts: {

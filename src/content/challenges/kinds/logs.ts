@@ -9,6 +9,7 @@ import {
   howManyQuestion,
   matchesWordChoice,
   multipleChoiceQuestion,
+  pausedRun,
   type RunSegment,
   singleChoiceQuestion,
   wordAnswerChoice,
@@ -244,9 +245,7 @@ function repairSituation(
   if (outcome === 'small' ? !isSmall : next <= own && outcome === 'large') return null;
   const hinting: Run = { ...run, config: { ...run.config, options: { ...run.config.options, conflictHint: true } } };
   return {
-    run,
-    instant,
-    play: { run, from: instant, until: match.at },
+    ...pausedRun(run, instant, match.at),
     parts: [howManyQuestion('refusals', 0, 5, refusals), yesOrNoQuestion('deletes', deletes)],
     facts: {
       leader: fact.servers(leader),
@@ -301,9 +300,7 @@ export const reorderedAppendEntriesChallenge: Challenge = {
     const length = runStateAt(run, late.at).server(follower).log.index;
     if (start.leaders[0] !== leader || entries.length === 0 || own <= upTo || own !== 2 + more) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: late.at + ms(1) },
+      ...pausedRun(run, instant, late.at + ms(1)),
       parts: [howManyQuestion('length', 0, own, length)],
       ask: isOff ? 'off' : 'on',
       facts: {
@@ -377,9 +374,7 @@ export const snapshotGapChallenge: Challenge = {
     if (whole === null || gap === isEarly) return null;
     const base = runStateAt(run, whole.at).server(follower).snapshot?.last.index ?? 0;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: whole.at },
+      ...pausedRun(run, instant, whole.at),
       parts: [
         singleChoiceQuestion(
           'rpc',

@@ -2,7 +2,13 @@
 import { createRaftRun, type Run, SECOND } from '../../../engine/sim';
 import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
-import { type Challenge, multipleChoiceQuestion, whichServerQuestion, wordAnswerChoice } from '../challenge-builders';
+import {
+  type Challenge,
+  multipleChoiceQuestion,
+  pausedRun,
+  whichServerQuestion,
+  wordAnswerChoice,
+} from '../challenge-builders';
 import { runStateAt, runTransitionsBetween, serversExcept, withRaftOptions } from '../run-queries';
 
 /** A leader removes itself. In most variants, it steps down without waiting for the change to be committed. */
@@ -36,9 +42,7 @@ export const leaderRemovesItselfEarlyChallenge: Challenge = {
     const isStuck = isOff && crashes && servers === 4;
     if ((now === null) !== isStuck) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [whichServerQuestion('leader', serversExcept(servers), now, true)],
       ask: `${isOff ? 'off' : 'on'}${crashes ? 'Crashed' : ''}`,
       facts: {
@@ -132,9 +136,7 @@ export const jointMajorityChallenge: Challenge = {
     if (able.length === 0) return null;
     const lastCommit = runTransitionsBetween(run, instant, until).findLast(on.rule('commitByCounting'));
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       decidedAt: lastCommit?.at,
       parts: [
         multipleChoiceQuestion('commit', [wordAnswerChoice('sideA'), wordAnswerChoice('sideB')], (_, i) => answers[i]),

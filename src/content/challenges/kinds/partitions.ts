@@ -11,6 +11,7 @@ import {
   howManyQuestion,
   matchesWordChoice,
   multipleChoiceQuestion,
+  pausedRun,
   singleChoiceQuestion,
   valueAnswerChoice,
   wordAnswerChoice,
@@ -72,9 +73,7 @@ export const minorityLeaderChallenge: Challenge = {
       end.leaders.length === (isMinor && !checkQuorum ? 2 : 1) && isOf(1) !== isMinor && isOf(2) === isMinor;
     if (!isPlain) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [
         howManyQuestion('leaders', 0, 3, end.leaders.length),
         multipleChoiceQuestion('answered', [wordAnswerChoice('client1'), wordAnswerChoice('client2')], (_, i) =>
@@ -153,9 +152,7 @@ export const partitionHealingChallenge: Challenge = {
     // The answer's picture shows the deleted entries only if it stops soon after the last deletion.
     const deletion = runTransitionsBetween(run, instant, until).findLast(truncatedEntriesOf);
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: deletion?.at ?? until },
+      ...pausedRun(run, instant, deletion?.at ?? until),
       parts,
       facts: {
         leader: fact.servers(leader),
@@ -216,9 +213,7 @@ export const clusterSizeChallenge: Challenge = {
     const survived = order.findIndex((_, i) => !isWritten(run, i));
     const until = ms(200 + RECOVERY_MS * (survived + 1) - 100);
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [howManyQuestion('crashes', 0, 5, survived)],
       facts: {
         all: fact.count(servers),
@@ -285,9 +280,7 @@ export const staleReadChallenge: Challenge = {
     if ((ahead === null) !== isEarly) return null;
     const value = answer?.event.type === 'return' ? answer.event.value : null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until: answer?.time ?? until },
+      ...pausedRun(run, instant, answer?.time ?? until),
       parts: [
         singleChoiceQuestion(
           'answer',
@@ -376,9 +369,7 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | nu
     events.some(({ type }) => type === 'apply'),
   );
   return {
-    run,
-    instant,
-    play: { run, from: instant, until: applied?.at ?? until },
+    ...pausedRun(run, instant, applied?.at ?? until),
     parts: [howManyQuestion('value', before, before + 3, value)],
     ask: isOff ? 'off' : 'on',
     facts: {

@@ -7,13 +7,13 @@ import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
   multipleChoiceQuestion,
+  pausedRun,
   serverAnswerChoice,
   singleChoiceQuestion,
   valueAnswerChoice,
   wordAnswerChoice,
 } from '../challenge-builders';
 import {
-  challengeRunFromTrace,
   nonRetryingClientsConfig,
   runForkedWithAction,
   runFromPlanSteps,
@@ -73,7 +73,7 @@ export const paxosPromisesChallenge: Challenge = {
     const expected = isLow ? others.filter((id) => id !== early && !reached.includes(id)) : others;
     if (promises.sort((a, b) => a - b).join() !== expected.join()) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [
         multipleChoiceQuestion(
           'promise',
@@ -129,7 +129,7 @@ export const paxosChosenValueChallenge: Challenge = {
     const winner = texts.find((text) => end.serversStoring(text, 'sure').length > 0) ?? null;
     if (winner !== { seen: texts[0], unseen: texts[1], few: null }[kind]) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [
         singleChoiceQuestion('chosen', [...texts.map(valueAnswerChoice), wordAnswerChoice('none')], (choice) =>
           choice.type === 'text' ? choice.text === winner : winner === null,
@@ -217,7 +217,7 @@ export const paxosSurvivingWritesChallenge: Challenge = {
     const isKept = texts.map((text) => end.serversStoring(text, 'sure').filter((id) => id !== leader).length > 2);
     if (!isSet || isKept.some((each, i) => each !== kept.includes(i))) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [multipleChoiceQuestion('kept', texts.map(valueAnswerChoice), (_, i) => kept.includes(i))],
       facts: {
         leader: fact.servers(leader),
@@ -268,7 +268,7 @@ export const paxosDuelingProposersChallenge: Challenge = {
     // Skip runs that need a second attempt, because their outcome depends on luck.
     if (isFirst !== (kind === 'first') || until > instant + ms(100)) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [
         singleChoiceQuestion('chosen', [...texts.map(valueAnswerChoice), wordAnswerChoice('none')], (choice) =>
           choice.type === 'text' ? choice.text === texts[isFirst ? 0 : 1] : false,

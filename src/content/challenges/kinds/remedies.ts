@@ -10,6 +10,7 @@ import {
   type Challenge,
   matchesNumberChoice,
   matchesWordChoice,
+  pausedRun,
   rangeAnswerChoice,
   singleChoiceQuestion,
   valueAnswerChoice,
@@ -22,9 +23,8 @@ import { runStateAt, runTransitionsBetween, serversExcept, withRaftOptions } fro
 function situationOf(before: readonly string[], after: readonly string[]) {
   const scene = compileScenario([...before, '>', ...after].join('\n'));
   assert(scene.ok, 'the lines of a challenge can be carried out');
-  const { start: instant, end: until } = scene.value;
-  const run: Run = { ...scene.value.run, text: undefined };
-  return { run, instant, play: { run, from: instant, until } };
+  const { run, start, end } = scene.value;
+  return pausedRun<Run>({ ...run, text: undefined }, start, end);
 }
 
 const named = (ids: readonly number[]) => ids.map((id) => `S${id}`).join(' ');

@@ -8,6 +8,7 @@ import {
   integersBetween,
   matchesNumberChoice,
   numberAnswerChoice,
+  pausedRun,
   rangeAnswerChoice,
   singleChoiceQuestion,
   whichServerQuestion,
@@ -74,9 +75,7 @@ export const highLatencyTimeoutChallenge: Challenge = {
         ? withExtraAction(run, instant + 2, { type: 'setNetwork', quality: link(FAR) })
         : withExtraAction(run, instant, { type: 'setTiming', timing: wider });
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [
         singleChoiceQuestion('elections', ELECTIONS, matchesNumberChoice(elections)),
         singleChoiceQuestion('timeout', TIMEOUTS.map(numberAnswerChoice), matchesNumberChoice(stable)),
@@ -134,9 +133,7 @@ export const oneWayLinkFailureChallenge: Challenge = {
         : growth > 2;
     if (!isExpected) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [
         singleChoiceQuestion(
           'growth',
@@ -193,9 +190,7 @@ export const inflatedTermChallenge: Challenge = {
     const now = end.leaders[0] ?? null;
     if (now === null || (preVote && now !== leader)) return null;
     return {
-      run,
-      instant,
-      play: { run, from: instant, until },
+      ...pausedRun(run, instant, until),
       parts: [
         whichServerQuestion('leader', serversExcept(5), end.leaders[0] ?? null, true),
         singleChoiceQuestion('term', terms.map(numberAnswerChoice), matchesNumberChoice(end.term)),
@@ -253,9 +248,7 @@ function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeInstan
   const reign = longestLeadership(run, leader, instant, until);
   const elections = countElections(run, instant, until);
   return {
-    run,
-    instant,
-    play: { run, from: instant, until },
+    ...pausedRun(run, instant, until),
     parts: [
       singleChoiceQuestion('elections', ELECTIONS, matchesNumberChoice(elections)),
       singleChoiceQuestion('reign', REIGNS, matchesNumberChoice(Math.floor(reign / 1000))),

@@ -7,12 +7,12 @@ import {
   type Challenge,
   howManyQuestion,
   multipleChoiceQuestion,
+  pausedRun,
   singleChoiceQuestion,
   valueAnswerChoice,
   wordAnswerChoice,
 } from '../challenge-builders';
 import {
-  challengeRunFromTrace,
   nonRetryingClientsConfig,
   runForkedWithAction,
   runFromPlanSteps,
@@ -61,7 +61,7 @@ export const twoPhaseCommitOrAbortChallenge: Challenge = {
     const end = fateOf(traceStateAt(trace, until), text);
     if (fateOf(traceStateAt(trace, instant), text) !== 'open') return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [
         singleChoiceQuestion(
           'end',
@@ -116,7 +116,7 @@ export const twoPhaseBlockingChallenge: Challenge = {
     const isExpected = count === { none: servers - 1, some: 0, refused: 0, both: servers - 2 }[kind];
     if (!isExpected) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [howManyQuestion('waiting', 0, servers - 1, count)],
       ask: kind,
       facts: {
@@ -166,7 +166,7 @@ export const twoPhaseCoordinatorRestartChallenge: Challenge = {
     const isExpected = says === (kind === 'written' ? 'stored' : 'dropped');
     if (!isExpected || traceStateAt(trace, instant).who('inDoubt').length !== servers - 1) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [singleChoiceQuestion('says', choices, (choice) => 'id' in choice && choice.id === says)],
       ask: kind === 'early' ? 'early' : 'late',
       facts: { first: fact.servers(1), value: fact.text(text) },
@@ -201,7 +201,7 @@ export const twoPhaseConflictingWritesChallenge: Challenge = {
     if (texts.some((text, i) => (fateOf(end, text) === 'stored') !== isFirst(i))) return null;
     const repeated = keys.findIndex((key, i) => keys.lastIndexOf(key) > i);
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [multipleChoiceQuestion('through', texts.map(valueAnswerChoice), (_, i) => isFirst(i))],
       facts: {
         first: fact.servers(1),

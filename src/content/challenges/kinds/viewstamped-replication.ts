@@ -2,9 +2,8 @@ import { registerProtocolKit } from '../../../engine/protocols/kit-registry';
 import { PROTOCOL_KIT as VIEWSTAMPED_REPLICATION } from '../../../engine/protocols/viewstamped-replication';
 import { CONSTANT_LATENCY_CONFIG, nextMatchingTransition, type ScenarioPlan } from '../../protocols/scenario-plan';
 import { act, fact, ms, on } from '../../vocabulary';
-import { type Challenge, whichServerQuestion, yesOrNoQuestion } from '../challenge-builders';
+import { type Challenge, pausedRun, whichServerQuestion, yesOrNoQuestion } from '../challenge-builders';
 import {
-  challengeRunFromTrace,
   nonRetryingClientsConfig,
   runForkedWithAction,
   runFromPlanSteps,
@@ -61,7 +60,7 @@ export const viewstampedNextPrimaryChallenge: Challenge = {
     if (begun?.server !== best) return null;
     const until = begun.at + ms(40);
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [whichServerQuestion('leader', serversExcept(5, ...dead), best)],
       ask: kind,
       facts: {
@@ -114,7 +113,7 @@ export const viewstampedPartlySentRequestChallenge: Challenge = {
     const survives = traceStateAt(trace, until + ms(100)).serversStoring(text, 'sure').length === 3;
     if (survives !== isKept) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until + ms(100)),
+      ...pausedRun(trace.run, instant, until + ms(100)),
       parts: [yesOrNoQuestion('survives', survives)],
       ask: isKept ? 'kept' : 'lost',
       facts: {
@@ -168,7 +167,7 @@ export const viewstampedMemoryLossChallenge: Challenge = {
     if (goesOn !== (kind !== 'three')) return null;
     const sorted = [...forgetful].sort((a, b) => a - b);
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [yesOrNoQuestion('on', goesOn)],
       ask: kind,
       facts: {

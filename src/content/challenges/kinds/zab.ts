@@ -7,13 +7,13 @@ import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
   multipleChoiceQuestion,
+  pausedRun,
   singleChoiceQuestion,
   valueAnswerChoice,
   whichServerQuestion,
   yesOrNoQuestion,
 } from '../challenge-builders';
 import {
-  challengeRunFromTrace,
   nonRetryingClientsConfig,
   runForkedWithAction,
   runFromPlanSteps,
@@ -61,7 +61,7 @@ export const zabElectionChallenge: Challenge = {
     const best = Math.max(...serversExcept(4, ...away));
     if (active?.server !== best) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, active.at + ms(10)),
+      ...pausedRun(trace.run, instant, active.at + ms(10)),
       parts: [whichServerQuestion('leader', serversExcept(4), best)],
       facts: {
         old: fact.servers(FIRST_LEADER),
@@ -130,7 +130,7 @@ export const zabTruncationChallenge: Challenge = {
     if (asked.some((text, i) => isGone(text) !== (i > 0 && i <= count))) return null;
     const choices = random.shuffle(asked);
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [multipleChoiceQuestion('gone', choices.map(valueAnswerChoice), (_, i) => isGone(choices[i]))],
       facts: {
         old: fact.servers(FIRST_LEADER),
@@ -191,7 +191,7 @@ export const zabNextZxidChallenge: Challenge = {
     const expected = { leader: '2.1', follower: `1.${count + 1}`, twice: '3.1' }[kind];
     if (id !== expected) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, stored.at + ms(10)),
+      ...pausedRun(trace.run, instant, stored.at + ms(10)),
       parts: [
         singleChoiceQuestion(
           'number',
@@ -255,7 +255,7 @@ export const zabCrashDuringWriteChallenge: Challenge = {
     const live = serversExcept(4, ...dead);
     if (survives !== (kind === 'heard')) return null;
     return {
-      ...challengeRunFromTrace(trace, instant, until),
+      ...pausedRun(trace.run, instant, until),
       parts: [yesOrNoQuestion('survives', survives), whichServerQuestion('leader', live, best)],
       ask: kind,
       facts: {
