@@ -167,11 +167,6 @@ export const matchesNumberChoice =
       ? choice.value === value
       : choice.type === 'range' && value >= choice.from && (choice.to === null || value <= choice.to);
 
-export const matchesWordChoice =
-  (id: string) =>
-  (choice: AnswerChoice): boolean =>
-    choice.type === 'word' && choice.id === id;
-
 /** Asks for one of the servers. `right` is null if the answer is "none", which `orNobody` allows. */
 export const whichServerQuestion = (
   id: string,
@@ -184,8 +179,24 @@ export const whichServerQuestion = (
 export const howManyQuestion = (id: string, from: number, to: number, right: number): ChallengeQuestionPart =>
   singleChoiceQuestion(id, integersBetween(from, to).map(numberAnswerChoice), matchesNumberChoice(right));
 
+export const whichWordQuestion = (id: string, words: readonly string[], right: string): ChallengeQuestionPart =>
+  singleChoiceQuestion(id, words.map(wordAnswerChoice), (choice) => choice.type === 'word' && choice.id === right);
+
 export const yesOrNoQuestion = (id: string, right: boolean): ChallengeQuestionPart =>
-  singleChoiceQuestion(id, [wordAnswerChoice('yes'), wordAnswerChoice('no')], matchesWordChoice(right ? 'yes' : 'no'));
+  whichWordQuestion(id, ['yes', 'no'], right ? 'yes' : 'no');
+
+/** Asks for one of the values. `right` is null if the answer is "none", which `orNone` allows. */
+export const whichValueQuestion = (
+  id: string,
+  values: readonly string[],
+  right: string | null,
+  orNone = false,
+): ChallengeQuestionPart =>
+  singleChoiceQuestion(
+    id,
+    [...values.map(valueAnswerChoice), ...(orNone ? [wordAnswerChoice('none')] : [])],
+    (choice) => (choice.type === 'text' ? choice.text === right : right === null),
+  );
 
 /** A question with any number of right choices. */
 export function multipleChoiceQuestion(

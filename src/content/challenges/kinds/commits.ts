@@ -12,11 +12,10 @@ import {
   type Challenge,
   howManyQuestion,
   integersBetween,
-  matchesWordChoice,
   multipleChoiceQuestion,
   pausedRun,
-  singleChoiceQuestion,
   whichServerQuestion,
+  whichWordQuestion,
   wordAnswerChoice,
   yesOrNoQuestion,
 } from '../challenge-builders';
@@ -391,11 +390,7 @@ export const fullClusterRestartChallenge: Challenge = {
       parts: [
         multipleChoiceQuestion('kept', STATE_FIELDS.map(wordAnswerChoice), (_, i) => isKept[STATE_FIELDS[i]]),
         howManyQuestion('commit', 0, before.log.index, back.commitIndex),
-        singleChoiceQuestion(
-          'apply',
-          ['restart', 'election', 'ownEntry'].map(wordAnswerChoice),
-          matchesWordChoice(reason),
-        ),
+        whichWordQuestion('apply', ['restart', 'election', 'ownEntry'], reason),
       ],
       ask: hasSnapshot ? 'snapshot' : 'plain',
       facts: {

@@ -7,12 +7,10 @@ import {
   type Challenge,
   type ChallengeInstance,
   howManyQuestion,
-  matchesWordChoice,
   multipleChoiceQuestion,
   pausedRun,
   type RunSegment,
-  singleChoiceQuestion,
-  wordAnswerChoice,
+  whichWordQuestion,
   yesOrNoQuestion,
 } from '../challenge-builders';
 import { isLegalLog, isPossibleLogPair, runEndsWithLogs, runProducingLogs } from '../possible-log-pairs';
@@ -376,11 +374,7 @@ export const snapshotGapChallenge: Challenge = {
     return {
       ...pausedRun(run, instant, whole.at),
       parts: [
-        singleChoiceQuestion(
-          'rpc',
-          [wordAnswerChoice('AppendEntries'), wordAnswerChoice('InstallSnapshot'), wordAnswerChoice('RequestVote')],
-          matchesWordChoice(type),
-        ),
+        whichWordQuestion('rpc', ['AppendEntries', 'InstallSnapshot', 'RequestVote'], type),
         howManyQuestion('first', 1, log.index, base + 1),
       ],
       facts: {

@@ -9,11 +9,11 @@ import {
   type Challenge,
   type ChallengeInstance,
   howManyQuestion,
-  matchesWordChoice,
   multipleChoiceQuestion,
   pausedRun,
   singleChoiceQuestion,
   valueAnswerChoice,
+  whichValueQuestion,
   wordAnswerChoice,
 } from '../challenge-builders';
 import {
@@ -281,14 +281,7 @@ export const staleReadChallenge: Challenge = {
     const value = answer?.event.type === 'return' ? answer.event.value : null;
     return {
       ...pausedRun(run, instant, answer?.time ?? until),
-      parts: [
-        singleChoiceQuestion(
-          'answer',
-          [valueAnswerChoice(`x=${old}`), valueAnswerChoice(`x=${fresh}`), wordAnswerChoice('none')],
-          (choice) =>
-            value === null ? matchesWordChoice('none')(choice) : choice.type === 'text' && choice.text === `x=${value}`,
-        ),
-      ],
+      parts: [whichValueQuestion('answer', [`x=${old}`, `x=${fresh}`], value === null ? null : `x=${value}`, true)],
       ask: !isEarly ? mode : value === null ? 'expiredEarly' : `${mode}Early`,
       // By the time that the client hears, the lease may be over.
       decidedAt: runTransitionsBetween(run, instant, until).find(on.rule('readByLease'))?.at,

@@ -9,9 +9,8 @@ import {
   multipleChoiceQuestion,
   pausedRun,
   serverAnswerChoice,
-  singleChoiceQuestion,
   valueAnswerChoice,
-  wordAnswerChoice,
+  whichValueQuestion,
 } from '../challenge-builders';
 import {
   nonRetryingClientsConfig,
@@ -130,11 +129,7 @@ export const paxosChosenValueChallenge: Challenge = {
     if (winner !== { seen: texts[0], unseen: texts[1], few: null }[kind]) return null;
     return {
       ...pausedRun(trace.run, instant, until),
-      parts: [
-        singleChoiceQuestion('chosen', [...texts.map(valueAnswerChoice), wordAnswerChoice('none')], (choice) =>
-          choice.type === 'text' ? choice.text === winner : winner === null,
-        ),
-      ],
+      parts: [whichValueQuestion('chosen', texts, winner, true)],
       facts: {
         first: fact.servers(first),
         dead: fact.servers(...dead.slice().sort((a, b) => a - b)),
@@ -269,11 +264,7 @@ export const paxosDuelingProposersChallenge: Challenge = {
     if (isFirst !== (kind === 'first') || until > instant + ms(100)) return null;
     return {
       ...pausedRun(trace.run, instant, until),
-      parts: [
-        singleChoiceQuestion('chosen', [...texts.map(valueAnswerChoice), wordAnswerChoice('none')], (choice) =>
-          choice.type === 'text' ? choice.text === texts[isFirst ? 0 : 1] : false,
-        ),
-      ],
+      parts: [whichValueQuestion('chosen', texts, texts[isFirst ? 0 : 1], true)],
       facts: {
         early: fact.servers(early),
         late: fact.servers(late),

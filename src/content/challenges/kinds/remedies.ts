@@ -9,12 +9,11 @@ import { fact, on } from '../../vocabulary';
 import {
   type Challenge,
   matchesNumberChoice,
-  matchesWordChoice,
   pausedRun,
   rangeAnswerChoice,
   singleChoiceQuestion,
-  valueAnswerChoice,
-  wordAnswerChoice,
+  whichValueQuestion,
+  whichWordQuestion,
   yesOrNoQuestion,
 } from '../challenge-builders';
 import { runStateAt, runTransitionsBetween, serversExcept, withRaftOptions } from '../run-queries';
@@ -56,13 +55,7 @@ export const serialNumberChallenge: Challenge = {
     const value = `x=${runStateAt(run, play.until).value(leader, 'x')}`;
     return {
       ...situation,
-      parts: [
-        singleChoiceQuestion(
-          'value',
-          [own, other].map(valueAnswerChoice),
-          (one) => 'text' in one && one.text === value,
-        ),
-      ],
+      parts: [whichValueQuestion('value', [own, other], value)],
       facts: { leader: fact.servers(leader), old: fact.servers(old), own: fact.text(own), other: fact.text(other) },
       outcome: value === own ? 'applied' : 'skipped',
       rule: 'awaitCommand',
@@ -106,13 +99,7 @@ export const safeReadChallenge: Challenge = {
     return {
       ...situation,
       decidedAt: runTransitionsBetween(run, instant, play.until).find(on.rule('serveRead'))?.at,
-      parts: [
-        singleChoiceQuestion(
-          'read',
-          ['answers', 'majority', 'ownTerm'].map(wordAnswerChoice),
-          matchesWordChoice(outcome),
-        ),
-      ],
+      parts: [whichWordQuestion('read', ['answers', 'majority', 'ownTerm'], outcome)],
       facts: { leader: fact.servers(leader), side: fact.count(reached + 1), all: fact.count(5) },
       outcome,
       rule: 'serveRead',

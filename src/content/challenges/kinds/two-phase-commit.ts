@@ -8,9 +8,8 @@ import {
   howManyQuestion,
   multipleChoiceQuestion,
   pausedRun,
-  singleChoiceQuestion,
   valueAnswerChoice,
-  wordAnswerChoice,
+  whichWordQuestion,
 } from '../challenge-builders';
 import {
   nonRetryingClientsConfig,
@@ -62,13 +61,7 @@ export const twoPhaseCommitOrAbortChallenge: Challenge = {
     if (fateOf(traceStateAt(trace, instant), text) !== 'open') return null;
     return {
       ...pausedRun(trace.run, instant, until),
-      parts: [
-        singleChoiceQuestion(
-          'end',
-          ['stored', 'dropped', 'open'].map(wordAnswerChoice),
-          (choice) => 'id' in choice && choice.id === end,
-        ),
-      ],
+      parts: [whichWordQuestion('end', ['stored', 'dropped', 'open'], end)],
       ask: kind,
       facts: { first: fact.servers(1), who: fact.servers(who), value: fact.text(text) },
       outcome: kind,
@@ -162,12 +155,11 @@ export const twoPhaseCoordinatorRestartChallenge: Challenge = {
     const until = time + ms(60);
     const text = `x=${value}`;
     const says = fateOf(traceStateAt(trace, until), text);
-    const choices = ['stored', 'dropped', 'again'].map(wordAnswerChoice);
     const isExpected = says === (kind === 'written' ? 'stored' : 'dropped');
     if (!isExpected || traceStateAt(trace, instant).who('inDoubt').length !== servers - 1) return null;
     return {
       ...pausedRun(trace.run, instant, until),
-      parts: [singleChoiceQuestion('says', choices, (choice) => 'id' in choice && choice.id === says)],
+      parts: [whichWordQuestion('says', ['stored', 'dropped', 'again'], says)],
       ask: kind === 'early' ? 'early' : 'late',
       facts: { first: fact.servers(1), value: fact.text(text) },
       outcome: kind,

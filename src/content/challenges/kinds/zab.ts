@@ -8,9 +8,9 @@ import {
   type Challenge,
   multipleChoiceQuestion,
   pausedRun,
-  singleChoiceQuestion,
   valueAnswerChoice,
   whichServerQuestion,
+  whichValueQuestion,
   yesOrNoQuestion,
 } from '../challenge-builders';
 import {
@@ -192,13 +192,7 @@ export const zabNextZxidChallenge: Challenge = {
     if (id !== expected) return null;
     return {
       ...pausedRun(trace.run, instant, stored.at + ms(10)),
-      parts: [
-        singleChoiceQuestion(
-          'number',
-          numbers.map(valueAnswerChoice),
-          (choice) => choice.type === 'text' && choice.text === id,
-        ),
-      ],
+      parts: [whichValueQuestion('number', numbers, id)],
       ask: kind,
       facts: {
         leader: fact.servers(FIRST_LEADER),
