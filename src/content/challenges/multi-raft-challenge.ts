@@ -5,10 +5,10 @@ import { randomTimeoutConfig, toRecordedActions } from '../scenarios';
 import { act, fact, ms, on } from '../vocabulary';
 import { type Challenge, multipleChoiceQuestion, pausedRun, valueAnswerChoice } from './challenge-builders';
 import {
+  clientsAnswered,
   firstMatchingTransition,
   raftRunForkedWithAction,
   runStateAt,
-  runTransitionsBetween,
   serversExcept,
 } from './run-queries';
 import type { SeededRandom } from './seeded-random';
@@ -34,7 +34,7 @@ export const multiRaftChallenge: Challenge = {
     const groups = GROUPS.map((group) => runOfRaftGroup(run, group));
     const isSet = groups.every((own, i) => runStateAt(own, instant).leaders.join() === String(leaders[i]));
     const elects = groups.map((own) => firstMatchingTransition(own, instant, until, on.electionStart()) !== null);
-    const answers = groups.map((own) => isAnswered(own, ms(WRITE_AT) - 1, until));
+    const answers = groups.map((own) => clientsAnswered(own, ms(WRITE_AT) - 1, until).size > 0);
     // Skip the situation unless elections start in exactly the groups whose leader crashed.
     const isPlain = elects.every((elect, i) => elect === down.includes(leaders[i]));
     if (!isSet || !isPlain || answers.some((answer) => answer !== down.length < 3)) return null;
@@ -96,8 +96,3 @@ function runOf(random: SeededRandom, leaders: readonly ServerId[], down: readonl
     ),
   };
 }
-
-const isAnswered = (run: Run, from: number, until: number): boolean =>
-  runTransitionsBetween(run, from, until).some(({ events }) =>
-    events.some((event) => event.type === 'return' && event.status === 'ok'),
-  );

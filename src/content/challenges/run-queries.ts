@@ -40,6 +40,12 @@ export function firstMatchingTransition(
   return found;
 }
 
+/** The clients whose operations succeeded during a period. */
+export function clientsAnswered(run: Run, from: Microseconds, until: Microseconds): ReadonlySet<number> {
+  const events = runTransitionsBetween(run, from, until).flatMap((transition) => transition.events);
+  return new Set(events.flatMap((event) => (event.type === 'return' && event.status === 'ok' ? [event.client] : [])));
+}
+
 /** The votes granted to a candidate in a term, including its own. Votes that never reach the candidate count too. */
 export function countVotesFor(candidate: ServerId, term: number, transitions: readonly Transition[]): number {
   const givers = transitions

@@ -20,6 +20,7 @@ import {
   runStateAt,
   runTransitionsBetween,
   serversExcept,
+  withRaftOptions,
 } from '../run-queries';
 import type { SeededRandom } from '../seeded-random';
 
@@ -241,7 +242,6 @@ function repairSituation(
   if (needsLuck && isForTest) return null;
   const isSmall = outcome === 'small' && next <= own;
   if (outcome === 'small' ? !isSmall : next <= own && outcome === 'large') return null;
-  const hinting: Run = { ...run, config: { ...run.config, options: { ...run.config.options, conflictHint: true } } };
   return {
     ...pausedRun(run, instant, match.at),
     parts: [howManyQuestion('refusals', 0, 5, refusals), yesOrNoQuestion('deletes', deletes)],
@@ -256,7 +256,7 @@ function repairSituation(
     needsLuck,
     outcome,
     rule: outcome === 'small' ? 'keepEntries' : 'stepBack',
-    change: { run: hinting, time: instant },
+    change: { run: withRaftOptions(run, { conflictHint: true }), time: instant },
   };
 }
 
@@ -311,13 +311,7 @@ export const reorderedAppendEntriesChallenge: Challenge = {
       outcome: isOff ? 'cut' : 'kept',
       rule: isOff ? 'truncateConflict' : 'keepEntries',
       section: 'Figure 2, AppendEntries 3; §5.3',
-      change: {
-        run: {
-          ...run,
-          config: { ...run.config, options: { ...run.config.options, off: isOff ? [] : ['overTruncate'] } },
-        },
-        time: instant,
-      },
+      change: { run: withRaftOptions(run, { off: isOff ? [] : ['overTruncate'] }), time: instant },
     };
   },
 };

@@ -1,4 +1,5 @@
 /** Challenges about membership changes (§6, D§4) and about several groups. */
+import { entriesBetween } from '../../../engine/raft/log';
 import { createRaftRun, type Run, SECOND } from '../../../engine/sim';
 import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
@@ -112,21 +113,14 @@ export const jointMajorityChallenge: Challenge = {
     const canCommit = (side: readonly number[], client: number) =>
       side.some((id) => {
         const { log, commitIndex } = end.server(id);
-        for (let entry = log; entry.index > 0;) {
-          const { command } = entry;
-          if (
+        const write = entriesBetween(log, 1, log.index).findLast(
+          ({ command }) =>
             command.type === 'client' &&
             command.client === client &&
             command.operation.type === 'put' &&
-            'value' in command.operation &&
-            ['7', '8'].includes(command.operation.value)
-          ) {
-            return entry.index <= commitIndex;
-          }
-          if (entry.previous === null) return false;
-          entry = entry.previous;
-        }
-        return false;
+            ['7', '8'].includes(command.operation.value),
+        );
+        return write !== undefined && write.index <= commitIndex;
       });
     const answers = [canCommit(sides[0], 1), canCommit(sides[1], 2)];
     const isBoth = answers[0] && answers[1];

@@ -17,6 +17,7 @@ import {
   wordAnswerChoice,
 } from '../challenge-builders';
 import {
+  clientsAnswered,
   firstMatchingTransition,
   runStateAt,
   runTransitionsBetween,
@@ -30,12 +31,6 @@ const config = (options = {}, patience: Microseconds = 3 * SECOND) => {
   const base = randomTimeoutConfig(5, options);
   return { ...base, clients: { ...base.clients, count: 2, patience } };
 };
-
-/** The clients whose operations succeeded during a period. */
-function answered(run: Run, from: Microseconds, until: Microseconds): ReadonlySet<number> {
-  const events = runTransitionsBetween(run, from, until).flatMap((transition) => transition.events);
-  return new Set(events.flatMap((event) => (event.type === 'return' && event.status === 'ok' ? [event.client] : [])));
-}
 
 /** The network is partitioned, with the old leader on one side. */
 export const minorityLeaderChallenge: Challenge = {
@@ -65,7 +60,7 @@ export const minorityLeaderChallenge: Challenge = {
     const until = ms(1250);
     if (runStateAt(run, instant).leaders[0] !== leader || runStateAt(run, instant).term !== 1) return null;
     const end = runStateAt(run, until);
-    const told = answered(run, instant, until);
+    const told = clientsAnswered(run, instant, until);
     const isOf = (client: number) => told.has(client);
     // Skip the situation unless the run ends with the expected number of leaders, and only the write on the majority's
     // side has succeeded.
@@ -235,7 +230,7 @@ export const clusterSizeChallenge: Challenge = {
 /** Whether the write after the given crash, counting from 0, was answered before the next crash. */
 function isWritten(run: Run, crashes: number): boolean {
   const from = ms(200 + RECOVERY_MS * crashes);
-  return answered(run, from, from + ms(RECOVERY_MS) - 1).has(1);
+  return clientsAnswered(run, from, from + ms(RECOVERY_MS) - 1).has(1);
 }
 
 /** How the client reads, and whether it does so right after the partition or once the other side has a newer value. */

@@ -55,15 +55,13 @@ export const highLatencyTimeoutChallenge: Challenge = {
   draw: (random) => {
     const latency = random.cycle([40, 180, 500, 110, 250, 20, 400]);
     const leader = random.int(1, 5);
-    const base = { ...createRaftRun(random.runSeed, { ...randomTimeoutConfig(), network: link(5) }) };
+    const base = createRaftRun(random.runSeed, { ...randomTimeoutConfig(), network: link(5) });
     const instant = ms(400);
-    const run: Run = {
+    const calm = {
       ...base,
-      actions: [
-        ...toRecordedActions([20, act.expireTimer(leader)], [200, act.put('x', '1', { to: leader })]),
-        { at: instant + 1, action: { type: 'setNetwork', quality: link(latency) }, by: 'script' },
-      ],
+      actions: toRecordedActions([20, act.expireTimer(leader)], [200, act.put('x', '1', { to: leader })]),
     };
+    const run = withExtraAction(calm, instant + 1, { type: 'setNetwork', quality: link(latency) });
     const until = instant + 10 * SECOND;
     const elections = countElections(run, instant, until);
     const stable = TIMEOUTS.find((timeout) => isStable(run, latency, timeout)) ?? 0;
@@ -233,17 +231,9 @@ function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeInstan
   const base = createRaftRun(random.runSeed, randomTimeoutConfig());
   const instant = ms(300);
   const until = instant + 4 * SECOND;
-  const run: Run = {
-    ...base,
-    actions: [
-      ...toRecordedActions([20, act.expireTimer(leader)]),
-      {
-        at: instant + 1,
-        action: { type: 'setTiming', timing: { ...base.config.timing, heartbeat: ms(heartbeat) } },
-        by: 'script',
-      },
-    ],
-  };
+  const calm = { ...base, actions: toRecordedActions([20, act.expireTimer(leader)]) };
+  const timing = { ...base.config.timing, heartbeat: ms(heartbeat) };
+  const run = withExtraAction(calm, instant + 1, { type: 'setTiming', timing });
   if (runStateAt(run, instant).leaders[0] !== leader) return null;
   const reign = longestLeadership(run, leader, instant, until);
   const elections = countElections(run, instant, until);
