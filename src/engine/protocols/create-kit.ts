@@ -85,7 +85,12 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
         return createRunningHost<P>(server, definition.serverOf(server, durable, 0), durable, config.disk, null);
       });
     },
-    copy: (cluster) => copyCluster(cluster, definition.copyServer, () => null),
+    copy: (cluster) =>
+      copyCluster(
+        cluster,
+        (server) => ({ ...server }),
+        () => null,
+      ),
     digest: (cluster) => hashCluster(cluster, (host) => host),
     loadMonitor: () => Promise.resolve((start) => watch(definition.createChecks(start.hosts.length))),
     firstVoters: ({ config }) => everybody(config.servers),

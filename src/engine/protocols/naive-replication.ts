@@ -123,7 +123,6 @@ export const NAIVE_REPLICATION_DEFINITION: ProtocolDefinition<Copying> = {
   create: (world) => new CopyingProtocol(world),
   firstDurable: () => ({ last: null, primary: 1 }),
   serverOf: (_, durable, clock) => ({ ...durable, clock }),
-  copyServer: (server) => ({ ...server }),
   switches: [],
   modes: [],
   rounds: ['answerAtOnce', 'takeOver'],

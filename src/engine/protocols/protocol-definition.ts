@@ -32,6 +32,9 @@ export interface NonRaftTypes extends ProtocolTypes {
   readonly event: DecideEvent | UserProtocolEvent;
 }
 
+/** A server's copy in memory of what it stores on disk, whose fields it can replace. */
+export type InMemory<Disk> = { -readonly [Field in keyof Disk]: Disk[Field] };
+
 /** A client's request to store a value. */
 export interface WriteRequest {
   readonly type: 'put';
@@ -50,9 +53,8 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   readonly create: ProtocolFactory<P>;
   /** The contents of a server's disk before the run. */
   firstDurable(id: ServerId, config: NonRaftRunConfig): P['durable'];
-  /** The in-memory state of a server that boots from this disk. */
+  /** The in-memory state of a server that boots from this disk. Copies are shallow, so replace a field to change it. */
   serverOf(id: ServerId, durable: Readonly<P['durable']>, clock: number): P['server'];
-  copyServer(server: P['server']): P['server'];
   /** The looks that give the kit's `roles`, such as those that breakpoints offer. `factsOf` may also return others. */
   readonly looks: readonly ServerAppearance['look'][];
   /** How the picture shows a server. */

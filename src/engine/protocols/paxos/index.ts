@@ -30,7 +30,6 @@ const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
   create: createPaxos,
   firstDurable: () => EMPTY_PAXOS_DISK,
   serverOf: bootPaxosServer,
-  copyServer: (server) => ({ ...server }),
   switches: PAXOS_RULE_SWITCHES,
   needsLeader: false,
   modes: PAXOS_MODES,

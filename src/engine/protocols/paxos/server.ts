@@ -2,17 +2,16 @@
  * Paxos (Lamport, "Paxos Made Simple", 2001). Every server is a proposer, an acceptor, and a learner. A value is chosen
  * for each slot of a log. With a leader, phase 1 runs once for all slots. Without a leader, any server can propose.
  */
+
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, HostStatus } from '../../sim';
-import type { NonRaftOptions, NonRaftRunConfig } from '../default-config';
-import type { NonRaftTypes } from '../protocol-definition';
+import type { MessageEnvelope } from '../../sim/protocol-types';
+import type { InMemory, NonRaftTypes } from '../protocol-definition';
 
 export interface PaxosTypes extends NonRaftTypes {
   readonly server: PaxosServer;
   readonly durable: PaxosDisk;
   readonly message: PaxosMessage;
-  readonly options: NonRaftOptions;
-  readonly config: NonRaftRunConfig;
   readonly action: never;
   readonly rule: PaxosRuleId;
   readonly summary: PaxosServerSummary;
@@ -51,21 +50,15 @@ export interface ChosenValue extends ChosenProposal {
   readonly previous: ChosenValue | null;
 }
 
-interface Envelope {
-  id: number;
-  readonly from: ServerId;
-  readonly to: ServerId;
-}
-
 /** Phase 1: "Will you ignore lower numbers, and what have you accepted from this slot on?" */
-export interface PaxosPrepare extends Envelope {
+export interface PaxosPrepare extends MessageEnvelope {
   readonly type: 'Prepare';
   readonly ballot: BallotNumber;
   /** The first slot whose chosen value the proposer doesn't know. */
   readonly first: number;
 }
 
-export interface PromiseResponse extends Envelope {
+export interface PromiseResponse extends MessageEnvelope {
   readonly type: 'Promise';
   readonly ballot: BallotNumber;
   readonly accepted: readonly AcceptedProposal[];
@@ -74,38 +67,38 @@ export interface PromiseResponse extends Envelope {
 }
 
 /** Phase 2: "Accept this value." */
-export interface PaxosAccept extends Envelope, AcceptedProposal {
+export interface PaxosAccept extends MessageEnvelope, AcceptedProposal {
   readonly type: 'Accept';
 }
 
-export interface AcceptedResponse extends Envelope {
+export interface AcceptedResponse extends MessageEnvelope {
   readonly type: 'Accepted';
   readonly ballot: BallotNumber;
   readonly slot: number;
 }
 
 /** "I have promised to ignore numbers as low as yours." */
-export interface PaxosRefusal extends Envelope {
+export interface PaxosRefusal extends MessageEnvelope {
   readonly type: 'Refuse';
   readonly ballot: BallotNumber;
   readonly promised: BallotNumber;
 }
 
 /** "These values are chosen." */
-interface Learn extends Envelope {
+interface Learn extends MessageEnvelope {
   readonly type: 'Learn';
   readonly chosen: readonly ChosenProposal[];
 }
 
 /** "I'm still the leader, and I know the chosen values up to slot `last`." */
-interface Heartbeat extends Envelope {
+interface Heartbeat extends MessageEnvelope {
   readonly type: 'Heartbeat';
   readonly ballot: BallotNumber;
   readonly last: number;
 }
 
 /** "Which values have been chosen from this slot on?" */
-interface Ask extends Envelope {
+interface Ask extends MessageEnvelope {
   readonly type: 'Ask';
   readonly slot: number;
 }
@@ -163,15 +156,9 @@ export interface ProposalInProgress extends PaxosProposal {
 
 type ProposerPhase = 'idle' | 'preparing' | 'proposing' | 'leading';
 
-export interface PaxosServer {
+/** The fields from the disk belong to the acceptor and the learner. */
+export interface PaxosServer extends InMemory<PaxosDisk> {
   clock: number;
-  // The acceptor and the learner.
-  promised: BallotNumber;
-  accepted: readonly AcceptedProposal[];
-  chosen: ChosenValue | null;
-  early: readonly ChosenProposal[];
-  values: Readonly<Record<string, string>>;
-  done: readonly CompletedRequest[];
   // The proposer, which forgets everything in a crash.
   phase: ProposerPhase;
   ballot: BallotNumber;

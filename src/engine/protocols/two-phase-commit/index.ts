@@ -24,7 +24,6 @@ const TWO_PHASE_COMMIT_DEFINITION: ProtocolDefinition<TwoPhaseCommitTypes> = {
   create: createTwoPhaseCommit,
   firstDurable: () => EMPTY_TWO_PHASE_DISK,
   serverOf: bootTwoPhaseServer,
-  copyServer: (server) => ({ ...server }),
   actions: ['refuse'],
   refuse: ({ hosts }, { server: id, refuses }) => {
     const { server, status } = hosts[id - 1];

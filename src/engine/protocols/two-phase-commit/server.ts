@@ -3,10 +3,11 @@
  * whether they can store a value, and tells them to store it if they all vote yes. A participant that has voted yes
  * must wait for the decision.
  */
+
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, DecideEvent, HostStatus } from '../../sim';
-import type { NonRaftOptions, NonRaftRunConfig } from '../default-config';
-import type { NonRaftTypes, WriteRequest } from '../protocol-definition';
+import type { MessageEnvelope } from '../../sim/protocol-types';
+import type { InMemory, NonRaftTypes, WriteRequest } from '../protocol-definition';
 
 export const COORDINATOR_ID: ServerId = 1;
 
@@ -16,8 +17,6 @@ export interface TwoPhaseCommitTypes extends NonRaftTypes {
   readonly server: TwoPhaseServer;
   readonly durable: TwoPhaseDisk;
   readonly message: TwoPhaseMessage;
-  readonly options: NonRaftOptions;
-  readonly config: NonRaftRunConfig;
   readonly action: TwoPhaseAction;
   readonly rule: TwoPhaseRuleId;
   readonly event: DecideEvent;
@@ -34,10 +33,7 @@ export interface TwoPhaseAction {
 /** A transaction's number, which is never reused. */
 export type TransactionId = number;
 
-interface Envelope {
-  id: number;
-  readonly from: ServerId;
-  readonly to: ServerId;
+interface Envelope extends MessageEnvelope {
   readonly transaction: TransactionId;
 }
 
@@ -147,16 +143,8 @@ export interface TwoPhaseDisk {
 }
 
 /** A server's in-memory state, including the latest version of everything that it writes to disk. */
-export interface TwoPhaseServer extends TwoPhaseDisk {
+export interface TwoPhaseServer extends InMemory<TwoPhaseDisk> {
   clock: number;
-  log: TwoPhaseLogRecord | null;
-  last: TransactionId;
-  asked: readonly OpenTransaction[];
-  answered: readonly CompletedRequest[];
-  promised: readonly InDoubt[];
-  values: Readonly<Record<string, string>>;
-  over: readonly TransactionId[];
-  oldest: TransactionId;
   /** Whether the participant votes no on every transaction. */
   refuses: boolean;
   /** The decisions that are being written to disk. They take effect when the write finishes. */

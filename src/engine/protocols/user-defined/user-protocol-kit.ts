@@ -189,7 +189,6 @@ export function createUserProtocolKit(createScript: UserProtocolBehaviorFactory)
     create: (world) => new OwnProtocol(world, createScript),
     firstDurable: () => EMPTY,
     serverOf: (_, disk, clock) => ({ clock, me: disk.fields, disk, look: disk.look }),
-    copyServer: (server) => ({ ...server }),
     switches: [],
     modes: [],
     rounds: ['ownSays', 'ownRequest', 'ownTimeout'],

@@ -25,7 +25,6 @@ const VIEWSTAMPED_REPLICATION_DEFINITION: ProtocolDefinition<ViewstampedTypes> =
   create: createViewstampedReplication,
   firstDurable: () => ({}),
   serverOf: (_, __, clock) => createReplica(clock),
-  copyServer: (server) => ({ ...server }),
   switches: VIEWSTAMPED_RULE_SWITCHES,
   modes: [],
   rounds: [

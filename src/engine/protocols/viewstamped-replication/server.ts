@@ -3,9 +3,10 @@
  * the requests and replicates them to its backups, which move to the next view when it fails. Nothing is written to
  * disk, so a replica that restarts recovers its whole state from the others.
  */
+
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, HostStatus } from '../../sim';
-import type { NonRaftOptions, NonRaftRunConfig } from '../default-config';
+import type { MessageEnvelope } from '../../sim/protocol-types';
 import type { NonRaftTypes } from '../protocol-definition';
 
 export interface ViewstampedTypes extends NonRaftTypes {
@@ -16,8 +17,6 @@ export interface ViewstampedTypes extends NonRaftTypes {
    */
   readonly durable: Readonly<Record<string, never>>;
   readonly message: ViewstampedMessage;
-  readonly options: NonRaftOptions;
-  readonly config: NonRaftRunConfig;
   readonly action: never;
   readonly rule: ViewRuleId;
   readonly summary: ReplicaSummary;
@@ -40,13 +39,7 @@ export interface ViewstampedEntry extends Viewstamped {
 /** When each server last began to recover, as far as one replica knows. Servers that never crashed aren't listed. */
 type Recoveries = Readonly<Record<ServerId, number>>;
 
-interface Envelope {
-  id: number;
-  readonly from: ServerId;
-  readonly to: ServerId;
-}
-
-interface InView extends Envelope {
+interface InView extends MessageEnvelope {
   readonly view: number;
 }
 
@@ -85,7 +78,7 @@ export interface StartView extends InView {
   readonly commit: number;
 }
 
-export interface Recovery extends Envelope {
+export interface Recovery extends MessageEnvelope {
   readonly type: 'Recovery';
   readonly nonce: number;
 }

@@ -28,7 +28,6 @@ const ZAB_DEFINITION: ProtocolDefinition<ZabTypes> = {
   create: createZab,
   firstDurable: () => EMPTY_ZAB_DISK,
   serverOf: bootZabServer,
-  copyServer: (server) => ({ ...server }),
   switches: ZAB_RULE_SWITCHES,
   modes: [],
   rounds: [

@@ -2,17 +2,16 @@
  * Zab, ZooKeeper's protocol (Junqueira, Reed, and Serafini 2011; Medeiros 2012). The servers elect the one with the
  * latest history, agree on a new epoch, adopt the leader's history, and from then on store what it broadcasts.
  */
+
 import type { ServerId } from '../../cluster-model';
 import type { ClientCommandOf, HostStatus } from '../../sim';
-import type { NonRaftOptions, NonRaftRunConfig } from '../default-config';
-import type { NonRaftTypes } from '../protocol-definition';
+import type { MessageEnvelope } from '../../sim/protocol-types';
+import type { InMemory, NonRaftTypes } from '../protocol-definition';
 
 export interface ZabTypes extends NonRaftTypes {
   readonly server: ZabServer;
   readonly durable: ZabDisk;
   readonly message: ZabMessage;
-  readonly options: NonRaftOptions;
-  readonly config: NonRaftRunConfig;
   readonly action: never;
   readonly rule: ZabRuleId;
   readonly summary: ZabServerSummary;
@@ -63,21 +62,15 @@ export function isBetterVote(a: ZabVote, b: ZabVote, comparesHistory: boolean): 
 type State = 'looking' | 'following' | 'leading';
 type ZabPhase = 'election' | 'discovery' | 'synchronization' | 'broadcast';
 
-interface Envelope {
-  id: number;
-  readonly from: ServerId;
-  readonly to: ServerId;
-}
-
 /**
  * A message between a leader and a follower. A follower that rejoins starts a new session, which invalidates older
  * messages.
  */
-interface InSession extends Envelope {
+interface InSession extends MessageEnvelope {
   readonly session: number;
 }
 
-export interface ZabVoteNotification extends Envelope, ZabVote {
+export interface ZabVoteNotification extends MessageEnvelope, ZabVote {
   readonly type: 'Notification';
   readonly state: State;
   readonly round: number;
@@ -136,7 +129,7 @@ interface Ping extends InSession {
 }
 
 /** A client's request, forwarded to the leader. */
-interface Request extends Envelope {
+interface Request extends MessageEnvelope {
   readonly type: 'Request';
   readonly command: ZabCommand;
 }
@@ -208,15 +201,9 @@ export interface ReceivedVote extends ZabVote {
   readonly round: number;
 }
 
-export interface ZabServer {
+/** The fields that aren't on disk are lost in a crash. */
+export interface ZabServer extends InMemory<ZabDisk> {
   clock: number;
-  acceptedEpoch: number;
-  currentEpoch: number;
-  history: ZabTransaction | null;
-  delivered: ZabTransaction | null;
-  values: Readonly<Record<string, string>>;
-  done: ZabDisk['done'];
-  // The remaining fields are lost in a crash.
   state: State;
   phase: ZabPhase;
   /** The number of the current election. Each server keeps its own count. */
