@@ -21,21 +21,8 @@ export type ClientHistoryEvent = TransitionTime & { readonly client: number; rea
     | { readonly type: 'return'; readonly status: 'ok' | 'fail' | 'unknown'; readonly value: RegisterValue }
   );
 
-export interface ClientHistoryChecker {
-  /** Adds an event. Returns the contradiction that it causes, or null. */
-  note(event: ClientHistoryEvent): NonLinearizableHistory | null;
-  /** How many operations have started, and how many have been answered. */
-  count(): { readonly begun: number; readonly answered: number };
-  /** The keys whose operations had too many possible orders to check them all. */
-  abandonedKeys(): string[];
-  /** The operations whose order isn't final, with their current linearization points, in order of invocation. */
-  open(): LinearizedOperation[];
-  /** An independent copy. `finished` receives the operations that become final in the copy. */
-  clone(finished?: LinearizedOperationsListener): ClientHistoryChecker;
-}
-
 export function createClientHistoryChecker(finished: LinearizedOperationsListener | null = null): ClientHistoryChecker {
-  return new Checker(finished);
+  return new ClientHistoryChecker(finished);
 }
 
 /** Checks a whole history. Returns each operation with its linearization point, or the first contradiction. */
@@ -55,7 +42,7 @@ export function checkLinearizability(events: readonly ClientHistoryEvent[]): {
   return { operations: [...placed.values()].sort((a, b) => a.invoked.seq - b.invoked.seq), contradiction };
 }
 
-class Checker implements ClientHistoryChecker {
+export class ClientHistoryChecker {
   private keys = new Map<string, KeyLinearizabilityChecker>();
   /** The keys whose histories are not shared with a copy. */
   private unsharedKeys = new Set<string>();
@@ -69,6 +56,7 @@ class Checker implements ClientHistoryChecker {
     this.finished = finished;
   }
 
+  /** Adds an event. Returns the contradiction that it causes, or null. */
   note(event: ClientHistoryEvent): NonLinearizableHistory | null {
     return event.type === 'invoke' ? this.invoke(event) : this.return(event);
   }
@@ -107,21 +95,25 @@ class Checker implements ClientHistoryChecker {
     return history.return(ended, this.tick++, this.finished) ? null : history.contradiction;
   }
 
+  /** How many operations have started, and how many have been answered. */
   count(): { begun: number; answered: number } {
     return { begun: this.begun, answered: this.answered };
   }
 
+  /** The keys whose operations had too many possible orders to check them all. */
   abandonedKeys(): string[] {
     return [...this.keys].flatMap(([key, { hasGivenUp }]) => (hasGivenUp ? key : []));
   }
 
+  /** The operations whose order isn't final, with their current linearization points, in order of invocation. */
   open(): LinearizedOperation[] {
     const all = [...this.keys.values()].flatMap((history) => history.open());
     return all.sort((a, b) => a.invoked.seq - b.invoked.seq);
   }
 
-  clone(finished?: LinearizedOperationsListener): Checker {
-    const copy = new Checker(finished ?? null);
+  /** An independent copy. `finished` receives the operations that become final in the copy. */
+  clone(finished?: LinearizedOperationsListener): ClientHistoryChecker {
+    const copy = new ClientHistoryChecker(finished ?? null);
     copy.keys = new Map(this.keys);
     copy.pending = new Map(this.pending);
     copy.tick = this.tick;

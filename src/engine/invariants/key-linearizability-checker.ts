@@ -99,10 +99,8 @@ export class KeyLinearizabilityChecker {
 
   /** The operations of the current stretch, and earlier ones whose order is not final, with their points. */
   open(): LinearizedOperation[] {
-    const before: (readonly LinearizedOperation[])[] = [];
-    for (let link = this.links[this.path?.start ?? 0] ?? null; link !== null; link = link.before)
-      before.push(link.placed);
-    return [...before.reverse().flat(), ...this.place(this.path?.placed ?? [], this.doubts())];
+    const earlier = ordersIn(this.links[this.path?.start ?? 0] ?? null);
+    return [...earlier.flat(), ...this.place(this.path?.placed ?? [], this.doubts())];
   }
 
   /** Tries to append the operation to the order found so far, and returns whether it fits. */
@@ -233,10 +231,9 @@ export class KeyLinearizabilityChecker {
       return { placed: this.place(placed, doubts), before: this.links[end.start] ?? null };
     });
     this.links = links;
-    if (links.length > 1 && depthOf(links[0]) <= LINKS_MAX) return;
-    const settled: (readonly LinearizedOperation[])[] = [];
-    for (let link: EarlierOrders | null = links[0]; link !== null; link = link.before) settled.push(link.placed);
-    for (const placed of settled.reverse().flat()) finished(placed);
+    const orders = ordersIn(links[0]);
+    if (links.length > 1 && orders.length <= LINKS_MAX) return;
+    for (const placed of orders.flat()) finished(placed);
     this.links = ends.map(() => null);
   }
 
@@ -317,10 +314,11 @@ function startsFor(
   return starts.map(({ value, used }) => ({ value, used: doubts.map((_, d) => used[d] ?? 0) }));
 }
 
-function depthOf(link: EarlierOrders): number {
-  let depth = 0;
-  for (let next: EarlierOrders | null = link; next !== null; next = next.before) depth++;
-  return depth;
+/** The order of each earlier stretch, oldest first. */
+function ordersIn(last: EarlierOrders | null): (readonly LinearizedOperation[])[] {
+  const orders: (readonly LinearizedOperation[])[] = [];
+  for (let link = last; link !== null; link = link.before) orders.push(link.placed);
+  return orders.reverse();
 }
 
 /**
