@@ -44,6 +44,13 @@ const variants = (all: Readonly<Record<string, PartialExperimentSettings>>): Exp
 
 const ONE = variants({ all: {} });
 
+const STABILIZERS = variants({
+  plain: {},
+  preVote: { preVote: 1 },
+  checkQuorum: { checkQuorum: 1 },
+  both: { preVote: 1, checkQuorum: 1 },
+});
+
 /** One variant per protocol, in the order of `COMPARED_PROTOCOLS`. */
 const PROTOCOLS = variants({
   twoPhaseCommit: { protocol: 1 },
@@ -107,12 +114,7 @@ export const EXPERIMENTS: readonly Experiment[] = [
     id: 'churn-loss',
     base: 'quiet',
     settings: { latency: 10, jitter: 10, heartbeat: 50, length: 60 },
-    variants: variants({
-      plain: {},
-      preVote: { preVote: 1 },
-      checkQuorum: { checkQuorum: 1 },
-      both: { preVote: 1, checkQuorum: 1 },
-    }),
+    variants: STABILIZERS,
     sweep: { parameter: 'loss', values: [0, 5, 10, 15, 20, 25, 30, 40] },
     trials: 30,
     measure: 'leaderChanges',
@@ -122,12 +124,7 @@ export const EXPERIMENTS: readonly Experiment[] = [
     id: 'churn-latency',
     base: 'quiet',
     settings: { jitter: 20, heartbeat: 50, length: 60 },
-    variants: variants({
-      plain: {},
-      preVote: { preVote: 1 },
-      checkQuorum: { checkQuorum: 1 },
-      both: { preVote: 1, checkQuorum: 1 },
-    }),
+    variants: STABILIZERS,
     sweep: { parameter: 'latency', values: [5, 20, 40, 60, 80, 100, 120] },
     trials: 20,
     measure: 'leaderChanges',

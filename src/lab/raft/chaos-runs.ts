@@ -40,10 +40,9 @@ export function chaosRun(
   options: RaftOptions = defaultRaftOptions(),
   forced = false,
 ): Run {
-  const base = defaultRunConfig(servers);
-  const clients = { ...base.clients, count: 2, interval: 80 * MILLISECOND };
-  const run = createRaftRun(seed, { ...base, options, network: REORDERING_LINK, clients });
-  return { ...run, actions: chaosActions(seed, servers, length, forced) };
+  const run = faultFreeRun(seed, servers, options);
+  const config = { ...run.config, network: REORDERING_LINK };
+  return { ...run, config, actions: chaosActions(seed, servers, length, forced) };
 }
 
 /** A run with the same servers and clients as `chaosRun`, but no failures. */
@@ -198,7 +197,7 @@ function split(pick: Pick, servers: number): ServerId[][] {
 }
 
 /** Sorts actions and makes their times strictly increase, as runs require. */
-function inOrder(actions: RecordedAction[]): RecordedAction[] {
+export function inOrder(actions: RecordedAction[]): RecordedAction[] {
   let last = -1;
   return actions
     .sort((a, b) => a.at - b.at)

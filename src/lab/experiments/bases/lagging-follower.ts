@@ -14,6 +14,7 @@ import {
   type SimulatedCluster,
 } from '../../../engine/sim';
 import { seededRandomBetween } from '../../../engine/utils';
+import { inOrder } from '../../raft/chaos-runs';
 import type { ExperimentSettings } from '../experiment-parameters';
 import { secondsToMicroseconds, type TrialSetup, trialConfig, trialHeartbeatInterval } from '../trial-setup';
 
@@ -130,15 +131,4 @@ function faultsOf(settings: ExperimentSettings, seed: number): RecordedAction[] 
     }
   }
   return inOrder(actions.filter(({ at }) => at < end));
-}
-
-/** Sorts actions and makes their times strictly increase, as runs require. */
-function inOrder(actions: RecordedAction[]): RecordedAction[] {
-  let last = -1;
-  return actions
-    .sort((a, b) => a.at - b.at)
-    .map(({ at, action }) => {
-      last = Math.max(at, last + 1);
-      return { at: last, action };
-    });
 }

@@ -1,4 +1,5 @@
 /** Availability of a cluster, and how often its leader changes. */
+
 import {
   advanceCluster,
   advanceClusterUntil,
@@ -7,6 +8,7 @@ import {
   type SimulatedCluster,
 } from '../../../engine/sim';
 import { advanceTrial, type ExperimentTrial, leaveOut, type TrialMeasurement } from '../trial-setup';
+import { highestTerm } from './leaderless';
 
 /**
  * The percentage of time in which the cluster is available, not counting the first election unless it takes more
@@ -63,15 +65,14 @@ export function leaderChangesPerMinute({ cluster, run, limit }: ExperimentTrial)
  * the start of the first one.
  */
 export function electionsPerHour({ cluster, run, limit }: ExperimentTrial): TrialMeasurement {
-  const newestTerm = ({ hosts }: SimulatedCluster) => Math.max(...hosts.map(({ server }) => server.currentTerm));
   if (!advanceClusterUntil(cluster, run, limit, ({ hosts }) => hosts.some(({ server }) => server.role === 'leader')))
     return leaveOut('noLeader');
   const since = cluster.time;
-  const first = newestTerm(cluster);
-  const found = advanceClusterUntil(cluster, run, limit, (now) => newestTerm(now) > first);
+  const first = highestTerm(cluster);
+  const found = advanceClusterUntil(cluster, run, limit, (now) => highestTerm(now) > first);
   const at = found ? cluster.time : since;
   advanceCluster(cluster, run, limit);
-  return { value: ((newestTerm(cluster) - first) * 3_600_000_000) / (limit - since), at };
+  return { value: ((highestTerm(cluster) - first) * 3_600_000_000) / (limit - since), at };
 }
 
 // How long a restarted server needs to catch up.

@@ -44,7 +44,7 @@ function followsOne({ hosts }: SimulatedCluster): boolean {
   return true;
 }
 
-function highestTerm({ hosts }: SimulatedCluster): number {
+export function highestTerm({ hosts }: SimulatedCluster): number {
   return Math.max(...hosts.map(({ server }) => server.currentTerm));
 }
 
