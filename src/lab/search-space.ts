@@ -1,7 +1,9 @@
 /** The generic search space: clusters of any protocol whose timers expire by themselves, as on the page. */
+
 import { emptyRun } from '../engine/protocols/default-config';
 import { type AnyAction, type AnyRun, directedLinkIndex, MILLISECOND, type Microseconds, SECOND } from '../engine/sim';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
+import { crashMoves, isolationMoves, linksOf } from './failure-moves';
 import type { ViolatingRun } from './fuzz';
 import { type MonitoredProtocol, MonitoredRun } from './monitored-protocol';
 import type { SearchCheckpoint, SearchStateKey } from './search-frontier';
@@ -112,8 +114,8 @@ const STYLES: readonly Style[] = [
   { kinds: ['write', 'crash', 'cut', 'expire'], requests: 2 },
 ];
 
-const MOVES: Readonly<Record<MoveKind, (field: Field) => AnyAction[]>> = {
-  write: ({ kit, playing, requests }) => {
+const MOVES: Readonly<Record<MoveKind, (playing: MonitoredRun, kit: ProtocolKit, style: Style) => AnyAction[]>> = {
+  write: (playing, kit, { requests }) => {
     const { cluster } = playing;
     const { hosts, clients, time } = cluster;
     const asked = clients.reduce((sum, { serial }) => sum + serial, 0);
@@ -130,47 +132,22 @@ const MOVES: Readonly<Record<MoveKind, (field: Field) => AnyAction[]>> = {
         to,
       }));
   },
-  isolate: ({
-    playing: {
-      cluster: { hosts, network },
-    },
-  }) => {
-    const isFull = network.isolated.filter(Boolean).length * 2 + 1 >= hosts.length;
-    return hosts
-      .filter(({ id }) => network.isolated[id - 1] || !isFull)
-      .map(({ id }) => ({ type: network.isolated[id - 1] ? 'rejoin' : 'isolate', server: id }));
-  },
-  crash: ({
-    playing: {
-      cluster: { hosts },
-    },
-  }) => hosts.map(({ id, status }) => ({ type: status === 'crashed' ? 'restart' : 'crash', server: id })),
-  cut: ({
-    playing: {
-      cluster: { hosts, network },
-    },
-  }) =>
-    hosts.flatMap(({ id: from }) =>
-      hosts
-        .filter(({ id }) => id !== from)
-        .map(({ id: to }) => ({ type: network.cuts[directedLinkIndex(from, to)] ? 'repair' : 'cut', from, to })),
-    ),
-  expire: ({
-    playing: {
-      cluster: { hosts },
-    },
-  }) =>
-    hosts
+  isolate: ({ cluster }) => isolationMoves(cluster, (cluster.hosts.length - 1) / 2),
+
+  crash: ({ cluster }) => crashMoves(cluster),
+
+  cut: ({ cluster }) =>
+    linksOf(cluster).map((link) => ({
+      type: cluster.network.cuts[directedLinkIndex(link.from, link.to)] ? 'repair' : 'cut',
+      ...link,
+    })),
+
+  expire: ({ cluster }) =>
+    cluster.hosts
       .filter(({ electionAt, heartbeatAt }) => Math.min(electionAt, heartbeatAt) < Number.POSITIVE_INFINITY)
       .map(({ id }) => ({ type: 'expireTimer', server: id })),
 };
 
-interface Field {
-  readonly kit: ProtocolKit;
-  readonly playing: MonitoredRun;
-  readonly requests: number;
-}
-
 /** All the moves that the round's `Style` allows and that could change something now. */
-const movesOf = (playing: MonitoredRun, kit: ProtocolKit, { kinds, requests }: Style): AnyAction[] =>
-  kinds.flatMap((kind) => MOVES[kind]({ kit, playing, requests }));
+const movesOf = (playing: MonitoredRun, kit: ProtocolKit, style: Style): AnyAction[] =>
+  style.kinds.flatMap((kind) => MOVES[kind](playing, kit, style));

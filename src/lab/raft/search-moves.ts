@@ -2,6 +2,7 @@
  * The moves of the guided search, in a cluster where no timer expires by itself. Each move is one recorded action, and
  * the messages that follow travel as usual.
  */
+
 import {
   defaultRaftOptions,
   isMember,
@@ -22,6 +23,7 @@ import {
   type ServerHost,
   type SimulatedCluster,
 } from '../../engine/sim';
+import { crashMoves, isolationMoves, linksOf } from '../failure-moves';
 
 /** All the moves that the round's `style` allows and that could change something now. */
 export function possibleSearchMoves(cluster: SimulatedCluster, style: SearchRoundConfig): Action[] {
@@ -43,24 +45,12 @@ const MOVES = {
       .map((host) => ask(host, { type: 'inc', key: 'x' })),
   read: (cluster) => leaders(cluster).map((host) => ask(host, { type: 'read', key: 'x', mode: 'readIndex' })),
   lease: (cluster) => leaders(cluster).map((host) => ask(host, { type: 'read', key: 'x', mode: 'lease' })),
-  isolate: ({ hosts, network }, { isolatedMost }) => {
-    const isFull = network.isolated.filter(Boolean).length >= isolatedMost;
-    const some = hosts.filter(({ id }) => network.isolated[id - 1] || !isFull);
-    return some.map(({ id }) => ({ type: network.isolated[id - 1] ? 'rejoin' : 'isolate', server: id }));
-  },
-  crash: ({ hosts }) =>
-    hosts.map(({ id, status }) => ({ type: status === 'crashed' ? 'restart' : 'crash', server: id })),
-  hold: ({ hosts, network }) =>
-    links(hosts).map(([from, to]) => ({
-      type: network.holds[directedLinkIndex(from, to)] ? 'release' : 'hold',
-      from,
-      to,
-    })),
-  cut: ({ hosts, network }) =>
-    links(hosts).map(([from, to]) => ({
-      type: network.cuts[directedLinkIndex(from, to)] ? 'repair' : 'cut',
-      from,
-      to,
+  isolate: (cluster, { isolatedMost }) => isolationMoves(cluster, isolatedMost),
+  crash: crashMoves,
+  hold: (cluster) =>
+    linksOf(cluster).map((link) => ({
+      type: cluster.network.holds[directedLinkIndex(link.from, link.to)] ? 'release' : 'hold',
+      ...link,
     })),
   /** Makes a disk slow enough for a write to be interrupted. */
   disk: ({ hosts }) =>
@@ -97,12 +87,6 @@ function leaders({ hosts }: SimulatedCluster): ServerHost[] {
 
 function ask({ id }: ServerHost, operation: Operation): Action {
   return { type: 'clientRequest', client: 1, operation, to: id };
-}
-
-function links(hosts: readonly ServerHost[]): [ServerId, ServerId][] {
-  return hosts.flatMap(({ id: from }) =>
-    hosts.filter(({ id }) => id !== from).map(({ id }): [ServerId, ServerId] => [from, id]),
-  );
 }
 
 /** The membership changes that add or remove one member or, with `any`, that lead to any configuration. */
@@ -243,7 +227,6 @@ type MoveKind =
   | 'isolate'
   | 'crash'
   | 'hold'
-  | 'cut'
   | 'disk'
   | 'client'
   | 'member'
