@@ -164,14 +164,10 @@ function hasLeader({ hosts }: SimulatedCluster): boolean {
 async function whereTimeGoes() {
   const run = steadyRun();
   return {
-    steadyLoad: await profileCpu(() => times(3, () => advanceCluster(createRaftCluster(run), run, 300 * SECOND))),
+    steadyLoad: await profileCpu(() => timesOf(3, () => advanceCluster(createRaftCluster(run), run, 300 * SECOND))),
     steadyLoadRecorded: await profileCpu(() => recordHistory(run, 300 * SECOND)),
     elections: await profileCpu(() => electionRate(60_000)),
   };
-}
-
-function times(count: number, work: () => void): void {
-  for (let i = 0; i < count; i++) work();
 }
 
 /** Simulates and records a run in small steps, as the page does. */
@@ -198,9 +194,8 @@ function historyCost() {
   const { transitions } = trace.head;
   return {
     recordedTransitionsPerSecond: Math.round(transitions / seconds),
-    bytesPerTransition:
-      collect === undefined ? 'not measured: run node with --expose-gc' : round(bytes / transitions, 1),
-    megabytesPerVirtualHour: collect === undefined ? null : round((bytes * 6) / 1e6, 1),
+    bytesPerTransition: round(bytes / transitions, 1),
+    megabytesPerVirtualHour: round((bytes * 6) / 1e6, 1),
     seekMilliseconds: quantiles(timesOf(500, (i) => clusterHashAt(trace, (i * 7919 * MILLISECOND) % length))),
     frameAfterSeekMilliseconds: quantiles(timesOf(500, (i) => frameAt(trace, (i * 104_729 * MILLISECOND) % length))),
   };

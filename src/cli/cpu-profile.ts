@@ -1,5 +1,5 @@
 /** Profiles some work with V8's sampling profiler, and assigns the samples to parts of the source. */
-import { type Profiler, Session } from 'node:inspector';
+import { type Profiler, Session } from 'node:inspector/promises';
 import { findSourceMap } from 'node:module';
 
 /** A function in the source. `file` is relative to `src` or `src/engine`, or '' for code that isn't ours. */
@@ -39,21 +39,15 @@ export async function profileCpu(work: () => void): Promise<Shares> {
   const session = new Session();
   session.connect();
   try {
-    await post(session, 'Profiler.enable');
-    await post(session, 'Profiler.setSamplingInterval', { interval: SAMPLING_INTERVAL_US });
-    await post(session, 'Profiler.start');
+    await session.post('Profiler.enable');
+    await session.post('Profiler.setSamplingInterval', { interval: SAMPLING_INTERVAL_US });
+    await session.post('Profiler.start');
     work();
-    const { profile: found } = await post<Profiler.StopReturnType>(session, 'Profiler.stop');
+    const { profile: found } = await session.post('Profiler.stop');
     return sumProfileSelfTimes(found, placeOf);
   } finally {
     session.disconnect();
   }
-}
-
-function post<Answer = void>(session: Session, method: string, parameters: object = {}): Promise<Answer> {
-  return new Promise((resolve, reject) => {
-    session.post(method, parameters, (error, answer) => (error ? reject(error) : resolve(answer as Answer)));
-  });
 }
 
 /** Adds up the time for which each function was on top of the stack. */
