@@ -46,3 +46,6 @@ export async function bundleScript(
     (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 }
+
+/** Escapes anything in inlined code that would change where its script element ends. */
+export const scriptText = (code: string) => code.replaceAll(/<\/(script)/gi, '<\\/$1').replaceAll('<!--', '\\x3C!--');

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Plugin, Rollup } from 'vite';
 import { SITE_URL_DEFINE } from './build-options.ts';
+import { scriptText } from './bundle-script';
 import { viteBuildInMemory } from './bundle-script.ts';
 import { singleFileCsp, withCspMeta } from './content-security-policy.ts';
 import { buildEmbedScript } from './embed-plugin.ts';
@@ -77,11 +78,8 @@ export interface BundledFile {
 
 const partOf = (item: Rollup.OutputChunk | Rollup.OutputAsset): BundledFile => ({
   name: item.fileName,
-  text: item.type === 'chunk' ? item.code : new TextDecoder().decode(asBytes(item.source)),
+  text: item.type === 'chunk' ? item.code : Buffer.from(item.source).toString(),
 });
-
-const asBytes = (source: string | Uint8Array) =>
-  typeof source === 'string' ? new TextEncoder().encode(source) : source;
 
 /**
  * The page with its scripts and styles inline, and a policy that blocks everything else. Throws if a file would
@@ -115,6 +113,3 @@ export function inlineIntoSingleFile(parts: readonly BundledFile[], first: strin
   const whole = page.replace(/<\/body>\s*<\/html>\s*$/, (end) => `<template id="own-code">${frame}</template>${end}`);
   return withCspMeta(whole, singleFileCsp([...scripts, USER_CODE_FRAME_RELAY_SCRIPT]));
 }
-
-/** Escapes text that would end the script element. */
-const scriptText = (code: string) => code.replaceAll(/<\/(script)/gi, '<\\/$1').replaceAll('<!--', '\\x3C!--');

@@ -5,8 +5,10 @@
  * A sandboxed iframe with `src` bypasses the service worker, and one with `srcdoc` inherits the surrounding CSP, which
  * forbids `eval`. So `own-code.html` sits between the page and the iframe.
  */
+
 import type { Plugin } from 'vite';
 import { escapeHtml } from '../engine/share/text-encoding.ts';
+import { scriptText } from './bundle-script';
 import { bundleScript } from './bundle-script.ts';
 import { USER_CODE_CSP, withCspMeta } from './content-security-policy.ts';
 import { serveGenerated } from './serve-generated.ts';
@@ -56,10 +58,8 @@ const documentOf = (body: string): string =>
 /** The sandboxed `<iframe>`, with the worker's code inlined. */
 export async function sandboxedFrameHtml(): Promise<string> {
   const code = await bundleScript('src/workers/user-code-entry.ts', undefined, [withoutOthers]);
-  // The code is inlined in a <script>, so escape anything that would change where that element ends.
-  const thread = code.replaceAll(/<\/(script)/gi, '<\\/$1').replaceAll('<!--', '\\x3C!--');
   const inner = documentOf(
-    `<script type="text/plain" id="thread">${thread}</script><script>${USER_CODE_FRAME_RELAY_SCRIPT}</script>`,
+    `<script type="text/plain" id="thread">${scriptText(code)}</script><script>${USER_CODE_FRAME_RELAY_SCRIPT}</script>`,
   );
   return `<iframe sandbox="allow-scripts" title="" hidden srcdoc="${escapeHtml(inner)}"></iframe>`;
 }
