@@ -1,5 +1,5 @@
 import { type CSSProperties, useMemo, useState } from 'react';
-import { createRaftRun, MILLISECOND, type Run, SECOND } from '../../engine/sim';
+import { MILLISECOND, SECOND } from '../../engine/sim';
 import { outageAt } from '../../engine/trace/service-record';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -10,24 +10,15 @@ import { OutcomeDots } from '../../picture/timeline/OutcomeDots';
 import { timeToX } from '../../picture/timeline/time-axis';
 import { type OutcomeRequest, useOutcomes } from '../../tools/panels/useOutcomes';
 import type { ArticleFigureProps } from './figure-props';
+import { leaderCrash } from './split-votes';
 
 const SHORTEST = 150;
 const LONGEST = [160, 175, 200, 250, 300, 450, 600, 1000, 2000];
 const CRASH_AT = 400 * MILLISECOND;
 const WIDTH = 360;
 
-/** S1 wins term 1 and crashes. */
 function crashOf(longest: number): OutcomeRequest & { readonly trace: Trace } {
-  const usual = createRaftRun(1);
-  const timing = { ...usual.config.timing, electionMin: SHORTEST * MILLISECOND, electionMax: longest * MILLISECOND };
-  const run: Run = {
-    ...usual,
-    config: { ...usual.config, timing },
-    actions: [
-      { at: 0, action: { type: 'expireTimer', server: 1 }, by: 'script' },
-      { at: CRASH_AT, action: { type: 'crash', server: 1 }, by: 'script' },
-    ],
-  };
+  const run = leaderCrash(1, SHORTEST, longest, CRASH_AT);
   const trace = createTrace(run) as Trace;
   do extendTrace(trace, trace.horizon + SECOND);
   while (trace.leadership.at(-1)?.leader === null);

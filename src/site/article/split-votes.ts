@@ -6,15 +6,15 @@ import { createTrace } from '../../engine/trace/trace-operations';
 
 const CRASH_AT = 100 * MILLISECOND;
 
-/** S1 wins term 1 and crashes, on the default network, as in the figure about outages. The timeouts are in milliseconds. */
-function runOf(seed: number, min: number, max: number): Run {
+/** S1 wins term 1 and crashes. The timeouts are in milliseconds. */
+export function leaderCrash(seed: number, min: number, max: number, crashAt = CRASH_AT): Run {
   const config = defaultRunConfig(5);
   const timing = { ...config.timing, electionMin: min * MILLISECOND, electionMax: max * MILLISECOND };
   return {
     ...createRaftRun(seed, { ...config, timing }),
     actions: [
       { at: 0, action: { type: 'expireTimer', server: 1 }, by: 'script' },
-      { at: CRASH_AT, action: { type: 'crash', server: 1 }, by: 'script' },
+      { at: crashAt, action: { type: 'crash', server: 1 }, by: 'script' },
     ],
   };
 }
@@ -22,7 +22,7 @@ function runOf(seed: number, min: number, max: number): Run {
 /** Whether the vote is split, which means that no server wins term 2. */
 export function isVoteSplit(seed: number, min: number, max: number): boolean {
   let isWon = false;
-  simulateRaftRun(runOf(seed, min, max), CRASH_AT + (max + min) * MILLISECOND, (transition) => {
+  simulateRaftRun(leaderCrash(seed, min, max), CRASH_AT + (max + min) * MILLISECOND, (transition) => {
     isWon ||= wonElection(transition) && transition.after?.currentTerm === 2;
   });
   return !isWon;
@@ -38,7 +38,7 @@ export interface Runner {
 }
 
 export function raceOf(seed: number, min: number, max: number): Runner[] {
-  const run = runOf(seed, min, max);
+  const run = leaderCrash(seed, min, max);
   const silence = CRASH_AT + run.config.network.latency.max;
   const heardAt = new Map<ServerId, number>();
   const votes = new Map<ServerId, { at: number; votedFor: ServerId }>();
