@@ -2,8 +2,7 @@ import { useMemo } from 'react';
 import { LAB_TEXTS, type LabTexts, useTexts } from '../../i18n';
 import type { Experiment, SeriesResult } from '../../lab';
 import { type CumulativePlotLayout, cumulativePlotLayout } from '../../picture/plots/cumulative-plot';
-import type { PlotBox } from '../../picture/plots/plot-axis';
-import { PlotFrame } from './PlotFrame';
+import { PlotFrame, plotBoxOf } from './PlotFrame';
 import { KeySample, PlotKey, SeriesMark } from './PlotKey';
 import { matchesPaperSetup, paperFiguresForSeries } from './paper-comparison';
 import { finishedTrials } from './pick-and-open-trials';
@@ -14,13 +13,6 @@ import type { PlotProps } from './plot-types';
 /** The longest time that the axis can show, in milliseconds. */
 const LIMIT = 100_000;
 
-const boxOf = (width: number, height: number): PlotBox => ({
-  left: 54,
-  right: width - 14,
-  top: 40,
-  bottom: height - 62,
-});
-
 /** Cumulative curves: the share of trials finished within a time, with the paper's curves in the background. */
 export function CumulativePlot({ experiment, results, panel, width, height }: PlotProps) {
   const texts = useTexts(LAB_TEXTS);
@@ -30,7 +22,7 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
   const scene = useMemo(() => {
     const papers = lines.flatMap(({ result }) => paperFiguresForSeries(experiment, result) ?? []);
     const references = papers.map(({ range, curve }) => ({ id: range, curve }));
-    return cumulativePlotLayout(lines, references, boxOf(width, height), LIMIT);
+    return cumulativePlotLayout(lines, references, plotBoxOf(width, height, { left: 54, right: 14 }), LIMIT);
   }, [lines, width, height, experiment]);
   const spots = useMemo(() => lines.map((line) => spotsOf(line, scene)), [lines, scene]);
   const noted = note === null ? undefined : spots[note.line][note.index];

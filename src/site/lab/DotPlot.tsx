@@ -2,8 +2,8 @@ import { useMemo } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import type { SeriesResult } from '../../lab';
 import { type DotPlotLayout, dotJitter, dotPlotLayout, sharedValueAxis } from '../../picture/plots/dot-plot';
-import { type PlotBox, tickLabelRows } from '../../picture/plots/plot-axis';
-import { PlotFrame } from './PlotFrame';
+import { tickLabelRows } from '../../picture/plots/plot-axis';
+import { PlotFrame, plotBoxOf } from './PlotFrame';
 import { finishedTrials } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';
 import {
@@ -16,13 +16,6 @@ import {
   variantsInChart,
 } from './plot-labels';
 import type { PlotProps } from './plot-types';
-
-const boxOf = (width: number, height: number): PlotBox => ({
-  left: 74,
-  right: width - 14,
-  top: 40,
-  bottom: height - 62,
-});
 
 /** Draws one dot for each trial. If a parameter is swept, each variant gets its own chart. */
 export function DotPlot(props: PlotProps) {
@@ -65,7 +58,7 @@ interface DotsProps extends PlotProps {
 
 function Dots({ experiment, results, width, height, title, axisOf, color }: DotsProps) {
   const texts = useTexts(LAB_TEXTS);
-  const box = useMemo(() => boxOf(width, height), [width, height]);
+  const box = useMemo(() => plotBoxOf(width, height, { left: 74, right: 14 }), [width, height]);
   const scene = useMemo(() => {
     const y = sharedValueAxis(
       axisOf.flatMap(({ outcomes }) => outcomes.flatMap(({ value }) => (value === null ? [] : [value]))),

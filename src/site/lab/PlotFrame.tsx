@@ -7,6 +7,14 @@ import { placePlotTooltip } from '../../picture/plots/plot-points';
 import { openTrialInSandbox } from './pick-and-open-trials';
 import { movePlotCursor, type PlotCursor, plotCursorAt, type TrialPlotPoint } from './plot-cursor';
 
+/** The area inside the axes. The margins at its sides leave room for the labels. */
+export const plotBoxOf = (width: number, height: number, margins: Pick<PlotBox, 'left' | 'right'>): PlotBox => ({
+  left: margins.left,
+  right: width - margins.right,
+  top: 40,
+  bottom: height - 62,
+});
+
 interface PlotFrameProps extends AxesProps {
   readonly experiment: Experiment;
   readonly name: string;

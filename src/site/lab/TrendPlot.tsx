@@ -1,9 +1,8 @@
 import { useMemo } from 'react';
 import { LAB_TEXTS, useTexts } from '../../i18n';
 import { experimentMeasureById, experimentParameterOf, type SeriesResult, seriesSummaryValue } from '../../lab';
-import type { PlotBox } from '../../picture/plots/plot-axis';
 import { type TrendPlotLayout, trendPlotLayout } from '../../picture/plots/trend-plot';
-import { PlotFrame } from './PlotFrame';
+import { PlotFrame, plotBoxOf } from './PlotFrame';
 import { PlotKey, SeriesMark } from './PlotKey';
 import { medianTrialOutcome } from './pick-and-open-trials';
 import type { TrialPlotPoint } from './plot-cursor';
@@ -18,13 +17,6 @@ import {
 } from './plot-labels';
 import type { PlotProps } from './plot-types';
 
-const boxOf = (width: number, height: number): PlotBox => ({
-  left: 74,
-  right: width - 20,
-  top: 40,
-  bottom: height - 62,
-});
-
 /** Plots the measure against the swept parameter, with a line through each variant's medians, means, or percentages. */
 export function TrendPlot({ experiment, results, panel, width, height }: PlotProps) {
   const texts = useTexts(LAB_TEXTS);
@@ -37,7 +29,13 @@ export function TrendPlot({ experiment, results, panel, width, height }: PlotPro
       points: resultsOfVariant(results, variant.id).map((result) => pointOf(experiment, result)),
     }));
     const places = sweep !== null && ['place', 'mode', 'switch'].includes(experimentParameterOf(sweep.parameter).unit);
-    return trendPlotLayout(lines, sweep?.values ?? [], boxOf(width, height), places, topOf(experiment));
+    return trendPlotLayout(
+      lines,
+      sweep?.values ?? [],
+      plotBoxOf(width, height, { left: 74, right: 20 }),
+      places,
+      topOf(experiment),
+    );
   }, [experiment, results, panel, width, height, sweep]);
   const spots = useMemo(
     () => scene.lines.map(({ id, marks }) => spotsOf(marks, resultsOfVariant(results, id))),

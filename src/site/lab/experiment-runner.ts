@@ -135,14 +135,10 @@ export function createExperimentRunner(
   };
 
   const begin = (open: WorkerPool, shares: readonly TrialBatch[]): void => {
-    const mine = open.start('doTrials', shares, {
-      watch: (outcomes, share) => {
-        if (job === mine) take(shares[share].line, outcomes);
-      },
-      done: (outcomes, share) => {
-        if (job === mine) take(shares[share].line, outcomes);
-      },
-    });
+    const receive = (outcomes: readonly TrialOutcome[], share: number): void => {
+      if (job === mine) take(shares[share].line, outcomes);
+    };
+    const mine = open.start('doTrials', shares, { watch: receive, done: receive });
     job = mine;
     if (getState().status === 'paused') mine.pause();
     mine.result.then(
