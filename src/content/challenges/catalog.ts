@@ -17,7 +17,6 @@ const RAFT_TOPICS = ['elections', 'logs', 'commits', 'partitions', 'timing', 'me
 /** The topics that each cover one protocol other than Raft. */
 export const PROTOCOL_CHALLENGE_TOPICS = ['two-phase-commit', 'paxos', 'zab', 'viewstamped-replication'] as const;
 export const CHALLENGE_TOPICS = [...RAFT_TOPICS, ...PROTOCOL_CHALLENGE_TOPICS] as const;
-export type ProtocolChallengeTopic = (typeof PROTOCOL_CHALLENGE_TOPICS)[number];
 export type ChallengeTopic = (typeof CHALLENGE_TOPICS)[number];
 
 type Loader = () => Promise<Readonly<Record<string, Challenge>>>;

@@ -3,8 +3,6 @@ export {
   CHALLENGES,
   type ChallengeCatalogEntry,
   findChallenge,
-  PROTOCOL_CHALLENGE_TOPICS,
-  type ProtocolChallengeTopic,
 } from './catalog';
 export {
   type AnswerChoice,
@@ -14,7 +12,6 @@ export {
   type ChallengeServerAnnotation,
   type ChosenAnswerIndexes,
   challengeInstanceOf,
-  isSameAnswer,
   MAX_CHALLENGE_VARIANTS,
 } from './challenge-builders';
 export {
@@ -23,7 +20,6 @@ export {
   type ChallengeProgress,
   challengeScoreOf,
   EMPTY_CHALLENGE_PROGRESS,
-  firstUnansweredVariant,
   progressWithAnswer,
   progressWithCompletedTask,
 } from './challenge-progress';

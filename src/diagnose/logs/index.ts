@@ -1,11 +1,10 @@
-export type { LeadershipEndReason } from './analysis/leadership-endings';
 export type { BoundedDuration } from './analysis/leadership-periods';
 export type { VoteRefusalReason } from './parse/log-facts';
 export { LogFileReader } from './parse/log-reader';
 export { createArchiveUnpacker, type UnpackedTextSink } from './parse/unpack-archives';
 export { buildLogReport, type LogReport } from './report/build-report';
 export { type ReportCaveat, reportCaveats } from './report/caveats';
-export type { EvidenceLines, LogFilePosition, LogLineReference } from './report/evidence-lines';
+export type { EvidenceLines, LogFilePosition } from './report/evidence-lines';
 export {
   groupFindingsByHeading,
   isFatalFinding,

@@ -1,6 +1,5 @@
 export type { SyncValueParser } from './last-write-wins-registers';
 export {
-  type AlreadyLoadedRun,
   hashStoreState,
   STORE_SYNC_PARSERS,
   type StoreSync,
@@ -10,4 +9,4 @@ export {
 export type { SyncRole } from './sync-message';
 export { openWindowChannel } from './window-channel';
 export { randomWindowId } from './window-id';
-export { createWindowSync, type SyncPeer, type WindowSync } from './window-sync';
+export { createWindowSync, type WindowSync } from './window-sync';
