@@ -159,14 +159,9 @@ function ContentFields({ draft, faults, onChange, onTake }: ChoicesProps) {
           ))}
         </div>
       ) : null}
-      <TakeFromPreview onTake={onTake} />
+      <Button onClick={onTake}>{texts.take}</Button>
     </FieldGroup>
   );
-}
-
-function TakeFromPreview({ onTake }: Pick<ChoicesProps, 'onTake'>) {
-  const texts = useTexts(EMBED_BUILDER_TEXTS);
-  return <Button onClick={onTake}>{texts.take}</Button>;
 }
 
 /** All the scenarios, grouped by protocol, including those that belong to a chapter. */
