@@ -25,23 +25,6 @@ import {
 import { StateMachineSafetyCheck } from './state-machine-safety';
 
 /**
- * Checks the safety properties over a run's transitions, and reports the first violation of each. The monitor is copied
- * along with the cluster, so its result depends only on the run and the time.
- */
-export interface SafetyMonitor {
-  /** Checks the next transition and the cluster after it. Returns new violations. */
-  observe(transition: Transition, cluster: SimulatedCluster): readonly Violation[];
-  /** The first violation of each property so far, in order of time. */
-  violations(): readonly Violation[];
-  counts(): SafetyCheckCounts;
-  gaps(): SafetyCheckGaps;
-  /** The history of the clients' operations. Read or copy it, but do not change it. */
-  history(): ClientHistoryChecker;
-  /** Returns an independent copy, which is cheap to make. */
-  clone(): SafetyMonitor;
-}
-
-/**
  * @param start the cluster before its first transition
  * @param unproven the properties to leave out, such as those that a recording contains too little to check
  */
@@ -54,7 +37,7 @@ export function createSafetyMonitor(start: SimulatedCluster, unproven: readonly 
     ['stateMachineSafety', new StateMachineSafetyCheck(start)],
   ];
   const checks = all.flatMap(([property, check]) => (unproven.includes(property) ? [] : check));
-  return new PropertyMonitor(checks, new LinearizabilityCheck(historyBefore(start)), unproven);
+  return new SafetyMonitor(checks, new LinearizabilityCheck(historyBefore(start)), unproven);
 }
 
 /** The first violation of each property in a run up to `until`, in order of time. Returns at most `most` violations. */
@@ -70,7 +53,11 @@ export function findViolations(run: Run, until: Microseconds, most = 1): Violati
 
 const NOTHING: readonly Violation[] = [];
 
-class PropertyMonitor implements SafetyMonitor {
+/**
+ * Checks the safety properties over a run's transitions, and reports the first violation of each. The monitor is copied
+ * along with the cluster, so its result depends only on the run and the time.
+ */
+export class SafetyMonitor {
   /** The checks, other than linearizability, that haven't found a violation yet. */
   private checks: readonly SafetyPropertyCheck[];
   private clients: LinearizabilityCheck;
@@ -95,6 +82,7 @@ class PropertyMonitor implements SafetyMonitor {
     this.unproven = unproven;
   }
 
+  /** Checks the next transition and the cluster after it. Returns new violations. */
   observe(transition: Transition, cluster: SimulatedCluster): readonly Violation[] {
     const { server, before, after } = transition;
     this.noteCauses(transition, cluster);
@@ -151,6 +139,7 @@ class PropertyMonitor implements SafetyMonitor {
     this.applied += growth(before.lastApplied, after.lastApplied);
   }
 
+  /** The first violation of each property so far, in order of time. */
   violations(): readonly Violation[] {
     return this.found;
   }
@@ -166,12 +155,14 @@ class PropertyMonitor implements SafetyMonitor {
     return { unproven: this.unproven, localReads, abandonedKeys: checker.abandonedKeys() };
   }
 
+  /** The history of the clients' operations. Read or copy it, but do not change it. */
   history(): ClientHistoryChecker {
     return this.clients.checker;
   }
 
-  clone(): PropertyMonitor {
-    const copy = Object.assign(new PropertyMonitor([], this.clients, this.unproven), this);
+  /** Returns an independent copy, which is cheap to make. */
+  clone(): SafetyMonitor {
+    const copy = Object.assign(new SafetyMonitor([], this.clients, this.unproven), this);
     copy.checks = this.checks.map((check) => check.clone());
     copy.clients = this.clients.clone();
     return copy;
