@@ -1,3 +1,4 @@
+import { usePageTitle } from '../../views/layout/document-hooks';
 import '../../activities/chapter/chapter.css';
 import '../../activities/challenge/challenges.css';
 import './class.css';
@@ -76,9 +77,7 @@ function Phone({ code }: { readonly code: string }) {
   const words = useTexts(CLASS_POLL_TEXTS);
   const { steering, connection, server, chooseServer, given, isDelivered, isSetAside, answer } =
     usePhoneConnection(code);
-  useEffect(() => {
-    document.title = `${words.title} · Raftarium`;
-  }, [words]);
+  usePageTitle(`${words.title} · Raftarium`);
   const question = steering?.question ?? null;
   const note = { connecting: null, connected: null, away: words.lost, gone: words.gone, busy: words.busy }[connection];
   const pending = !question?.isOpen ? words.missed : note === null ? words.sending : words.notSent;
@@ -236,9 +235,7 @@ function Desk({ code, desk }: DeskProps) {
       .then(({ presentLectureFile }) => presentLectureFile(desk))
       .catch(() => setFailure('notOpened'));
   }, [code, desk]);
-  useEffect(() => {
-    document.title = `${words.desk.title} · Raftarium`;
-  }, [words]);
+  usePageTitle(`${words.desk.title} · Raftarium`);
   const save = async () => {
     setFailure(null);
     await (await import('./answers-csv')).downloadClassAnswers(desk, { words, texts, wordings: found?.wordings });

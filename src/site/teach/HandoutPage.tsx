@@ -1,3 +1,4 @@
+import { usePageTitle } from '../../views/layout/document-hooks';
 import '../../activities/chapter/chapter.css';
 import '../../presenting/handout.css';
 import { memo, Suspense, useEffect, useMemo } from 'react';
@@ -102,9 +103,7 @@ interface HandoutProps extends HandoutContent {
 function Handout(props: HandoutProps) {
   const { texts, lecture, listing, source, plan, notes, slides, solutions, isWhole, isSmall } = props;
   const title = plan?.title ?? (source?.type === 'saved' ? lecture.notSaved : lecture.notFound);
-  useEffect(() => {
-    document.title = `${title} · Raftarium`;
-  }, [title]);
+  usePageTitle(`${title} · Raftarium`);
   const all = useMemo(() => (solutions ? (plan?.steps ?? []) : withoutSolutions(plan?.steps ?? [])), [plan, solutions]);
   // A handout omits the title slide, since the page already has a heading.
   const steps = useMemo(

@@ -39,6 +39,7 @@ import { exampleAddress } from '../../store/route';
 import { shallowEqual } from '../../store/shallow-equal';
 import { Button, Icon, IconButton, onSingleClick, TextField, useStoreSelector } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
+import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { AddLectureSteps } from './AddLectureSteps';
@@ -56,9 +57,7 @@ import { editableNotesOf } from '../../presenting/plan/slide-edits';
 export function LectureEditor({ id }: { readonly id: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const lecture = useStoreSelector(getSavedLectureStore()).find((kept) => kept.id === id)?.lecture;
-  useEffect(() => {
-    if (lecture !== undefined) document.title = texts.pageTitle(lecture.name);
-  }, [lecture, texts]);
+  usePageTitle(lecture === undefined ? null : texts.pageTitle(lecture.name));
   return (
     <main className="teach editor page-body">
       <BackToListLink href="#teach">{texts.back}</BackToListLink>
