@@ -3,6 +3,7 @@ import type { Page } from '@playwright/test';
 import {
   ANY,
   ANY_TEXT,
+  describeServer,
   en,
   facts,
   matching,
@@ -13,6 +14,7 @@ import {
   zh,
 } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
+import { centerOf, drag } from './drag.ts';
 import { chooseFromMenu, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
 
 const won = (from: number, term: number) =>
@@ -35,21 +37,6 @@ const alreadyVoted = (to: number) =>
 
 const sentence = (page: Page) => page.locator('.tour__sentence');
 const button = (page: Page, name: string | RegExp) => page.getByRole('button', { name, exact: true });
-
-async function centerOf(page: Page, id: number): Promise<[number, number]> {
-  const box = await page.locator(`[data-server="${id}"] .hit`).boundingBox();
-  if (box === null) throw new Error(`S${id} is not drawn`);
-  return [box.x + box.width / 2, box.y + box.height / 2];
-}
-
-/** @param words the preview of the move, shown before the mouse button is released */
-async function drag(page: Page, from: number, to: number, words: string): Promise<void> {
-  await page.mouse.move(...(await centerOf(page, from)));
-  await page.mouse.down();
-  await page.mouse.move(...(await centerOf(page, to)), { steps: 3 });
-  await expect(page.getByText(words, { exact: true })).toBeVisible();
-  await page.mouse.up();
-}
 
 test('the first puzzle is won by dragging, replayed with the rule on, and marked solved', async ({ page }) => {
   await openPage(page, '#puzzle=two-votes');
@@ -140,9 +127,9 @@ test('Figure 8 is solved by keys alone @slow', async ({ page }) => {
   const talk = async (from: number) => {
     for (const name of talkButtons(from, 2)) await press(name);
   };
-  await press(en.board.actions.write(1));
+  await press(en.app.byHand.write(1));
   await talk(3);
-  await press(en.board.actions.write(3));
+  await press(en.app.byHand.write(3));
   for (const from of [1, 1, 3, 3]) await talk(from);
   await expect(sentence(page)).toHaveText(en.board.harm(facts({ type: 'lost', word: 'tea' })));
   await expect(button(page, en.board.byTheRules)).toBeFocused();
@@ -155,9 +142,12 @@ test.describe('on a phone in Chinese', () => {
     await emulateReducedMotion(page);
     await page.goto('./#puzzle=figure-8');
     const talk = async (from: number, to: number) => {
-      for (const id of [from, to]) await page.touchscreen.tap(...(await centerOf(page, id)));
+      for (const id of [from, to]) {
+        const { x, y } = await centerOf(page, id);
+        await page.touchscreen.tap(x, y);
+      }
     };
-    await button(page, zh.board.actions.write(1)).tap();
+    await button(page, zh.app.byHand.write(1)).tap();
     await talk(1, 2);
     await talk(1, 3);
     for (const name of [zh.board.hint, zh.board.nextHint, zh.board.nextHint]) await button(page, name).click();
@@ -166,7 +156,7 @@ test.describe('on a phone in Chinese', () => {
     await expect(page).toHaveURL(/moves=w1$/);
     await expect(sentence(page)).toHaveText(zh.board.outcome({ type: 'write', server: 1, word: '茶' }));
     await talk(3, 2);
-    await button(page, zh.board.actions.write(3)).tap();
+    await button(page, zh.app.byHand.write(3)).tap();
     for (const from of [1, 1, 3, 3]) await talk(from, 2);
     await expect(sentence(page)).toHaveText(zh.board.harm(facts({ type: 'lost', word: '茶' })));
   });
@@ -191,8 +181,10 @@ test('a move on a slide answers “what if”, and PageUp leads back @slow', asy
   const caption = page.locator('.slide__caption');
   await expect(page.locator('.board-handles')).toBeAttached();
   const before = await caption.innerText();
-  await drag(page, 3, 2, en.board.talk('stand', 3, 2, 3));
-  await expect(caption).toContainText(won(3, 3).slice(0, -1));
+  await drag(page, 3, 2, en.app.byHand.stand(2, 3));
+  await expect(page.getByRole('button', { name: describeServer(3, 'leader', 3) })).toBeVisible();
+  await expect(caption).toContainText('S3');
+  await expect(caption).not.toHaveText(before);
   await page.keyboard.press('PageUp');
   await expect(caption).toHaveText(before);
 });

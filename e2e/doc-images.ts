@@ -1,9 +1,12 @@
 /** Retakes the screenshots in `docs/` from the existing build. */
 import { chromium } from '@playwright/test';
+import { beginDrag } from './drag.ts';
 import { findBrowser, thisMachine } from './find-browser.ts';
 import { serveBuiltSite } from './server.ts';
 
 const IMAGES = {
+  'by-hand':
+    '#run=A_otCynRCTGagMK-258Kq2-vn_5COhgSFvmvdAI7YTdAT11YpAIL8HkeeY1i0NGqUUfff6EtZQjpUonl-l7FR1WyH0sY4nhW&t=722',
   sites:
     '#run=AwJX_wDWdWsDyll7q8SE3mPkpkIbNVRparsG9DhXCG5NUO0mN3fvW5fIjPwAUVdmdozWtuWHkQzBv-ZhO0ijdE4cq4qw-u5s-yeTuaCpoRV7qbdyqwls6xXlsPpUb9E&t=1290',
   turn: '#story=tour-2&cue=turn-vote',
@@ -24,6 +27,7 @@ export async function main(): Promise<number> {
       const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
       await page.goto(server.url + hash, { waitUntil: 'networkidle' });
       await page.locator('[data-server]').first().waitFor();
+      if (name === 'by-hand') await beginDrag(page, 1, 4);
       await page.screenshot({ path: `docs/${name}.png`, animations: 'disabled' });
       await page.close();
     }

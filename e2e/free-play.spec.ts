@@ -70,7 +70,7 @@ test('the menus have at most 36 items', async ({ page }) => {
   };
   for (const opener of buttons) await countItems(opener);
   await serverLocator(page, 2).click();
-  await countItems(page.locator('.selection-card [aria-haspopup="menu"]'));
+  await countItems(page.locator('.selection-card').getByRole('button', { name: en.app.few.more }));
   expect(count).toBeLessThanOrEqual(36);
 });
 

@@ -110,13 +110,16 @@ test('a double click on Crash, Restart, or Partition acts once', async ({ page }
   await expect(button(page, en.move.heal)).toBeVisible();
 });
 
-test('a drag from one server to another cuts only that link, and a second one repairs it', async ({ page }) => {
+test('a server’s menu cuts only one link, and repairs it', async ({ page }) => {
   await openAt(page, runWith(), 400);
-  const drag = () => serverLocator(page, 1).dragTo(serverLocator(page, 3), { steps: 6, force: true });
-  await drag();
+  const change = async (type: 'cut' | 'repair') => {
+    await serverLocator(page, 1).click();
+    await chooseFromMenu(page, en.app.byHand.menu, en.stage.moves.labels[type](3));
+  };
+  await change('cut');
   await expect.poll(() => descriptionOf(page)).toContain(en.stage.link('both', 1, 3));
   expect(await descriptionOf(page)).not.toMatch(PARTITIONED);
-  await drag();
+  await change('repair');
   await expect(button(page, en.move.partition)).toBeVisible();
   await button(page, en.commands.undo.label).click();
   await expect.poll(() => descriptionOf(page)).toContain(en.stage.link('both', 1, 3));

@@ -22,7 +22,6 @@ import {
   useIsQuestionOpenOnSlide,
   useLectureSession,
   useLectureState,
-  useMoveCaption,
   useNarratedSlideStep,
   useStepOfShownCaption,
 } from './lecture-hooks';
@@ -163,7 +162,6 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
   const { improvised } = useLectureState();
   const { step, isPast } = useStepOfShownCaption();
   const isWhy = explains || improvised;
-  const move = useMoveCaption();
   const whatIf = useWhatIf();
   const isAtTable = useAppState(
     ({ session: { run }, playback }) =>
@@ -194,12 +192,8 @@ function Caption({ quiet }: { readonly quiet: boolean }) {
       }
       ref={quiet ? undefined : announceRef}
     >
-      {(move !== null || isWhy) && <SlideTask task={task} />}
-      {move !== null ? (
-        <p>
-          <UnbrokenNumbers text={move} />
-        </p>
-      ) : whatIf?.caption ? (
+      {isWhy && <SlideTask task={task} />}
+      {whatIf?.caption ? (
         <p>
           <UnbrokenNumbers text={whatIf.caption} />
         </p>

@@ -1,19 +1,22 @@
 /** "What if?" on a slide. The instructor makes a move, or edits a log in a scenario, and the slide shows the result. */
-
-import { useMemo } from 'react';
+import { useMemo, useState } from 'react';
 import { withoutUsualTerms } from '../activities/example/table-edits';
 import { useLogAnswers } from '../activities/example/useLogAnswers';
 import { useTableEditor } from '../activities/example/useTableEditor';
 import { candidatesOf, tableOfFrame } from '../engine/log-questions';
 import { compileScenario, type LogTable, parseLesson } from '../engine/scenario-text';
 import { frameAt } from '../engine/trace/frame-at';
+import type { Frame } from '../engine/trace/frame-types';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../i18n';
-import { useAppState, useAppStore } from '../store';
+import type { StagePart } from '../picture/stage/stage-view';
+import { useAppState, useAppStore, useFrameSelector } from '../store';
+import { ByHand } from '../views/by-hand/ByHand';
+import type { HandOptions } from '../views/by-hand/moves-by-hand';
 import { LiveStage, type LiveStageProps } from '../views/LiveStage';
+import { StageMenu, type StageMenuState } from '../views/StageMenu';
 import { useSiteMenus } from '../views/useSiteMenus';
-import { useLecturePermissions, useLectureState } from './lecture-hooks';
+import { useLecturePermissions, useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import type { SlideStep } from './plan/lecture-plan';
-import { useSlideBoard } from './useSlideBoard';
 import { textOfEdit } from './what-if/text-of-edit';
 
 /** The logs on the stage as a table. Null during playback, or if a table can't express the cluster's state. */
@@ -28,15 +31,42 @@ function usePausedTable(): LogTable | null {
   }, [run, trace, time]);
 }
 
+/** The length of the longest log, or null unless the cluster is being directed by hand. */
+const longestHeldLog = ({ isByHand, servers }: Frame) =>
+  isByHand ? Math.max(...servers.map(({ log }) => log.index)) : null;
+
+/** The timers are held, and the logs and the votes are what a move changes. */
+const partsHiddenByHand = ({ picture }: SlideStep): StagePart[] => [
+  ...(picture?.without?.filter((part) => part === 'keys' || part === 'indexes') ?? []),
+  ...(['timers', 'clock', 'tallies', 'values'] as const),
+];
+
+const SERVER_COMMANDS = ['crash', 'expireTimer', 'isolate', 'wipe'] as const;
+
 export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const store = useAppStore();
   const { improvised } = useLectureState();
   const allows = useLecturePermissions();
   const mayChange = allows('write');
-  const board = useSlideBoard(mayChange && allows('expireTimer'));
   const sites = useSiteMenus(allows);
+  const { run, picture } = useNarratedSlideStep();
+  const [menu, setMenu] = useState<StageMenuState | null>(null);
+  const task = useMemo(() => {
+    const lesson = parseLesson(run.text ?? '');
+    return lesson.ok ? lesson.value.scenes.flatMap(({ steps }) => steps).find(({ goal }) => goal) : undefined;
+  }, [run.text]);
+  const longest = useFrameSelector(longestHeldLog);
+  const isTyped = useAppState(({ session }) => session.run.text !== undefined);
   const paused = usePausedTable();
-  const table = board.editsTable ? paused : null;
+  // Until the first move by hand, the logs of a typed scenario that isn't a puzzle are a table to edit.
+  const editsTable = isTyped && task === undefined && longest === null;
+  const table = editsTable ? paused : null;
+  const hand: HandOptions = {
+    allows: (id) => allows(id) && !(editsTable && id === 'write'),
+    words: picture?.words,
+    hasReads: task?.allows?.includes('read'),
+  };
+  const commands = { server: SERVER_COMMANDS.filter(allows), message: [] };
   const show = (next: LogTable) => {
     const compiled = compileScenario(textOfEdit(next, store.frame(), store.getState().session.run.config.sites));
     if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);
@@ -49,22 +79,23 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const viewAt = (step: SlideStep) => ({
     ...(typeof view === 'function' ? view(step) : view),
     ...(entries !== null && { entries }),
-    ...board.view,
+    ...(longest !== null && { entries: longest + 1, without: partsHiddenByHand(step), subject: { heartbeats: true } }),
   });
   return (
     <>
       <LiveStage
         {...props}
         view={viewAt}
+        onMenu={(target, anchor) => target.type === 'server' && setMenu({ target, anchor })}
         overlay={(layout, columns, marks) => (
           <>
             {editor.overlay(layout, columns)}
-            {board.overlay(layout, columns, marks)}
+            <ByHand layout={layout} columns={columns} marks={marks} {...hand} />
             {sites.overlay(layout, columns, marks)}
           </>
         )}
       />
-      {board.words}
+      {menu && <StageMenu state={menu} commands={commands} hand={hand} onClose={() => setMenu(null)} />}
       {editor.menu}
       {sites.menu}
     </>

@@ -2,10 +2,9 @@
 
 import { createContext, useContext, useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
-import { lectureCommandForKey, useAppState, useAppStore } from '../store';
+import { lectureCommandForKey, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
 import { toggleFullScreen } from '../ui/full-screen';
-import { captionedMoveOf } from './board-move-caption';
 import { announcedIndex, type LectureSession, type LectureState } from './lecture-session';
 import type { SlideStep } from './plan/lecture-plan';
 
@@ -144,13 +143,4 @@ export function useIsQuestionOpenOnSlide(): boolean {
   const { side, improvised } = useLectureState();
   const { step } = useCurrentStep();
   return step?.isQuestion === true && side === 0 && !improvised;
-}
-
-/** Describes a move on the board while it plays, and its outcome when it ends. Null if the slide isn't showing one. */
-export function useMoveCaption(): string | null {
-  return useAppState(({ session, playback }) => {
-    const move = captionedMoveOf(session.run);
-    if (move === undefined || playback.time > move.at) return null;
-    return playback.time < move.at ? move.name : move.caption;
-  });
 }

@@ -1,7 +1,6 @@
 import * as fc from 'fast-check';
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { LECTURE_EDITIONS, TOURS } from '../content/tours/catalog';
-import { playMove, positionAt, spellingOf } from '../engine/board';
 import { decodeRun, encodeRun } from '../engine/share/run-link';
 import { validateAction } from '../engine/share/validate-run';
 import { createRaftRun, type Run, readersLastMove, SECOND, withBookmarks, withRecordedAction } from '../engine/sim';
@@ -13,7 +12,6 @@ import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { runsOf } from '../testing/seeded-sample';
 import { en } from '../testing/wording';
-import { withMoveCaption } from './board-move-caption';
 import { pollMoveOf } from './class-poll-state';
 import { parseLectureAddress } from './lecture-address';
 import { announcedIndex, LectureSession } from './lecture-session';
@@ -506,15 +504,11 @@ test('Undo takes back an action that the other window added to a chapter’s sce
   expect(session.state().improvised).toBe(false);
 });
 
-describe('a move on a slide’s board', () => {
+describe('a move by hand on a slide', () => {
   const sandboxRun = withRecordedAction(createRaftRun(3), SECOND, { type: 'crash', server: 5 });
   const moments = [0, 2 * SECOND].map((at) => ({ at, name: '' }));
-  const talk = (store: AppStore, from: number, to: number) => {
-    const position = positionAt(store.getState().session.run as Run, store.time());
-    const played = playMove(position, { type: 'talk', from, to }, spellingOf('en'), true);
-    if (!played.ok) throw new Error(played.error.type);
-    store.openRun(withMoveCaption(played.value.run, played.value.time, 'Name', 'Caption'), played.value.time);
-  };
+  const talk = (store: AppStore, server: number, to: number) =>
+    expect(store.act({ type: 'talk', server, to }).ok).toBe(true);
 
   test.each([
     ['a tour', () => chapterPlan('tour'), 'confirm'],

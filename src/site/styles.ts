@@ -45,7 +45,7 @@ import '../activities/chapter/side-by-side/protocol-comparison.css';
 import '../activities/progress/next-step.css';
 import '../steps/step-progress.css';
 import '../views/stage-pane.css';
-import '../activities/board/board-handles.css';
+import '../views/by-hand/board-handles.css';
 import '../activities/board/board.css';
 import '../tools/algorithm/listing.css';
 import './summary/summary-page.css';

@@ -17,10 +17,7 @@ import { useSteadyLoop } from './useSteadyLoop';
 
 export interface LiveStageProps<S extends Step = Step>
   extends Partial<
-    Pick<
-      StageProps,
-      'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onDragLink' | 'onPoint' | 'overlay' | 'selection' | 'broken'
-    >
+    Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onPoint' | 'overlay' | 'selection' | 'broken'>
   > {
   /** With a player, the stage shows the current step and animates between steps. */
   readonly player?: StepPlayer<S> | null;

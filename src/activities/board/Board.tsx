@@ -5,17 +5,18 @@ import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { withServerNames } from '../../i18n/server-display-names';
 import { SentenceText } from '../../steps/SentenceText';
 import { Button, onSingleClick } from '../../ui';
+import { BoardHandles } from '../../views/by-hand/BoardHandles';
+import { useBoardGesture } from '../../views/by-hand/useBoardGesture';
 import { LiveStage } from '../../views/LiveStage';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { focusNext } from '../reader/ReaderControls';
-import { BoardHandles } from './BoardHandles';
 import { BoardControls, BoardScene } from './BoardScene';
+import { handlesOf } from './handles-of';
 import { MoveList } from './MoveList';
 import type { PuzzleAction, PuzzleState } from './puzzle-state';
 import { asideOf, gestureInWords, movesShown, sentenceOf } from './puzzle-words';
 import { ServerActions } from './ServerActions';
 import { UnwinnableEnding } from './unwinnable/UnwinnableEnding';
-import { useBoardGesture } from './useBoardGesture';
 import { useClip } from './useClip';
 import { useAdvice, useFewest } from './usePuzzleSearch';
 
@@ -108,7 +109,7 @@ function PlayedBoard(props: BoardProps) {
               layout={layout}
               columns={columns}
               marks={marks}
-              hosts={hosts}
+              {...handlesOf(hosts, gesture, texts)}
               gesture={gesture}
               guide={hint?.type === 'move' ? hint.move : lesson}
               isPlaying={!place.isResting}

@@ -2,7 +2,7 @@ import type { ServerAction } from '../../engine/scenario-text';
 import type { ServerHost } from '../../engine/sim';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { Button } from '../../ui';
-import type { BoardGesture } from './useBoardGesture';
+import type { BoardGesture } from '../../views/by-hand/useBoardGesture';
 
 interface ServerActionsProps {
   readonly actions: readonly ServerAction[];

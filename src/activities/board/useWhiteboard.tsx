@@ -1,4 +1,4 @@
-/** Lets an author or presenter make the board's moves on any cluster, in the editor or on a slide. */
+/** Lets an author make the board's moves in the editor, where each one becomes a line of the scenario. */
 import type { ReactNode } from 'react';
 import { type PlayedMove, type Position, playMove, spellingOf, withheldSince } from '../../engine/board';
 import type { ScenarioError } from '../../engine/scenario-text';
@@ -10,40 +10,39 @@ import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
 import { type AppStore, seekSynchronously } from '../../store';
 import type { MenuItem } from '../../ui';
-import { BoardHandles, type BoardHandlesProps } from './BoardHandles';
+import { BoardHandles } from '../../views/by-hand/BoardHandles';
+import { useBoardGesture } from '../../views/by-hand/useBoardGesture';
+import { handlesOf } from './handles-of';
 import { gestureInWords, moveInWords } from './puzzle-words';
-import { useBoardGesture } from './useBoardGesture';
 import { MOVE_MS } from './useClip';
 
-interface WhiteboardOptions extends Pick<BoardHandlesProps, 'hasTaps' | 'hasWrites'> {
+interface WhiteboardOptions {
   /** The language of the scenario lines that the moves generate, and of the values that they write. */
   readonly language: string;
-  /** Whether a move takes the cluster over, instead of adding to its script. */
-  readonly handsOver?: boolean;
+  /** Whether clicks edit the initial table, which leaves only the drag for moves. */
+  readonly isAtTable: boolean;
   readonly onMove: (played: PlayedMove, from: Position) => void;
-  readonly onRefused?: (error: ScenarioError) => void;
+  readonly onRefused: (error: ScenarioError) => void;
 }
 
 /** @param position the current position, or null if no move can be made right now */
 export function useWhiteboard(
   position: Position | null,
-  { language, handsOver, onMove, onRefused, ...handles }: WhiteboardOptions,
+  { language, isAtTable, onMove, onRefused }: WhiteboardOptions,
 ) {
   const texts = useTexts(BOARD_TEXTS);
   const gesture = useBoardGesture((move) => {
     if (position === null) return;
-    const played = playMove(position, move, spellingOf(language), handsOver);
+    const played = playMove(position, move, spellingOf(language));
     if (played.ok) onMove(played.value, position);
-    else onRefused?.(played.error);
+    else onRefused(played.error);
   });
   const hosts = position?.hosts ?? [];
   const isBegun = gesture.from !== null && gesture.from <= hosts.length;
+  const handles = { ...handlesOf(hosts, gesture, texts), ...(isAtTable && { tapLabelOf: undefined, writable: [] }) };
   return {
     overlay: (layout: StageLayout, columns: LogColumns, marks: readonly Mark[]): ReactNode =>
-      position && (
-        <BoardHandles layout={layout} columns={columns} marks={marks} hosts={hosts} gesture={gesture} {...handles} />
-      ),
-    gesture,
+      position && <BoardHandles layout={layout} columns={columns} marks={marks} gesture={gesture} {...handles} />,
     /** A description of what the gesture will do, or null if no gesture has started. */
     words: isBegun ? gestureInWords(gesture, hosts, texts) : null,
     /** A server's moves as menu items, for pages where tapping a server opens its menu. */

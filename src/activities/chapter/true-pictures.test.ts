@@ -24,7 +24,7 @@ import {
 import { findStruckCaptions } from '../../testing/pictures/find-covered-marks';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { en } from '../../testing/wording';
-import { writeHandleBox } from '../board/write-handle-box';
+import { writeHandleBox } from '../../views/by-hand/write-handle-box';
 
 const { stage: texts } = loadAllTextsSync('en');
 

@@ -40,11 +40,10 @@ export const positionAt = (run: Run, time: Microseconds): Position => ({
 export function playLines(
   from: Position,
   lines: readonly string[],
-  handsOver = false,
 ): ScenarioResult<Position & { readonly transitions: readonly Transition[] }> {
   let { run, time } = from;
   for (const [i, line] of lines.entries()) {
-    const next = continueRun(run, time, line, { joins: i > 0, handsOver });
+    const next = continueRun(run, time, line, { joins: i > 0, handsOver: false });
     if (!next.ok) return next;
     run = next.value.run;
     time = next.value.end;
@@ -58,15 +57,8 @@ export function playLines(
 /**
  * Plays a move, or returns the reason why Raft doesn't allow it, such as a write to a follower. The move's servers must
  * exist.
- *
- * @param handsOver whether the move takes the cluster over from its script, as on a slide
  */
-export function playMove(
-  from: Position,
-  move: BoardMove,
-  spelling: Spelling,
-  handsOver = false,
-): ScenarioResult<PlayedMove> {
+export function playMove(from: Position, move: BoardMove, spelling: Spelling): ScenarioResult<PlayedMove> {
   // A scenario may send a request to any server, but the board only allows requests to a leader.
   if (move.type === 'write' || move.type === 'read') {
     const { status, server } = from.hosts[move.server - 1];
@@ -74,7 +66,7 @@ export function playMove(
       return { ok: false, error: { type: 'notLeader', server: serverNameIn(from.run, move.server), line: 1 } };
   }
   const lines = linesOfMove(move, from.run, from.hosts, spelling);
-  const played = playLines(from, lines, handsOver);
+  const played = playLines(from, lines);
   if (!played.ok) return played;
   const { transitions, ...after } = played.value;
   const outcome = outcomeOf(move, {

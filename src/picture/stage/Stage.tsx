@@ -33,8 +33,6 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   readonly onCut?: (groups: ServerId[][]) => void;
   /** Like `onCut`, but clicks still work as usual. This only applies to the ring. */
   readonly onDragCut?: (groups: ServerId[][]) => void;
-  /** Called with both servers when a drag starts on one and ends on another. This requires `onDragCut`. */
-  readonly onDragLink?: (from: ServerId, to: ServerId) => void;
   /** Called with the mark that the reader points at, taps, or focuses. */
   readonly onPoint?: PointHandler;
   /** Content to draw above all the marks, in the layout's coordinates, once the cluster has faded in. */
@@ -93,7 +91,7 @@ export function StageDrawing(props: StageDrawingProps) {
     onPoint,
     markUnder: (event) => props.markAt?.(marks, pointOnStage(svg.current!, viewBox, event)) ?? null,
   });
-  const cutting = usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut, onDragLink: props.onDragLink });
+  const cutting = usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut });
   const isSelected = (mark: Mark) =>
     selection?.type === 'server'
       ? mark.type === 'server' && mark.id === selection.id

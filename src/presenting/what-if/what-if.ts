@@ -3,13 +3,19 @@
  * time, so a second window or a reload shows the same thing.
  */
 
-import { type Action, type Microseconds, type Run, readersLastMove, withMove } from '../../engine/sim';
+import {
+  type Action,
+  BY_HAND_ACTION_TYPES,
+  type Microseconds,
+  type Run,
+  readersLastMove,
+  withMove,
+} from '../../engine/sim';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { LECTURE_TEXTS } from '../../i18n';
 import { unusedNumber, valuesWrittenIn } from '../../steps/requests-by-hand';
 import type { Step } from '../../steps/step';
-import { captionedMoveOf } from '../board-move-caption';
 import { consequencesOf, type Moment } from './consequences';
 import { writeOfSlide } from './slide-write';
 
@@ -22,10 +28,10 @@ export const takesMoves = ({ kit, run, source }: Trace): boolean =>
 
 const known = new WeakMap<Run, readonly Moment[]>();
 
-/** The moments that follow the instructor's last move. A move on the board has none, because it plays to its end. */
+/** The moments that follow the instructor's last move. A move by hand has none, because it plays to its end. */
 export function momentsOf(run: Run, slide: Step, slides: readonly Step[]): readonly Moment[] {
   const cause = readersLastMove(run);
-  if (cause === undefined || captionedMoveOf(run) !== undefined) return [];
+  if (cause === undefined || BY_HAND_ACTION_TYPES.includes(cause.actions[0].action.type)) return [];
   const isAboutMembers =
     slide.about?.claim?.type === 'members' ||
     [...slide.run.actions, ...run.actions].some(({ action }) => action.type === 'changeMembers');

@@ -27,8 +27,7 @@ export function useExampleBoard({ lesson, step, onLines, isAtTable, onRefused }:
   const position = useMemo(() => (isOpen ? positionAt(step.run, step.time) : null), [isOpen, step]);
   const board = useWhiteboard(position, {
     language: lesson.language ?? language,
-    hasTaps: !isAtTable,
-    hasWrites: !isAtTable,
+    isAtTable,
     onRefused,
     onMove: (played, { time }) => {
       setLatest({ ...played, from: time });

@@ -9,6 +9,7 @@ import { type AppState, branchesOf, latestViolationAt, useAppState, useAppStore 
 import { frameSourceAtPlayhead, useThrottledFrame } from '../../store/playback/synced-frame-source';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { announceRef } from '../../ui/announcer';
+import { ByHand } from '../../views/by-hand/ByHand';
 import { QuickActions } from '../../views/QuickActions';
 import { RunStage } from '../../views/RunStage';
 import { useCutGestures } from '../../views/useCutGestures';
@@ -135,6 +136,7 @@ function Side({ runs, side }: SideProps) {
           view={sideView(runs, side, frame)}
           broken={latestViolationAt(trace, frame.time)}
           {...(!runs.nearMiss && { selection, ...gestures, ...handlers })}
+          overlay={(layout, columns, marks) => isOwn && <ByHand layout={layout} columns={columns} marks={marks} />}
           {...(!runs.nearMiss && !isOwn && { onSelect: select, onMenu: openMenu })}
         />
       </div>

@@ -10,6 +10,7 @@ import { type StageSelection, type UiCommandId, useAppState, useAppStore, useFra
 import { uiCommandContextOf, useUiCommand } from '../../store/commands/command-hooks';
 import { commandMenuItems } from '../../store/commands/command-menu-items';
 import { Button, Icon, MenuButton, onSingleClick } from '../../ui';
+import { itemsByHand } from '../by-hand/moves-by-hand';
 import { useExampleWrite } from '../useClusterMoves';
 import { useSelectedMessage } from '../useSelectedMessage';
 
@@ -36,7 +37,9 @@ function stateOf({ servers }: Frame, id: ServerId) {
 const isSame = (a: unknown, b: unknown): boolean => JSON.stringify(a) === JSON.stringify(b);
 
 function ServerCard({ id }: { readonly id: ServerId }) {
-  const { app, common, stage } = useTexts();
+  const store = useAppStore();
+  const texts = useTexts();
+  const { app, common, stage } = texts;
   const write = useExampleWrite();
   const hasClient = useUiCommand('write', null).enabled;
   const state = useFrameSelector(
@@ -63,6 +66,14 @@ function ServerCard({ id }: { readonly id: ServerId }) {
       <Button variant="primary" disabled={!hasClient} onClick={() => write(id)}>
         {app.few.writeHere}
       </Button>
+      <MenuButton
+        hideArrow
+        className="button button--plain"
+        label={app.byHand.menu}
+        items={() => itemsByHand(store, id, texts)}
+      >
+        <Icon name="hand" />
+      </MenuButton>
     </Card>
   );
 }
@@ -86,7 +97,7 @@ interface CardProps {
   readonly label: string;
   readonly title: ReactNode;
   readonly fields: readonly MessageField[];
-  /** One more button, after the main commands. */
+  /** More buttons, after the main commands. */
   readonly children?: ReactNode;
 }
 

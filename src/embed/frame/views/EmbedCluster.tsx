@@ -1,12 +1,13 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { hiddenAfterTakeOver } from '../../../activities/reader/take-over';
 import type { AnyRun, Run } from '../../../engine/sim';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import type { StageView } from '../../../picture/stage/stage-view';
 import type { Step, StepPicture } from '../../../steps/step';
 import { pictureOfRun } from '../../../steps/step-stage';
-import { useAppState, useAppStore } from '../../../store';
+import { type UiCommandId, useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
+import type { ByHandProps } from '../../../views/by-hand/ByHand';
 import { LiveStage, type LiveStageProps } from '../../../views/LiveStage';
 import type { StageMenuState } from '../../../views/StageMenu';
 import { useSiteMenus } from '../../../views/useSiteMenus';
@@ -18,6 +19,11 @@ import { EmbedErrorBoundary } from './EmbedErrorBoundary';
 
 const EmbedContextMenu = lazyComponent<EmbedContextMenuProps>(
   async () => (await import('./EmbedContextMenu')).EmbedContextMenu,
+);
+
+const ByHand = lazyComponent<ByHandProps>(
+  async () => (await import('../../../views/by-hand/ByHand')).ByHand,
+  () => null,
 );
 
 function hasEntriesToShow(run: AnyRun): boolean {
@@ -69,17 +75,19 @@ export function InteractiveEmbedCluster() {
   const words = useTexts(EMBED_TEXTS);
   const { options, resting, player } = useEmbedState((state) => state);
   const view = useEmbedView();
-  const sites = useSiteMenus((id) => isCommandPermitted(id, options.allow));
+  const allows = (id: UiCommandId) => isCommandPermitted(id, options.allow);
+  const sites = useSiteMenus(allows);
   const [menu, setMenu] = useState<StageMenuState | null>(null);
-  // Preloads the menu, so that it opens without delay.
-  useEffect(() => void EmbedContextMenu.load(texts.language).catch(() => undefined), [texts.language]);
+  // The drag and the menu load together, once a pointer or the focus arrives. A finger gives no such warning.
+  const [isReached, setReached] = useState(() => globalThis.matchMedia?.('(any-pointer: coarse)').matches);
+  const reach = () => setReached(true);
   const onMenu: LiveStageProps['onMenu'] = (target, anchor) => {
     store.pick(target);
     if (options.allow.length > 0) setMenu({ target, anchor });
   };
   return (
     <>
-      <section className="embed__stage" aria-label={texts.app.regions.stage}>
+      <section className="embed__stage" aria-label={texts.app.regions.stage} onPointerEnter={reach} onFocus={reach}>
         <LiveStage
           player={player}
           view={view}
@@ -88,7 +96,12 @@ export function InteractiveEmbedCluster() {
             store.pick(target);
           }}
           onMenu={onMenu}
-          overlay={sites.overlay}
+          overlay={(layout, columns, marks) => (
+            <>
+              {isReached && <ByHand layout={layout} columns={columns} marks={marks} allows={allows} />}
+              {sites.overlay(layout, columns, marks)}
+            </>
+          )}
         />
         {resting ? (
           <button type="button" className="embed__rest" onClick={() => model.play()}>

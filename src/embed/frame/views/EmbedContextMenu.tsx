@@ -9,10 +9,11 @@ export type EmbedContextMenuProps = Pick<StageMenuProps, 'state' | 'onClose'>;
 /** The context menu of the actions that the reader may take on a server or a message. */
 export function EmbedContextMenu(props: EmbedContextMenuProps) {
   const { allow } = useEmbedState(({ options }) => options);
-  const allowed = (...ids: UiCommandId[]) => ids.filter((id) => isCommandPermitted(id, allow));
+  const allows = (id: UiCommandId) => isCommandPermitted(id, allow);
+  const allowed = (...ids: UiCommandId[]) => ids.filter(allows);
   const commands = {
     server: allowed(...SERVER_COMMANDS),
     message: allowed('drop', 'duplicate', 'deliver'),
   };
-  return <StageMenu {...props} commands={commands} />;
+  return <StageMenu {...props} commands={commands} hand={{ allows }} />;
 }

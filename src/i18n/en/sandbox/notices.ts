@@ -136,7 +136,7 @@ export const noticeTexts = {
   queued: ({ count }: { readonly count: number }): string =>
     `${count === 1 ? 'This request waits' : `${count} requests wait`} behind your earlier one until there’s a leader.`,
   howToCut: (): string =>
-    'Drag a line across the ring to partition it. Drag from one server to another to cut only that link.',
+    'Drag a line between the servers to partition them. To cut one link, select a server and open “Messages and links.”',
   /** The button that leads to a branch that was just created. */
   savedBranch: (name: string): string => `Original in branch ${name}`,
   noMoment: (facts: { readonly direction: -1 | 1 }): string =>

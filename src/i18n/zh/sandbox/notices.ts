@@ -109,7 +109,7 @@ export const noticeTexts: typeof enNotices = {
   bookmarkUndone: () => '已撤销对书签的上一次修改。',
   nothingToUndo: () => '没有可以撤销的操作。',
   queued: ({ count }) => `${count === 1 ? '这个请求' : `有 ${count} 个请求`}排在你之前的请求后面，等选出领导者再发送。`,
-  howToCut: () => '在节点之间划一条线，就能制造网络分区。从一个节点拖到另一个节点，则只切断这条链路。',
+  howToCut: () => '在节点之间划一条线，就能制造网络分区。只想切断一条链路，就选中一个节点，打开“消息与链路”。',
   savedBranch: (name) => `原来的运行在分支 ${name}`,
   noMoment: (facts) => (facts.direction < 0 ? '此前没有更早的关键时刻。' : '接下来的十个虚拟秒内没有关键时刻。'),
   noEvent: () => '除非你进行操作，否则不会再发生任何事。',

@@ -1,9 +1,10 @@
-/** Handles drawing on the stage: a line between servers, a loop around some, or a drag from one to another. */
-import { least, max, pairs, polygonContains } from 'd3';
+/** Handles drawing on the stage: a line between servers, or a loop around some. */
+import { max, pairs, polygonContains } from 'd3';
 import { type MouseEvent, type PointerEvent, type RefObject, useRef, useState } from 'react';
 import type { ServerId } from '../../../engine/cluster-model';
 import { type Box, distance, type Point, sideOfLine } from '../../primitives/geometry';
 import type { StageLayout } from '../layout/stage-layout';
+import { serverAt } from './server-at';
 
 interface CuttingOptions {
   svg: RefObject<SVGSVGElement | null>;
@@ -13,9 +14,8 @@ interface CuttingOptions {
   sides: readonly (readonly ServerId[])[];
   /** When this is set, every press starts drawing a partition line. */
   onCut?: (groups: ServerId[][]) => void;
-  /** Like `onCut`, but a press that isn't dragged still counts as a click, and the line has to pass between servers. */
+  /** Like `onCut`, but clicks still work, and the line has to start beside the servers and pass between them. */
   onDragCut?: (groups: ServerId[][]) => void;
-  onDragLink?: (from: ServerId, to: ServerId) => void;
 }
 
 /** A shorter line is treated as accidental. */
@@ -43,19 +43,6 @@ function passesBetween(line: readonly Point[], seats: readonly Point[]): boolean
   return pairs(line).some((step) => seats.some((one) => seats.some((other) => crosses(step, one, other))));
 }
 
-/** How far outside a disc a drag may start or end. Fingers usually miss the end by more. */
-const SLACK = { start: 6, end: 20 };
-
-/** The server at a point, or undefined. */
-function serverNear(
-  { seating, seats, r }: Pick<StageLayout, 'seating' | 'seats' | 'r'>,
-  point: Point,
-  slack: number,
-): ServerId | undefined {
-  const nearest = least(seating, (id) => distance(seats[id - 1], point));
-  return nearest !== undefined && distance(seats[nearest - 1], point) <= r + slack ? nearest : undefined;
-}
-
 /** Where the pointer is, in the coordinates of the marks. */
 export function pointOnStage(svg: SVGSVGElement, viewBox: Box, { clientX, clientY }: MouseEvent): Point {
   const box = svg.getBoundingClientRect();
@@ -63,7 +50,7 @@ export function pointOnStage(svg: SVGSVGElement, viewBox: Box, { clientX, client
   return { x: viewBox.x + (clientX - box.left) * scale, y: viewBox.y + (clientY - box.top) * scale };
 }
 
-export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut, onDragLink }: CuttingOptions) {
+export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDragCut }: CuttingOptions) {
   const [line, setLine] = useState<readonly Point[] | null>(null);
   /** Where a press began that may still become a drag. */
   const start = useRef<Point | null>(null);
@@ -74,15 +61,12 @@ export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDrag
     setLine(points);
   };
 
-  // Unless `onCut` is set, a drag that starts on a server aims at a link instead of partitioning the network.
-  const from = line === null || onCut ? undefined : serverNear(layout, line[0], SLACK.start);
-  const to = line === null || from === undefined ? undefined : serverNear(layout, line[line.length - 1], SLACK.end);
-
   return {
-    line: line && from ? [layout.seats[from - 1], to ? layout.seats[to - 1] : line[line.length - 1]] : line,
+    line,
     onPointerDown: (event: PointerEvent): boolean => {
       wasDragged.current = false;
       start.current = event.button === 0 && event.isPrimary && onDragCut && !onCut ? pointOf(event) : null;
+      if (start.current !== null && serverAt(layout, start.current) !== null) start.current = null;
       if (event.button !== 0 || !onCut) return false;
       begin(event, [pointOf(event)]);
       return true;
@@ -102,10 +86,6 @@ export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDrag
       start.current = null;
       if (line === null) return false;
       setLine(null);
-      if (from !== undefined) {
-        if (to !== undefined && to !== from) onDragLink?.(from, to);
-        return true;
-      }
       const isBeyond = sideOfDrawnLine(line);
       if (isBeyond === null) return true;
       const half = (side: readonly ServerId[], beyond: boolean) =>

@@ -8,6 +8,7 @@ import {
   useEffect,
   useRef,
 } from 'react';
+import { distance } from '../../primitives/geometry';
 import type { StageSelectionTarget } from '../stage-types';
 import type { PointedMark } from './pointed-mark';
 
@@ -53,6 +54,7 @@ function isSame(a: StageSelectionTarget, b: StageSelectionTarget | null): boolea
 /** Event handlers for the SVG root. */
 export function useStageEvents({ selection, onSelect, onMenu, onPoint, markUnder }: StageHandlers) {
   const press = useRef<ReturnType<typeof setTimeout> | null>(null);
+  const pressedAt = useRef({ x: 0, y: 0 });
   const wasLong = useRef(false);
   const endPress = useCallback(() => {
     if (press.current !== null) clearTimeout(press.current);
@@ -114,13 +116,14 @@ export function useStageEvents({ selection, onSelect, onMenu, onPoint, markUnder
       if (event.pointerType === 'mouse') return;
       const hit = hitOf(event.target);
       if (hit === null) return;
+      pressedAt.current = { x: event.clientX, y: event.clientY };
       press.current = setTimeout(() => {
         wasLong.current = true;
         openMenu(hit);
       }, LONG_PRESS_MS);
     },
     onPointerMove: (event: PointerEvent) => {
-      if (Math.abs(event.movementX) + Math.abs(event.movementY) > 6) endPress();
+      if (distance(pressedAt.current, { x: event.clientX, y: event.clientY }) > 8) endPress();
       if (event.pointerType === 'mouse') onPoint?.(markUnder(event));
     },
     onPointerUp: endPress,

@@ -1,18 +1,23 @@
 /** The controls that are drawn over the stage: a drag handle on each server, and a + button after each leader's log. */
 import './board-handles.css';
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
-import { type BoardMove, talkKindOf } from '../../engine/board';
+import type { BoardMove } from '../../engine/board';
 import type { ServerId } from '../../engine/cluster-model';
-import type { ServerHost } from '../../engine/sim';
-import { BOARD_TEXTS, useTexts } from '../../i18n';
+import { useTexts } from '../../i18n';
 import type { Mark } from '../../picture/marks/mark-types';
-import { interpolatePoint, type Point, type QuadraticCurve, toward } from '../../picture/primitives/geometry';
+import {
+  estimateTextWidth,
+  interpolatePoint,
+  type Point,
+  type QuadraticCurve,
+  toward,
+} from '../../picture/primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../picture/primitives/svg-paths';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
+import { reachOf } from '../../picture/stage/pointer/server-at';
 import type { LogColumns } from '../../picture/table/log-columns';
-import { moveInWords } from './puzzle-words';
 import type { BoardGesture } from './useBoardGesture';
-import { reachOf, useServerDrag } from './useServerDrag';
+import { useServerDrag } from './useServerDrag';
 import { writeHandleBox } from './write-handle-box';
 
 export interface BoardHandlesProps {
@@ -20,14 +25,15 @@ export interface BoardHandlesProps {
   readonly columns: LogColumns;
   /** The stage's marks, which the + buttons need to avoid covering a label. */
   readonly marks: readonly Mark[];
-  readonly hosts: readonly ServerHost[];
   readonly gesture: BoardGesture;
-  /**
-   * Set `hasTaps` to false if clicking a server already does something else, and `hasWrites` if clicking the end of a
-   * log does. Dragging always works.
-   */
-  readonly hasTaps?: boolean;
-  readonly hasWrites?: boolean;
+  /** Whether a drag may start at a server. */
+  readonly canSend: (id: ServerId) => boolean;
+  /** The leaders that get a + button, and where their logs end. */
+  readonly writable: readonly { readonly id: ServerId; readonly lastIndex: number }[];
+  /** Makes each server a button with this name. Leave it out where clicking a server does something else. */
+  readonly tapLabelOf?: (id: ServerId) => string;
+  /** Shown beside the arrow. */
+  readonly label?: string | null;
   /** A move to suggest. */
   readonly guide?: BoardMove | null;
   /**
@@ -37,18 +43,11 @@ export interface BoardHandlesProps {
 }
 
 export function BoardHandles(props: BoardHandlesProps) {
-  const { layout, columns, marks, hosts, gesture, guide, hasTaps = true, hasWrites = true, isPlaying } = props;
-  const texts = useTexts(BOARD_TEXTS);
+  const { layout, columns, marks, gesture, canSend, writable, tapLabelOf, label, guide, isPlaying } = props;
+  const { byHand } = useTexts().app;
   const group = useRef<SVGGElement>(null);
-  const seated = layout.seating.flatMap((id) => hosts[id - 1] ?? []);
-  const running = seated.filter(({ status }) => status === 'up');
-  const [senders, receivers] = [running, seated].map((some) => some.map(({ id }) => id));
-  const pointer = useServerDrag(group, { layout, gesture, senders, receivers });
+  const pointer = useServerDrag(group, { layout, gesture, canSend });
   const { from, to } = gesture;
-  const labelOf = (host: ServerHost) =>
-    from === null || from === host.id
-      ? texts.choose(talkKindOf(host, host.id), host.id)
-      : moveInWords({ type: 'talk', from, to: host.id }, hosts, texts);
   const lookOf = (id: ServerId) => {
     if (from === null)
       return guide && guide.type !== 'write' && id === ('from' in guide ? guide.from : guide.server) ? 'is-target' : '';
@@ -57,7 +56,8 @@ export function BoardHandles(props: BoardHandlesProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     const id = Number(event.key);
     if (event.key === 'Escape' && from !== null) gesture.begin(null);
-    else if (hasTaps && receivers.includes(id) && !event.ctrlKey && !event.metaKey && !event.altKey) gesture.tap(id);
+    else if (tapLabelOf && layout.seating.includes(id) && !event.ctrlKey && !event.metaKey && !event.altKey)
+      gesture.tap(id);
     else return;
     event.stopPropagation();
   };
@@ -69,15 +69,14 @@ export function BoardHandles(props: BoardHandlesProps) {
       <rect className="board-handles__frame" {...layout.size} />
       {from === null && guide?.type === 'talk' && <Arrow way={layout.wayBetween(guide.from, guide.to)} isGuide />}
       {way && <Arrow way={way} />}
-      {seated.map((host) => {
-        const { id } = host;
+      {layout.seating.map((id) => {
         const { x, y } = layout.seats[id - 1];
         const ring = <circle className={`board-handles__ring ${lookOf(id)}`} cx={x} cy={y} r={layout.r + 3} />;
-        if (!hasTaps) return <g key={id}>{ring}</g>;
+        if (!tapLabelOf) return <g key={id}>{ring}</g>;
         return (
           <Handle
             key={id}
-            label={labelOf(host)}
+            label={tapLabelOf(id)}
             isPressed={id === from}
             onPress={() => gesture.tap(id)}
             onPoint={(isOver) => pointer === null && gesture.pointAt(isOver ? id : null)}
@@ -87,25 +86,26 @@ export function BoardHandles(props: BoardHandlesProps) {
           </Handle>
         );
       })}
-      {running.map(({ id, server }) => {
-        if (!hasWrites || server.role !== 'leader' || layout.logs === null) return null;
-        const box = writeHandleBox({ layout, columns, marks }, id, server.log.index);
+      {writable.map(({ id, lastIndex }) => {
+        if (layout.logs === null || !layout.seating.includes(id)) return null;
+        const box = writeHandleBox({ layout, columns, marks }, id, lastIndex);
         if (layout.machines && box.x + box.width > layout.machines.left) return null;
         const isGuided = guide?.type === 'write' && guide.server === id;
         return (
           <Handle
             key={`write ${id}`}
-            label={texts.actions.write(id)}
+            label={byHand.write(id)}
             onPress={() => gesture.make({ type: 'write', server: id })}
           >
             <g className={`board-handles__write${isGuided ? ' is-target' : ''}`}>
-              <title>{texts.actions.write(id)}</title>
+              <title>{byHand.write(id)}</title>
               <rect {...box} rx={6} />
               <path d={`M${box.x + box.width / 2 - 7} ${box.y + box.height / 2}h14m-7 -7v14`} />
             </g>
           </Handle>
         );
       })}
+      {way && label && <Label text={label} way={way} layout={layout} />}
     </g>
   );
 }
@@ -121,6 +121,32 @@ const Arrow = ({ way, isGuide }: { readonly way: QuadraticCurve; readonly isGuid
     <path d={arrowHeadPath(way)} />
   </g>
 );
+
+/** Sits beside the arrow if it can do so without covering either end, and otherwise above or below them. */
+function Label({ text, way, layout: { size, r } }: { text: string; way: QuadraticCurve; layout: StageLayout }) {
+  const font = Math.min(size.width < 500 ? 14 : 18, (size.width - 24) / estimateTextWidth(text, 1));
+  const [width, height] = [estimateTextWidth(text, font) + 16, font + 12];
+  const { a, b } = way;
+  const middle = interpolatePoint(interpolatePoint(a, b), way.control);
+  const centered = Math.max(0, Math.min(size.width - width, middle.x - width / 2));
+  const beside = Math.abs(b.y - a.y) < r + height ? [] : [middle.x + 12, middle.x - 12 - width];
+  const places = [
+    ...beside.map((x) => ({ x, y: middle.y - height / 2 })),
+    { x: centered, y: Math.min(a.y, b.y) - 2 * r - height },
+  ];
+  const { x, y } = places.find(({ x, y }) => x >= 0 && x + width <= size.width && y >= 0) ?? {
+    x: centered,
+    y: Math.min(size.height - height, Math.max(a.y, b.y) + 1.5 * r),
+  };
+  return (
+    <g className="board-handles__label" transform={`translate(${x} ${y})`}>
+      <rect width={width} height={height} rx={8} />
+      <text x={width / 2} y={height / 2 + font * 0.35} fontSize={font}>
+        {text}
+      </text>
+    </g>
+  );
+}
 
 interface HandleProps {
   readonly label: string;

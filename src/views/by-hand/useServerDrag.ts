@@ -3,29 +3,16 @@ import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 're
 import type { ServerId } from '../../engine/cluster-model';
 import { distance, type Point } from '../../picture/primitives/geometry';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
+import { serverAt } from '../../picture/stage/pointer/server-at';
 import type { BoardGesture } from './useBoardGesture';
 
 /** A press that moves less than this many stage pixels counts as a tap. */
 const LEAST_DRAG = 10;
 
-export const reachOf = ({ r }: StageLayout): number => Math.max(22, r + 5);
-
-/** Finds the server at a point. When the stage is arranged in rows, a drag can end anywhere on a server's row. */
-function serverAt(layout: StageLayout, among: readonly ServerId[], point: Point, isEnd: boolean): ServerId | null {
-  const isRow = isEnd && layout.arrangement === 'rows';
-  const gapTo = (id: ServerId) => {
-    const seat = layout.seats[id - 1];
-    return isRow ? Math.abs(seat.y - point.y) : distance(seat, point);
-  };
-  const [nearest] = among.toSorted((a, b) => gapTo(a) - gapTo(b));
-  return nearest !== undefined && gapTo(nearest) <= reachOf(layout) * (isEnd ? 1.6 : 1) ? nearest : null;
-}
-
 export interface Draggable {
   readonly layout: StageLayout;
   readonly gesture: BoardGesture;
-  readonly senders: readonly ServerId[];
-  readonly receivers: readonly ServerId[];
+  readonly canSend: (id: ServerId) => boolean;
 }
 
 /** Returns where the pointer is during a drag, in the coordinates of `group`. */
@@ -39,6 +26,7 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
     const svg = group.current?.ownerSVGElement;
     if (!svg) return;
     let press: { readonly from: ServerId; readonly at: Point; isDrag: boolean } | null = null;
+    let wasDrag = false;
     const pointOf = ({ clientX, clientY }: PointerEvent): Point => {
       // WebKit's `getScreenCTM` ignores CSS zoom, which slides use, so measure the stage's bounds instead.
       const { left, top, width } = group.current?.firstElementChild?.getBoundingClientRect() ?? new DOMRect();
@@ -46,20 +34,23 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
       return { x: (clientX - left) * scale, y: (clientY - top) * scale };
     };
     const targetOf = (event: PointerEvent) => {
-      const id = serverAt(latest.current.layout, latest.current.receivers, pointOf(event), true);
+      const id = serverAt(latest.current.layout, pointOf(event), true);
       return id === press?.from ? null : id;
     };
     const end = (to: ServerId | null) => {
       const { gesture } = latest.current;
       if (press?.isDrag && to !== null) gesture.make({ type: 'talk', from: press.from, to });
       else if (press?.isDrag) gesture.begin(null);
+      wasDrag = press?.isDrag === true;
       press = null;
       setPointer(null);
     };
     const onDown = (event: PointerEvent) => {
       const at = pointOf(event);
-      const from = serverAt(latest.current.layout, latest.current.senders, at, false);
-      press = from === null || event.button !== 0 || !event.isPrimary ? null : { from, at, isDrag: false };
+      const from = serverAt(latest.current.layout, at);
+      const starts = from !== null && latest.current.canSend(from) && event.button === 0 && event.isPrimary;
+      press = starts ? { from, at, isDrag: false } : null;
+      wasDrag = false;
     };
     const onMove = (event: PointerEvent) => {
       if (press === null || event.buttons === 0) return;
@@ -76,12 +67,18 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
     const onTouchMove = (event: TouchEvent) => {
       if (press !== null && event.cancelable) event.preventDefault();
     };
+    // The click at the end of a drag must not select anything.
+    const onClick = (event: MouseEvent) => {
+      if (wasDrag && event.detail > 0) event.stopImmediatePropagation();
+      wasDrag = false;
+    };
     const ending = new AbortController();
     const { signal } = ending;
     svg.addEventListener('pointerdown', onDown, { signal });
     svg.addEventListener('pointermove', onMove, { signal });
     svg.addEventListener('pointerup', (event) => end(targetOf(event)), { signal });
     svg.addEventListener('pointercancel', () => end(null), { signal });
+    svg.addEventListener('click', onClick, { signal, capture: true });
     svg.addEventListener('touchmove', onTouchMove, { signal, passive: false });
     return () => ending.abort();
   }, [group]);

@@ -1,0 +1,113 @@
+/** Directing a cluster by hand, wherever it appears. */
+import type { Locator } from '@playwright/test';
+import { encodeRun } from '../src/engine/share/run-link';
+import { ANY, describeServer, en, startingWith } from '../src/testing/wording';
+import { beginDrag, drag, swipe } from './drag.ts';
+import {
+  descriptionOf,
+  emulateReducedMotion,
+  entriesOf,
+  expect,
+  openAt,
+  openPage,
+  quietRun,
+  serverIdOf,
+  serverLocator,
+  serversInState,
+  test,
+} from './helpers.ts';
+
+const { byHand, transport } = en.app;
+
+for (const hasTouch of [false, true])
+  test.describe(hasTouch ? 'on a phone @slow' : 'on a laptop', () => {
+    test.use({ hasTouch, ...(hasTouch && { viewport: { width: 390, height: 664 } }) });
+
+    test('Figure 8 takes at most 22 gestures', async ({ page }) => {
+      await openPage(page, '#play');
+      await expect(page.getByText(byHand.hint)).toBeVisible();
+      const first = await serverIdOf(serversInState(page, 'leader'));
+      const [s1, s2, s3, s4, s5] = [0, 1, 2, 3, 4].map((i) => ((first + i - 1) % 5) + 1);
+      for (const id of [s2, s3, s4, s5]) await expect.poll(() => entriesOf(page, id)).toHaveLength(1);
+      let gestures = 0;
+      const button = (name: string) => page.getByRole('button', { name, exact: true });
+      const press = async (target: Locator) => {
+        gestures++;
+        await (hasTouch ? target.tap() : target.click());
+      };
+      const talk = async (from: number, to: number, words: string) => {
+        gestures++;
+        await (hasTouch ? swipe : drag)(page, from, to, words);
+      };
+      const restart = async (id: number) => {
+        await press(serverLocator(page, id));
+        await press(page.locator('.selection-card [data-crash]'));
+      };
+      const lastEntries = () => Promise.all([s1, s2, s3, s5].map(async (id) => (await entriesOf(page, id)).at(-1)));
+      const [tea, milk] = en.stage.moves.words.map((word) => `x←${word}`);
+
+      await press(button(transport.pause));
+      await press(button(byHand.write(s1)));
+      await talk(s1, s2, byHand.send(s2));
+      await press(button(en.move.crash(s1)));
+      await talk(s5, s3, byHand.stand(s3, 2));
+      await talk(s5, s4, byHand.ask(s4));
+      await press(button(byHand.write(s5)));
+      await press(button(en.move.crash(s5)));
+      await restart(s1);
+      await talk(s1, s3, byHand.stand(s3, 2));
+      await talk(s1, s3, byHand.stand(s3, 3));
+      await talk(s1, s2, byHand.ask(s2));
+      await talk(s1, s3, byHand.send(s3));
+      await expect.poll(lastEntries).toEqual([tea, tea, tea, milk]);
+      await press(button(en.move.crash(s1)));
+      await restart(s5);
+      await talk(s5, s2, byHand.stand(s2, 3));
+      await talk(s5, s2, byHand.stand(s2, 4));
+      await talk(s5, s3, byHand.ask(s3));
+      await talk(s5, s2, byHand.send(s2));
+      await expect.poll(lastEntries).toEqual([tea, milk, milk, milk]);
+      await expect(button(transport.play)).toBeVisible();
+      await expect(page.getByText(byHand.hint)).toBeHidden();
+      expect(gestures).toBeLessThanOrEqual(22);
+    });
+  });
+
+test('a server’s card lists its moves for the keyboard @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openAt(page, quietRun(3, 3), 10);
+  await serverLocator(page, 2).press('Enter');
+  await page.getByRole('button', { name: byHand.menu }).press('Enter');
+  await expect(page.getByRole('menuitem', { name: byHand.stand(1, 1) })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: describeServer(2, 'leader', 1) })).toBeVisible();
+  await page.getByRole('button', { name: byHand.write(2) }).press('Enter');
+  await expect.poll(() => entriesOf(page, 2)).toEqual([`x←${en.stage.moves.words[0]}`]);
+});
+
+test('in another protocol, a drag says so and does nothing @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#protocol=paxos');
+  const before = await descriptionOf(page);
+  await drag(page, 1, 3, byHand.unsupported);
+  await expect(page.getByRole('button', { name: en.commands.undo.label })).toBeDisabled();
+  expect(await descriptionOf(page)).toBe(before);
+});
+
+test('an embed’s permissions apply to the drag and to + @slow', async ({ page }) => {
+  await emulateReducedMotion(page);
+  const write = page.getByRole('button', { name: startingWith(byHand.write(ANY)) });
+  const run = encodeRun(quietRun(3, 3));
+  const open = (allow: string) => page.goto(`embed.html?run=${run}&allow=${allow}&t=1000`);
+  await open('client');
+  const leader = await serverIdOf(serversInState(page, 'leader'));
+  const follower = (leader % 3) + 1;
+  await beginDrag(page, leader, follower);
+  await expect(write).toBeVisible();
+  await expect(page.getByText(byHand.send(follower))).toBeHidden();
+  await page.mouse.up();
+  await open('message');
+  await drag(page, leader, follower, byHand.send(follower));
+  await expect(page.getByRole('button', { name: transport.play, exact: true })).toBeVisible();
+  await expect(write).toBeHidden();
+});
