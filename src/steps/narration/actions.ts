@@ -19,11 +19,11 @@ const serversOfMove = ({ run }: Trace, { time }: Frame, first: ActionOfRun): Ser
     at <= time && action.type === first.action.type && 'server' in action ? action.server : [],
   );
 
-/** The entries that a move's crashes erased because they weren't on disk yet. */
+/** The entries that a move's crashes erased because they weren't on disk yet. A lost no-op isn't news. */
 function unsavedIn(trace: Trace, { time }: Frame, { at }: ActionOfRun): Situation | null {
   for (const step of transitionsBetween(trace, at - 1, Math.min(time, moveAt(trace.run, at)?.to ?? at))) {
     const lost = step.action?.type === 'crash' ? truncatedEntriesOf(step)?.lost : undefined;
-    if (lost && step.server !== null)
+    if (lost?.some(({ command }) => command.type !== 'noop') && step.server !== null)
       return { type: 'unsaved', server: step.server, write: writeOf(lost[lost.length - 1]), count: lost.length };
   }
   return null;
