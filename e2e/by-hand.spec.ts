@@ -94,6 +94,14 @@ test('in another protocol, a drag says so and does nothing @slow', async ({ page
   expect(await descriptionOf(page)).toBe(before);
 });
 
+test('in an embedded scenario, an exchange stops while the cluster is held @slow', async ({ page }) => {
+  await page.goto('embed.html?scenario=split-vote');
+  await drag(page, 2, 3, byHand.stand(3, 1));
+  await drag(page, 2, 4, byHand.ask(4));
+  await page.getByRole('button', { name: byHand.write(2) }).click();
+  await expect.poll(() => entriesOf(page, 2)).toEqual([`x←${en.stage.moves.words[0]}`]);
+});
+
 test('an embed’s permissions apply to the drag and to + @slow', async ({ page }) => {
   await emulateReducedMotion(page);
   const write = page.getByRole('button', { name: startingWith(byHand.write(ANY)) });

@@ -64,7 +64,7 @@ test('a leader is elected, tapped, crashed, replaced and restarted by touch alon
   await serverLocator(page, id).tap();
   const actions = page.getByRole('group', { name: en.app.few.label });
   const card = page.locator('.selection-card');
-  await expect(card.getByRole('button')).toHaveCount(6);
+  await expect(card.getByRole('button')).toHaveCount(7);
   for (const button of await card.getByRole('button').all()) await expectLarge(button);
   await card.getByRole('button', { name: en.commands.crash.states![0] }).tap();
   await expect(serverLocator(page, id)).toHaveAccessibleName(inState('crashed'));

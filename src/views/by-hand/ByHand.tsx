@@ -21,7 +21,7 @@ export function ByHand({ allows = () => true, words, ...picture }: ByHandProps) 
   });
   const begin = (from: ServerId | null) => {
     // The next move starts from the end of an exchange that's still playing, so its label has to as well.
-    if (from !== null && store.frame().isByHand) store.finishPlayRequest();
+    if (from !== null && isPlaying && store.frame().isByHand) store.finishPlayRequest();
     gesture.begin(from);
   };
   const writable = (isPlaying || !allows('write') ? [] : store.frame().servers)

@@ -12,13 +12,13 @@ export function pauseAtEnd(embed: EmbedModel): void {
     const { until, story } = content;
     // A step player decides for itself where to stop.
     const isStepping = story !== null || embed.inLecture || player?.position().goal != null;
-    if (until === null || isStepping || !store.getState().playback.playing) return;
+    if (until === null || isStepping || !embed.isUntouched() || !store.getState().playback.playing) return;
     const applies = () => isBound() && embed.isUntouched();
     store.playTo({ until, waits: true, applies, drivesPlayback, onArrive: () => embed.emit('ended') });
   };
   aim();
-  store.subscribe(({ playback }, before) => {
-    if (playback.playing && !before.playback.playing) aim();
+  store.subscribe(({ playback, session }, before) => {
+    if (playback.playing !== before.playback.playing || session.run !== before.session.run) aim();
   });
   store.subscribeTime(() => {
     if (drivesPlayback() && isBound()) keepWithinTrim(embed);
