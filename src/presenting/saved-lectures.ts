@@ -180,6 +180,10 @@ export function getSavedLectureStore(): SavedLectureStore {
   return shared;
 }
 
+export function closeSavedLectureStore(): void {
+  shared = null;
+}
+
 /** The URL hash that presents a lecture in any browser. */
 export const lectureAddress = (lecture: Lecture): string => `#lecture=named&steps=${encodeLecture(lecture)}`;
 

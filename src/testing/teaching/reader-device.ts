@@ -4,6 +4,7 @@ import { forgetUnsavedCode } from '../../activities/code-editor/saved-code';
 import { saveTourStep } from '../../activities/progress/practice-record';
 import { closeProgress } from '../../activities/progress/progress-store';
 import { COURSE } from '../../content/course';
+import { closeSavedLectureStore } from '../../presenting/saved-lectures';
 import { savedBranches } from '../../store/saved-branches';
 
 export const stored = new Map<string, string>();
@@ -15,6 +16,7 @@ export function changeDevice() {
   forgetUnsavedCode();
   closeProgress();
   savedBranches.close();
+  closeSavedLectureStore();
 }
 
 export function saveInAnotherTab(key: string, value: object) {
@@ -46,7 +48,7 @@ export function giveEachTestADevice() {
     changeDevice();
   });
   afterEach(() => {
-    closeProgress();
+    changeDevice();
     vi.unstubAllGlobals();
     vi.useRealTimers();
   });
