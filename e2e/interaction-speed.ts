@@ -5,9 +5,10 @@ import { encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/
 import { exactly, MILLISECOND, pairsOf, type Run, SECOND, withRecordedAction } from '../src/engine/sim';
 import { simulate } from '../src/index';
 import { exampleAddress } from '../src/store/route';
-import { en, startingWith } from '../src/testing/wording';
+import { ANY, en, matching, startingWith } from '../src/testing/wording';
 import { outermost, type TraceEvent, traceDuring } from './browser-trace.ts';
-import { linkTo, quietRun, serverLocator } from './helpers.ts';
+import { beginDrag } from './drag.ts';
+import { linkTo, quietRun, serverIdOf, serverLocator, serversInState } from './helpers.ts';
 
 const SIZES = { usual: 1, tenTimes: 10 };
 const ROUNDS = 3;
@@ -54,6 +55,12 @@ function busyLink(size: number, change = (run: Run) => run): string {
   const server = simulate(run).seek(end).leader?.id ?? 1;
   return linkTo(withRecordedAction(run, end, { type: 'crash', server }), (end + SECOND) / MILLISECOND);
 }
+
+const dragToFollower: Input = async (page) => {
+  const idOf = (state: 'leader' | 'follower') => serverIdOf(serversInState(page, state).first());
+  await beginDrag(page, await idOf('leader'), await idOf('follower'));
+  return () => page.mouse.up();
+};
 
 const SITES = en.stage.sites.examples.slice(0, 3).map((name, i) => ({ name, servers: [[1, 2], [3, 4], [5]][i] }));
 const acrossSites = (run: Run) => ({
@@ -126,6 +133,15 @@ const VISITS: readonly (readonly [(size: number) => string, Record<string, Input
       ),
     },
   ],
+  [
+    // Six minutes, and an hour.
+    (size) => busyLink(6 * size),
+    {
+      firstMoveByHand: dragToFollower,
+      appendByHand: click(button(matching(en.app.byHand.write(ANY)))),
+      moveByHand: dragToFollower,
+    },
+  ],
   [(size) => `${busyLink(size)}&compare=noElectionRestriction`, { writeInComparison: click(button(en.move.write())) }],
   [
     (size) => exampleAddress(scenarioOf(10 * size)),
@@ -151,7 +167,7 @@ async function timeInput(page: Page, input: Input, size: number) {
   const session = await page.context().newCDPSession(page);
   const spans = await traceDuring(session, () => perform().then(() => page.waitForTimeout(AFTERMATH)));
   const events = (types: RegExp) => spans.filter(({ args }) => types.test(args?.data?.type ?? ''));
-  const [first] = events(/^(pointerdown|keydown)$/);
+  const [first] = events(/^(pointerdown|pointerup|keydown)$/);
   const [handled = first] = events(/^(click|input)$/);
   const own = onThreadOf(spans, first);
   const tasks = outermost(own).filter(({ ts, dur = 0 }) => ts + dur >= first.ts);
