@@ -16,9 +16,12 @@ export interface RaftsGame {
   readonly first: number;
 }
 
+/** Leaves out why a leader waits, because giving another reason isn't doing something different. */
+const deedsOf = (outcome: MoveOutcome, ...ignored: string[]): string =>
+  JSON.stringify(outcome, (key, value) => (key === 'waits' || ignored.includes(key) ? undefined : value));
+
 /** The part of an outcome that decides whether the game can go on as before. Restarts and term numbers are ignored. */
-const effectOf = (outcome: MoveOutcome): string =>
-  outcome.type === 'restart' ? '' : JSON.stringify(outcome, (key, value) => (key === 'term' ? undefined : value));
+const effectOf = (outcome: MoveOutcome): string => (outcome.type === 'restart' ? '' : deedsOf(outcome, 'term'));
 
 /** Returns null if no replayed move has a different outcome, as in a puzzle that has no rule turned off. */
 export function byRaftsRules(puzzle: Puzzle, own: Game): RaftsGame | null {
@@ -31,7 +34,7 @@ export function byRaftsRules(puzzle: Puzzle, own: Game): RaftsGame | null {
     if (longer === null) break;
     game = longer;
     const instead = game[game.length - 1].outcome;
-    if (JSON.stringify(instead) !== JSON.stringify(outcome)) first ||= game.length;
+    if (deedsOf(instead) !== deedsOf(outcome)) first ||= game.length;
     if (effectOf(instead) !== effectOf(outcome)) break;
   }
   return first === 0 ? null : { start, game, first };

@@ -8,7 +8,7 @@ import {
   type ServerId,
   type Term,
 } from '../cluster-model';
-import { highestValueOnQuorum, isRuleDisabled, type RaftServer, type RuleId } from '../raft';
+import { isRuleDisabled, type RaftServer, type RuleId } from '../raft';
 import { isUpToDate } from '../raft/log';
 import type { ServerHost, Transition } from '../sim';
 import { deletedEntries, holdsEntry } from '../trace/harm';
@@ -209,12 +209,12 @@ function replicationOf(from: ServerId, to: ServerId, record: MoveRecord): Replic
 
 /** Why a leader hasn't committed its entry at this index, or null if it has. */
 function waitOf(leader: RaftServer, index: LogIndex, { wasCommitted }: MoveRecord): Replication['waits'] {
-  const { log, commitIndex, configuration, matchIndex, options } = leader;
+  const { log, currentTerm, commitIndex, configuration, matchIndex, options } = leader;
   const entry = entryAt(log, index);
   if (entry === null || index <= commitIndex) return null;
   if (wasCommitted(entry)) return { type: 'unaware', word: wordOf(entry) };
-  if (highestValueOnQuorum(configuration, matchIndex, isRuleDisabled(options, 'quorumHalf')) >= index)
-    return { type: 'oldTerm' };
+  // More replicas wouldn't help such an entry, so their number is never the reason.
+  if (entry.term !== currentTerm && !isRuleDisabled(options, 'commitOldTerm')) return { type: 'oldTerm' };
   const { voters } = configuration;
   return { type: 'copies', copies: voters.filter((id) => matchIndex[id] >= index).length, of: voters.length };
 }

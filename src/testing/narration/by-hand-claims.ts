@@ -3,7 +3,7 @@ import type { Refusal, Replication } from '../../engine/board';
 import type { Entry } from '../../engine/cluster-model';
 import type { ByHandPart } from '../../steps/narration/narrated-situation';
 import { type Clauses, committedIn, deletedIn, isBehind, isSameEntry, isWin, sentIn, serverOf, votesIn } from './facts';
-import { entriesOf, isBlocked, isMajority, leadersIn, type RunPast, stores } from './history';
+import { entriesOf, isBlocked, leadersIn, type RunPast, stores } from './history';
 
 const wordsOf = (entries: readonly Entry[]) =>
   entries.map(({ command }) => (command.type === 'client' && Reflect.get(command.operation, 'value')) || null).join();
@@ -51,10 +51,8 @@ function replicationClauses(what: Replication, from: number, to: number, past: R
     'the exchange is over': stores(follower, leader.log) || leader.log.index === 0,
     'it is waiting': waits === null || leader.commitIndex < leader.log.index,
     'only it doesn’t know of the commit': waits === null || isCommitted === (waits.type === 'unaware'),
-    'the entry is old and on a majority':
-      waits?.type !== 'oldTerm' ||
-      (leader.log.term < leader.currentTerm &&
-        isMajority(leader.configuration, (id) => stores(serverOf(past, id), leader.log))),
+    'the entry is old': waits?.type !== 'oldTerm' || leader.log.term < leader.currentTerm,
+    'more copies would commit it': waits?.type !== 'copies' || leader.log.term === leader.currentTerm,
     'the copies are too few': waits?.type !== 'copies' || waits.copies * 2 <= waits.of,
   };
 }
