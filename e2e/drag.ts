@@ -11,9 +11,9 @@ export async function centerOf(scope: Scope, id: number) {
 
 /** Drags with the mouse, and doesn't let go. */
 export async function beginDrag(page: Page, from: number, to: number, scope: Scope = page): Promise<void> {
+  await scope.locator('.board-handles').waitFor({ state: 'attached' });
   const [start, end] = [await centerOf(scope, from), await centerOf(scope, to)];
   await page.mouse.move(start.x, start.y);
-  await scope.locator('.board-handles').waitFor({ state: 'attached' });
   await page.mouse.down();
   await page.mouse.move(end.x, end.y, { steps: 3 });
 }

@@ -7,7 +7,7 @@ import type { Step, StepPicture } from '../../../steps/step';
 import { pictureOfRun } from '../../../steps/step-stage';
 import { type UiCommandId, useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
-import type { ByHandProps } from '../../../views/by-hand/ByHand';
+import { ByHand } from '../../../views/by-hand/ByHand';
 import { LiveStage, type LiveStageProps } from '../../../views/LiveStage';
 import type { StageMenuState } from '../../../views/StageMenu';
 import { useSiteMenus } from '../../../views/useSiteMenus';
@@ -19,11 +19,6 @@ import { EmbedErrorBoundary } from './EmbedErrorBoundary';
 
 const EmbedContextMenu = lazyComponent<EmbedContextMenuProps>(
   async () => (await import('./EmbedContextMenu')).EmbedContextMenu,
-);
-
-const ByHand = lazyComponent<ByHandProps>(
-  async () => (await import('../../../views/by-hand/ByHand')).ByHand,
-  () => null,
 );
 
 function hasEntriesToShow(run: AnyRun): boolean {
@@ -78,16 +73,13 @@ export function InteractiveEmbedCluster() {
   const allows = (id: UiCommandId) => isCommandPermitted(id, options.allow);
   const sites = useSiteMenus(allows);
   const [menu, setMenu] = useState<StageMenuState | null>(null);
-  // The drag and the menu load together, once a pointer or the focus arrives. A finger gives no such warning.
-  const [isReached, setReached] = useState(() => globalThis.matchMedia?.('(any-pointer: coarse)').matches);
-  const reach = () => setReached(true);
   const onMenu: LiveStageProps['onMenu'] = (target, anchor) => {
     store.pick(target);
     if (options.allow.length > 0) setMenu({ target, anchor });
   };
   return (
     <>
-      <section className="embed__stage" aria-label={texts.app.regions.stage} onPointerEnter={reach} onFocus={reach}>
+      <section className="embed__stage" aria-label={texts.app.regions.stage}>
         <LiveStage
           player={player}
           view={view}
@@ -98,7 +90,7 @@ export function InteractiveEmbedCluster() {
           onMenu={onMenu}
           overlay={(layout, columns, marks) => (
             <>
-              {isReached && <ByHand layout={layout} columns={columns} marks={marks} allows={allows} />}
+              <ByHand layout={layout} columns={columns} marks={marks} allows={allows} />
               {sites.overlay(layout, columns, marks)}
             </>
           )}
