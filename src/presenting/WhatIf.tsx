@@ -61,8 +61,9 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   // Until the first move by hand, the logs of a typed scenario that isn't a puzzle are a table to edit.
   const editsTable = isTyped && task === undefined && longest === null;
   const table = editsTable ? paused : null;
+  const hidesLogs = longest === null && picture?.without?.includes('logs');
   const hand: HandOptions = {
-    allows: (id) => allows(id) && !(editsTable && id === 'write'),
+    allows: (id) => allows(id) && !((editsTable || hidesLogs) && id === 'write'),
     words: picture?.words,
     hasReads: task?.allows?.includes('read'),
   };
