@@ -25,26 +25,8 @@ import { okResult } from '../engine/utils';
 import { chaosRun, faultFreeRun } from '../lab';
 import { parseCliFlags, printHelpIfAsked, printUsageError } from './arguments';
 import { slowestHintMs, twentiethMoveMs } from './board-benchmark';
-import { profileCpu } from './cpu-profile';
 import { featureTimes } from './feature-benchmark';
 import { benchmarkFrameRate } from './frame-rate-benchmark';
-import { isSourceCheckout } from './package-info';
-
-/**
- * Reference speeds of single-purpose, hand-optimized simulators on a similar core. They are upper bounds: such programs
- * mutate in place, cannot be paused, copied or inspected, and support one setup only.
- */
-const LIMITS = {
-  steadyLoad: { perSecond: 10_100_000, meaning: 'transitions of five servers under steady client load' },
-  electionTransitions: {
-    perSecond: 25_000_000,
-    meaning: "transitions of elections in the set-up of the paper's Figure 16, timeouts of 150 to 300 ms",
-  },
-  elections: { perSecond: 1_500_000, meaning: 'elections in that set-up, each until one server leads' },
-} as const;
-
-const ofLimit = (limit: keyof typeof LIMITS, perSecond: number): number =>
-  round(perSecond / LIMITS[limit].perSecond, 3);
 
 const HELP = `
 Measures the speed of the engine and prints the results as JSON.
@@ -67,12 +49,6 @@ export async function main(argv: string[]): Promise<number> {
   const frames = flags.value['no-browser'] ? okResult('not measured') : benchmarkFrameRate();
   const report = {
     node: process.version,
-    limits: LIMITS,
-    ofLimits: {
-      steadyLoad: ofLimit('steadyLoad', steady.transitionsPerSecond),
-      electionTransitions: ofLimit('electionTransitions', elections.transitionsPerSecond),
-      elections: ofLimit('elections', elections.perSecond),
-    },
     steadyLoad: steady,
     calm,
     chaos,
@@ -80,7 +56,6 @@ export async function main(argv: string[]): Promise<number> {
     history,
     board: { twentiethMoveMs: twentiethMoveMs(), slowestHintMs: slowestHintMs() },
     features: featureTimes(),
-    timeGoesTo: isSourceCheckout() ? await whereTimeGoes() : 'not measured: only the sources tell',
     frames: frames.ok ? frames.value : 'not measured',
   };
   process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);
@@ -158,16 +133,6 @@ function electionRate(trials: number) {
 function hasLeader({ hosts }: SimulatedCluster): boolean {
   for (const { server } of hosts) if (server.role === 'leader') return true;
   return false;
-}
-
-/** Time per part of the engine. Profiled separately, because the profiler slows the program down. */
-async function whereTimeGoes() {
-  const run = steadyRun();
-  return {
-    steadyLoad: await profileCpu(() => timesOf(3, () => advanceCluster(createRaftCluster(run), run, 300 * SECOND))),
-    steadyLoadRecorded: await profileCpu(() => recordHistory(run, 300 * SECOND)),
-    elections: await profileCpu(() => electionRate(60_000)),
-  };
 }
 
 /** Simulates and records a run in small steps, as the page does. */
