@@ -36,12 +36,15 @@ export async function drawSvgOnCanvas(text: string, canvas: HTMLCanvasElement): 
   canvas.getContext('2d')?.drawImage(image, 0, 0, canvas.width, canvas.height);
 }
 
-/** Renders an SVG file as PNG. For print and slides, use a larger scale. */
-export async function svgToPng(text: string, width: number, height: number, scale: number): Promise<Blob | null> {
-  const canvas = document.createElement('canvas');
-  canvas.width = width * scale;
-  canvas.height = height * scale;
+/** Draws an SVG file on a new canvas. For print and slides, use a larger scale. */
+export async function canvasOfSvg(text: string, width: number, height: number, scale: number) {
+  const canvas = Object.assign(document.createElement('canvas'), { width: width * scale, height: height * scale });
   await drawSvgOnCanvas(text, canvas);
+  return canvas;
+}
+
+export async function svgToPng(text: string, width: number, height: number, scale: number): Promise<Blob | null> {
+  const canvas = await canvasOfSvg(text, width, height, scale);
   return new Promise((done) => canvas.toBlob(done, 'image/png'));
 }
 

@@ -1,6 +1,7 @@
 /** The cluster's membership, for the members and partition panels. */
+import { greatest } from 'd3';
 import { EMPTY_CONFIGURATION, type ServerId } from '../../engine/cluster-model';
-import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import type { Frame } from '../../engine/trace/frame-types';
 
 export interface MembersPanelState {
   /** The number of servers, members or not. */
@@ -17,8 +18,11 @@ export interface MembersPanelState {
 const NONE: readonly ServerId[] = [];
 
 export function membersPanelStateOf(frame: Frame): MembersPanelState {
-  const leader = runningLeaderOf(frame);
-  const { voters, next } = leader?.configuration ?? newest(frame) ?? EMPTY_CONFIGURATION;
+  const leaders = frame.servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
+  const configured = frame.servers.filter(({ configuration }) => configuration.voters.length > 0);
+  const leader = greatest(leaders, ({ term }) => term);
+  const newest = leader ?? greatest(configured, ({ configurationIndex }) => configurationIndex);
+  const { voters, next } = newest?.configuration ?? EMPTY_CONFIGURATION;
   const catchUp = leader?.leaderActivity?.catchUp ?? null;
   return {
     count: frame.servers.length,
@@ -27,23 +31,4 @@ export function membersPanelStateOf(frame: Frame): MembersPanelState {
     next,
     newcomers: catchUp?.newcomers ?? NONE,
   };
-}
-
-/** The running leader with the highest term, or null. */
-function runningLeaderOf({ servers }: Frame): ServerView | null {
-  let best: ServerView | null = null;
-  for (const server of servers) {
-    if (server.role !== 'leader' || server.status === 'crashed') continue;
-    if (best === null || server.term > best.term) best = server;
-  }
-  return best;
-}
-
-function newest({ servers }: Frame): ServerView['configuration'] | null {
-  let best: ServerView | null = null;
-  for (const server of servers) {
-    if (server.configuration.voters.length === 0) continue;
-    if (best === null || server.configurationIndex > best.configurationIndex) best = server;
-  }
-  return best?.configuration ?? null;
 }

@@ -1,7 +1,7 @@
 /** Exports the current picture as a standalone image. */
 
 import { cloneWithInlineStyles } from '../../../picture/primitives/inline-styles';
-import { createSvgElement, drawSvgOnCanvas, standaloneSvgText } from '../../../tools/export/svg-file';
+import { canvasOfSvg, createSvgElement, standaloneSvgText } from '../../../tools/export/svg-file';
 
 const FONTS = "'Source Sans 3', Arial, 'Liberation Sans', Helvetica, 'Noto Sans CJK SC', 'PingFang SC', sans-serif";
 
@@ -16,10 +16,5 @@ export async function takeStageScreenshot(as: 'svg' | 'png'): Promise<string> {
   // A standalone file can't load the page's fonts, so list system fonts as fallbacks.
   for (const text of marks.querySelectorAll('[font-family]')) text.setAttribute('font-family', FONTS);
   const svg = standaloneSvgText(width, height, getComputedStyle(document.body).backgroundColor, [title, marks]);
-  if (as === 'svg') return svg;
-  const canvas = document.createElement('canvas');
-  canvas.width = width * 2;
-  canvas.height = height * 2;
-  await drawSvgOnCanvas(svg, canvas);
-  return canvas.toDataURL('image/png');
+  return as === 'svg' ? svg : (await canvasOfSvg(svg, width, height, 2)).toDataURL('image/png');
 }
