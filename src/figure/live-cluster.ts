@@ -57,7 +57,7 @@ export function liveStepOf({ run, time, scene, voice, picture }: TextStep): Text
 export const liveViewOf = ({ picture }: TextStep): StageView => ({
   arrangement: 'ring',
   ...picture,
-  isDrawnAsStep: true,
+  look: 'figure',
 });
 
 /** Someone skimming a post won't wait as long for an election as someone who opened the sandbox. */

@@ -5,6 +5,7 @@ import type { Run } from '../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';
 import { plainSentence, SILENCE, type Step, type StepPicture, type StepTurn } from './step';
+import { pointersOf } from './step-stage';
 
 export interface TextStep extends Step {
   readonly run: Run;
@@ -186,7 +187,7 @@ function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture
   const about = subjectOfStep(scene, told ?? { ...step, sentSince: scene.sentSince });
   const picture = {
     ...plain,
-    ...(about.nextIndex && { showsNext: true }),
+    pointers: pointersOf(about) ?? plain.pointers,
     ...(step.invites === 'write' && { expectsClient: true }),
     ...(step.turn && plain.without?.includes('unknown') && { isVeiled: true }),
   };

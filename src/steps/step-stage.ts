@@ -4,6 +4,7 @@ import type { Entry } from '../engine/cluster-model';
 import { protocolKitOf } from '../engine/protocols/kit-registry';
 import { type AnyRun, type Microseconds, PREVIEW_EVENTS, runOfRaftGroup, SECOND } from '../engine/sim';
 import { frameAt } from '../engine/trace/frame-at';
+import type { StepSubject } from '../engine/trace/step-subject';
 import { createTrace, simulateRun } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 import { logCommandLabel } from '../picture/logs/entry-labels';
@@ -36,6 +37,9 @@ export function pictureOfRun(run: AnyRun, hasLogs = true): StepPicture {
   if (!hasLogs) return { arrangement: (run.config.groups ?? 1) > 1 ? 'rows' : 'ring', without: ['logs', 'values'] };
   return { arrangement: protocolKitOf(run).summarizeRequest === undefined ? 'ring' : 'rows' };
 }
+
+export const pointersOf = ({ nextIndex, matchIndex }: StepSubject = {}): StageView['pointers'] =>
+  matchIndex ? 'apart' : nextIndex ? 'named' : undefined;
 
 type RunOfStep = Pick<Step, 'run' | 'group'>;
 
@@ -153,11 +157,11 @@ export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
     room,
     notice: noticeOf(step, steps),
     playedFrom: playedFrom(step, steps),
-    ...(step.proof?.failed && { leavesNoteEmpty: true }),
+    ...(step.proof?.failed && { notice: 'blank' as const }),
   };
   if (view.without?.includes('logs') && !room.parts.includes('logs')) return view;
   const last = scene.reduce((latest, other) => (other.time > latest.time ? other : latest), step);
-  const hidesNoops = view.isQuiet && scene.every(({ picture }) => picture?.without?.includes('indexes'));
+  const hidesNoops = view.look === 'chapter' && scene.every(({ picture }) => picture?.without?.includes('indexes'));
   const entries =
     lengths.get(last) ?? longestLogUntil(groupOf(last), last.time, hidesNoops ? lengthWithoutNoops : undefined);
   lengths.set(last, entries);

@@ -13,7 +13,7 @@ export interface BoardStep extends Step {
 const LEAST_COLUMNS = 3;
 
 /** Which of the leader's per-follower indexes to draw, if the player needs one to predict the result of a move. */
-function decisivePointer({ hosts }: Position): StepPicture['onlyPointer'] {
+function decisivePointer({ hosts }: Position): StepPicture['pointers'] {
   const { configuration, options } = hosts[0].server;
   // nextIndex only matters without the consistency check. With it, a leader finds the right value within one move.
   if (options.off.includes('noConsistencyCheck')) return 'nextIndex';
@@ -35,8 +35,8 @@ export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPict
   const usual: StepPicture = {
     arrangement: isElectionOnly ? 'ring' : 'rows',
     without,
-    showsVotes: true,
-    onlyPointer: isElectionOnly ? undefined : decisivePointer(start),
+    look: 'board',
+    pointers: isElectionOnly ? undefined : decisivePointer(start),
   };
   return stepsOfLesson(lesson, { usual: () => usual }).find(({ line }) => line === task.line)?.picture ?? usual;
 }

@@ -23,11 +23,11 @@ test.each([
 ])('%s draws %s servers alone, and the same parts whatever its answer is', async (id, count) => {
   const pictures = await picturesOf(id);
   expect(new Set(pictures.map(({ outcome }) => outcome)).size).toBeGreaterThan(1);
-  for (const { focus, without, showsNext } of pictures) {
+  for (const { focus, without, pointers } of pictures) {
     expect(focus?.servers.length).toBe(count);
     expect(without).toEqual(pictures[0].without);
     expect(without).toEqual(expect.arrayContaining(['client', 'tallies', 'values']));
-    expect(showsNext).toBe(id === 'wrong-next-index');
+    expect(pointers === 'both').toBe(id === 'wrong-next-index');
   }
 });
 

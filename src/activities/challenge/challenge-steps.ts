@@ -68,9 +68,8 @@ function pictureOf({ id, logs, client, situation }: PosedChallenge): StepPicture
     arrangement: pictureOfRun(run, logs).arrangement,
     without: [...unneeded, 'verdicts', 'clock'],
     focus: servers && { servers, client: client && situation.drawn !== undefined },
-    hidesIdleLinks: true,
-    showsVotes: !logs && hasHappened(situation, 'restart'),
-    showsNext: 'nextIndex' in facts,
+    look: !logs && hasHappened(situation, 'restart') ? 'voteExercise' : 'exercise',
+    pointers: 'nextIndex' in facts ? 'both' : undefined,
   };
 }
 
@@ -119,10 +118,10 @@ export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }
   const picture = pictureOf(posed);
   const run = drawnRun(played, picture);
   const { decidedAt, play, rule, tally, parts, untold } = posed.situation;
-  const counts = needsCounts(posed) || picture.showsVotes || RULES_THAT_COUNT.includes(rule);
+  const counts = needsCounts(posed) || picture.look === 'voteExercise' || RULES_THAT_COUNT.includes(rule);
   const hidden: StagePart[] = counts && tally === undefined ? [] : ['tallies'];
   // Without a tally, the reader counts the votes from the servers' labels.
-  const showsVotes = picture.showsVotes || (tally === null && parts.some(({ id }) => id === 'votes'));
+  const look = tally === null && parts.some(({ id }) => id === 'votes') ? 'voteExercise' : picture.look;
   if (until - from > LONGEST_WITH_MESSAGES) hidden.push('messages');
   const question = questionStep(posed);
   const isDecided = decidedAt !== undefined && played === play.run;
@@ -131,7 +130,7 @@ export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }
     run,
     time: isDecided ? decidedAt : until,
     sentence: SILENCE,
-    picture: leavingOut({ ...picture, showsVotes }, ...hidden),
+    picture: leavingOut({ ...picture, look }, ...hidden),
     about: {
       ...(isDecided ? { timers: true, messages: true, untold } : { since: until + 1, messages: false }),
       claim: tally ?? undefined,

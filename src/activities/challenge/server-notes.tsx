@@ -20,7 +20,7 @@ export function serverNotesAt(
 
 /** In a question about votes, marks each server that has restarted, and names its vote if the restart erased it. */
 export function restartNotes(question: Step, contents: ChallengeListTexts): readonly (string | null)[] | undefined {
-  if (!question.picture?.showsVotes) return undefined;
+  if (question.picture?.look !== 'voteExercise') return undefined;
   const trace = traceOfStep(question);
   return frameAt(trace, question.time).servers.map(({ id, status, votedFor }) => {
     const crash = question.run.actions.findLast(

@@ -2,7 +2,7 @@
 import type { Chapter, ChapterLook, LocatedStep } from '../../content/chapters';
 import type { StagePart, StepSubject } from '../../engine/trace/step-subject';
 import type { StepPicture } from '../../steps/step';
-import { pictureOfRun } from '../../steps/step-stage';
+import { pictureOfRun, pointersOf } from '../../steps/step-stage';
 
 const wordCrashesAsShutdowns: StepPicture['wording'] = ({ verdicts, ...texts }) => ({
   ...texts,
@@ -34,9 +34,9 @@ export function pictureOfChapterStep(chapter: Chapter, { step, act }: LocatedSte
     arrangement: isRows ? 'rows' : 'ring',
     focus: step.focus,
     isChosen: hasLogs && (!showsAll || step.without !== undefined),
-    isQuiet: !showsAll,
+    look: showsAll ? 'plain' : 'chapter',
     keepsHues: true,
-    showsNext: stage === 'next',
+    pointers: pointersOf(step.about) ?? (stage === 'next' ? 'both' : stage === 'rejections' ? stage : undefined),
     hidesCommands,
     wording: stopsGracefully ? wordCrashesAsShutdowns : undefined,
     words: words ? {} : undefined,

@@ -19,7 +19,7 @@ function pictureOf(level: BeAServerLevel, hasCounts: boolean): StepPicture {
   const without: StagePart[] = ['verdicts', 'clock', 'keys', 'values', 'client', 'timers'];
   if (!hasCounts) without.push('tallies');
   if (!hasLogs) without.push('logs');
-  return { arrangement: hasLogs ? 'rows' : 'ring', without, you, hidesIdleLinks: true };
+  return { arrangement: hasLogs ? 'rows' : 'ring', without, you, look: 'exercise' };
 }
 
 /**

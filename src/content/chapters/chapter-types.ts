@@ -15,9 +15,9 @@ import type { ClusterAtStep } from './cluster-at-step';
 export interface ChapterLook {
   /**
    * The arrangement. By default, Raft's logs go in rows and everything else in a ring. `next` adds nextIndex to the
-   * rows.
+   * rows, and `rejections` a cross wherever a follower rejected a request.
    */
-  readonly stage?: 'logs' | 'next' | 'ring';
+  readonly stage?: 'logs' | 'next' | 'rejections' | 'ring';
   readonly shows?: readonly StagePart[];
   readonly without?: readonly StagePart[];
 }

@@ -152,7 +152,7 @@ test('links, files, buttons, and screen readers keep the sites', () => {
     { type: 'crash', server: 3 },
     { type: 'crash', server: 4 },
   ]);
-  const moment = { trace: createTrace(run), time: end, view: { arrangement: 'ring', showsPoorLinks: true } } as const;
+  const moment = { trace: createTrace(run), time: end, view: { arrangement: 'ring', look: 'pane' } } as const;
   const said = describeInLines(moment, { texts: loadAllTextsSync('en').stage })
     .join(' ')
     .replaceAll('\u00a0', ' ');

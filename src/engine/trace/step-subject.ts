@@ -70,8 +70,6 @@ export interface StepSubject {
   readonly catchUp?: boolean;
   /** Shows the leader's nextIndex for each follower. */
   readonly nextIndex?: boolean;
-  /** Marks each index at which a follower has rejected the leader's request. */
-  readonly rejections?: boolean;
   /** Gives matchIndex its own label beside nextIndex, even when it's 0. */
   readonly matchIndex?: boolean;
   /** Whether the step is about the value that the servers store. In rows, each server then gets a state machine. */

@@ -11,7 +11,7 @@ import { type ArrowName, ROLES, type RolesDiagram } from './roles-diagram';
 /** The role changes to highlight, each with its opacity. During a step, each stays lit until the next one. */
 function litChanges(scene: StageScene) {
   const { view, trace, frame } = scene;
-  const isStep = view.subject !== undefined;
+  const isStep = scene.look.keepsChanges;
   const changes = isStep
     ? roleChangesBetween(trace, view.playedFrom ?? frame.time, frame.time)
     : recentChangesOf(scene);

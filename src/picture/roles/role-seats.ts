@@ -24,9 +24,9 @@ export const recentChangesOf = ({ trace, frame }: StageInstant): readonly RoleCh
 
 /** How far a server has moved along its arrow, from 0 to 1. */
 function progressOf(scene: StageInstant, change: RoleChange, all: readonly RoleChange[]): number {
-  const { options, detail, view, time, progress } = scene;
+  const { options, detail, look, time, progress } = scene;
   if (options.reducedMotion || detail === 'states') return 1;
-  const done = effectAt(change.at, time, progress, view.subject === undefined ? WAY : undefined);
+  const done = effectAt(change.at, time, progress, look.comesToRest ? undefined : WAY);
   const together = all.filter(({ at, from, to }) => at === change.at && from === change.from && to === change.to);
   if (together.length === 1 || done === 1) return done;
   return clamp((done - (STAGGER * together.indexOf(change)) / (together.length - 1)) / (1 - STAGGER));

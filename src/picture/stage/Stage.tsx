@@ -12,6 +12,7 @@ import { formatSvgPoint } from '../primitives/svg-paths';
 import { useTextScale } from '../primitives/useTextScale';
 import type { LogColumns } from '../table/log-columns';
 import type { StageLayout } from './layout/stage-layout';
+import { lookOf } from './looks';
 import { markAt } from './pointer/pointed-mark';
 import { pointOnStage, usePartitionGesture } from './pointer/usePartitionGesture';
 import { type PointHandler, useStageEvents } from './pointer/useStageEvents';
@@ -104,7 +105,7 @@ export function StageDrawing(props: StageDrawingProps) {
     // biome-ignore lint/a11y/useSemanticElements: SVG has no element for a group of buttons.
     <svg
       ref={svg}
-      className={`stage-svg is-${view.arrangement}${view.subject ? ' is-telling' : ''}${onCut ? ' is-cutting' : onDragCut ? ' is-cuttable' : ''}`}
+      className={`stage-svg is-${view.arrangement}${lookOf(view).offersDetails ? '' : ' is-telling'}${onCut ? ' is-cutting' : onDragCut ? ' is-cuttable' : ''}`}
       {...size}
       {...UNTRANSLATED}
       viewBox={[viewBox.x, viewBox.y, viewBox.width, viewBox.height].map(roundToTenth).join(' ')}

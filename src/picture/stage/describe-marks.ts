@@ -62,13 +62,10 @@ function cellOf({ label, head = '', look, solid, isNeutral }: EntryMark, isUnawa
   return { label, head, state: look === 'snapshot' ? look : isNeutral ? null : state };
 }
 
-/**
- * The marks to describe. They include the explanations of servers' decisions, which the picture itself leaves out when
- * `isNarrated` is set.
- */
+/** The marks to describe. They include the verdicts, even if the picture leaves them out. */
 function marksOf({ view, ...moment }: StageMoment, options: SpokenOptions): readonly Mark[] {
   const arrangement = view.arrangement === 'ring' ? 'rows' : view.arrangement;
-  const full = { ...moment, view: { ...view, arrangement, isNarrated: false, wording: undefined } };
+  const full = { ...moment, view: { ...view, arrangement, wording: undefined } };
   return stagePicture(full, null, { ...options, size: SIZE, isSpoken: true }).marks;
 }
 

@@ -61,6 +61,7 @@ export function groupColumns(
     const from = animation && { trace, time: animation.from.time, view: viewInColumn(animation.from.view, column) };
     const picture = draw({ trace, time, view: viewInColumn(view, column) }, from && { ...animation, from }, {
       ...shared,
+      keyPrefix: keyPrefixOf(column.group),
       ...(column.isActive && { selection, broken }),
       size: { width, height: size.height - HEADING_HEIGHT },
     });
@@ -77,12 +78,11 @@ export function groupColumns(
 }
 
 /** Adapts a view to a column, mostly by leaving out what doesn't fit or only belongs to the active group. */
-function viewInColumn({ subject, without = [], ...view }: StageView, { group, isActive, width }: Column): StageView {
+function viewInColumn({ subject, without = [], ...view }: StageView, { isActive, width }: Column): StageView {
   return {
     ...view,
     entries: without.includes('indexes') ? view.entries : view.entries && Math.max(3, view.entries),
     room: undefined,
-    keyPrefix: keyPrefixOf(group),
     notice: undefined,
     playedFrom: isActive ? view.playedFrom : undefined,
     // No server is singled out, and in the other groups' columns, no event is recent enough to be the subject.

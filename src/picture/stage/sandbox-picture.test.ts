@@ -11,7 +11,7 @@ import { stagePicture } from './stage-picture';
 import type { StageMoment, StageView } from './stage-view';
 
 const texts = loadAllTextsSync('en').stage;
-const view: StageView = { arrangement: 'ring', expectsClient: true, isNarrated: true };
+const view: StageView = { arrangement: 'ring', expectsClient: true, look: 'sandbox' };
 
 const marksOf = (moment: StageMoment) => stagePicture(moment, null, { size: { width: 390, height: 424 }, texts }).marks;
 
@@ -60,7 +60,7 @@ test('a verdict leaves the picture, but not its description', () => {
   const trace = createTrace(compiled.value.run);
   const verdictsIn = (moment: StageMoment) => marksOf(moment).filter(({ key }) => key.startsWith('verdict'));
   const told = range(0, compiled.value.end, MILLISECOND)
-    .map((time) => ({ trace, time, view: { ...view, isNarrated: false } }))
+    .map((time) => ({ trace, time, view: { ...view, look: 'pane' as const } }))
     .filter((moment) => verdictsIn(moment).length > 0);
   expect(told).not.toEqual([]);
   for (const moment of told) {

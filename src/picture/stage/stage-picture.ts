@@ -19,6 +19,7 @@ import { talliesOf } from './counts/tallies';
 import { groupColumns, hasGroupColumns } from './group-columns';
 import { blendBoxes } from './layout/framing';
 import { partitionGroups } from './layout/sides';
+import { lookOf } from './looks';
 import { clientMarks } from './network/client-marks';
 import { messageMarks } from './network/message-marks';
 import { networkMarks } from './network/network-marks';
@@ -65,7 +66,8 @@ function groupPicture(moment: StageMoment, animation: StageAnimation | null, opt
   // Simulated time is frozen during an animation's lead-in, so the picture can be cached.
   const key = `lead to ${from.trace === moment.trace} ${idOf(moment, options)} ${animation.until} ${animation.settle} ${id}`;
   const picture = remember(moment.trace, key, draw);
-  const notice = moment.view.notice ? options.texts.verdicts.notices[moment.view.notice] : '';
+  const notice =
+    moment.view.notice && moment.view.notice !== 'blank' ? options.texts.verdicts.notices[moment.view.notice] : '';
   const isParted = isNewCluster && !isAsked;
   const marks = isParted
     ? changeOfCluster(before, picture, lead, notice)
@@ -108,7 +110,7 @@ function progressOf(
   // The step's conclusion (`claim`) fades in after the animation, unless the previous step already showed it.
   const claim = moment.view.subject?.claim;
   const isClaimed = claim === undefined || claimKey(moment.view.subject) === claimKey(from.view.subject);
-  const isOnward = from.trace === moment.trace && from.time === since && moment.view.subject !== undefined;
+  const isOnward = from.trace === moment.trace && from.time === since && lookOf(moment.view).comesToRest;
   const wasDrawn = (flight: number) => !isOnward || before?.marks.some((mark) => mark.flight === flight) !== false;
   const revealed = from.trace === moment.trace && revealsMachines(from.view, moment.view) ? easeSinInOut(settle) : 1;
   return {
@@ -180,7 +182,7 @@ function marksOf(scene: StageScene): Mark[] {
   const others = running.length === 0 ? messages : faded(messages, OTHER_MESSAGES);
   // A step is composed so that its messages stay readable, but in a narrated run, such as the sandbox's, they can pass
   // over servers' names.
-  const names = scene.view.isNarrated ? bodies.flatMap(boxOfServerName) : [];
+  const names = scene.look.favorsRing ? bodies.flatMap(boxOfServerName) : [];
   const shown = withoutCoveredWords([...others, ...running], names, scene);
   return [...givingWay(standing, [...standing, ...shown]), ...shown];
 }
@@ -263,7 +265,7 @@ function withoutCoveredWords(messages: readonly Mark[], names: readonly Box[], s
     // A covered vote response keeps its size, because it's so small that shrinking would look like flicker. It also
     // keeps its label, except in a narrated run, whose messages aren't placed to stay readable.
     if (mark.type === 'pill' && mark.ballot === 'vote' && mark.look !== 'ask')
-      return scene.view.isNarrated ? { ...mark, lines: [] } : mark;
+      return scene.look.favorsRing ? { ...mark, lines: [] } : mark;
     if (mark.type === 'pill') return { ...mark, lines: [], width: 2 * sign, height: 2 * sign };
     return mark.type === 'entry' ? { ...mark, label: '' } : mark;
   });

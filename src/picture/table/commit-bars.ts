@@ -1,14 +1,16 @@
 /** Shows what each server knows is committed, as a bar under its log that ends at its commitIndex. */
+
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { knownCommitRanges } from '../logs/log-lookup';
 import { type CommitBarMark, LAYER } from '../marks/mark-types';
 import type { StageScene } from '../stage/scene/stage-scene';
+import { isAboutPointers } from '../stage/stage-view';
 
 function showsCommitBars(scene: StageScene): boolean {
   if (!scene.shows('commit') || !scene.shows('indexes')) return false;
   // In a step about nextIndex, the leader's pointers need the space under the rows.
-  const isTaken = scene.view.showsNext && scene.view.subject !== undefined;
+  const isTaken = isAboutPointers(scene.view) && !scene.look.offersDetails;
   return scene.subject.commitIndex === true || (scene.shows('unaware') && !isTaken);
 }
 
@@ -19,7 +21,7 @@ export function dropOfBar(scene: StageScene): number {
   // A labeled bar needs its full drop, or its label would touch the cells.
   const room = scene.subject.commitIndex ? Infinity : roomForBar;
   // Outside a step, the bar stays close to its log to leave room for pointers.
-  const most = scene.view.subject === undefined ? 3 : Math.min(sizes.line / 2, room);
+  const most = scene.look.offersDetails ? 3 : Math.min(sizes.line / 2, room);
   return showsCommitBars(scene) ? clamp((gap - (hasTermsAbove ? sizes.note : 0)) * 0.4 - 0.8, 0, most) : 0;
 }
 
@@ -30,7 +32,7 @@ export function commitBarsOf(scene: StageScene, server: ServerView): CommitBarMa
   // A crashed Raft server has lost its commitIndex.
   if (!showsCommitBars(scene) || isUnknown || (status === 'crashed' && stored === null)) return [];
   // The labels of the leader's pointers need the space under its followers' logs.
-  if (subject.matchIndex && server.role !== 'leader') return [];
+  if (view.pointers === 'apart' && server.role !== 'leader') return [];
   if (log.index === 0 && !subject.commitIndex) return [];
   const drop = dropOfBar(scene);
   const commits = stored === null ? scene.events('commit', id) : [];

@@ -9,8 +9,8 @@ import type { StageView } from '../stage/stage-view';
 const texts = loadAllTextsSync('en').stage;
 
 const VIEWS: Record<string, StageView> = {
-  sandbox: { arrangement: 'ring', isNarrated: true, expectsClient: true },
-  home: { arrangement: 'ring', entries: 3, isDrawnAsStep: true, without: ['values', 'verdicts', 'indexes', 'keys'] },
+  sandbox: { arrangement: 'ring', look: 'sandbox', expectsClient: true },
+  home: { arrangement: 'ring', entries: 3, look: 'home', without: ['values', 'verdicts', 'indexes', 'keys'] },
 };
 
 test.each([3, 5])('after a heal of %i servers, a deleted entry stays clear of every circle', (servers) => {

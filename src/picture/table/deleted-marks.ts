@@ -47,8 +47,8 @@ export function deletedMarks(scene: StageScene): Mark[] {
     // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows. So is an entry
     // that's deleted from a server that a chapter's step is about.
     const hasHarm = entries.some((entry) => isHarm(scene, server, entry, at));
-    const isLoss = scene.view.subject !== undefined && hasHarm;
-    const isSubject = scene.view.isQuiet && scene.subject.servers?.includes(server.id);
+    const isLoss = scene.look.keepsChanges && hasHarm;
+    const isSubject = scene.look.isQuiet && scene.subject.servers?.includes(server.id);
     const place = placeBesideRow(
       scene,
       server.id,
@@ -227,7 +227,7 @@ function placeBesideRow(
 
 /** Where a label fits next to the deleted entries. Larger fonts come first, then right before left. */
 function placesBeside(
-  { layout, viewBox, view, slack, servers }: StageScene,
+  { layout, viewBox, look, slack, servers }: StageScene,
   cells: readonly Pick<EntryMark, 'x' | 'width'>[],
   text: string,
   y: number,
@@ -243,7 +243,7 @@ function placesBeside(
     const disc = boxAround(seat, 1.8 * layout.r);
     return role === 'follower' ? disc : [disc, boxAround({ x: seat.x, y: seat.y - layout.r - crown / 2 }, crown)];
   });
-  return (view.subject === undefined ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
+  return (look.labelSize === 'note' ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
     const half = estimateTextWidth(text, font) / 2;
     const xs = [last.x + last.width / 2 + 2 * MARGIN + half, first.x - first.width / 2 - 2.6 * MARGIN - half];
     const isFree = (x: number) => obstacles.every((box) => !boxesOverlap(boxAround({ x, y }, 2 * half, font), box));
@@ -261,7 +261,7 @@ function placesBeside(
  * the log, as many as fit.
  */
 function placesAfterLog(scene: StageScene, id: ServerId, gone: readonly Entry[], { cellHeight }: LogsLayout) {
-  if (!scene.view.isNarrated && scene.view.deletedAt === undefined) return [];
+  if (scene.look.hasVerdicts && scene.view.deletedAt === undefined) return [];
   const { note: font } = scene.layout.sizes;
   const { verdicts } = scene.texts;
   // The entry that the page is explaining matters more than the word after it.

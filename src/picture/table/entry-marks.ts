@@ -46,7 +46,7 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
     scene.subject.lost?.entry === entry ||
     scene.history.committed.some((log) => has(log, entry)) ||
     wasDeletedByItsCommitter(scene, entry) ||
-    scene.view.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
+    scene.view.findings?.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
   return wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
 }
 

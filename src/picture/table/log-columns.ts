@@ -39,10 +39,12 @@ const gapOf = (width: number): number => clamp(width * 0.07, 2, 8);
 
 /** The columns to keep wide, which are those that the caption mentions, the last one, and those where logs diverge. */
 function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): number[] {
-  const named = (scene.view.subject?.cells ?? []).flatMap(({ servers: [id], from, to }) =>
+  const named = (scene.subject.cells ?? []).flatMap(({ servers: [id], from, to }) =>
     range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),
   );
-  const wrong = (scene.view.wrongEntries ?? []).map(({ server, index }) => scene.columnAt(logs[server - 1], index));
+  const wrong = (scene.view.findings?.wrongEntries ?? []).map(({ server, index }) =>
+    scene.columnAt(logs[server - 1], index),
+  );
   const deleted = scene.frame.servers.flatMap(({ id }) =>
     scene.view.deletedAt === undefined
       ? []

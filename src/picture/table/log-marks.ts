@@ -17,6 +17,7 @@ import type { LogsLayout, TableLayout } from '../stage/layout/stage-layout';
 import type { LogCellPosition } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
 import { isInBlindSpot } from '../stage/scene/veil';
+import { isAboutPointers } from '../stage/stage-view';
 import { commitBarsOf } from './commit-bars';
 import { commandIn, entryMark, labelOfEntry, termIn } from './entry-marks';
 import { isCountable, snapshotsOf } from './log-columns';
@@ -138,7 +139,8 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
         ? termIn(to === from || (begins && tab) ? (namesTerms(scene) ? termText : termNumber) : '', box, sizes)
         : {
             ...command,
-            tab: tab && [tab, ...(scene.view.isNarrated ? [] : [termNumber])].find((one) => tabWidth(one) <= box.width),
+            tab:
+              tab && [tab, ...(!scene.look.hasVerdicts ? [] : [termNumber])].find((one) => tabWidth(one) <= box.width),
           };
     const cell = landing(scene, id, entry, {
       ...mark,
@@ -162,7 +164,7 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
         : undefined;
     const start = needing?.from ?? from;
     const run = scene.columns.width(start, last);
-    const font = scene.view.subject !== undefined && table.gap >= 3.5 * sizes.line ? sizes.cause : sizes.note;
+    const font = table.gap >= 3.5 * sizes.line ? sizes[scene.look.labelSize] : sizes.note;
     const text = firstThatFits(
       [isTerse(scene) && !(i === 0 && id === table.rows[0]) ? '' : termText, ...terms.slice(1), termNumber],
       run,
@@ -209,9 +211,9 @@ function isNamedAbove(
 }
 
 /** The distance from a cell to its term label, which should clear an outline but stay below the indexes. */
-const liftOfTerm = ({ layout: { logs, sizes }, view }: StageScene): number =>
+const liftOfTerm = ({ layout: { logs, sizes }, look }: StageScene): number =>
   clamp(
-    view.subject === undefined ? 0 : (logs?.table?.gap ?? 0) / 2,
+    look.labelSize === 'note' ? 0 : (logs?.table?.gap ?? 0) / 2,
     sizes.note * 0.7,
     Math.min(sizes.note, sizes.note * 0.5 + 7),
   );
@@ -281,7 +283,6 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
       )
     : '';
   const isLarge =
-    scene.view.subject !== undefined &&
     (table?.gap ?? 0) >= 3 * layout.sizes.line &&
     span > Math.max(1.5 * box.width, 1.25 * estimateTextWidth(title, layout.sizes.cause));
   const named = values === '' ? [] : [texts.verdicts.withReason(titles[0], values)];
@@ -301,7 +302,7 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
     { key: `${key} title`, text: title, look: 'plain' },
     box.x + box.width / 2 - 1 - inset,
     box.y - cellHeight / 2 - liftOfTerm(scene),
-    isLarge ? layout.sizes.cause : font,
+    isLarge ? layout.sizes[scene.look.labelSize] : font,
     'end',
   );
   const d = `M0 ${-cellHeight / 8}v${cellHeight / 4}M0 0H${Math.round(span - box.width)}`;
@@ -403,7 +404,7 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
   const placed: { x: number; half: number }[] = [];
   const numbers = [...new Set(candidates)].flatMap((index): Mark | [] => {
     const opacity =
-      isNamed(index) || view.showsNext ? 1 : clamp(Math.max(scene.lastSlot, scene.longestLog) + 1 - index);
+      isNamed(index) || isAboutPointers(view) ? 1 : clamp(Math.max(scene.lastSlot, scene.longestLog) + 1 - index);
     const word = index === frame.firstIndex ? texts.verdicts.index(index) : '';
     const text = firstThatFits([word], columns.width(index), font) || String(index);
     const [{ x }, half] = [scene.slot(scene.servers[0].id, index), estimateTextWidth(text, font) / 2];
@@ -431,7 +432,7 @@ function noopKey(scene: StageScene, cells: readonly Mark[], width: number, { hea
   const { view, layout, texts, columns } = scene;
   const { noop, noopMeans } = texts.verdicts;
   if (
-    !view.isNarrated ||
+    scene.look.hasVerdicts ||
     layout.arrangement !== 'ring' ||
     !cells.some((cell) => cell.type === 'entry' && cell.label === noop)
   )

@@ -1,4 +1,5 @@
 /** Draws the markers below log cells: nextIndex, matchIndex, commitIndex, rejections, and skipped commands. */
+
 import { entriesBetween, entryAt, isMember, type ServerId } from '../../engine/cluster-model';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
@@ -10,6 +11,7 @@ import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../pr
 import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
 import { rejectedAppendCells } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
+import { isAboutPointers } from '../stage/stage-view';
 import { commitBarsOf, dropOfBar } from './commit-bars';
 import { hasCloseRows } from './table-ways';
 
@@ -31,7 +33,7 @@ function below(scene: StageScene, id: ServerId, index: number): Point {
   const { gap = 0, hasTermsAbove = false } = logs?.table ?? {};
   // Between tightly packed rows, a pointer would seem to belong to the next log, or cover its term.
   const drop =
-    scene.view.tracked === undefined
+    typeof scene.view.pointers !== 'number'
       ? clamp(gap / 2 - 4, 6, sizes.note * 0.5 + 7 + dropOfBar(scene))
       : clamp(hasTermsAbove ? gap - sizes.note * 1.2 - 5 : gap / 2 - 4, 0, 8 + dropOfBar(scene));
   return { x, y: y + (logs?.cellHeight ?? 0) / 2 + drop };
@@ -51,7 +53,10 @@ const pointer = (
   type: 'path',
   key,
   layer: LAYER.notes,
-  d: scene.view.tracked && (scene.layout.logs?.table?.gap ?? 0) < 10 ? SMALL_POINTER_PATH : POINTER_PATH,
+  d:
+    typeof scene.view.pointers === 'number' && (scene.layout.logs?.table?.gap ?? 0) < 10
+      ? SMALL_POINTER_PATH
+      : POINTER_PATH,
   look,
   term,
   opacity: 1,
@@ -81,9 +86,8 @@ function wordsBeside(
   );
   const [before, after] = [left - start, end - right];
   const room = Math.max(before, after);
-  const isLarge =
-    scene.view.subject !== undefined && gap >= 3 * sizes.line && estimateTextWidth(wordings[0], sizes.cause) <= room;
-  const font = isLarge ? sizes.cause : sizes.note;
+  const isLarge = gap >= 3 * sizes.line && estimateTextWidth(wordings[0], sizes.cause) <= room;
+  const font = isLarge ? sizes[scene.look.labelSize] : sizes.note;
   const text = firstThatFits(wordings, room, font);
   const isRight = estimateTextWidth(text, font) <= after;
   const key = isRight ? words.key : `${words.key} @left`;
@@ -94,8 +98,8 @@ function wordsBeside(
 /** Shows the leader backing up, with a cross wherever a follower rejected a request. */
 function refusalMarks(scene: StageScene): Mark[] {
   const { view, layout, frame } = scene;
-  const isWanted = scene.shows('verdicts') || view.showsNext || scene.subject.rejections;
-  if (view.isQuestion || !isWanted || scene.detail !== 'all') return [];
+  const isWanted = scene.shows('verdicts') || isAboutPointers(view) || view.pointers === 'rejections';
+  if (scene.look.hidesAnswers || !isWanted || scene.detail !== 'all') return [];
   const height = layout.logs?.cellHeight ?? 0;
   return rejectedAppendCells({ decisions: scene.toldDecisions() }).flatMap(({ server, index, at }): Mark | [] => {
     // Skip very narrow columns, where it would be unclear which entry the cross refers to.
@@ -121,36 +125,37 @@ function refusalMarks(scene: StageScene): Mark[] {
 /** The leader's nextIndex and matchIndex for each follower. They're the leader's state, so they use its term's hue. */
 function progressMarks(scene: StageScene): Mark[] {
   const { view, frame, subject, texts, layout } = scene;
+  const { pointers } = view;
+  const tracked = typeof pointers === 'number' ? pointers : null;
+  // Without the tallies, a question's reader needs the indexes to count the copies.
   const isShown =
-    view.showsNext ||
-    view.tracked !== undefined ||
-    view.onlyPointer !== undefined ||
-    (view.isQuestion && layout.arrangement === 'rows' && scene.shows('tallies') && view.subject === undefined);
-  const leader = isShown ? leaderWhoseIndexesAreShown(frame.servers, view.tracked ?? null) : null;
+    (pointers !== undefined && pointers !== 'rejections') ||
+    (scene.look.hidesAnswers && layout.arrangement === 'rows' && scene.shows('tallies') && scene.look.offersDetails);
+  const leader = isShown ? leaderWhoseIndexesAreShown(frame.servers, tracked) : null;
   if (leader?.nextIndex == null) return [];
   const followers = scene.servers
     .map(({ id }) => id)
-    .filter((id) => id !== leader.id && (view.tracked === undefined || isMember(leader.configuration, id)));
+    .filter((id) => id !== leader.id && (tracked === null || isMember(leader.configuration, id)));
   const named = followers.filter((id) => subject.servers?.includes(id));
   const term = scene.hueOf(leader.term);
-  const hasNext = view.onlyPointer !== 'matchIndex';
+  const hasNext = pointers !== 'matchIndex';
   // Other followers' pointers would have no label, and could show a matchIndex before the lesson introduces it.
-  return (subject.nextIndex && named.length > 0 ? named : followers).flatMap((id) => {
+  return ((pointers === 'named' || pointers === 'apart') && named.length > 0 ? named : followers).flatMap((id) => {
     const next = leader.nextIndex?.[id] ?? 0;
-    const match = view.onlyPointer === 'nextIndex' ? 0 : (leader.matchIndex?.[id] ?? 0);
+    const match = pointers === 'nextIndex' ? 0 : (leader.matchIndex?.[id] ?? 0);
     const key = `${id} in ${leader.term}`;
     // Only one row has a label, but a screen reader needs the numbers for every follower.
-    const says = view.tracked === undefined ? undefined : texts.verdicts.progress(id, next, match);
+    const says = tracked === null ? undefined : texts.verdicts.progress(id, next, match);
     const marks = [
       ...(hasNext
         ? [{ ...pointer(scene, `nextIndex ${key} ${next}`, below(scene, id, next), 'pointer', term), says }]
         : []),
-      ...(match > 0 || subject.matchIndex
+      ...(match > 0 || pointers === 'apart'
         ? [pointer(scene, `matchIndex ${key} ${match}`, below(scene, id, match), 'filled-pointer', term)]
         : []),
     ];
     if (marks.length === 0) return [];
-    if (subject.matchIndex) return [...marks, ...labelsOfBoth(scene, id, next, match, term)];
+    if (pointers === 'apart') return [...marks, ...labelsOfBoth(scene, id, next, match, term)];
     const short = match > 0 ? [`matchIndex = ${match}`, 'matchIndex'] : [`nextIndex = ${next}`, 'nextIndex'];
     const wordings = hasNext
       ? [texts.verdicts.progress(id, next, match), ...short]
@@ -158,7 +163,8 @@ function progressMarks(scene: StageScene): Mark[] {
           texts.verdicts.confirmedTo(scene.labelOf(entryAt(leader.log, match) ?? leader.log), leader.id),
           texts.verdicts.confirmed,
         ];
-    const isWorded = view.onlyPointer !== undefined || (named.length > 0 ? named.includes(id) : id === followers[0]);
+    const isWorded =
+      pointers === 'nextIndex' || !hasNext || (named.length > 0 ? named.includes(id) : id === followers[0]);
     const label = (name: string, text: string, at: Point) =>
       wordsBeside(scene, id, { key: `progress ${key} ${name}`, look: 'term', term }, [text], [at]);
     // Label nextIndex and matchIndex separately if each label fits to the right of its pointer.
@@ -171,7 +177,7 @@ function progressMarks(scene: StageScene): Mark[] {
     // Between close rows, a long label on the left would touch the next row's term, so a short one on the right wins.
     const right = scene.viewBox.x + scene.viewBox.width - marks[0].x - 12;
     const brief =
-      subject.nextIndex && match === 0 && hasCloseRows(scene) && firstThatFits(wordings, right, layout.sizes.note);
+      pointers === 'named' && match === 0 && hasCloseRows(scene) && firstThatFits(wordings, right, layout.sizes.note);
     return [...marks, ...(isWorded ? wordsBeside(scene, id, words, brief ? [brief] : wordings, marks) : [])];
   });
 }
@@ -224,7 +230,7 @@ const BAR_CLEARANCE = 4;
  * servers detect duplicates, the same write under a new serial number counts as applied twice.
  */
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
-  const isHarmful = scene.view.subject !== undefined && scene.frame.options.off.includes('noDedup');
+  const isHarmful = scene.look.keepsChanges && scene.frame.options.off.includes('noDedup');
   if (!scene.subject.serials && !isHarmful) return [];
   const { sizes, logs, seating } = scene.layout;
   const isTight = (logs?.table?.gap ?? Infinity) < sizes.note + 2 * OUTLINE_CLEARANCE;

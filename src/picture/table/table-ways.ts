@@ -1,4 +1,5 @@
 /** In the row layout, entries and long messages travel up and down the table, and wait in the gaps between its rows. */
+
 import { least } from 'd3';
 import type { Entry, ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
@@ -7,6 +8,7 @@ import { estimateTextWidth, interpolatePoint, mix } from '../primitives/geometry
 import { bracketArrowPath } from '../primitives/svg-paths';
 import type { Way } from '../stage/network/travel';
 import type { StageScene } from '../stage/scene/stage-scene';
+import { isAboutPointers } from '../stage/stage-view';
 
 /**
  * The space reserved for pointers and their labels at the top of each gap, if the step is about them and a message
@@ -14,7 +16,7 @@ import type { StageScene } from '../stage/scene/stage-scene';
  */
 function roomOfPointers({ layout: { logs, sizes }, view, subject }: StageScene): number {
   const free = (logs?.table?.gap ?? 0) - MIN_FONT - 16;
-  return view.showsNext || subject.commitIndex ? clamp(free, 0, sizes.line * 1.2) : 0;
+  return isAboutPointers(view) || subject.commitIndex ? clamp(free, 0, sizes.line * 1.2) : 0;
 }
 
 /** Whether the gap between rows is too small to hold a pointer's label above a message or the next row's term. */

@@ -14,7 +14,7 @@ import type { StageView } from '../stage/stage-view';
 
 const VIEW: StageView = {
   arrangement: 'ring',
-  isNarrated: true,
+  look: 'sandbox',
   variables: ['commitIndex', 'nextIndex', 'matchIndex', 'timeout'],
 };
 

@@ -18,11 +18,14 @@ export function variableMarks(scene: StageScene): Mark[] {
   if (columns.length === 0 || !layout.logs?.table || place === null) return [];
   const { note, line } = layout.sizes;
   const em = (place.right - place.left) / sum(columns, ({ width }) => width);
-  const leaderIn = (one: Frame) => leaderWhoseIndexesAreShown(one.servers, view.tracked ?? null);
+  const leaderIn = (one: Frame) =>
+    leaderWhoseIndexesAreShown(one.servers, typeof view.pointers === 'number' ? view.pointers : null);
   const leader = leaderIn(frame);
   // Only a reader who has stepped to an event is asking what it changed.
   const before =
-    scene.time === frame.time && frame.time > 0 && !view.subject ? stillAt(scene.trace, frame.time - 1) : null;
+    scene.time === frame.time && frame.time > 0 && scene.look.offersDetails
+      ? stillAt(scene.trace, frame.time - 1)
+      : null;
   const earlier = before && leaderIn(before);
   const top = Math.min(...servers.map(({ id }) => layout.seats[id - 1].log.y)) - layout.logs.table.head;
   const [small, font] = [Math.max(MIN_FONT, note * columns[0].fonts.title), note * columns[0].fonts.value];

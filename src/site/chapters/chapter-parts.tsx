@@ -46,7 +46,7 @@ export function ChapterWords({ sentence, step }: { readonly sentence: Sentence; 
     bold ? [{ type: 'term', text }] : splitCaption(text),
   );
   const isRaft = showsStage(step) && protocolKitOf(step.run).hasRoles;
-  const opening = isRaft && (step.picture?.isQuiet ? 'term' : 'text');
+  const opening = isRaft && (step.picture?.look === 'chapter' ? 'term' : 'text');
   const marked = useGlossaryTerms(parts.map(({ type, text }) => (type === opening ? text : '')));
   const wordsAt = (i: number) => (parts[i].type === opening ? marked[i] : parts[i].text || null);
   return parts.map((part, i) => (

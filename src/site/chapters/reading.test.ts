@@ -40,7 +40,7 @@ test('a chapter skips its asides, and a link to one shows them all', async () =>
 test.each(CHAPTERS)('every step of $id opens by its name', async ({ id }) => {
   const { steps, basics } = (await loadStory('en', id))!;
   for (const step of steps) expect(await idsAt(id, step.id)).toContain(step.id);
-  expect(steps.filter(({ picture }) => !picture?.isQuiet)).toEqual([]);
+  expect(steps.filter(({ picture }) => picture?.look !== 'chapter')).toEqual([]);
   if (basics !== undefined) expect(findPart(basics)).toBeDefined();
 });
 

@@ -252,7 +252,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
           <LiveStage
             player={player}
             view={{
-              safe,
+              findings: { safe },
               ...board.view,
               ...(subject && { subject }),
               ...(steps.length === 1 && { without: ['tallies'] }),

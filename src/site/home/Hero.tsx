@@ -30,7 +30,7 @@ const WORD_MAX = 12;
 const VIEW: StageView = {
   arrangement: 'ring',
   entries: 3,
-  isDrawnAsStep: true,
+  look: 'home',
   without: ['values', 'verdicts', 'indexes', 'keys'],
 };
 

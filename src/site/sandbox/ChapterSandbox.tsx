@@ -44,7 +44,7 @@ export function ChapterSandbox({ back, children }: ChapterSandboxProps) {
       entries,
       keepsHues,
       room,
-      isDrawnAsStep: true,
+      look: 'takenLesson',
       without: hiddenAfterTakeOver(step, run),
     },
     step,
@@ -82,6 +82,7 @@ function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
   return {
     ...view,
     arrangement,
+    look: view.look === 'chapter' ? 'takenChapter' : 'pane',
     subject: undefined,
     focus: null,
     notice: undefined,

@@ -117,7 +117,7 @@ test.each([700, 720, 740])('after a heal at %i ms, a lost write is narrated at o
   );
   expect(new Set(after.map(({ playing }) => playing.situation.type))).toEqual(new Set(['lostWrite']));
   const { time, playing } = after[after.length - 1];
-  const view = { arrangement: 'ring', isNarrated: true, deletedAt: playing.decidedAt } as const;
+  const view = { arrangement: 'ring', look: 'sandbox', deletedAt: playing.decidedAt } as const;
   const texts = loadAllTextsSync('en').stage;
   const { marks } = stagePicture({ trace, time, view }, null, { size: { width: 390, height: 424 }, texts });
   const lost = marks.flatMap((mark) => (mark.type === 'entry' && mark.look === 'deleted' ? mark.label : []));

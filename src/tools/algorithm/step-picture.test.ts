@@ -20,7 +20,7 @@ function pictureAt(scenario: string, line: string, isNarrow = true) {
   if (!step) throw new Error(`${line} never runs`);
   const time = step.transition.at;
   const longestLog = Math.max(...frameAt(trace, time).servers.map(({ log }) => log.index));
-  const view = { ...pictureOfStep(step, { isLit: true, longestLog, isNarrow }), isNarrated: true };
+  const view = { ...pictureOfStep(step, { isLit: true, longestLog, isNarrow }), look: 'sandbox' as const };
   const size = isNarrow ? { width: 390, height: 220 } : { width: 720, height: 600 };
   const { marks, layout } = stagePicture({ trace, time, view }, null, { size, texts });
   const entries = marks.filter((mark) => mark.type === 'entry');

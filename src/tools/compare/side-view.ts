@@ -7,7 +7,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { harmOf, placeOf, type RunHarm, serversOf } from '../../engine/trace/harm';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
 import { remember } from '../../picture/stage/scene/remember';
-import type { StagePart, StageView } from '../../picture/stage/stage-view';
+import type { Findings, StagePart, StageView } from '../../picture/stage/stage-view';
 
 /** Whether a client sends a request in either run from this time on, by hand or automatically. */
 const hasRequestsSince = ({ traces }: ComparedRuns, time: Microseconds): boolean =>
@@ -31,7 +31,7 @@ function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
 }
 
 /** The marks for a side's harm, for as long as the picture still shows it. */
-function marksOf(harm: RunHarm, frame: Frame, sceneEnd = 0): Pick<StageView, 'safe' | 'wrongEntries' | 'wrongServers'> {
+function marksOf(harm: RunHarm, frame: Frame, sceneEnd = 0): Findings {
   // The stage draws a deleted entry in red if it was committed, but by now no server may remember that.
   if (harm.type === 'lostWrite') return { safe: [{ index: harm.index, term: harm.term }] };
   const place = placeOf(harm.type === 'violation' ? harmOf(harm.violation) : harm, frame);
@@ -70,10 +70,10 @@ function deletionOf(
 export function sideView(runs: ComparedRuns, side: number, frame: Frame): StageView {
   const { harms, scene } = runs.contrast;
   const [{ time }, trace, harm] = [frame, runs.traces[side], harms[side]];
-  const marks = harm !== null && harm.at <= time ? marksOf(harm, frame, scene?.end) : {};
+  const findings = harm !== null && harm.at <= time ? marksOf(harm, frame, scene?.end) : {};
   // A deletion that either caption mentions stays in the picture. Both sides make room for it from the start.
   const deletedAt = remember(runs, `deletion ${side}`, () => deletionOf(runs, side) ?? deletionOf(runs, 1 - side));
-  const shared = { ...marks, deletedAt, isNarrated: true, showsPoorLinks: true };
+  const shared = { findings, deletedAt, look: 'narrated' } as const;
   // At the outcome, messages would cover the servers and entries that the comparison rests on.
   const isOutcome = time === scene?.end && harms.some((one) => one?.type === 'twoLeaders' || isInTheLogs(one));
   const without: StagePart[] = isOutcome ? ['messages'] : [];

@@ -104,7 +104,7 @@ describe('when both sides of a partition get writes', () => {
     const { runs } = sidesOf(run, 'noTruncate');
     const { start, end } = runs.contrast.scene!;
     const outlined = (side: number, time: number) =>
-      sideView(runs, side, frameAt(runs.traces[side], time)).wrongEntries;
+      sideView(runs, side, frameAt(runs.traces[side], time)).findings?.wrongEntries;
     expect(outlined(1, end)).toEqual([
       { server: 4, index: 2 },
       { server: 3, index: 2 },
@@ -208,7 +208,7 @@ describe('when two servers have overwritten the entries that they applied', () =
 
   test('the servers are marked, because their entries would show the reverse of the caption', () => {
     expect(caption).toContain('S2 applied x←old at index 2');
-    expect([moment.view.wrongServers, moment.view.wrongEntries]).toEqual([[2, 1], undefined]);
+    expect([moment.view.findings?.wrongServers, moment.view.findings?.wrongEntries]).toEqual([[2, 1], undefined]);
   });
 
   test('the caption says so, which is true only of this side', () => {

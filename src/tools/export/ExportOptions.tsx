@@ -9,8 +9,6 @@ import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type Drawing, drawStills } from '../../figure/draw-stills';
 import { formatInstant, formatPercent, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useScenarioName, useTexts } from '../../i18n';
-import type { StageMoment } from '../../picture/stage/stage-view';
-import type { AppStore } from '../../store';
 import { isComparing, latestViolationOf, useAppState, useAppStore } from '../../store';
 import { publicPageUrl } from '../../store/address/public-url';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -130,11 +128,6 @@ function TextCopies({ address }: ExportOptionsProps) {
   );
 }
 
-function exportedMomentOf(store: AppStore): StageMoment {
-  const moment = momentOf(store);
-  return { ...moment, view: { ...moment.view, marksViolation: true } };
-}
-
 function Pictures() {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
@@ -158,7 +151,7 @@ function Pictures() {
   const prepare: FilmingProps['prepare'] = async (trace, until) => {
     const violations = await findProtocolViolations(trace.run, until, nextTurn);
     const options = { ...(await lookOfPage()), texts: stage };
-    const { view, groups } = exportedMomentOf(store);
+    const { view, groups } = momentOf(store);
     return (time, since) => {
       const broken = latestViolationOf(violations, time);
       const caption = {
@@ -174,7 +167,7 @@ function Pictures() {
   // biome-ignore lint/correctness/useExhaustiveDependencies: it reads the stage from the store, and these say when that changed.
   const draw = useCallback(
     async (look: PageLook) => {
-      const moment = exportedMomentOf(store);
+      const moment = momentOf(store);
       const { trace, time } = moment;
       if (isCaptioned) return (await prepare(trace, time))(time);
       const broken = latestViolationOf(await findProtocolViolations(trace.run, time, nextTurn), time);

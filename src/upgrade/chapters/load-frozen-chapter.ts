@@ -25,7 +25,7 @@ interface FrozenStep extends Pick<Step, 'id' | 'time' | 'tryAt' | 'part' | 'next
     StepSubject,
     'since' | 'servers' | 'cells' | 'client' | 'disk' | 'messages' | 'commitIndex' | 'heartbeats' | 'timers' | 'claim'
   >;
-  readonly look: Pick<StepPicture, 'arrangement' | 'focus' | 'without' | 'isChosen' | 'keepsHues' | 'showsNext'>;
+  readonly look: Pick<StepPicture, 'arrangement' | 'focus' | 'without' | 'isChosen' | 'keepsHues' | 'pointers'>;
   readonly selected?: StageSelectionTarget;
   readonly section: string;
   readonly details?: string;

@@ -51,7 +51,8 @@ export const chapter: Chapter = {
         }),
         defineStep('refused', on.rule('failConsistencyCheck', 7), '§5.3', {
           facts: () => ({ count: fact.count(4), prev: fact.number(10) }),
-          about: { cells: [logCells([1], 10), logCells([4], 11), logCells([5], 11, 12)], rejections: true },
+          about: { cells: [logCells([1], 10), logCells([4], 11), logCells([5], 11, 12)] },
+          stage: 'rejections',
           holds: (at) => [2, 3, 6].every((id) => at.log(id).length < 10) && at.log(7)[9] === 3,
         }),
         defineStep(

@@ -48,7 +48,7 @@ export function useEmbedView(): LiveStageProps['view'] {
   const viewAt = (step?: Step): Partial<StageView> => {
     const picture = step?.picture ?? usual;
     const without =
-      step && (picture.words || picture.isQuiet) && !isUntouched
+      step && (picture.words || picture.look === 'chapter') && !isUntouched
         ? hiddenAfterTakeOver(step, run)
         : (picture.without ?? []).filter((part) => picture.isChosen || (part !== 'logs' && part !== 'values'));
     const shown = hasLogs

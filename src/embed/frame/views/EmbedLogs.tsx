@@ -16,7 +16,7 @@ export function EmbedLogs({ height }: { readonly height: number }) {
   );
   return (
     <section className="embed__logs" style={{ height }} aria-label={useTexts(EMBED_TEXTS).logs}>
-      <LiveStage view={{ arrangement: 'rows', without: WITHOUT, tracked, isNarrated: true }} />
+      <LiveStage view={{ arrangement: 'rows', without: WITHOUT, pointers: tracked, look: 'narrated' }} />
     </section>
   );
 }

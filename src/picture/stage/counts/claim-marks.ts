@@ -181,7 +181,7 @@ function contentOf(scene: StageScene, claim: StepClaim): ClaimContent {
       }
       // Different servers count different things, so their tallies aren't added up.
       if (claim.count === undefined || claim.of.length > 1) return { counted: byName(counted), notes: [] };
-      if (scene.options.isSpoken || scene.view.isQuiet) return { counted, notes: [] };
+      if (scene.options.isSpoken || scene.look.isQuiet) return { counted, notes: [] };
       return { counted, notes: [verdicts.counted(claim.count, [...new Set(counted.flatMap(agreedIn))].sort())] };
     }
     case 'lastEntries': {

@@ -13,7 +13,6 @@ import { messageMarks } from '../network/message-marks';
 import { isRoutine } from '../scene/emphasis';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
-import { isDrawnAsStep } from '../stage-view';
 import { type Count, isMajority, lengthOfStrip, seatOf, shareOf, stripInLine, stripOf } from './strip-marks';
 import { talliesOf } from './tallies';
 
@@ -51,7 +50,7 @@ export type CountPlace = 'hub' | 'below';
  * don't count. Always false outside a step.
  */
 function isHubFree(scene: StageScene): boolean {
-  if (scene.view.subject === undefined) return false;
+  if (!scene.look.comesToRest) return false;
   const { layout, cuts, history, emphasis } = scene.atEnd();
   const isCrossed =
     layout.seating.length > MAX_SERVERS_AROUND_COUNT &&
@@ -79,7 +78,7 @@ function isUnderMessage(scene: StageScene, seatR: number, seats: number): boolea
 export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNoteTaken: boolean): CountPlace | null {
   const { layout, note } = scene;
   const areRivals = counts.length === 2 && counts.every(({ isElection, owner }) => isElection && owner !== undefined);
-  if (!isDrawnAsStep(scene.view) || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
+  if (!scene.look.hasMainTally || layout.arrangement !== 'ring' || !(areRivals || counts.length === 1)) return null;
   if (counts.some(({ rows }) => rows.length > 1)) return null;
   const isLarge = (radius: number) => radius > layout.sizes.seat * LEAST_GAIN;
   const seats = counts[0].rows[0].voters.length;
@@ -103,7 +102,7 @@ export function talliesAtEnd(scene: StageScene): readonly Count[] {
     const told = named.length > 0 ? named : all;
     return told.filter((one) => termOf(one) === max(told, termOf));
   };
-  return isDrawnAsStep(scene.view) ? remember(end, 'tallies', read) : [];
+  return scene.look.hasMainTally ? remember(end, 'tallies', read) : [];
 }
 
 /** Places a strip in the upper or lower half of the hub, with its text on the outer side. */

@@ -41,12 +41,12 @@ function roomLeftBy(scene: StageScene, { id, role }: ServerView): number {
 }
 
 function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, top, bottom }: Column): Placed {
-  const { layout, view } = scene;
+  const { layout, look } = scene;
   const { sizes } = layout;
   const row = count.rows[half];
   const r = Math.min(
-    view.subject ? sizes.rowSeat : sizes.seat + 2,
-    layout.r * (view.subject ? SHARE.inStep : SHARE.server),
+    look.stressesTallies ? sizes.rowSeat : sizes.seat + 2,
+    layout.r * (look.stressesTallies ? SHARE.inStep : SHARE.server),
     width * SHARE.width,
   );
   const voters = row.voters.filter((id) => scene.isSeated(id));
@@ -98,7 +98,7 @@ function marksOfHalf(
   };
   const remark = count.remark ?? (scene.kit.hasRoles ? verdicts.majority(isMajority(row)) : '');
   const isNarrow = width < sizes.note * 4;
-  const isLarge = scene.view.subject !== undefined;
+  const isLarge = scene.look.stressesTallies;
   const font = isLarge && count.share === undefined && width >= sizes.word * 5 ? sizes.cause : undefined;
   // On a slide, the strips are narrow, but the count that the step is about must be readable from the back of the room.
   const isDecisive =

@@ -103,7 +103,7 @@ export function countStatements(scene: StageScene, count: Count, rank = 0, r = s
     const words: Words = { key: `${strip.key} words`, text, look: isMajority(row) ? 'strong' : 'plain' };
     return { parts: voters.length > MAX_SEATS_IN_LINE ? [words] : [strip, words], brief: share, rank, opacity };
   });
-  const isJudged = owner === undefined || (scene.view.subject !== undefined && isMajority(rows[0]));
+  const isJudged = owner === undefined || (scene.look.stressesTallies && isMajority(rows[0]));
   const remark = count.remark ?? (isJudged && rows.length === 1 ? verdicts.majority(isMajority(rows[0])) : '');
   return [
     ...statements,

@@ -1,4 +1,5 @@
 /** Each server's tally of votes or acknowledgments. It's visible while undecided, and briefly afterward. */
+
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
 import { isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
 import {
@@ -16,6 +17,7 @@ import { commitmentOf } from '../../table/entry-marks';
 import { LINGER } from '../scene/effects';
 import type { Journey } from '../scene/recent-history';
 import type { StageScene } from '../scene/stage-scene';
+import { isAboutPointers } from '../stage-view';
 import { type Count, isMajority } from './strip-marks';
 
 /** How long a decided count stays visible after its last change. */
@@ -48,12 +50,12 @@ interface Counted {
  * it's cut off, so its tally would otherwise stand beside every sentence about the new leader's entries.
  */
 function isSideshow(scene: StageScene, { id, role, term }: ServerView): boolean {
-  const { running, subject, isDrawnAsStep } = scene.view;
+  const { running } = scene.view;
   const successor = scene.frame.servers.find((other) => other.role === 'leader' && other.term > term);
   if (role !== 'leader' || successor === undefined) return false;
   if (running !== undefined) return running.server !== id && running.from !== id;
   const appendedAt = (server: ServerId) => scene.events('append', server).at(-1)?.at ?? -1;
-  return subject === undefined && isDrawnAsStep === true && appendedAt(id) <= appendedAt(successor.id);
+  return scene.look.hidesOldLeadersTally && appendedAt(id) <= appendedAt(successor.id);
 }
 
 export function talliesOf(scene: StageScene): Count[] {
@@ -182,9 +184,9 @@ function raftCount(
   // Outside a step, show no tally for a committed entry from an earlier term, because it would be mistaken for the
   // reader's latest write.
   const isSettled =
-    scene.view.subject === undefined && entry !== null && entry.term < term && commitmentOf(scene, server, entry) === 1;
+    !scene.look.stressesTallies && entry !== null && entry.term < term && commitmentOf(scene, server, entry) === 1;
   const isDrawn = scene.shows('logs') && entry !== null && index > 0 && scene.columnOf(entry) !== null;
-  const countsCopies = isDrawn && !scene.view.showsNext && !isSettled;
+  const countsCopies = isDrawn && !isAboutPointers(scene.view) && !isSettled;
   const won = roles.findLast(({ to }) => to === 'leader');
   const commits = counts.filter(({ question }) => question.type === 'commit');
   // Hide the votes once this leader has changed the configuration, because the old members cast them.
@@ -200,7 +202,7 @@ function raftCount(
     const isAboutEntries = countsCopies && scene.view.running !== undefined;
     if (!hasAcks && !isOver && !isAboutEntries && opacity > 0) return { decision: election, opacity };
   }
-  if (!countsCopies || index <= server.base || (scene.view.isQuestion && configuration.next === null)) return null;
+  if (!countsCopies || index <= server.base || (scene.look.hidesAnswers && configuration.next === null)) return null;
   // A server that starts the run as leader shows no tally until a follower has responded.
   const hasAsked =
     won !== undefined ||
@@ -218,7 +220,7 @@ function raftCount(
 
 /** The servers that have confirmed the leader's authority, shown while a read waits for them and briefly afterward. */
 function readCount(scene: StageScene, { id, leaderActivity, configuration }: ServerView): Counted | null {
-  if (leaderActivity === null || scene.view.isQuestion || scene.subject.cells !== undefined) return null;
+  if (leaderActivity === null || scene.look.hidesAnswers || scene.subject.cells !== undefined) return null;
   const reads = scene.history.decisions.filter(({ server, question }) => server === id && question.type === 'read');
   const last = reads.at(-1);
   const { readsWaiting, confirmedBy } = leaderActivity;

@@ -29,7 +29,7 @@ export function framingOf(
   const isPart = Boolean(view.focus) && servers.length < layout.seating.length;
   // Zoom only for a step or a focused view, and not when several Raft groups share the stage (`keyPrefix` is set).
   // The Algorithm pane's steps don't zoom either, or the picture would jump whenever playback pauses.
-  if ((view.subject === undefined && !isPart) || view.running || view.keyPrefix !== undefined) return whole;
+  if ((!scene.look.fitsScene && !isPart) || view.running || scene.options.keyPrefix !== undefined) return whole;
   const boxes = layout.roomOf(servers, {
     clients: hasClients,
     counts: scene.shows('tallies'),

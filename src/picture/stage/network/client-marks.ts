@@ -75,7 +75,7 @@ export function clientMarks(scene: StageScene): Mark[] {
     };
     const waits = (one: Pending) => (isInVain(one) ? words.clientResult('unknown', null) : words.clientWaits);
     // If a step ends with the reply in flight, "waiting" would seem to contradict the reply's "done."
-    const endsOnReply = scene.view.isQuiet && [scene, scene.atEnd()].every((one) => isReplyInFlight(one, id));
+    const endsOnReply = scene.look.isQuiet && [scene, scene.atEnd()].every((one) => isReplyInFlight(one, id));
     const status = crashed
       ? texts.crashed
       : !isWaiting
@@ -84,7 +84,7 @@ export function clientMarks(scene: StageScene): Mark[] {
           ? ''
           : waits(pending[pending.length - 1]);
     const isAnswered = !isWaiting && done?.status === 'ok';
-    const missed = isRead && isAnswered && !scene.view.isQuestion ? missedValue(frame, done) : null;
+    const missed = isRead && isAnswered && !scene.look.hidesAnswers ? missedValue(frame, done) : null;
     const isNews = !isWaiting && done !== undefined && done.status !== 'unknown' && isResultOfStep(scene, done);
     const say = (name: string, text: string, look: Words['look'], rank: number): Statement => ({
       parts: [{ key: `${name} ${id}`, text, look, font: isNews && name === 'result' ? layout.sizes.word : undefined }],

@@ -18,8 +18,8 @@ const SCALE = 0.75;
  * because a count would make messages change their look in flight.
  */
 export function crowdingOf(scene: StageScene, { flight }: Journey): number {
-  const { view, kit, frame } = scene;
-  if (view.subject !== undefined || view.isQuestion || !kit.hasRoles || scene.selects(flight.key)) return 0;
+  const { look, kit, frame } = scene;
+  if (look.explainsMessages || look.hidesAnswers || !kit.hasRoles || scene.selects(flight.key)) return 0;
   const interval = Math.min(frame.timing.heartbeat, frame.timing.electionMax);
   const isCrowded = latencyAcross(frame.network).min > interval || frame.messages.length > CROWD;
   return isCrowded ? (flight.arrivesAt - flight.sentAt) / interval : 0;

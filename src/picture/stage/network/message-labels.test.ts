@@ -14,7 +14,7 @@ import type { StageView } from '../stage-view';
 const options = { size: { width: 1280, height: 480 }, texts: loadAllTextsSync('en').stage };
 
 const VIEWS: readonly StageView[] = [
-  { arrangement: 'ring', isNarrated: true, expectsClient: true },
+  { arrangement: 'ring', look: 'sandbox', expectsClient: true },
   { arrangement: 'ring', without: ['logs'] },
   { arrangement: 'rows' },
 ];

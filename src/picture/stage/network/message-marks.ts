@@ -41,7 +41,7 @@ export function messageMarks(scene: StageScene): Mark[] {
   return scene.history.journeys.flatMap((journey) => {
     const { end, flight } = journey;
     // A rejected request doesn't linger where it would hide the label of nextIndex.
-    const lingers = wasRefused(journey) && !(scene.subject.nextIndex && hasCloseRows(scene));
+    const lingers = wasRefused(journey) && !(scene.view.pointers === 'named' && hasCloseRows(scene));
     const stays = end?.isLost || lingers ? staysOf(scene, journey) : 0;
     if (end !== undefined && scene.effect(end.at + stays) === 1) return [];
     const { packet } = flight;
@@ -109,7 +109,7 @@ function clientMessageMarks(
   const part = clientPart(scene, journey, packet);
   if (layout.arrangement === 'ring' || place.label.grows !== 'both') {
     // Further along, a reply would rest beside another server and seem to come from it.
-    const rest = scene.view.isQuiet && !isRequest && layout.arrangement === 'ring' ? 0.3 : undefined;
+    const rest = scene.look.isQuiet && !isRequest && layout.arrangement === 'ring' ? 0.3 : undefined;
     const way = wayAlong(layout.wayOfClient(place, server, isRequest), part, rest);
     return travel(scene, journey, { way, parts: [part] }, light);
   }
@@ -208,7 +208,7 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
     const curve = layout.wayBetween(from, to, journey.flight.dropReason === 'cut' ? undefined : size);
     const [pill] = parts;
     // In the smallest ring, a step's message gives up its label rather than hide its arrow.
-    const isSmallest = !isRows && layout.r <= MIN_RADIUS_FOR_TERM && scene.view.subject !== undefined;
+    const isSmallest = !isRows && layout.r <= MIN_RADIUS_FOR_TERM && scene.look.explainsMessages;
     if (!isSmallest || pill.type !== 'pill' || parts.length > 1 || !coversItsArrow(curve, size))
       return { way: wayAlong(curve, size), parts };
     const sign = pillMark(pill.key, pill, [], layout.sizes);

@@ -2,6 +2,7 @@
  * Draws a message according to its content, as a dot for a heartbeat, a word or symbol for a request or response, or
  * its entries.
  */
+
 import { max, sum } from 'd3';
 import type { Entry, MessageSymbol, Operation } from '../../../engine/cluster-model';
 import {
@@ -23,6 +24,7 @@ import { isFutile, isRoutine, repeatsEarlier } from '../scene/emphasis';
 import type { Journey } from '../scene/recent-history';
 import { isReading } from '../scene/stage-instant';
 import type { StageScene } from '../scene/stage-scene';
+import { isAboutPointers } from '../stage-view';
 
 type Message = AnyProtocolTypes['message'];
 type Append = Extract<RequestSummary, { type: 'append' }>;
@@ -140,8 +142,8 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
   );
   const isWatched =
     entries.length > 0
-      ? view.showsNext || isNamed || view.you === to
-      : subject.heartbeats && (view.showsNext || (subject.messages && !subject.commitIndex));
+      ? isAboutPointers(view) || isNamed || view.you === to
+      : subject.heartbeats && (isAboutPointers(view) || (subject.messages && !subject.commitIndex));
   const isChosen = scene.selects(journey.flight.key) && !subject.commitIndex;
   return entryAtIndex(log, index)?.term !== term || isWatched === true || isChosen;
 }
@@ -195,7 +197,7 @@ export function partsInColumns(
     parts.unshift({ ...check, x, height: Math.min(check.height, Math.max(heightInGap(scene), sizes.note + 4)) });
   }
   if (cells.length === 0) return parts;
-  if (scene.view.subject !== undefined && commitsUnchecked(scene, journey, request)) {
+  if (scene.look.explainsMessages && commitsUnchecked(scene, journey, request)) {
     const { x, width, height } = cells[cells.length - 1];
     const words = [texts.commit(request.commitIndex)];
     const commit = pillMark(`leaderCommit ${key}`, { look: 'ask', term: sender.term }, words, layout.sizes);
@@ -233,18 +235,16 @@ function sizesOfMessage(scene: StageScene, lines: number): Sizes {
   const { sizes, arrangement, seating } = scene.layout;
   const hasRoom = arrangement === 'ring' ? seating.length <= 3 : fitsGap(scene, lines, sizes.word);
   if (scene.view.you !== undefined && hasRoom) return { ...sizes, note: sizes.word };
-  return scene.view.subject !== undefined && hasRoom && arrangement === 'rows'
-    ? { ...sizes, note: sizes.cause }
-    : sizes;
+  return hasRoom && arrangement === 'rows' ? { ...sizes, note: sizes[scene.look.labelSize] } : sizes;
 }
 
 /** In a step, joins a question onto one line if it's too tall for the gap between rows and the table is wide enough. */
 function linesOfMessage(scene: StageScene, words: readonly string[]): readonly string[] {
-  const { layout, view } = scene;
+  const { layout } = scene;
   const { note: font } = sizesOfMessage(scene, 1);
   const isRoomy = fitsGap(scene, 2, font) && !scene.options.isSpoken;
   const isQuestion = /[?？]$/.test(words[0] ?? '');
-  if (layout.arrangement !== 'rows' || view.subject === undefined || !isQuestion || isRoomy) return words;
+  if (layout.arrangement !== 'rows' || !scene.look.explainsMessages || !isQuestion || isRoomy) return words;
   const line = words.join(' ').trim();
   const room = Math.min(MAX_LINE * font, (layout.logs?.width ?? 0) * 0.7);
   return line !== '' && estimateTextWidth(line, font) <= room ? [line] : words;
@@ -368,7 +368,7 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
     if (
       label.says === 'snapshot' &&
       view.arrangement === 'rows' &&
-      view.subject &&
+      scene.look.explainsMessages &&
       isServerToServerPacket(journey.flight.packet)
     )
       values.push(verdicts.sentBy(scene.nameOf(journey.flight.packet.from)));
@@ -381,7 +381,7 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
     !scene.shows('logs') && scene.shows('terms') && 'term' in message ? texts.chip(Number(message.term)) : '';
   const hasIndexes = scene.shows('logs') && scene.shows('indexes');
   if (request?.type === 'append') {
-    const isLabeled = subject.heartbeats === true || (view.subject !== undefined && !isRoutine(scene, journey));
+    const isLabeled = subject.heartbeats === true || (scene.look.explainsMessages && !isRoutine(scene, journey));
     const commit =
       hasIndexes && subject.commitIndex && request.commitIndex > 0 ? texts.commit(request.commitIndex) : '';
     return kit.hasRoles && isLabeled ? [verdicts.isHeartbeat, commit || term] : [];

@@ -74,7 +74,7 @@ export function networkMarks(scene: StageScene): Mark[] {
   });
   const ids = servers.map(({ id }) => id);
   const sides = sidesAmong(ids, network);
-  const linked = servers.flatMap(({ id, status }) => (view.hidesIdleLinks && status === 'crashed' ? [] : id));
+  const linked = servers.flatMap(({ id, status }) => (scene.look.hidesIdleLinks && status === 'crashed' ? [] : id));
   const links = cross(linked, linked).flatMap(([from, to]): Mark[] => {
     if (!scene.options.isSpoken && isCutWithSite(scene, from, to)) return [];
     const [isBroken, isHeld] = [network.cuts, network.holds].map(
@@ -109,29 +109,31 @@ export function networkMarks(scene: StageScene): Mark[] {
       here && there && here !== there ? roundTripBetween(network, here, there).max : network.quality.latency.max;
     return own.latency.max > usual ? 'slow' : own.loss > network.quality.loss ? 'lossy' : null;
   };
-  const poorLinks = (view.showsPoorLinks || subject.catchUp ? cross(ids, ids) : []).flatMap(([from, to]): Mark[] => {
-    const fault = faultOf(from, to);
-    const isMutual = fault === faultOf(to, from);
-    if (fault === null || (isMutual && from > to)) return [];
-    // In rows, the upward path is the one that misses the servers' labels.
-    const way = isMutual && view.arrangement === 'rows' ? layout.wayBetween(to, from) : layout.wayBetween(from, to);
-    const key = `link ${from} ${to} ${fault}`;
-    const text = texts.poorLink[fault];
-    const centers = [0.5, 0.35, 0.65].map((share) => labelPointOf(way, share, viewBox.x + 1.5 * LABEL_FONT));
-    const place = placeLabel({ text, font: LABEL_FONT }, centers, labels, viewBox);
-    return [
-      line(key, 'broken-link', curvePath(way), texts.link(fault, from, to)),
-      ...(isMutual ? [] : [line(`${key} head`, 'fault', arrowHeadPath(way))]),
-      ...(place === null
-        ? []
-        : [
-            {
-              ...textMark({ key: `${key} label`, text, look: 'fault' }, place.x, place.y, LABEL_FONT),
-              layer: LAYER.ways,
-            },
-          ]),
-    ];
-  });
+  const poorLinks = (scene.look.showsSettings || subject.catchUp ? cross(ids, ids) : []).flatMap(
+    ([from, to]): Mark[] => {
+      const fault = faultOf(from, to);
+      const isMutual = fault === faultOf(to, from);
+      if (fault === null || (isMutual && from > to)) return [];
+      // In rows, the upward path is the one that misses the servers' labels.
+      const way = isMutual && view.arrangement === 'rows' ? layout.wayBetween(to, from) : layout.wayBetween(from, to);
+      const key = `link ${from} ${to} ${fault}`;
+      const text = texts.poorLink[fault];
+      const centers = [0.5, 0.35, 0.65].map((share) => labelPointOf(way, share, viewBox.x + 1.5 * LABEL_FONT));
+      const place = placeLabel({ text, font: LABEL_FONT }, centers, labels, viewBox);
+      return [
+        line(key, 'broken-link', curvePath(way), texts.link(fault, from, to)),
+        ...(isMutual ? [] : [line(`${key} head`, 'fault', arrowHeadPath(way))]),
+        ...(place === null
+          ? []
+          : [
+              {
+                ...textMark({ key: `${key} label`, text, look: 'fault' }, place.x, place.y, LABEL_FONT),
+                layer: LAYER.ways,
+              },
+            ]),
+      ];
+    },
+  );
   return [
     ...ground,
     ...poorLinks,

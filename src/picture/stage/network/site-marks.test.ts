@@ -14,7 +14,7 @@ function marksOf(text: string, arrangement: 'ring' | 'rows', width: number, heig
   const compiled = compileScenario(text);
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   const { run, end } = compiled.value;
-  const view = { arrangement, isNarrated: true, showsPoorLinks: true };
+  const view = { arrangement, look: 'sandbox' } as const;
   return stagePicture({ trace: createTrace(run), time: end, view }, null, { size: { width, height }, texts }).marks;
 }
 

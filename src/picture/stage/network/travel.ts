@@ -54,12 +54,9 @@ const EMERGES = 0.1;
 /** How long a lost or rejected message stays visible. */
 const STAYS = LINGER * 0.7;
 
-/**
- * How long to keep drawing a lost or rejected message. In the sandbox, no caption points out a random loss, so its cross
- * stays longer to make a lossy network look lossy.
- */
-export const staysOf = ({ view, frame }: StageScene, { flight }: Journey): Microseconds =>
-  view.subject === undefined && flight.dropReason === 'loss' ? Math.min(frame.timing.heartbeat, 5 * LINGER) : STAYS;
+/** How long to keep drawing a lost or rejected message. */
+export const staysOf = ({ look, frame }: StageScene, { flight }: Journey): Microseconds =>
+  look.lossLingers && flight.dropReason === 'loss' ? Math.min(frame.timing.heartbeat, look.lossLingers) : STAYS;
 
 /** Whether a message is an append request, with or without entries, that its receiver rejected. */
 export const wasRefused = ({ end }: Journey): boolean =>
@@ -95,7 +92,7 @@ function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | 
   // Only steps move a message to a resting place. In the sandbox, it's drawn at its true position, unless `pauseAt` moves
   // it while the run is paused.
   const { since, until, settle } = scene.progress;
-  if (scene.view.subject === undefined) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);
+  if (!scene.look.comesToRest) return until === null ? now : Math.min(goal, way.pauseAt?.(now) ?? now);
   const restAt = (share: number) => Math.min(goal, way.restAt(share));
   const share = hadLeft(scene, journey) ? Math.max(now, restAt(at(Math.min(since, end?.at ?? scene.time)))) : now;
   return mix(share, restAt(share), easeSinOut(settle));

@@ -1,4 +1,5 @@
 /** Labels state changes next to what changed. Deletions are labeled in `deleted-marks.ts`. */
+
 import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
@@ -10,6 +11,7 @@ import { dropOfBar } from '../../table/commit-bars';
 import { outlineMarks } from '../../table/log-marks';
 import { EVENT_LABEL_DURATION, isDecisive, isInLog, type LabeledChange, SAME_EVENT } from '../scene/labeled-changes';
 import type { StageScene } from '../scene/stage-scene';
+import { isAboutPointers } from '../stage-view';
 
 /** The gap between a label and its log cell, in pixels. */
 const MARGIN = 11;
@@ -53,7 +55,7 @@ function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
     return scene.during(at, Math.min(end, at + EVENT_LABEL_DURATION, scene.endOfRefusal(server, at)));
   return scene.during(
     at,
-    Math.min(end, scene.view.subject || scene.view.deletedAt ? Infinity : at + EVENT_LABEL_DURATION),
+    Math.min(end, scene.look.keepsChanges || scene.view.deletedAt ? Infinity : at + EVENT_LABEL_DURATION),
   );
 }
 
@@ -146,7 +148,7 @@ function placeOf(
   const { layout, viewBox } = scene;
   const { logs, sizes } = layout;
   // A rejection needs no label when a cross in the log or the line below the picture can show it.
-  if (logs === null || (kind === 'refuses' && (scene.view.showsNext || scene.shows('verdicts')))) return null;
+  if (logs === null || (kind === 'refuses' && (isAboutPointers(scene.view) || scene.shows('verdicts')))) return null;
   // The arrow to the state machine already shows that the entry was applied.
   if (kind === 'learned' && layout.machines && scene.shows('values')) return null;
   // In a step about duplicate commands, "committed" would distract from "skipped".
@@ -155,7 +157,7 @@ function placeOf(
   // The end of the row may be needed to say what was deleted or committed.
   if (index === undefined && end.deletionAt(server) !== null) return null;
   const hasLogEvent = scene.changes.some((other) => other.server === server && isInLog(other));
-  if (index === undefined && scene.view.isQuiet && hasLogEvent) return null;
+  if (index === undefined && scene.look.isQuiet && hasLogEvent) return null;
   const { log } = end.frame.servers[server - 1];
   const seat = layout.seats[server - 1];
   const [left, right] = [viewBox.x + half + EDGE, viewBox.x + viewBox.width - half - EDGE];
@@ -171,7 +173,7 @@ function placeOf(
   // The gap between rows that the label needs, in lines. A decisive event's label may cover the next row's term
   // numbers, so it needs less, unless it also fits at the end of its own row.
   const lines = inRow || (logs.table?.hasTermsAbove && !isDecisive({ kind })) ? 2.4 : 1.25;
-  const hasPointers = scene.view.showsNext || scene.subject.commitIndex || scene.subject.serials;
+  const hasPointers = isAboutPointers(scene.view) || scene.subject.commitIndex || scene.subject.serials;
   if (
     index === undefined ||
     hasPointers ||

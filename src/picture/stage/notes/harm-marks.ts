@@ -61,9 +61,15 @@ export function redCircle({ layout }: StageScene, id: ServerId): Mark {
  * differ.
  */
 export function disagreementMarks(scene: StageScene): readonly Mark[] {
-  const { layout, view, progress, texts } = scene;
+  const { layout, progress, texts } = scene;
   const areCopies = scene.shows('values') && !scene.shows('logs') && !scene.shows('roles') && !scene.shows('messages');
-  if (!areCopies || view.subject === undefined || view.isQuestion || scene.isVeiled || scene.time !== progress.until)
+  if (
+    !areCopies ||
+    !scene.look.comesToRest ||
+    scene.look.hidesAnswers ||
+    scene.isVeiled ||
+    scene.time !== progress.until
+  )
     return [];
   const heldBy = ({ values }: ServerView) => [...values].join();
   const running = scene.servers.filter(({ status, values }) => status === 'up' && values.size > 0);

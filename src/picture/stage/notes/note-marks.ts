@@ -25,15 +25,15 @@ const LAST_EVENT: Microseconds = MILLISECOND;
  * `verdictMarks` skips most of those that are based on a count, since the tallies show them.
  */
 function decisionsToTell(scene: StageScene): DecisionView[] {
-  const { history, subject, progress, view } = scene;
+  const { history, subject, progress, look } = scene;
   const chosen = history.journeys.find(({ flight }) => scene.selects(flight.key));
   if (chosen !== undefined && progress.until === scene.time)
     return chosen.origin?.asker === chosen.flight.packet.to && chosen.origin.evidence?.type !== 'count'
       ? [chosen.origin]
       : [];
   const { selection } = scene.options;
-  const named = view.subject === undefined && selection?.type === 'server' ? [selection.id] : (subject.servers ?? []);
-  const recent = named.length === 0 && view.subject !== undefined ? LAST_EVENT : LINGER;
+  const named = look.offersDetails && selection?.type === 'server' ? [selection.id] : (subject.servers ?? []);
+  const recent = named.length === 0 && look.comesToRest ? LAST_EVENT : LINGER;
   return scene.toldDecisions().filter((decision) => {
     const { server, at, question, answer, evidence, isRoutine } = decision;
     if (isRoutine || (named.length > 0 && !named.includes(server))) return false;
@@ -50,7 +50,7 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
 }
 
 const showsVerdicts = (scene: StageScene): boolean =>
-  scene.shows('verdicts') && !scene.view.isQuestion && !scene.view.isNarrated;
+  scene.shows('verdicts') && !scene.look.hidesAnswers && scene.look.hasVerdicts;
 
 /**
  * Draws the line below the picture. A safety violation or a stuck cluster takes priority, then the tallies or
@@ -61,7 +61,8 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
   const { options, view, texts, time } = scene;
   const hasVerdicts = showsVerdicts(scene) && scene.detail === 'all';
   const owesHarm = view.isHarm === true && !isHarmMarked && time === scene.progress.until;
-  const tellsHarm = hasVerdicts || owesHarm || view.marksViolation || (options.isSpoken && !view.isQuestion);
+  const tellsHarm =
+    hasVerdicts || owesHarm || scene.look.marksViolation || (options.isSpoken && !scene.look.hidesAnswers);
   const reported = tellsHarm ? reportedViolation(scene) : null;
   const violation = misappliedIn(scene) ?? reported;
   if (violation !== null) return [...claimMarks(scene, null), ...violationMarks(scene, violation)];
@@ -73,13 +74,13 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
   }
   const said = [
     ...disagreementMarks(scene),
-    ...(view.wrongServers ?? []).map((id) => redCircle(scene, id)),
-    ...(view.wrongEntries ?? []).flatMap((cell) => outlineMarks(scene, 'violation outline', cell, 'broken')),
-    ...claimMarks(scene, view.leavesNoteEmpty ? null : scene.note),
+    ...(view.findings?.wrongServers ?? []).map((id) => redCircle(scene, id)),
+    ...(view.findings?.wrongEntries ?? []).flatMap((cell) => outlineMarks(scene, 'violation outline', cell, 'broken')),
+    ...claimMarks(scene, view.notice === 'blank' ? null : scene.note),
     ...(hasVerdicts ? verdictMarks(scene) : []),
   ];
-  if (said.length > 0 || view.leavesNoteEmpty) return said;
-  if (view.isQuestion && scene.shows('logs') && !scene.shows('commit'))
+  if (said.length > 0 || view.notice === 'blank') return said;
+  if (scene.look.hidesAnswers && scene.shows('logs') && !scene.shows('commit'))
     return lineMarks(scene, { key: 'notice', text: texts.verdicts.commitsHidden, look: 'plain' });
   if (!view.notice) return networkNote(scene);
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
@@ -89,10 +90,15 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
  * A lesson's step marks what broke while it played, and any other picture marks what broke at any time. The latest
  * violation comes first, but it may not be one that the picture can show, as with a wrong answer to a client.
  */
-function reportedViolation({ options: { broken }, trace, frame, time, view }: StageScene): ViolationLocation | null {
+function reportedViolation({
+  options: { broken },
+  trace,
+  frame,
+  time,
+  playedFrom = -1,
+}: StageScene): ViolationLocation | null {
   if (!broken) return null;
-  const since = (view.subject && view.playedFrom) ?? -1;
-  return violationToShow([broken, ...violationsOf(trace)], { ...frame, time }, since);
+  return violationToShow([broken, ...violationsOf(trace)], { ...frame, time }, playedFrom);
 }
 
 /** Whether the step's final picture needs the note line, to explain a server's decision or what went wrong. */
@@ -106,7 +112,7 @@ export function endsWithNote(scene: StageScene): boolean {
 
 /** A note that the network was just partitioned or healed, unless the step has a more important event. */
 function networkNote(scene: StageScene): readonly Mark[] {
-  const { view, history, frame, changes, texts, layout } = scene;
+  const { history, frame, changes, texts, layout } = scene;
   const sides = sidesAmong(layout.seating, frame.network);
   // The state diagram can't draw a partition line, so describe the partition in text.
   if (layout.roles && sides.length > 1)
@@ -117,9 +123,9 @@ function networkNote(scene: StageScene): readonly Mark[] {
       look: 'fault',
     });
   const change = history.networkChange;
-  if (view.subject === undefined || change === undefined || change.at <= (view.playedFrom ?? Infinity)) return [];
+  if (change === undefined || change.at <= (scene.playedFrom ?? Infinity)) return [];
   const [before, after] = [change.before(), frame.network].map((network) => sidesAmong(layout.seating, network).length);
-  if (before === after || view.isQuestion || changes.length > 0) return [];
+  if (before === after || scene.look.hidesAnswers || changes.length > 0) return [];
   const text = after > before ? texts.verdicts.network.splits : texts.verdicts.network.heals;
   // A description already starts with the partition and its sides.
   const says = after > before ? '' : text;
@@ -176,10 +182,10 @@ function violationMarks(scene: StageScene, { property, servers, index, election 
 }
 
 /** Draws the note's title and reason. In a lesson step, they're enlarged if they fit, unless the title is `quiet`. */
-function lineMarks({ layout: { sizes }, note, view }: StageScene, title: Words, reason = ''): Mark[] {
+function lineMarks({ layout: { sizes }, note, look }: StageScene, title: Words, reason = ''): Mark[] {
   const fits =
     note !== null && estimateTextWidth(`${title.text}  ${reason}`, sizes.cause) + sizes.note < note.right - note.left;
-  const font = view.subject !== undefined && title.look !== 'quiet' && fits ? sizes.cause : undefined;
+  const font = title.look !== 'quiet' && fits ? sizes[look.labelSize] : undefined;
   const why: Words = { key: `${title.key} reason`, text: reason, says: '', look: 'quiet', font };
   return labelMarks(note, [{ parts: [{ font, ...title }], rank: 1 }, { parts: [why] }], sizes);
 }

@@ -32,7 +32,7 @@ export interface Emphasis {
 }
 
 export function emphasisOf(scene: AnimatedInstant): Emphasis {
-  const { view, subject, frame, progress } = scene;
+  const { view, look, subject, frame, progress } = scene;
   const { servers: named = [], cells = [], claim, since } = subject;
   const namesAll = claim !== undefined || named.length + cells.length === 0;
   const hasCells = (id: ServerId) => cells.some(({ servers }) => servers.includes(id));
@@ -51,7 +51,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
       const misleads = subject.heartbeats
         ? isAnswer && subject.commitIndex
         : isAnswer
-          ? view.subject !== undefined
+          ? look.explainsMessages
           : isAboutWrite;
       if (misleads && scene.kit.hasRoles && scene.shows('logs')) return 0;
       if (!subject.heartbeats) return ROUTINE;
@@ -62,7 +62,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
   };
   const isShownAtRest = (journey: Journey) => {
     const { flight, end, waits } = journey;
-    if (since === undefined || view.isQuestion || waits === 'link' || scene.selects(flight.key)) return true;
+    if (since === undefined || look.hidesAnswers || waits === 'link' || scene.selects(flight.key)) return true;
     if (subject.messages === false || (isRoutine(scene, journey) && !subject.heartbeats)) return false;
     // Two majorities fill the ring's hub, so a resting message would cover their titles.
     if (claim?.type === 'overlap' && view.arrangement === 'ring' && !subject.messages) return false;
@@ -86,7 +86,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
     return [
       scene.selects(key),
       message(journey),
-      view.subject !== undefined && due > (progress.until ?? 0),
+      look.comesToRest && due > (progress.until ?? 0),
       named.includes(packet.to),
       dropReason === null && !isFutile(scene, journey),
       view.arrangement === 'ring' && Math.min(apart, frame.servers.length - apart),
@@ -96,7 +96,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
   };
   const speaksFor = (journey: Journey) => {
     // In a step with up to three servers, messages don't overlap in the ring, so each keeps its own label.
-    if (view.arrangement === 'ring' && frame.servers.length <= 3 && view.subject !== undefined) return 1;
+    if (view.arrangement === 'ring' && frame.servers.length <= 3 && look.explainsMessages) return 1;
     const { sentAt, packet } = journey.flight;
     const alike = scene.history.journeys.filter(
       ({ flight }) =>
@@ -125,9 +125,8 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
       return hidden === 0 || isShownAtRest(journey) ? 1 : 1 - hidden;
     },
     hasWords: ({ flight }) =>
-      view.subject === undefined
-        ? underWayAt(flight.sentAt) <= MAX_WORDED
-        : scene.kit.hasRoles || flight.sentAt >= (since ?? 0) || underWayAt(flight.sentAt) <= MAX_WORDED,
+      (look.explainsMessages && (scene.kit.hasRoles || flight.sentAt >= (since ?? 0))) ||
+      underWayAt(flight.sentAt) <= MAX_WORDED,
     counts: claim === undefined ? 1 : 1 - progress.claimed,
   };
 }
@@ -135,7 +134,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
 /** Whether a message carries entries to a crashed server, where they would cover the deletion that a step shows. */
 function coversDeletion(scene: AnimatedInstant, journey: Journey): boolean {
   const { packet } = journey.flight;
-  if (scene.view.subject === undefined || !isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
+  if (!scene.look.comesToRest || !isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
   return (
     scene.frame.servers[packet.to - 1]?.status === 'crashed' &&
     scene.kit.summarizeRequest?.(packet)?.type === 'append' &&
@@ -161,7 +160,7 @@ function echoes(
         : null,
     );
   // In the sandbox, the rejections sent to an old leader are all alike, so one label is enough.
-  const isRefusal = scene.view.subject === undefined && origin?.answer === 'no' && origin.asker === flight.packet.to;
+  const isRefusal = !scene.look.explainsMessages && origin?.answer === 'no' && origin.asker === flight.packet.to;
   if ((scene.kit.hasRoles && !isRefusal) || scene.selects(flight.key)) return false;
   const until = scene.progress.until ?? Infinity;
   return scene.history.journeys.some((one) => {
@@ -172,13 +171,13 @@ function echoes(
 }
 
 /** In the sandbox, whether a message closely follows another of the same type and sender, as with rapid writes. */
-function follows({ view, history }: StageInstant, { flight: { packet, sentAt, arrivesAt } }: Journey): boolean {
+function follows({ look, history }: StageInstant, { flight: { packet, sentAt, arrivesAt } }: Journey): boolean {
   const isAhead = ({ flight: other }: Journey) =>
     other.packet.from === packet.from &&
     other.packet.type === packet.type &&
     other.sentAt < sentAt &&
     sentAt - other.sentAt < (arrivesAt - sentAt) / 3;
-  return view.subject === undefined && history.journeys.some(isAhead);
+  return !look.explainsMessages && history.journeys.some(isAhead);
 }
 
 /**

@@ -19,7 +19,8 @@ import type { ServerView } from '../../../engine/trace/frame-types';
 import { transitionsBetween } from '../../../engine/trace/trace-operations';
 import type { Trace } from '../../../engine/trace/trace-types';
 import { entryAtIndex } from '../../logs/log-lookup';
-import type { StagePart, StageView } from '../stage-view';
+import { lookOf } from '../looks';
+import { isAboutPointers, type StagePart, type StageView } from '../stage-view';
 import { remember } from './remember';
 
 const DECISIVE = ['leads', 'committed', 'deleted', 'refuses', 'stepsDown'] as const;
@@ -68,9 +69,11 @@ export function labeledChangesBetween(
   trace: Trace,
   after: Microseconds,
   until: Microseconds,
-  { without = [], focus, isQuestion, isQuiet, showsNext, subject = {} }: Partial<StageView>,
+  view: Partial<StageView>,
 ): readonly LabeledChange[] {
-  if (isQuestion || !trace.kit.hasRoles || after >= until) return [];
+  const { without = [], focus, subject = {} } = view;
+  const { hidesAnswers, isQuiet } = lookOf(view);
+  if (hidesAnswers || !trace.kit.hasRoles || after >= until) return [];
   const all = remember(trace, `changes ${after} ${until}`, () => {
     const { servers } = frameAt(trace, until);
     return transitionsBetween(trace, after, until).flatMap((transition) => {
@@ -87,7 +90,7 @@ export function labeledChangesBetween(
     all.some((one) => one.server === server && one.at > at && (one.kind === 'copied' || one.kind === 'deleted'));
   const seen = all.filter(
     ({ kind, server, at, isEmpty, isMismatch }) =>
-      !(isMismatch && !showsNext && isRepaired(server, at)) &&
+      !(isMismatch && !isAboutPointers(view) && isRepaired(server, at)) &&
       !(kind === 'refuses' && at > won) &&
       !(kind === 'timesOut' && won < Infinity) &&
       NEEDS[kind].every((part) => !without.includes(part)) &&

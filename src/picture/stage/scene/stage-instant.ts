@@ -14,6 +14,7 @@ import { configurationEntryLabel, logCommandLabel, shortTerm } from '../../logs/
 import { configurationBefore, entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
 import { originalOf } from '../../logs/retries';
 import type { Size } from '../../primitives/geometry';
+import { type Look, lookOf } from '../looks';
 import type { StageTexts } from '../stage-types';
 import type { StageMoment, StagePart, StageView } from '../stage-view';
 import type { StageSelectionTarget } from './decision-to-show';
@@ -36,6 +37,8 @@ export interface StageOptions {
    * even if the view hides them, except during a question.
    */
   readonly isSpoken?: boolean;
+  /** A prefix to show before each key. It's set only when several Raft groups are drawn side by side. */
+  readonly keyPrefix?: string;
 }
 
 /** Entries that a server recently deleted, and their opacity as they fade out. */
@@ -54,8 +57,8 @@ const NOT_AMONG_ROLES: readonly StagePart[] = ['logs', 'values', 'messages', 'ta
 let wordings = 0;
 
 /** A cache key for a view at a given size and with given texts. */
-export const sceneId = (view: StageView, { size, texts, isSpoken }: StageOptions): string =>
-  JSON.stringify([view, size, isSpoken, remember(texts, 'number', () => wordings++)]);
+export const sceneId = (view: StageView, { size, texts, isSpoken, keyPrefix }: StageOptions): string =>
+  JSON.stringify([view, size, isSpoken, keyPrefix, remember(texts, 'number', () => wordings++)]);
 
 export const isReading = ({ type }: Operation): boolean => type === 'get' || type === 'read';
 
@@ -70,6 +73,9 @@ export class StageInstant {
   readonly kit: ProtocolKit;
   readonly history: RecentHistory;
   readonly view: StageView;
+  readonly look: Look;
+  /** The time since which changes stay labeled, if any do. */
+  readonly playedFrom: Microseconds | undefined;
   readonly isVeiled: boolean;
   /** Whether the trace is reconstructed from a real cluster's log files, which leave most things unknown. */
   readonly isFromLogFiles: boolean;
@@ -89,9 +95,10 @@ export class StageInstant {
     this.kit = trace.kit;
     this.isFromLogFiles = trace.source.origin?.format === 'logs';
     const history = recentHistory(trace, time);
-    // A question's step may hide the other servers' state. Once the reader takes control of the cluster, the view has
-    // no `subject`, and nothing is hidden.
-    this.isVeiled = view.isVeiled === true && view.subject !== undefined;
+    this.look = lookOf(view, options.isSpoken);
+    this.playedFrom = this.look.keepsChanges ? view.playedFrom : undefined;
+    // Once the reader takes control of a question's cluster, nothing is hidden.
+    this.isVeiled = view.isVeiled === true && !this.look.offersDetails;
     this.history = this.isVeiled ? historyKnownTo(history, view.you) : history;
     this.frame = this.history.frame;
     this.network = network ?? this.frame.network;
@@ -109,7 +116,7 @@ export class StageInstant {
   fullest(): StageInstant {
     const { trace, time, groups, view, subject } = this;
     const { room, without, you } = view;
-    if (room === undefined || view.subject === undefined) return this;
+    if (room === undefined || !this.look.fitsScene) return this;
     const full: StageView = {
       ...view,
       without: without?.filter((part) => !room.parts.includes(part)),
@@ -182,14 +189,13 @@ export class StageInstant {
   deletionAt(id: ServerId): Deletion | null {
     if (this.subject.lost?.server === id)
       return { at: this.view.playedFrom ?? 0, entries: [this.subject.lost.entry], opacity: 1 };
-    const { deletedAt, isNarrated } = this.view;
+    const { deletedAt } = this.view;
     const then = deletedAt === undefined || deletedAt > this.time ? null : historyAt(this.trace, deletedAt);
     const explained = then?.events[id - 1]?.findLast((one) => one.type === 'truncate');
     const event = this.events('truncate', id).at(-1) ?? explained;
     const entries = event?.entries.filter((entry) => !this.isLeftOut(entry)) ?? [];
-    const after = this.view.subject === undefined ? undefined : this.view.playedFrom;
-    if (event === undefined || entries.length === 0 || event.at <= (after ?? -1)) return null;
-    const stays = after === undefined && !isNarrated ? CHANGE_STAYS : DELETED_WITH_CAPTION;
+    if (event === undefined || entries.length === 0 || event.at <= (this.playedFrom ?? -1)) return null;
+    const stays = this.playedFrom === undefined && !this.look.deletionsLinger ? CHANGE_STAYS : DELETED_WITH_CAPTION;
     const opacity = explained ? 1 : 1 - this.effect(event.at + stays);
     return opacity === 0 ? null : { at: event.at, entries, opacity };
   }
@@ -293,9 +299,7 @@ export class StageInstant {
       if (command.configuration.next !== null) return [label, joint];
       return [label, before?.next ? newOnly : configurationEntryLabel(command.configuration, before)];
     }
-    // Lessons explain retries themselves. Elsewhere, the second copy would look like a second write.
-    if ((this.view.subject === undefined || this.view.isNarrated) && !this.view.isQuestion && originalOf(entry))
-      return this.texts.verdicts.retry(label);
+    if (this.look.namesRetries && originalOf(entry)) return this.texts.verdicts.retry(label);
     // In a narrow cell, a request's serial number is shown in place of its command.
     return [label, ...(/ (#\d+)$/.exec(label)?.slice(1) ?? [])];
   }
@@ -311,11 +315,11 @@ export class StageInstant {
       return `${this.wordOf(operation.expected ?? '∅')}→${this.wordOf(operation.value)}${number}`;
     const worded = 'value' in operation ? { ...operation, value: this.wordOf(operation.value) } : operation;
     const label = logCommandLabel({ type: 'client', client: 0, serial: 0, oldest: 0, operation: worded }, '');
-    return `${this.view.keyPrefix ?? ''}${label}${number}`;
+    return `${this.options.keyPrefix ?? ''}${label}${number}`;
   }
 
   valueLabel(key: string, value: string): string {
-    return this.shows('keys') ? `${this.view.keyPrefix ?? ''}${key} = ${this.wordOf(value)}` : this.wordOf(value);
+    return this.shows('keys') ? `${this.options.keyPrefix ?? ''}${key} = ${this.wordOf(value)}` : this.wordOf(value);
   }
 
   wordOf(value: string): string {

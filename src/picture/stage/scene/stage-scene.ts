@@ -101,7 +101,7 @@ export class StageScene extends StageInstant {
   atEnd(): StageScene {
     const { trace, view, groups, options, progress } = this;
     const { since, until, settle } = progress;
-    if (view.subject === undefined || until === null || (since === until && settle === 1)) return this;
+    if (!this.look.comesToRest || until === null || (since === until && settle === 1)) return this;
     const moment = { trace, time: until, view, groups };
     return remember(trace, `end ${until} ${this.id}`, () => new StageScene(moment, atRest(until), options));
   }
@@ -138,8 +138,8 @@ export class StageScene extends StageInstant {
   }
 }
 
-function labeledChangesOf({ trace, view, time, frame, progress }: StageInstant): readonly LabeledChange[] {
-  if (view.subject !== undefined)
+function labeledChangesOf({ trace, view, look, time, frame, progress }: StageInstant): readonly LabeledChange[] {
+  if (look.keepsChanges)
     return view.playedFrom === undefined
       ? []
       : labeledChangesBetween(trace, view.playedFrom, progress.until ?? time, view);
@@ -148,7 +148,7 @@ function labeledChangesOf({ trace, view, time, frame, progress }: StageInstant):
     return labeledChangesBetween(trace, view.deletedAt - 2 * EVENT_LABEL_DURATION, view.deletedAt, view).filter(
       ({ kind }) => kind === 'stepsDown',
     );
-  const recent = view.isDrawnAsStep
+  const recent = look.hasMainTally
     ? labeledChangesBetween(trace, frame.time - 2 * EVENT_LABEL_DURATION, frame.time, view)
     : [];
   return recent.filter(({ kind }) => kind === 'committed');

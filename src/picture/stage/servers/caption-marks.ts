@@ -18,7 +18,7 @@ import { changeStatement } from '../notes/change-marks';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { isSilent } from '../scene/veil';
-import { countsDown, gaugeOf } from './gauges';
+import { countsDown, gaugeOf, showsChangedTimeouts } from './gauges';
 import { currentLeader } from './membership-status';
 import { showsRole } from './server-marks';
 import { stageServerStateOf } from './server-state';
@@ -132,19 +132,20 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
   const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
   // Where logs are shown, a server's vote is named only until it has heard from a leader, unless `showsVotes` is set.
   const isOpen =
-    leader === null && !(view.isQuestion && frame.servers.some((one) => one.role === 'leader' && one.term === term));
+    leader === null &&
+    !(scene.look.hidesAnswers && frame.servers.some((one) => one.role === 'leader' && one.term === term));
   const isNews = () =>
     scene.shows('tallies') &&
-    !view.isQuiet &&
+    !scene.look.isQuiet &&
     // Hide a vote from an earlier term, which could be mistaken for a vote in the newer election.
     scene.atEnd().frame.servers.every((one) => one.term <= term || one.status === 'crashed') &&
     (isOpen || !scene.shows('logs'));
   const tellsVote =
-    scene.shows('terms') && role === 'follower' && status !== 'crashed' && (view.showsVotes || isNews());
+    scene.shows('terms') && role === 'follower' && status !== 'crashed' && (scene.look.showsVotes || isNews());
   const mayHaveForgotten = hasChange && scene.trace.run.config.options.off.includes('noPersistVote');
   // With a rule off, votedFor has only the later of two votes, which wouldn't add up to the tallies.
   const hasVotedTwice = () =>
-    view.subject === undefined &&
+    scene.look.offersDetails &&
     frame.servers.filter((one) => one.term === term && one.votes?.[id - 1]?.startsWith('grant')).length > 1;
   const cast = (candidate: number) => (hasVotedTwice() ? texts.verdicts.votedTwice : texts.voted(candidate));
   const vote = !tellsVote ? '' : votedFor !== null ? cast(votedFor) : mayHaveForgotten ? texts.noVote : '';
@@ -162,7 +163,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
     kit.hasRoles && status !== 'paused' && state.membership !== 'learner' && state.membership !== 'spare';
   const isPlain = kit.hasRoles && isShownByDisc && role === 'follower' && status === 'up';
   const text =
-    isPlain && (scene.shows('logs') || view.keyPrefix !== undefined || special !== '')
+    isPlain && (scene.shows('logs') || scene.options.keyPrefix !== undefined || special !== '')
       ? ''
       : serverStateText(state, texts);
   const place = layout.seats[id - 1].label;
@@ -179,7 +180,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
     isLit &&
     isAtDisc &&
     !hasChange &&
-    view.subject === undefined &&
+    scene.look.offersDetails &&
     scene.shows('terms') &&
     termInDisc([texts.chip(term)], layout.r) === '';
   return [
@@ -207,7 +208,7 @@ function waitingStatements(scene: StageScene, clock: ServerClocks, first: number
   const words = [...(gaugeOf(scene, clock)?.words ?? [])];
   if (countsDown(scene) && hasElectionTimer(clock) && timer !== null) {
     const text = scene.texts.verdicts.timeLeft(Math.round(timer.remaining / MILLISECOND));
-    words.push({ text, look: timer.remaining === first && !scene.view.isQuestion ? 'strong' : 'quiet' });
+    words.push({ text, look: timer.remaining === first && !scene.look.hidesAnswers ? 'strong' : 'quiet' });
   }
   return words.map(({ isLoud, brief, ...one }, i) => ({
     parts: [
@@ -218,6 +219,6 @@ function waitingStatements(scene: StageScene, clock: ServerClocks, first: number
       },
     ],
     rank: RANK.count - i / 10,
-    brief: scene.view.showsTimeLeft ? '' : brief,
+    brief: showsChangedTimeouts(scene) ? '' : brief,
   }));
 }

@@ -49,7 +49,7 @@ export function sentencesAbout(scene: StageScene, server: ServerView, state: Sta
   const { membership, half, handsOverTo, isolated, waiting } = state;
   const [log, values] = [logOf(scene, server), valuesOf(scene, server)];
   const role = scene.shows('roles') ? serverStateText({ ...state, status: 'up' }, texts) : '';
-  const showsVote = kit.hasRoles && view.subject === undefined && scene.shows('terms') && votedFor !== null;
+  const showsVote = kit.hasRoles && scene.look.offersDetails && scene.shows('terms') && votedFor !== null;
   const labels = [view.notes?.[id - 1] ?? '', groupsLedBy(scene, id)].filter(Boolean);
   const sentences = [
     kit.hasRoles

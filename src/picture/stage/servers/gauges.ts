@@ -31,14 +31,21 @@ const usesLease = ({ frame }: StageInstant): boolean =>
 const promisesEarly = ({ subject, frame }: StageInstant): boolean =>
   subject.disk === true && frame.options.off.includes('ackBeforeFsync');
 
+/** A full ring is always the longest timeout, so the rings alone don't show that the reader has changed it. */
+export function showsChangedTimeouts({ look, trace, frame: { timing } }: StageInstant): boolean {
+  const first = trace.keyframes[0].timing;
+  return look.showsSettings && (timing.electionMin !== first.electionMin || timing.electionMax !== first.electionMax);
+}
+
 export const countsDown = (scene: StageInstant): boolean =>
   scene.shows('clock') &&
   scene.shows('timers') &&
   (scene.view.isTimed === true ||
-    scene.view.showsTimeLeft === true ||
+    showsChangedTimeouts(scene) ||
     (scene.subject.timers === true && scene.view.arrangement === 'ring'));
 
-const hasGauges = ({ view, kit }: StageInstant) => !view.isQuestion && kit.hasRoles && view.keyPrefix === undefined;
+const hasGauges = ({ look, kit, options }: StageInstant) =>
+  !look.hidesAnswers && kit.hasRoles && options.keyPrefix === undefined;
 
 /** Sample gauge texts for this run, which the layout reserves room for. */
 export function gaugeSamples(scene: StageInstant): string[] {
@@ -62,7 +69,7 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
   const inWords = (length: Microseconds) => verdicts.timeLeft(Math.ceil(length / MILLISECOND));
   if (server.status === 'crashed' || !hasGauges(scene)) return null;
   if (diskTime >= SLOW_DISK || (promisesEarly(scene) && writing !== null)) {
-    const showsQueue = !scene.view.isQuiet || scene.subject.disk === true;
+    const showsQueue = !scene.look.isQuiet || scene.subject.disk === true;
     const waiting = outbox.filter((packet) => showsQueue && isServerToServerPacket<AnyProtocolTypes>(packet));
     const areHeartbeats = waiting.every((packet) => scene.kit.appearanceOf(packet).mark === 'heartbeat');
     return {

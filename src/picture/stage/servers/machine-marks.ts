@@ -39,14 +39,14 @@ const wordIn = (scene: StageScene, { values, status }: ServerView): string =>
  * The animation of a server's last applied entry: its progress, the previous value, and the brightness of the arrow.
  */
 function applyingAt(scene: StageScene, server: ServerView) {
-  const { view, progress, trace } = scene;
+  const { progress, trace } = scene;
   const { id, log, base, lastApplied } = server;
   const event = scene.events('commit', id).at(-1);
   const earlier = event && wordIn(scene, stillAt(trace, event.at - 1).servers[id - 1] ?? server);
   const word = wordIn(scene, server);
   // A no-op or a duplicate command leaves the value unchanged.
   const applied = event !== undefined && earlier !== word ? event : undefined;
-  const isOfStep = view.subject !== undefined && applied !== undefined && applied.at > (view.playedFrom ?? Infinity);
+  const isOfStep = applied !== undefined && applied.at > (scene.playedFrom ?? Infinity);
   const entry = entriesBetween(
     log,
     Math.max(base + 1, lastApplied - RECENT),
@@ -56,7 +56,7 @@ function applyingAt(scene: StageScene, server: ServerView) {
   if (revealed < 1)
     return { word, before: '', entry, done: revealed, light: entry ? clamp(8 * Math.min(revealed, 1 - revealed)) : 0 };
   const done = applied === undefined ? 1 : scene.effect(applied.at);
-  const fading = applied === undefined || view.subject !== undefined ? 1 : scene.effect(applied.at + CHANGE_STAYS);
+  const fading = applied === undefined || scene.look.keepsChanges ? 1 : scene.effect(applied.at + CHANGE_STAYS);
   return { word, before: earlier ?? '', entry, done, light: entry ? clamp(8 * done) * (isOfStep ? 1 : 1 - fading) : 0 };
 }
 
@@ -159,7 +159,7 @@ function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[]
  * the last few indexes that both have applied are compared.
  */
 export function misappliedIn(scene: StageScene): ViolationLocation | null {
-  if (scene.layout.machines === undefined || !scene.shows('values') || scene.view.isQuestion || !scene.kit.hasRoles)
+  if (scene.layout.machines === undefined || !scene.shows('values') || scene.look.hidesAnswers || !scene.kit.hasRoles)
     return null;
   for (const [one, other] of cross(scene.servers, scene.servers).filter(([a, b]) => a.id < b.id)) {
     const last = Math.min(one.lastApplied, other.lastApplied);

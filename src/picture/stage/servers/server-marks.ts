@@ -33,7 +33,7 @@ export const showsRole = (scene: StageScene, { status, isBacking }: ServerView):
   scene.shows('roles') && status !== 'crashed' && !isBacking;
 
 function discOf(scene: StageScene, server: ServerView): ServerMark {
-  const { frame, layout, texts, view } = scene;
+  const { frame, layout, texts } = scene;
   const { id, role, status } = server;
   // A Zab leader has no term until it has synced its followers, but it has accepted their epoch too.
   const term = server.term || (server.promisedNumber ?? 0);
@@ -47,7 +47,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
   const termText = scene.shows('terms') ? texts.chip(term) : '';
   // The hint gives a vote and a commitIndex, which only Raft's servers have.
-  const hasHint = view.subject === undefined && scene.shows('terms') && scene.kit.hasRoles;
+  const hasHint = scene.look.offersDetails && scene.shows('terms') && scene.kit.hasRoles;
   return {
     type: 'server',
     key: `server ${id}`,
