@@ -8,6 +8,7 @@ import type { QuadraticCurve } from '../primitives/geometry';
 import { arrowHeadPath, barPath, crossPath, curvePath, POINTER_PATH } from '../primitives/svg-paths';
 import { lookOfSymbol, pillMark } from '../stage/network/message-parts';
 import type { StageTexts } from '../stage/stage-types';
+import { NOOP_SIGN } from '../table/cell-words';
 
 interface LegendGroup {
   readonly title: string;
@@ -103,6 +104,8 @@ export function legendGroups(
             (symbol) => [texts.message[symbol], pill(lookOfSymbol(symbol), wordOf[symbol] ?? '')] as const,
           ),
         ];
+  const ownTerm = { text: texts.chip(TERM), font: SIZES.note, place: 'above' } as const;
+  const cell = (own: Partial<EntryMark>) => entry({ height: 38, ownTerm, ...own });
   const disk: Mark = { ...PLACE, type: 'disk', key: 'disk', x: 26, y: -15, r: 4, fraction: 0 };
   const bar: Mark = {
     ...PLACE,
@@ -137,8 +140,9 @@ export function legendGroups(
       title: legend.log,
       height: 44,
       items: [
-        [legend.uncommitted, entry({ solid: 0 })],
-        [legend.committed, entry({})],
+        [legend.uncommitted, cell({ solid: 0 })],
+        [legend.committed, cell({})],
+        [examples.length > 0 ? '' : legend.noop, cell({ label: NOOP_SIGN })],
         [legend.unaware, entry({ y: -5, height: 28 }), bar],
         [legend.numbered, entry({ width: 34, label: legend.cell, term: Number.parseInt(legend.cell, 10) || 0 })],
         [legend.older, entry({ width: 80, label: '', count: 10 })],

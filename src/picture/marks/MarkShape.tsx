@@ -189,6 +189,9 @@ export function ServerValue({ mark }: Of<ServerMark>) {
 /** The width of the tab that holds an entry's term. */
 export const tabWidth = (tab: string | undefined): number => (tab ? estimateTextWidth(tab, MIN_FONT) + 7 : 0);
 
+/** The room that a term takes at the start of its cell. */
+export const widthBeside = (term: string, font: number): number => estimateTextWidth(term, font) + font / 2;
+
 /** A diagonal across an entry, with a gap that keeps its command readable. */
 function strikePath({ width, height, label, font, tab }: EntryMark): string {
   const tabbed = label === '' ? 0 : tabWidth(tab);
@@ -200,7 +203,11 @@ function strikePath({ width, height, label, font, tab }: EntryMark): string {
 }
 
 function Entry({ mark }: Of<EntryMark>) {
-  const { look, label, font, tab, solid, count = 1, degrees } = mark;
+  const { look, label, font, tab, ownTerm, solid, count = 1, degrees } = mark;
+  const beside = ownTerm?.place === 'beside' ? widthBeside(ownTerm.text, ownTerm.font) : 0;
+  const lift = ownTerm?.place === 'above' ? mark.height * 0.22 : 0;
+  // A bar's dividers would cross its term, so they shrink to ticks.
+  const divider = ownTerm ? mark.height * (lift ? 0.4 : 0.14) : mark.height - 2;
   const box = rectOf(mark, cornerOfCell(mark));
   const step = box.width / count;
   const isDeleted = look === 'deleted' || look === 'lost';
@@ -222,7 +229,7 @@ function Entry({ mark }: Of<EntryMark>) {
         <path
           className="entry__dividers"
           d={range(1, count)
-            .map((i) => `M${tenth(box.x + i * step)} ${box.y + 1}v${box.height - 2}`)
+            .map((i) => `M${tenth(box.x + i * step)} ${tenth(mark.height / 2 - 1)}v${tenth(-divider)}`)
             .join('')}
         />
       )}
@@ -232,8 +239,13 @@ function Entry({ mark }: Of<EntryMark>) {
           {tab}
         </text>
       )}
+      {ownTerm && (
+        <text className="entry__own-term" {...textAt(beside && box.x + beside / 2 + 1, -lift, ownTerm.font)}>
+          {ownTerm.text}
+        </text>
+      )}
       {label !== '' && (
-        <text className="entry__command" {...textAt(tabWidth(tab) / 2, 0, font)}>
+        <text className="entry__command" {...textAt((tabWidth(tab) + beside) / 2, lift * 0.9, font)}>
           {label}
         </text>
       )}

@@ -79,10 +79,12 @@ export interface EntryMark extends MarkBase, Size {
   /** The entry's text, already shortened to fit. */
   readonly label: string;
   readonly font: number;
-  /** The entry's term or serial number, for screen readers. The picture shows it as a `tab` or a separate text mark. */
+  /** The entry's term or serial number, for screen readers. */
   readonly head?: string;
   /** The entry's term, or another protocol's number for it, shown on a tab if it isn't shown above the cell. */
   readonly tab?: string;
+  /** The term that's written in the cell itself, and its place relative to the command. */
+  readonly ownTerm?: { readonly text: string; readonly font: number; readonly place: 'above' | 'beside' | 'alone' };
   /** How committed the entry looks, from 0 (pale and dashed) to 1 (solid). */
   readonly solid: number;
   /** Whether the entry is drawn neither solid nor dashed, because the picture doesn't show what's committed. */

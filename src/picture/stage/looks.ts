@@ -43,12 +43,20 @@ const PLAIN = {
   showsVotes: false,
   /** Whether the ring gets most of a phone's stage, and its servers' names win over the messages that cross them. */
   favorsRing: false,
+  /** Whether every entry with room shows its term. If not, a run of entries has one label, above it or on a tab. */
+  hasTermsInCells: false,
 };
 
 export type Look = Readonly<typeof PLAIN>;
 
 const LIVE = { hasMainTally: true, hidesOldLeadersTally: true };
-const NARRATED = { hasVerdicts: false, deletionsLinger: true, favorsRing: true, showsSettings: true };
+const NARRATED = {
+  hasVerdicts: false,
+  deletionsLinger: true,
+  favorsRing: true,
+  hasTermsInCells: true,
+  showsSettings: true,
+};
 const IN_SANDBOX = { showsSettings: true, marksViolation: true };
 const SANDBOX = { ...NARRATED, ...IN_SANDBOX };
 
@@ -96,7 +104,7 @@ export interface LookChoice {
   readonly isQuestion?: boolean;
 }
 
-/** @param isSpoken whether the marks are for a screen reader, which gets the verdicts in every look */
+/** @param isSpoken whether the marks are for a screen reader, which gets the verdicts and whole commands in every look */
 export function lookOf({ look = 'plain', subject, isQuestion }: LookChoice, isSpoken = false): Look {
   const own = { ...PLAIN, ...LOOKS[look] };
   return {
@@ -104,6 +112,6 @@ export function lookOf({ look = 'plain', subject, isQuestion }: LookChoice, isSp
     // Lessons explain retries themselves, but a page's narration doesn't.
     ...(subject && { ...CAPTIONED, namesRetries: !own.hasVerdicts }),
     ...(isQuestion && { hidesAnswers: true, namesRetries: false }),
-    ...(isSpoken && { hasVerdicts: true }),
+    ...(isSpoken && { hasVerdicts: true, hasTermsInCells: false }),
   };
 }

@@ -5,7 +5,10 @@ import { compileScenario } from '../../engine/scenario-text';
 import { createRaftRun, defaultRunConfig, MILLISECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
+import type { Trace } from '../../engine/trace/trace-types';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import type { Size } from '../primitives/geometry';
+import { NOOP_SIGN } from '../table/cell-words';
 import { describeMarks } from './describe-marks';
 import { stagePicture } from './stage-picture';
 import type { StageMoment, StageView } from './stage-view';
@@ -79,16 +82,49 @@ test('the running server is framed, and its message sits between it and the send
   expect(apart('running message', 'server 5')).toBeLessThan(apart('server 2', 'server 5'));
 });
 
-test('a term on a tab is never a bare number, and a no-op is explained', () => {
-  const trace = createTrace(createRaftRun(3, defaultRunConfig(5)));
-  const marks = marksOf({ trace, time: 600 * MILLISECOND, view });
-  expect(marks.filter((mark) => mark.type === 'entry' && mark.tab === texts.chip(1))).toHaveLength(5);
-  expect(marks).toContainEqual(expect.objectContaining({ text: texts.verdicts.noopMeans[0] }));
-  const busy = loaded(3);
-  const tabs = range(300, 1200, 50).flatMap((at) =>
-    marksOf({ trace: busy, time: at * MILLISECOND, view }).flatMap((mark) => (mark.type === 'entry' && mark.tab) || []),
+const cellsOf = (trace: Trace, time: number, size: Size) =>
+  stagePicture({ trace, time, view }, null, { size, texts }).marks.flatMap((mark) =>
+    mark.type === 'entry' && mark.cell !== undefined ? mark : [],
   );
-  expect(new Set(tabs)).toEqual(new Set([texts.chip(1), 'T1']));
+
+const [PHONE, LAPTOP] = [
+  { width: 390, height: 424 },
+  { width: 1300, height: 480 },
+];
+
+test.each([
+  [PHONE, 'beside', 'T1'],
+  [LAPTOP, 'above', texts.chip(1)],
+])('at %o, a no-op has a sign, with its term %s it', (size, place, text) => {
+  const cells = cellsOf(createTrace(createRaftRun(3, defaultRunConfig(5))), 600 * MILLISECOND, size);
+  expect(cells).toMatchObject(Array(5).fill({ label: NOOP_SIGN, ownTerm: { text, place } }));
+});
+
+test.each([PHONE, LAPTOP])('at %o, every cell or bar with room shows its own term as the log grows', (size) => {
+  const trace = loaded(3, 300_000);
+  const cells = range(500, 9000, 500).flatMap((at) => cellsOf(trace, at * MILLISECOND, size));
+  const roomy = cells.filter(({ width }) => width >= 20);
+  expect(roomy.some(({ count = 1 }) => count > 1)).toBe(true);
+  for (const { ownTerm, term, tab } of roomy)
+    expect([ownTerm?.text.replace(/\D/g, ''), tab]).toEqual([`${term}`, undefined]);
+});
+
+test('with room for only one, a cell keeps its term, unless the reader typed its word', () => {
+  const wordsOf = (value: string) => {
+    const log = range(8)
+      .map(() => `1:x←${value}`)
+      .join(' ');
+    const compiled = compileScenario(
+      range(1, 6)
+        .map((id) => `S${id}: ${log}`)
+        .join('\n'),
+    );
+    if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+    const moment = { trace: createTrace(compiled.value.run), time: 0, view: { ...view, without: ['keys'] } } as const;
+    return marksOf({ ...moment, view: { ...moment.view, expectsClient: false } }).find((mark) => mark.type === 'entry');
+  };
+  expect(wordsOf('7')).toMatchObject({ label: '', ownTerm: { place: 'alone' } });
+  expect(wordsOf('a')).toMatchObject({ label: 'a' });
 });
 
 test('beside the sequence diagram on a laptop, the logs shrink so that the ring gets its share', () => {

@@ -104,6 +104,10 @@ export function commandIn(wordings: readonly string[], { width, height }: Size, 
 /** The text for a moving or deleted entry: its command, or its term if there's no command to show. */
 export function labelOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
   const { sizes, logs } = scene.layout;
+  if (scene.look.hasTermsInCells && logs?.hasCommands) {
+    const command = entry.command.type === 'noop' ? null : commandIn(scene.labelsOf(entry), size, sizes);
+    return command ?? commandIn(scene.termLabelsOf(holder, entry), size, sizes);
+  }
   const isBare = !logs?.hasCommands || scene.labelOf(entry) === '';
   return isBare
     ? termIn(scene.headOf(holder, entry).termNumber, size, sizes)

@@ -10,6 +10,7 @@ import { estimateTextWidth } from '../primitives/geometry';
 import type { StageLayout } from '../stage/layout/stage-layout';
 import { remember } from '../stage/scene/remember';
 import type { StageInstant } from '../stage/scene/stage-instant';
+import { commandsOf, widthWithTerm } from './cell-words';
 import { columnSpans, type Span } from './column-spans';
 
 /** The maximum width that a column reserves for a command, in ems. */
@@ -77,12 +78,20 @@ function widthOfColumn(
     const entry = scene.entryIn(server.log, column);
     if (entry === null) return 0;
     const { termNumber } = scene.headOf(server, entry);
-    const [whole, short = whole] = scene.labelsOf(entry);
+    const [whole, short = whole] = scene.look.hasTermsInCells ? commandsOf(scene, entry) : scene.labelsOf(entry);
     const { command } = entry;
     const isLong = estimateTextWidth(whole, note) > 1.3 * (layout.logs?.column ?? 0);
     const isTight = command.type === 'configuration' && (isCrowded || (isLong && command.configuration.next === null));
     const label = !layout.logs?.hasCommands ? '' : isTight ? short : whole;
     if (label === '') return estimateTextWidth(termNumber, note);
+    const width = Math.min(estimateTextWidth(label, note), MAX_COMMAND * note) + 2;
+    if (scene.look.hasTermsInCells && termNumber !== '') {
+      // The entry that this one replaced is drawn at the column's width, too.
+      const gone =
+        scene.view.deletedAt && scene.deletionAt(server.id)?.entries.find((one) => one.index === entry.index);
+      const forGone = gone ? Math.min(estimateTextWidth(scene.labelOf(gone), note), MAX_COMMAND * note) + 2 : 0;
+      return Math.max(forGone, widthWithTerm(layout, scene.termLabelsOf(server, entry), width, spellsTerms));
+    }
     const begins =
       entry.previous === null ||
       entry.previous.index === server.base ||
@@ -91,7 +100,7 @@ function widthOfColumn(
       begins && !layout.logs?.table?.hasTermsAbove
         ? tabWidth(scene.termLabelsOf(server, entry).at(spellsTerms ? 0 : -1))
         : 0;
-    return Math.min(estimateTextWidth(label, note), MAX_COMMAND * note) + tab + 2;
+    return width + tab;
   });
   return Math.max(max(widths) ?? 0, estimateTextWidth(String(column), note)) + 9;
 }

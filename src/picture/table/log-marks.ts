@@ -18,6 +18,7 @@ import type { LogCellPosition } from '../stage/scene/decision-to-show';
 import type { StageScene } from '../stage/scene/stage-scene';
 import { isInBlindSpot } from '../stage/scene/veil';
 import { isAboutPointers } from '../stage/stage-view';
+import { cellWords, commandsOf, isTypedWord } from './cell-words';
 import { commitBarsOf } from './commit-bars';
 import { commandIn, entryMark, labelOfEntry, termIn } from './entry-marks';
 import { isCountable, snapshotsOf } from './log-columns';
@@ -55,9 +56,7 @@ export function logMarks(scene: StageScene): Mark[] {
     ...rows,
     ...slotMarks(scene, logs),
     ...named,
-    ...(logs.table === null
-      ? []
-      : [...indexMarks(scene, logs.table), ...noopKey(scene, rows, logs.width, logs.table), ...pointerMarks(scene)]),
+    ...(logs.table === null ? [] : [...indexMarks(scene, logs.table), ...pointerMarks(scene)]),
   ];
 }
 
@@ -117,12 +116,36 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
   const { sizes } = scene.layout;
   const pieces = piecesOf(scene, server, cellHeight);
   const heads = pieces.map(({ entry }) => scene.headOf(server, entry));
+  let hasRunItsTerm = false;
   return pieces.flatMap(({ entry, mark, from, to }, i): Mark[] => {
     const { termText, termNumber } = heads[i];
     const box = { ...scene.slot(id, from, to), width: scene.columns.width(from, to), height: cellHeight };
-    // Label the term only once for consecutive entries, either above the first entry or on a tab attached to it.
+    const cellWith = (words: Partial<EntryMark>) =>
+      landing(scene, id, entry, {
+        ...mark,
+        ...box,
+        ...words,
+        head: termText,
+        count: to + 1 - from,
+        cell: `${id} ${entry.index}`,
+      });
     const begins = termNumber !== '' && termNumber !== heads[i - 1]?.termNumber;
     const terms = scene.termLabelsOf(server, entry);
+    if (scene.look.hasTermsInCells && hasCommands && termNumber !== '') {
+      const commands = to === from ? commandsOf(scene, entry) : [];
+      // A typed word may crowd out its term, unless it's the run's last chance to show one.
+      const isTermElsewhere = (hasRunItsTerm && !begins) || heads[i + 1]?.termNumber === termNumber;
+      const words = cellWords(
+        scene.layout,
+        box,
+        [...terms, termNumber],
+        commands,
+        isTypedWord(entry) && isTermElsewhere,
+      );
+      hasRunItsTerm = (hasRunItsTerm && !begins) || words.ownTerm !== undefined;
+      return [cellWith(words)];
+    }
+    // Label the term only once for consecutive entries, either above the first entry or on a tab attached to it.
     const forTab = box.width - estimateTextWidth(scene.labelOf(entry), sizes.note) - 4;
     const tab =
       begins && !table?.hasTermsAbove ? (terms.find((one) => tabWidth(one) <= forTab) ?? terms.at(-1)) : undefined;
@@ -139,17 +162,9 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
         ? termIn(to === from || (begins && tab) ? (namesTerms(scene) ? termText : termNumber) : '', box, sizes)
         : {
             ...command,
-            tab:
-              tab && [tab, ...(!scene.look.hasVerdicts ? [] : [termNumber])].find((one) => tabWidth(one) <= box.width),
+            tab: tab && [tab, termNumber].find((one) => tabWidth(one) <= box.width),
           };
-    const cell = landing(scene, id, entry, {
-      ...mark,
-      ...box,
-      ...words,
-      head: termText,
-      count: to + 1 - from,
-      cell: `${id} ${entry.index}`,
-    });
+    const cell = cellWith(words);
     if (!table?.hasTermsAbove || !begins || (command === null && cell.label !== '')) return [cell];
     const next = pieces.findIndex((_, k) => k > i && heads[k].termNumber !== termNumber);
     const last = pieces[(next < 0 ? pieces.length : next) - 1].to;
@@ -425,24 +440,6 @@ function indexMarks(scene: StageScene, { head }: TableLayout): Mark[] {
     return text === '' ? [] : textMark({ key: `indexes from ${from}`, text, look: 'quiet' }, x, y, font);
   });
   return [...numbers, ...ranges];
-}
-
-/** Says what a no-op is, to the right of the indexes, until the logs grow into that space. Lessons use a caption. */
-function noopKey(scene: StageScene, cells: readonly Mark[], width: number, { head, rows }: TableLayout): Mark[] {
-  const { view, layout, texts, columns } = scene;
-  const { noop, noopMeans } = texts.verdicts;
-  if (
-    scene.look.hasVerdicts ||
-    layout.arrangement !== 'ring' ||
-    !cells.some((cell) => cell.type === 'entry' && cell.label === noop)
-  )
-    return [];
-  const { log, values } = layout.seats[rows[0] - 1];
-  const { note: font } = layout.sizes;
-  const last = Math.ceil(scene.longestLog);
-  const right = (view.variables ? undefined : values?.right) ?? log.x + width;
-  const text = firstThatFits(noopMeans, right - log.x - columns.left(last + 1), font);
-  return text ? [textMark({ key: 'no-op key', text, look: 'plain' }, right, log.y - head, font, 'end')] : [];
 }
 
 /** The runs of columns that are too thin to draw one by one. */

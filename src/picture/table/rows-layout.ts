@@ -15,6 +15,7 @@ import {
   roomOfClient,
   type StageLayout,
 } from '../stage/layout/stage-layout';
+import { STACKED } from './cell-words';
 import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout';
 
 /** On a stage narrower than this, clients are placed below the rows. */
@@ -57,9 +58,10 @@ function rowOfHeight(pitch: number, needs: LayoutNeeds, sizes: Sizes) {
   const largest = Math.max(7, radiusIn(hasLineBelow ? pitch - sizes.line : pitch));
   const roomy = Math.max(MIN_RADIUS_WITH_CAPTION.usual, radiusIn(pitch - sizes.line - CROWN_CLEARANCE));
   const r = hasLineBelow ? Math.min(largest, roomy) : largest;
+  const stacked = needs.hasTermsInCells ? Math.min(STACKED.roomy * sizes.note, 2 * (r - ROOM_FOR_BAR)) : 0;
   const cellHeight = clamp(
     pitch * (hasWordsBeside ? 0.52 : 0.44),
-    Math.min(sizes.line * 1.6, pitch - 2 * MARGIN),
+    Math.max(Math.min(sizes.line * 1.6, pitch - 2 * MARGIN), stacked),
     sizes.cell,
   );
   const heights = rowHeights(pitch - MARGIN, cellHeight, needs, sizes);

@@ -6,6 +6,7 @@ import type { LabelPlace } from '../marks/label';
 import type { Sizes } from '../marks/sizes';
 import type { Box } from '../primitives/geometry';
 import { byServer, type LayoutNeeds, type LogsLayout } from '../stage/layout/stage-layout';
+import { STACKED } from './cell-words';
 
 /** The most values that a server shows. */
 export const MAX_VALUES = 3;
@@ -14,11 +15,11 @@ export const MAX_VALUES = 3;
 export function rowHeights(
   pitch: number,
   cellHeight: number,
-  { hasIndexes, variables }: LayoutNeeds,
+  { hasIndexes, hasTermsInCells, variables }: LayoutNeeds,
   { note, line }: Sizes,
 ) {
   const gap = pitch - cellHeight;
-  const hasTermsAbove = hasIndexes && gap >= note + 5;
+  const hasTermsAbove = hasIndexes && !hasTermsInCells && gap >= note + 5;
   // The distance from the middle of the first row to the index labels.
   const head = cellHeight / 2 + (hasTermsAbove ? line : 0) + line * (gap >= 3 * line ? 0.8 : 0.6);
   const top = head + line / 2 + (variables?.hasViewpoint ? line * 0.9 : 0);
@@ -63,10 +64,9 @@ export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
   // row's term.
   const forMarks = needs.entries === null ? 9 : 0;
   const isTall = pitch >= sizes.note * 3.5 + forMarks;
-  const cellHeight = Math.min(
-    sizes.cell * 0.8,
-    pitch - (isTall && needs.hasIndexes ? sizes.line + 5 + forMarks : pitch > 22 ? 5 : 2),
-  );
+  const usual = pitch - (isTall && needs.hasIndexes ? sizes.line + 5 + forMarks : pitch > 22 ? 5 : 2);
+  const stacked = needs.hasTermsInCells ? Math.min(STACKED.roomy * sizes.note, pitch - 5 - forMarks) : 0;
+  const cellHeight = Math.max(Math.min(sizes.cell * 0.8, usual), stacked);
   const { gap, hasTermsAbove, head, headroom } = rowHeights(pitch, cellHeight, needs, sizes);
   const top = box.y + Math.max(headroom, (box.height + headroom - pitch * order.length) / 2);
   const values = valuesBox(needs, sizes, pitch, box.width / 5);

@@ -379,7 +379,6 @@ export const decisionCardTexts = {
   clientResult: (status: 'ok' | 'fail' | 'unknown', value: string | null): string =>
     ({ ok: value === null ? '✓ done' : `reads ${value}`, fail: 'failed', unknown: 'no reply' })[status],
   noop: 'no-op',
-  noopMeans: ['no-op: a new leader’s empty entry', 'no-op: empty entry'],
   /** The long and short labels for a second copy of a client's command in the same log. */
   retry: (command: string): string[] => [`${command} retry`, 'retry'],
   /** The long and short labels for older entries that don't have room to show their commands. */

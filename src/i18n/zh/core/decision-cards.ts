@@ -333,7 +333,6 @@ export const decisionCardTexts: DecisionCardTexts = {
   clientResult: (status, value) =>
     ({ ok: value === null ? '✓ 完成' : `读到 ${value}`, fail: '失败', unknown: '没有答复' })[status],
   noop: '空',
-  noopMeans: ['空：新领导者追加的空条目', '空：不含命令'],
   retry: (command) => [`${command} 重试`, '重试'],
   older: (count) => [`更早的 ${count} 条`, `+${count}`],
   client: '客户端',
