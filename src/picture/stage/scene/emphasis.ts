@@ -4,6 +4,7 @@ import type { ServerId } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../../engine/sim';
 import { entryAtIndex } from '../../logs/log-lookup';
 import type { Journey } from './recent-history';
+import { remember } from './remember';
 import type { StageInstant } from './stage-instant';
 
 /** The opacity of messages that change nothing, or that the caption isn't about. */
@@ -256,5 +257,9 @@ export function repeatsEarlier(scene: StageInstant, journey: Journey): boolean {
     (other.packet.to === packet.to || (dropReason === 'cut' && other.dropReason === 'cut')) &&
     (isInVain || (other.arrivesAt <= arrivesAt && other.dropReason === null && end?.isLost !== true)) &&
     contentOf(scene, other) === content;
-  return content !== null && !scene.selects(flight.key) && scene.history.journeys.some(isEarlier);
+  if (content === null || scene.selects(flight.key)) return false;
+  // Every message asks this about every other, in every frame.
+  const repeats = remember(scene.history, 'repeats', () => new Map<Journey, boolean>());
+  if (!repeats.has(journey)) repeats.set(journey, scene.history.journeys.some(isEarlier));
+  return repeats.get(journey) === true;
 }

@@ -14,7 +14,6 @@ export function remember<Value>(owner: object, key: string, compute: () => Value
   // A map keeps insertion order, so reinserting each key leaves the least recently used one first.
   memory.delete(key);
   memory.set(key, value);
-  const [oldest] = memory.keys();
-  if (memory.size > LIMIT) memory.delete(oldest);
+  if (memory.size > LIMIT) memory.delete(memory.keys().next().value as string);
   return value;
 }
