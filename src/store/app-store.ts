@@ -23,7 +23,6 @@ import type { FrameListener, FramePublisher } from './playback/frame-publisher';
 import { beginLoop, endLoop, setPlaybackLoop } from './playback/loop';
 import * as playback from './playback/playback';
 import { raftGroupStates, raftGroupTraces, showRaftGroup } from './raft-groups';
-import { restoreBreakpoints, setBreakpoints } from './saved-breakpoints';
 import * as session from './session-actions';
 import { stepOfRound, stepOfServer } from './step-actions';
 import {
@@ -92,8 +91,16 @@ const COMMANDS = {
    */
   stepBy: (core: StoreInternals, by: 'server' | 'round', direction: TimeDirection) =>
     by === 'server' ? stepOfServer(core, direction) : stepOfRound(core, direction),
-  setBreakpoints,
-  restoreBreakpoints,
+  /** The caller brings the search for hits, so that pages without breakpoints don't load it. */
+  pauseOn: (
+    core: StoreInternals,
+    breakpoints: AppState['playback']['breakpoints'],
+    find: StoreInternals['findHit'],
+  ) => {
+    core.findHit = find;
+    patchAppState(core, 'playback', { breakpoints });
+  },
+  storage: (core: StoreInternals) => core.environment.storage,
   setRate: playback.setPlaybackRate,
   setLoop: setPlaybackLoop,
   /** Starts or ends the loop at the play head. */

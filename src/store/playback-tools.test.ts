@@ -8,6 +8,7 @@ import { clusterHashAt, transitionAt } from '../engine/trace/trace-operations';
 import { changeThePast } from '../testing/change-the-past';
 import type { AppStore } from './app-store';
 import { createFakeEnvironment } from './fake-environment';
+import { restoreBreakpoints, setBreakpoints } from './saved-breakpoints';
 
 const MS = MILLISECOND;
 const config = defaultRunConfig();
@@ -84,7 +85,7 @@ describe('steps', () => {
 describe('stop rules', () => {
   test('stop playback exactly at the transition and say why', () => {
     const fake = paused();
-    fake.store.setBreakpoints([{ type: 'leader' }]);
+    setBreakpoints(fake.store, [{ type: 'leader' }]);
     fake.store.setRate(1);
     playOut(fake);
     const { store } = fake;
@@ -100,7 +101,7 @@ describe('stop rules', () => {
     const fake = paused();
     const { store } = fake;
     store.openRun(nonRaftScenarioById('viewstamped-replication', 'next-view').run, 110 * MS);
-    store.setBreakpoints([{ type: 'termAbove', term: 0 }]);
+    setBreakpoints(store, [{ type: 'termAbove', term: 0 }]);
     store.setRate(1);
     playOut(fake);
     expect(notice(store)).toMatchObject({ type: 'stopped', stop: { facts: { server: 3, term: 1 } } });
@@ -111,17 +112,17 @@ describe('stop rules', () => {
   test('are saved for the next visit, and invalid ones are dropped', () => {
     const storage = new Map<string, string>();
     const { store } = paused(0, storage);
-    store.setBreakpoints([{ type: 'commit' }, { type: 'termAbove', term: 4 }]);
+    setBreakpoints(store, [{ type: 'commit' }, { type: 'termAbove', term: 4 }]);
     expect(storage.get('raftarium.breaks')).toBe(
       '{"version":1,"breaks":[{"type":"commit"},{"type":"termAbove","term":4}]}',
     );
     const other = paused(0, storage);
     expect(other.store.getState().playback.breakpoints).toEqual([{ type: 'violation' }]);
-    other.store.restoreBreakpoints();
+    restoreBreakpoints(other.store);
     expect(other.store.getState().playback.breakpoints).toEqual([{ type: 'commit' }, { type: 'termAbove', term: 4 }]);
     for (const text of ['{', '[]', '{"version":9,"breaks":[]}', '{"version":1,"breaks":5}']) {
       storage.set('raftarium.breaks', text);
-      other.store.restoreBreakpoints();
+      restoreBreakpoints(other.store);
     }
     expect(other.store.getState().playback.breakpoints).toEqual([]);
   });

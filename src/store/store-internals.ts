@@ -1,6 +1,7 @@
 /** What the modules of the store share, and how they publish a change. */
 import { createStore, type StoreApi } from 'zustand/vanilla';
 import { type AnyRun, type Microseconds, readersLastMove } from '../engine/sim';
+import type { firstBreakpointHit } from '../engine/trace/breakpoints';
 import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
 import type { ProtocolKit } from '../engine/trace/protocol-kit';
 import type { TraceObserverFactory } from '../engine/trace/trace-observer';
@@ -56,6 +57,8 @@ export interface StoreInternals {
   hasJumped: boolean;
   /** Whether an action on a paused run starts playback, up to the action's outcome. */
   showsOutcomes: boolean;
+  /** Finds where a breakpoint pauses playback. It's set along with the breakpoints. */
+  findHit?: typeof firstBreakpointHit;
   /** Whether playback was paused with `hold`, usually by the reader, in which case an action doesn't resume it. */
   isHeld: boolean;
   /** The time at which selecting a message paused playback. Playback resumes once the reader acts on the message. */

@@ -11,6 +11,7 @@ import { serializeAddress } from './address/serialize-address';
 import type { RunBranch } from './app-state';
 import type { AppStore } from './app-store';
 import { createFakeEnvironment } from './fake-environment';
+import { restoreBreakpoints } from './saved-breakpoints';
 
 const MS = 1000;
 const run = createRaftRun(7);
@@ -19,7 +20,7 @@ const runOf = (store: AppStore) => store.getState().session.run;
 
 async function paused(time: number): Promise<AppStore> {
   const { store } = createFakeEnvironment({ reduced: true });
-  store.restoreBreakpoints();
+  restoreBreakpoints(store);
   await vi.dynamicImportSettled();
   await Promise.resolve();
   store.openRun(run, time);

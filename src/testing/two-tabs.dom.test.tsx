@@ -1,4 +1,5 @@
 /** Two tabs write in turn to the same storage, and neither may erase the other's work. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { act } from 'react';
@@ -21,6 +22,7 @@ import { createPageStores } from '../site/page-stores';
 import { useWrittenAnswer } from '../site/practice/useWrittenAnswer';
 import { createFakeEnvironment } from '../store/fake-environment';
 import { parseRoute } from '../store/route';
+import { restoreBreakpoints, setBreakpoints } from '../store/saved-breakpoints';
 import { loadSettings } from '../store/settings-storage';
 import { USER_FUNCTION_IDS } from '../user-code/rules';
 import { enableReactAct } from './react-act';
@@ -159,10 +161,10 @@ const CASES: Readonly<Record<string, () => void>> = {
   },
   'saved-breakpoints.ts'() {
     const [first, second] = [openStore(), openStore()];
-    first.setBreakpoints([{ type: 'termAbove', term: 2 }]);
-    second.setBreakpoints([{ type: 'termAbove', term: 3 }]);
-    first.setBreakpoints([]);
-    first.restoreBreakpoints();
+    setBreakpoints(first, [{ type: 'termAbove', term: 2 }]);
+    setBreakpoints(second, [{ type: 'termAbove', term: 3 }]);
+    setBreakpoints(first, []);
+    restoreBreakpoints(first);
     expect(first.getState().playback.breakpoints).toEqual([{ type: 'termAbove', term: 3 }]);
   },
   'saved-code.ts'() {

@@ -2,7 +2,6 @@
 
 import { earliestDivergenceTime, limitReachedBy, MILLISECOND, type Microseconds } from '../../engine/sim';
 import { virtualTimeAtAutoSpeed } from '../../engine/trace/auto-speed';
-import { firstBreakpointHit } from '../../engine/trace/breakpoints';
 import { keyMomentAfter, keyMomentBefore } from '../../engine/trace/find-transitions';
 import { DEFAULT_PLAYBACK_RATE } from '../../engine/trace/frame-types';
 import { isImportedRecording, transitionAfter, transitionBefore } from '../../engine/trace/trace-operations';
@@ -96,7 +95,7 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const found = isWatched ? violationBetween(playhead.trace, before, after) : null;
   if (found !== null && playRequest?.passesViolations) showNotice(core, { type: 'broken', violation: found });
   const violation = playRequest?.passesViolations ? null : found;
-  const stop = firstBreakpointHit(playhead.trace, breakpoints, before, violation?.at ?? after);
+  const stop = core.findHit?.(playhead.trace, breakpoints, before, violation?.at ?? after) ?? null;
   const { end } = playhead.trace.source;
   const repeats = loop?.to != null && loop.from < end;
   // If a violation and a breakpoint happen at the same time, report the violation.

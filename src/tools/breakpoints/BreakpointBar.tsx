@@ -3,6 +3,7 @@ import { breakpointAppliesTo } from '../../engine/trace/breakpoints';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { type AppState, useAppState, useAppStore } from '../../store';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
+import { restoreBreakpoints, setBreakpoints } from '../../store/saved-breakpoints';
 import { Icon, IconButton, onSingleClick } from '../../ui';
 import './time.css';
 
@@ -14,7 +15,7 @@ export const hasBreakpointsOrLoop = ({ playback }: AppState): boolean =>
 export function BreakpointBar() {
   const store = useAppStore();
   const isOn = useAppState(hasBreakpointsOrLoop);
-  useEffect(() => store.restoreBreakpoints(), [store]);
+  useEffect(() => restoreBreakpoints(store), [store]);
   return <LoadBoundary>{isOn ? <Chips /> : null}</LoadBoundary>;
 }
 
@@ -34,7 +35,12 @@ function Chips() {
         <Chip
           text={texts.stops(rules.map((rule) => words.rule(rule, names)))}
           clear={texts.clearStops}
-          onClear={() => store.setBreakpoints(breakpoints.filter((rule) => !rules.includes(rule)))}
+          onClear={() =>
+            setBreakpoints(
+              store,
+              breakpoints.filter((rule) => !rules.includes(rule)),
+            )
+          }
         />
       )}
       {loop === null ? null : (

@@ -9,6 +9,7 @@ import {
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { setBreakpoints } from '../../store/saved-breakpoints';
 import { Button, Checkbox, Icon, IconButton, NumberField, onSingleClick } from '../../ui';
 import { parseNumberInput } from '../panels/number-input';
 import { BreakpointBuilder } from './BreakpointBuilder';
@@ -28,9 +29,13 @@ export function BreakpointList() {
   const own = breakpoints.filter(
     (rule) => !isPlain(rule) && rule.type !== 'termAbove' && breakpointAppliesTo(rule, kit),
   );
-  const without = (rule: Breakpoint) => store.setBreakpoints(breakpoints.filter((other) => other !== rule));
+  const without = (rule: Breakpoint) =>
+    setBreakpoints(
+      store,
+      breakpoints.filter((other) => other !== rule),
+    );
   const toggle = (type: (typeof PLAIN)[number], on: boolean) =>
-    store.setBreakpoints(on ? [...breakpoints, { type }] : breakpoints.filter((rule) => rule.type !== type));
+    setBreakpoints(store, on ? [...breakpoints, { type }] : breakpoints.filter((rule) => rule.type !== type));
   const playsOn = useAppState(
     ({ playback, session }) =>
       playback.climax?.hasTriedSuggestion === false && session.run.config.options.off.length > 0,
@@ -94,7 +99,7 @@ function TermRule({ breakpoints }: RulesProps) {
   const [text, setText] = useState(() => String(rule?.term ?? Math.max(3, highest)));
   const term = parseNumberInput(text, RANGE, faults);
   const others = breakpoints.filter(({ type }) => type !== 'termAbove');
-  const set = (value: number) => store.setBreakpoints([...others, { type: 'termAbove', term: value }]);
+  const set = (value: number) => setBreakpoints(store, [...others, { type: 'termAbove', term: value }]);
   return (
     <>
       <div className="term-stop">
@@ -102,7 +107,7 @@ function TermRule({ breakpoints }: RulesProps) {
           label={texts.above(number)}
           checked={rule !== undefined}
           disabled={term.fault !== null}
-          onChange={(on) => (on && term.fault === null ? set(term.value) : store.setBreakpoints(others))}
+          onChange={(on) => (on && term.fault === null ? set(term.value) : setBreakpoints(store, others))}
         />
         <NumberField
           label={common.capital(number)}
@@ -134,7 +139,7 @@ function CustomBreakpoint({ breakpoints }: RulesProps) {
   }
   const add = (rule: Breakpoint) => {
     const isKnown = breakpoints.some((other) => JSON.stringify(other) === JSON.stringify(rule));
-    if (!isKnown) store.setBreakpoints([...breakpoints, rule]);
+    if (!isKnown) setBreakpoints(store, [...breakpoints, rule]);
     setOpen(false);
   };
   return <BreakpointBuilder onAdd={add} onCancel={() => setOpen(false)} />;
