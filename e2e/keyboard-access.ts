@@ -65,7 +65,8 @@ export async function walkTabOrder(page: Page): Promise<FocusStop[]> {
 
 /**
  * Targets smaller than 24 × 24 pixels whose 24-pixel circle touches another target. Excludes links in text, duplicates
- * of other controls, and the bars in the client history, whose length shows a duration. Runs in the page.
+ * of other controls, the bars in the client history, whose length shows a duration, and the slider's ticks, whose
+ * position shows a time. Runs in the page.
  */
 export function smallTouchTargets(): string[] {
   const LEAST = 24;
@@ -76,7 +77,8 @@ export function smallTouchTargets(): string[] {
       return (
         width > 1 &&
         height > 1 &&
-        element.closest('[inert], [aria-hidden="true"], .unseen, .skip, .history__bar') === null &&
+        element.closest('[inert], [aria-hidden="true"], .unseen, .skip, .history__bar, .is-compact .timeline-mark') ===
+          null &&
         element.checkVisibility()
       );
     })

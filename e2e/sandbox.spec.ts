@@ -6,7 +6,7 @@ import { type Action, MILLISECOND, type Run, withRecordedAction } from '../src/e
 import { seededRandomBetween } from '../src/engine/utils';
 import { chaosRun } from '../src/lab/raft/chaos-runs';
 import { TEST_SEED } from '../src/testing/seeded-sample';
-import { en, facts, inOrder, PARTITIONED } from '../src/testing/wording';
+import { en, facts, PARTITIONED } from '../src/testing/wording';
 import {
   actOnServer,
   chooseFromMenu,
@@ -170,7 +170,7 @@ test.describe('on a phone', () => {
     await button(page, en.app.transport.pause).tap();
     await page
       .getByRole('button', {
-        name: inOrder(en.tables.timeline.mark(facts({ kind: 'cut', at: 200_000, others: 0, said: undefined }))),
+        name: en.playback.ticks.at(200_000, en.playback.ticks.moves.partition()),
       })
       .tap();
     await expect.poll(() => displayedTime(page)).toBe(200);

@@ -15,6 +15,7 @@ import { showOutage } from '../views/show-outage';
 import { BookmarkFlags } from './bookmarks/BookmarkFlags';
 import { BreakpointBar } from './breakpoints/BreakpointBar';
 import { TimelineLoopRange } from './breakpoints/TimelineLoopRange';
+import { MoveTicks } from './ticks/MoveTicks';
 
 interface TimelinePaneProps {
   /** Whether to show only the scrubber, without the timeline. */
@@ -73,7 +74,7 @@ export function TimelinePicture({
   const isPlaying = useAppState(({ playback }) => playback.playing);
   const violation = useViolationToExplain();
   const isLooped = useAppState((state) => state.playback.loop !== null);
-  // A near miss doesn't show the reader's run, so that run's leaders would contradict the picture.
+  // A near miss doesn't show the reader's run, so that run's moves would contradict the picture.
   const isNearMiss = useAppState(({ view }) => view.comparison?.luck !== undefined);
   // In a comparison, each side has a track of its own.
   const isCompared = useAppState(isComparing);
@@ -89,11 +90,11 @@ export function TimelinePicture({
           onSeek={(time) => store.seek(time)}
           height={height}
           compact={compact}
-          hasLandmarks={!isNearMiss}
           isPlain={isCompared}
           onOutage={hasTiming ? (outage) => showOutage(store, outage.from) : undefined}
           overlay={(axis, layout) => (
             <>
+              {compact && !isNearMiss && <MoveTicks axis={axis} layout={layout} />}
               <BookmarkFlags axis={axis} layout={layout} />
               {violation === null || violation.proof.length === 0 ? null : (
                 <LoadBoundary>

@@ -19,7 +19,7 @@ interface ServiceProps {
 }
 
 /** The trace grows in place, so this re-renders whenever `read` gives another value after a throttled frame. */
-function useGrowing<Value>(source: FrameSource, read: () => Value): Value {
+export function useGrowing<Value>(source: FrameSource, read: () => Value): Value {
   const subscribe = useCallback((listener: () => void) => throttledFrameSourceOf(source).subscribe(listener), [source]);
   return useSyncExternalStore(subscribe, read, read);
 }
@@ -72,15 +72,16 @@ interface OutageLabelProps extends ServiceProps {
   readonly onOutage: ((outage: Outage) => void) | undefined;
 }
 
-/** Says how long the latest outage lasted, in the first free stretch of the markers' row beside it. */
+/** Says how long the latest outage lasted, below a bare slider or in the first free stretch of the markers' row. */
 export function OutageLabel({ trace, source, axis, layout, driver, onOutage }: OutageLabelProps) {
   const texts = useTexts().tables.timeline;
   const marks = useSyncExternalStore(driver.markers.subscribe, driver.markers.current, driver.markers.current);
   const find = () => outageAt(trace, throttledFrameSourceOf(source).current().time, trace.horizon);
   useGrowing(source, () => find()?.after);
   const outage = find();
-  if (outage?.to == null || outage.to < axis.from || outage.from > axis.to || layout.marks === null) return null;
-  const taken = marks.filter(({ mark }) => layout.leaders === null || mark.kind !== 'leader').map(({ x }) => x);
+  if (outage?.to == null || outage.to < axis.from || outage.from > axis.to) return null;
+  const taken = marks.map(({ x }) => x);
+  const top = layout.lanes.length === 0 ? layout.ticks + 1 : layout.marks;
   const [from, to] = [Math.max(axis.left, timeToX(axis, outage.from)), timeToX(axis, outage.to)];
   const margin = MIN_MARKER_GAP / 2;
   const length = outage.to - outage.from;
@@ -91,7 +92,7 @@ export function OutageLabel({ trace, source, axis, layout, driver, onOutage }: O
     const besideMarkers = taken.filter((x) => x >= from - margin && x <= to + margin).map((x) => x + margin);
     const left = [(from + to - width) / 2, ...besideMarkers, from - margin - width].find(isFree);
     if (left === undefined) continue;
-    const place = { className: 'timeline-outage', style: { left, top: layout.marks } };
+    const place = { className: 'timeline-outage', style: { left, top } };
     if (onOutage === undefined || outage.failure === null) return <span {...place}>{text}</span>;
     return (
       <button type="button" {...place} title={texts.otherOutcomes} onClick={() => onOutage(outage)}>

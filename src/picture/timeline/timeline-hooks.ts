@@ -1,6 +1,5 @@
 import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
 import type { Trace } from '../../engine/trace/trace-types';
-import { useLatest } from '../../ui/useLatest';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
 import { type CanvasPalette, readCanvasPalette } from './palette';
 import type { TimeWindow } from './time-axis';
@@ -55,11 +54,10 @@ export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWin
     },
     [onWindow],
   );
-  const latest = useLatest(window);
+  // This also depends on the window, because following the play head may have just restored the old duration.
   useEffect(() => {
-    const { from, to } = latest.current;
-    if (!chosen.current && to - from !== span)
-      setWindow(withTimeWindowSpan(latest.current, span, source.current().time));
-  }, [span, source, setWindow]);
+    if (!chosen.current && window.to - window.from !== span)
+      setWindow(withTimeWindowSpan(window, span, source.current().time));
+  }, [window, span, source, setWindow]);
   return [window, setWindow];
 }

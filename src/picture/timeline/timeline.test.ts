@@ -385,7 +385,7 @@ test('the layout keeps its order for any number of servers and any height', asyn
       expect((marks ?? 0) - lanes[servers - 1]).toBeGreaterThanOrEqual(14);
     }),
   );
-  expect(timelineLayout(390, 64, 5, true)).toMatchObject({ lanes: [], marks: null });
+  expect(timelineLayout(390, 64, 5, true)).toMatchObject({ lanes: [] });
 });
 
 test('the label of a leader says its latest number, if the next one has no room', () => {

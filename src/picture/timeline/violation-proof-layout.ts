@@ -52,7 +52,7 @@ export function violationProofLayout<Part extends ViolationProofEvent>(
   parts.forEach((part, i) => {
     if (part.at < axis.from || part.at > axis.to) return;
     const x = timeToX(axis, part.at);
-    const y = (part.server === null ? layout.marks : layout.lanes[part.server - 1]) ?? 0;
+    const y = part.server === null ? layout.marks : (layout.lanes[part.server - 1] ?? 0);
     const isLast = i === parts.length - 1;
     const near = marks.findIndex(
       (mark) => mark.y === y && Math.abs(mark.x - x) < MERGE_DISTANCE_PX + NUMBER_WIDTH_PX * mark.others.length,

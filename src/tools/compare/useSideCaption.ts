@@ -3,11 +3,11 @@ import type { ComparedRuns } from '../../engine/trace/compare/compared-runs';
 import type { Frame } from '../../engine/trace/frame-types';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
-import { DIALOG_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
-import { moveMarkers } from '../../picture/timeline/landmarks';
+import { DIALOG_TEXTS, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { useAppState } from '../../store';
 import { hasSituations, narrateSituation } from '../../views/why/narrate-situation';
 import { useNarration } from '../../views/why/useNarration';
+import { nameOfMove } from '../ticks/ticks';
 import { outcomeOf } from './outcome';
 
 /** Returns a function that captions one side with its outcome, or else with the sandbox's usual narration. */
@@ -33,7 +33,8 @@ export function useSideCaption(): (runs: ComparedRuns, side: number, frame: Fram
 /** Returns a function that gives what the reader should know about one side besides its caption, or an empty string. */
 export function useSideNote(): (runs: ComparedRuns, side: number, time: number) => string {
   const { notes } = useTexts(DIALOG_TEXTS).comparison;
-  const { mark } = useTexts().tables.timeline;
+  const { common } = useTexts();
+  const { ticks } = useTexts(PLAYBACK_TOOL_TEXTS);
   return ({ traces, skipped, repeats, rule, withRule, contrast: { harms, scene, comparedUntil } }, side, time) => {
     const past = skipped.filter(({ at }) => at <= Math.max(time, scene?.end ?? Number.POSITIVE_INFINITY));
     const last = past.at(-1);
@@ -44,7 +45,7 @@ export function useSideNote(): (runs: ComparedRuns, side: number, time: number) 
     if (side === 1 && repeats) return notes.repeats;
     // The timeline shows only the reader's actions, so a branch's own would look like effects of those.
     const unshared = rule === null ? lastUnsharedAction(traces[side], traces[1 - side], time) : undefined;
-    if (unshared) return notes.unshared(mark({ ...unshared, others: 0 }));
+    if (unshared) return notes.unshared(nameOfMove(traces[side], unshared, { common, ticks }));
     if (side === 0) return '';
     if (scene === null) return Number.isFinite(comparedUntil) ? notes.same(comparedUntil) : notes.identical;
     return rule !== null && withRule === 0 && harms.every((harm) => harm === null) ? notes.harmless(comparedUntil) : '';
@@ -55,6 +56,5 @@ function lastUnsharedAction(trace: Trace, other: Trace, time: number) {
   const key = ({ at, action }: Trace['run']['actions'][number]) =>
     `${at} ${action.type} ${'server' in action && action.server}`;
   const shared = new Set(other.run.actions.map(key));
-  const own = movesOf(trace.run).filter(({ at, actions }) => at <= time && !shared.has(key(actions[0])));
-  return moveMarkers(trace, own).at(-1);
+  return movesOf(trace.run).findLast(({ at, actions }) => at <= time && !shared.has(key(actions[0])));
 }

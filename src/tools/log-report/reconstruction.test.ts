@@ -5,11 +5,11 @@ import { explanationTopicOf } from '../../engine/trace/explain/transition-topics
 import { extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { stagePicture } from '../../picture/stage/stage-picture';
-import { placeLandmarks } from '../../picture/timeline/landmarks';
 import { createMessageLineTracker, trackMessageLines } from '../../picture/timeline/message-lines';
 import { LAPTOP_STAGE } from '../../testing/pictures/chapter-films';
 import { loadScenario, type MemberLog, reportOn, SCENARIOS } from '../../testing/real-clusters/recorded-logs';
 import { en } from '../../testing/wording';
+import { nameOfMove, shownMoves } from '../ticks/ticks';
 
 const english = loadAllTextsSync('en');
 
@@ -73,9 +73,8 @@ describe('a picture reconstructed from log files', () => {
 
   test('marks each server’s first start once, and doesn’t call it a restart', () => {
     const [{ trace, time }] = electionsIn(loadScenario('etcd/kill-json').logs);
-    const labels = placeLandmarks(trace, { from: 0, to: time, left: 0, right: 1000 }, time)
-      .filter(({ mark }) => mark.kind !== 'leader')
-      .map(({ mark }) => en.tables.timeline.mark({ ...mark, others: 0 }).split(': ')[1]);
+    const texts = { common: en.common, ticks: en.playback.ticks };
+    const labels = shownMoves(trace, 0, time).map((move) => nameOfMove(trace, move, texts).split(': ')[1]);
     expect(labels.sort()).toEqual(['S1 starts up', 'S2 starts up', 'S3 starts up']);
   });
 

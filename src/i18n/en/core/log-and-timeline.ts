@@ -2,7 +2,6 @@ import { formatDuration, formatInstant, formatNumber } from '../../format-number
 import { commonPhrases } from './common-phrases';
 
 export type TimelineMarkerTextParams = {
-  readonly site?: string;
   readonly kind:
     | 'election'
     | 'leader'
@@ -19,9 +18,7 @@ export type TimelineMarkerTextParams = {
     | 'rules'
     | 'decision'
     | 'refusal'
-    | 'commit'
-    | 'link'
-    | 'action';
+    | 'commit';
   readonly server: number | null;
   readonly term: number | null;
   /** For a commit, the range of entries. */
@@ -39,7 +36,7 @@ const { server } = commonPhrases;
 /** "S3", or "the cluster". */
 const somebody = (id: number | null): string => (id === null ? 'the cluster' : server(id));
 
-const moment = ({ kind, server: id, site, term, from, to, said }: TimelineMarkerTextParams): string => {
+const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextParams): string => {
   if (said !== undefined) return said(somebody(id));
   switch (kind) {
     case 'election':
@@ -47,20 +44,15 @@ const moment = ({ kind, server: id, site, term, from, to, said }: TimelineMarker
     case 'leader':
       return `${somebody(id)} becomes the leader in term ${term}`;
     case 'crash':
-      return `${site ?? somebody(id)} crashes`;
+      return `${somebody(id)} crashes`;
     case 'restart':
-      // The term is missing if a recording never showed the server stopping, so this may be its first start.
-      return `${site ?? somebody(id)} ${term === null ? 'starts up' : 'restarts'}`;
+      return `${somebody(id)} restarts`;
     case 'pause':
       return `${somebody(id)} pauses`;
     case 'resume':
       return `${somebody(id)} resumes`;
     case 'cut':
       return 'the network is partitioned';
-    case 'link':
-      return 'a link is cut';
-    case 'action':
-      return 'the cluster is changed';
     case 'heal':
       return 'the network heals';
     case 'message':

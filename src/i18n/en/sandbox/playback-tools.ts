@@ -5,6 +5,43 @@ import { commonPhrases } from '../core/common-phrases';
 const { server } = commonPhrases;
 
 export const playbackToolTexts = {
+  /** The names of the ticks on the slider. */
+  ticks: {
+    at: (at: number, move: string): string => `${formatInstant(at)}: ${move}`,
+    together: (names: readonly string[], more: number): string =>
+      `${names.join('; ')}${more > 0 ? ` (and ${more} more)` : ''}`,
+    request: (request: string, to: string | null): string => `a client sends ${request}${to ? ` to ${to}` : ''}`,
+    moves: {
+      crash: (who: string) => `${who} crashes`,
+      restart: (who: string) => `${who} restarts`,
+      start: (who: string) => `${who} starts up`,
+      pause: (who: string) => `${who} pauses`,
+      resume: (who: string) => `${who} resumes`,
+      wipe: (who: string) => `${who} loses its disk`,
+      expireTimer: (who: string) => `${who} times out`,
+      send: (who: string, to: string) => `${who} sends entries to ${to}`,
+      askVote: (who: string, to: string) => `${who} asks ${to} for its vote`,
+      transfer: (who: string, to: string) => `${who} is asked to transfer leadership to ${to}`,
+      compact: (who: string) => `${who} takes a snapshot`,
+      decide: (who: string) => `a decision is made for ${who}`,
+      setClock: (who: string) => `${who}’s clock changes`,
+      setDisk: (who: string) => `${who}’s disk speed changes`,
+      isolate: (who: string) => `${who} is isolated`,
+      rejoin: (who: string) => `${who} reconnects`,
+      cut: (who: string, to: string) => `the link from ${who} to ${to} is cut`,
+      repair: (who: string, to: string) => `the link from ${who} to ${to} is repaired`,
+      partition: () => 'the network is partitioned',
+      heal: () => 'the network heals',
+      drop: () => 'a message is dropped',
+      duplicate: () => 'a message is duplicated',
+      deliver: () => 'a message is delivered early',
+      changeMembers: () => 'a membership change is requested',
+      setOptions: () => 'the options or rules change',
+      setTiming: () => 'the timers change',
+      setNetwork: () => 'the network’s delay or loss changes',
+      setClients: () => 'the clients’ behavior changes',
+    },
+  },
   steps: {
     title: 'Step by',
     event: 'Event',

@@ -7,7 +7,7 @@ const { server } = commonPhrases;
 
 const somebody = (id: number | null): string => (id === null ? '集群' : server(id));
 
-const moment = ({ kind, server: id, site, term, from, to, said }: TimelineMarkerTextParams): string => {
+const moment = ({ kind, server: id, term, from, to, said }: TimelineMarkerTextParams): string => {
   if (said !== undefined) return said(somebody(id));
   switch (kind) {
     case 'election':
@@ -15,19 +15,15 @@ const moment = ({ kind, server: id, site, term, from, to, said }: TimelineMarker
     case 'leader':
       return `${somebody(id)} 成为任期 ${term} 的领导者`;
     case 'crash':
-      return `${site ?? somebody(id)} 宕机`;
+      return `${somebody(id)} 宕机`;
     case 'restart':
-      return `${site ?? somebody(id)} ${term === null ? '启动' : '重启'}`;
+      return `${somebody(id)} 重启`;
     case 'pause':
       return `${somebody(id)} 暂停`;
     case 'resume':
       return `${somebody(id)} 恢复运行`;
     case 'cut':
       return '网络被切断';
-    case 'link':
-      return '一条链路被切断';
-    case 'action':
-      return '集群被改动';
     case 'heal':
       return '网络恢复';
     case 'message':
