@@ -69,6 +69,10 @@ for (const hasTouch of [false, true])
       await expect.poll(lastEntries).toEqual([tea, milk, milk, milk]);
       await expect(button(transport.play)).toBeVisible();
       await expect(page.getByText(byHand.hint)).toBeHidden();
+      const { moves } = en.playback.ticks;
+      const ticks = page.getByRole('toolbar', { name: en.tables.timeline.moments }).getByRole('button');
+      await expect(ticks.first()).toHaveAccessibleName(new RegExp(en.playback.ticks.request(tea, `S${s1}`)));
+      await expect(ticks.last()).toHaveAccessibleName(new RegExp(moves.send(`S${s5}`, `S${s2}`)));
       expect(gestures).toBeLessThanOrEqual(22);
     });
   });

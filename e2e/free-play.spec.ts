@@ -192,9 +192,6 @@ test('a calm cluster proposes an experiment, and says what it showed', async ({ 
   // The next experiment needs a healthy cluster.
   await page.getByRole('button', { name: en.move.heal }).click();
   await letSecondsPass(page, 1);
-  await page.getByRole('button', { name: en.app.few.draw }).click();
-  await expect(page.getByText(en.notices.howToCut())).toBeVisible();
-  await page.keyboard.press('Escape');
   await expect(page.getByRole('button', { name: en.proposal.fallBehind[0] })).toBeVisible();
 });
 

@@ -17,6 +17,7 @@ import {
   letSecondsPass,
   linkTo,
   openAt,
+  openPage,
   presetSettings,
   quietRun,
   serverLocator,
@@ -123,6 +124,31 @@ test('a server’s menu cuts only one link, and repairs it', async ({ page }) =>
   await expect(button(page, en.move.partition)).toBeVisible();
   await button(page, en.commands.undo.label).click();
   await expect.poll(() => descriptionOf(page)).toContain(en.stage.link('both', 1, 3));
+});
+
+test('Tab goes from the last server to the outage’s link, Why?, and the one suggestion', async ({ page }) => {
+  await openPage(page, '#run=AQHQKj0JBDBVSw&t=1400');
+  const stops = [page.locator('.why__link'), button(page, en.app.few.why), button(page, en.proposal.rules)];
+  await expect(stops[2]).toBeVisible();
+  await page.keyboard.press('Tab');
+  await serverLocator(page, 5).focus();
+  await expect(page.locator('.why__sentence')).toContainText(en.mark.server(facts({ id: 5, state: 'follower' })));
+  while (await page.locator('#stage :focus').count()) await page.keyboard.press('Tab');
+  for (const stop of stops) {
+    await expect(stop).toBeFocused();
+    await page.keyboard.press('Tab');
+  }
+  await expect(page.locator('.slot__offer .button:visible')).toHaveCount(1);
+});
+
+test('a dropped message’s card gives way to Crash, and its caption to the next move', async ({ page }) => {
+  await openAt(page, runWith(), 25);
+  await page.locator('[data-message] .hit').first().press('Enter');
+  await page.locator('.selection-card').getByRole('button', { name: en.commands.drop.label }).click();
+  await expect(page.locator('.selection-card')).toBeHidden();
+  const aboutMessage = await page.locator('.why__sentence').innerText();
+  await page.locator('.few [data-crash]').click();
+  await expect(page.locator('.why__sentence')).not.toHaveText(aboutMessage);
 });
 
 test('a new cluster doesn’t keep the client load', async ({ page }) => {

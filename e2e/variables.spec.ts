@@ -38,6 +38,15 @@ test('a reader finds Variables, and follows one serverâ€™s repair in the paperâ€
   await expect(stage).toContainText('matchIndex');
 });
 
+test('Follow leaves the focus on the stage @slow', async ({ page }) => {
+  await openPage(page, REPAIR);
+  await page.getByRole('button', { name: variables.offer }).press('Enter');
+  await expect(page.getByRole('button', { name: variables.follow('S1') })).toBeFocused();
+  await page.keyboard.press('Enter');
+  await expect(page.getByRole('button', { name: en.app.transport.eventOf(1, 1) })).toBeVisible();
+  await expect(page.locator('#stage')).toBeFocused();
+});
+
 test('a link opens the same views and both branches, without changing the settings', async ({ page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await openPage(page, REPAIR);

@@ -1,4 +1,5 @@
 /** The texts of the chapters, loaded one chapter at a time. */
+import { withUnbrokenNumbers } from './format-numbers';
 import type { Language } from './language';
 import { importLanguageFile, languageFilesNamed } from './text-bundle-loader';
 
@@ -86,9 +87,6 @@ export function fillCaptionPlaceholders(
   });
   return withUnbrokenNumbers(filled);
 }
-
-/** Keeps a number on the same line as the word before it, and as a millisecond unit after it. */
-export const withUnbrokenNumbers = (text: string): string => text.replace(/ (?=\d)|(?<=\d) (?=ms|毫秒)/g, '\u00a0');
 
 /** The end of a sentence, or the start of the text. */
 const SENTENCE_BOUNDARY = /(^|[.!?] )$/;

@@ -68,3 +68,6 @@ export const ROUNDING_FUNCTION_BY_BOUND_KIND = {
 /** Takes microseconds and returns, for example, "150–300 ms". */
 export const formatMillisecondRange = (min: number, max: number): string =>
   `${min === max ? '' : `${formatNumber(min / 1000)}–`}${formatNumber(max / 1000)}\u00a0ms`;
+
+/** Keeps a number on the same line as the word before it, and as a millisecond unit after it. */
+export const withUnbrokenNumbers = (text: string): string => text.replace(/ (?=\d)|(?<=\d) (?=ms|毫秒)/g, '\u00a0');

@@ -20,6 +20,7 @@ export {
   formatNumber,
   formatPercent,
   formatPlaybackRate,
+  withUnbrokenNumbers,
 } from './format-numbers';
 export {
   LANGUAGES,

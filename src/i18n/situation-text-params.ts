@@ -309,7 +309,6 @@ export type ProposalTexts = Readonly<
   Record<ProposalId, readonly [line: string, finding: (server: string) => string]>
 > & {
   readonly rules: string;
-  readonly puzzles: string;
 };
 
 /** Why a commit took as long as it did. */

@@ -5,7 +5,6 @@ export { FieldGroup, NumberField, SelectField, TextField } from './Field';
 export { Icon, type IconName } from './icons';
 export { Menu, type MenuItem } from './Menu';
 export { MenuButton } from './MenuButton';
-export { markOverflowingTextRef } from './mark-overflowing-text';
 export type { Rect } from './place-menu';
 export { ScrollRightButton } from './ScrollRightButton';
 export { SegmentedControl } from './SegmentedControl';

@@ -6,7 +6,7 @@ import './reader.css';
 import { type ComponentType, type ReactNode, useSyncExternalStore } from 'react';
 import type { Sentence } from '../../engine/scenario-text';
 import { EXPLANATION_TEXTS, POINTER_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
-import { withUnbrokenNumbers } from '../../i18n/chapter-text-loaders';
+import { withUnbrokenNumbers } from '../../i18n/format-numbers';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';

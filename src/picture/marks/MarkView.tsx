@@ -44,7 +44,7 @@ export const MarkView = memo(function MarkView({
   const hue = termColorClassName(term ?? 0);
   const selected = isSelected ? ' is-selected' : '';
   if (mark.type === 'server') {
-    const { id, r, look, status, description, hint, value } = mark;
+    const { id, r, look, status, description, value } = mark;
     const classes = `${hue} is-${look} is-${status}`;
     // Browser tests read the text inside `data-server`, so the server's stored value is drawn outside that element.
     return (
@@ -54,7 +54,6 @@ export const MarkView = memo(function MarkView({
           <g aria-hidden="true">
             <Shape mark={mark} />
           </g>
-          {hint ? <title>{hint}</title> : null}
           {isAside ? null : (
             <HitArea r={Math.max(18, r + 5)} description={description} reach={reach} isSelected={isSelected} />
           )}

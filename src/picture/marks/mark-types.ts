@@ -40,8 +40,6 @@ export interface ServerMark extends MarkBase {
   readonly description: string;
   /** Describes the server's log, which `says` leaves out. */
   readonly saysOfLog?: string;
-  /** Hover text with the server's vote and commitIndex. */
-  readonly hint?: string;
   /**
    * `outsider` is a learner or a spare in Raft. In other protocols, it's a server that's blocked waiting for others.
    */

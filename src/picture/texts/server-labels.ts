@@ -1,4 +1,3 @@
-import type { ServerView } from '../../engine/trace/frame-types';
 import type { StagePart } from '../../engine/trace/step-subject';
 import type { StageServerState } from '../stage/servers/server-state';
 import type { StageTexts } from '../stage/stage-types';
@@ -32,15 +31,6 @@ export function serverStateText(
   if (status === 'crashed') return texts.crashed;
   if (status === 'paused') return texts.paused;
   return membership === 'learner' || membership === 'spare' ? texts.standing[membership] : texts.says(stateLabel);
-}
-
-/**
- * Hover text with a server's vote and commitIndex, which the stage has no room for. A crashed server has no
- * commitIndex.
- */
-export function serverHint({ votedFor, commitIndex, status }: ServerView, texts: StageTexts): string {
-  const vote = votedFor === null ? texts.noVote : texts.voted(votedFor);
-  return [vote, status === 'crashed' ? '' : texts.commit(commitIndex)].filter(Boolean).join(' · ');
 }
 
 /** Describes a server for screen readers, leaving out its role and term if the picture does. */

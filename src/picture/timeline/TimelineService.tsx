@@ -1,6 +1,7 @@
 /** What the timeline shows of the service that the cluster gave: its availability, its latest outage, and write latency. */
 import { max, nice } from 'd3';
 import { useCallback, useSyncExternalStore } from 'react';
+import { actionsOfType } from '../../engine/trace/actions-of-type';
 import { type Outage, outageAt } from '../../engine/trace/service-record';
 import type { Trace } from '../../engine/trace/trace-types';
 import { useTexts } from '../../i18n';
@@ -80,6 +81,8 @@ export function OutageLabel({ trace, source, axis, layout, driver, onOutage }: O
   useGrowing(source, () => find()?.after);
   const outage = find();
   if (outage?.to == null || outage.to < axis.from || outage.from > axis.to) return null;
+  // Moves by hand hold the timers, so the length of such an outage says nothing about the protocol.
+  if (actionsOfType(trace.run, 'talk').some(({ at }) => outage.from <= at && at <= (outage.to ?? at))) return null;
   const taken = marks.map(({ x }) => x);
   const top = layout.lanes.length === 0 ? layout.ticks + 1 : layout.marks;
   const [from, to] = [Math.max(axis.left, timeToX(axis, outage.from)), timeToX(axis, outage.to)];

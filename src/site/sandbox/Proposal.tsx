@@ -1,13 +1,13 @@
-import { useCallback, useEffect, useState } from 'react';
+import { type ComponentProps, useCallback, useEffect, useState } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { POINTER_TEXTS, useTexts } from '../../i18n';
 import type { ProposalId } from '../../i18n/situation-text-params';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { Button } from '../../ui';
-import { isReadyForProposals, PROPOSALS, rehearse } from '../../views/raft/proposals';
+import { hasRecovered, isReadyForProposals, PROPOSALS, rehearse } from '../../views/raft/proposals';
+import { focusStageWhenRemoved } from '../../views/StagePane';
+import { hasSituations } from '../../views/why/narrate-situation';
 import { useSituation } from '../../views/why/useSituation';
-import { hasSeenHowToCut } from './how-to-cut';
-import { RulesOffer } from './RulesOffer';
 import { useVariablesOffer } from './useVariablesOffer';
 
 const IDS = Object.keys(PROPOSALS) as ProposalId[];
@@ -24,26 +24,37 @@ export interface ProposalProps {
    * acts again.
    */
   readonly onFinding: (finding: string | null) => void;
-  /** Explains how to draw a partition. Left out where the picture can't be drawn on. */
-  readonly onDraw?: () => void;
 }
 
-/** The buttons after the caption: a look back at the run, and something to try next. */
-export function Proposal(props: ProposalProps) {
-  const [isExperimenting, setExperimenting] = useState(false);
-  const variables = useVariablesOffer();
-  return (
-    <>
-      {variables ?? (!isExperimenting && <RulesOffer />)}
-      <Experiment {...props} onRunning={setExperimenting} />
-    </>
-  );
-}
+type Offer = ComponentProps<typeof Button>;
 
-/** A button that proposes what to try next, once the cluster has been healthy and calm for a while. */
-function Experiment({ onFinding, onDraw, onRunning }: ProposalProps & { readonly onRunning: (is: boolean) => void }) {
+/** One button for what to do next: watch a repair, look back at the run, or try an experiment. */
+export function Proposal({ onFinding }: ProposalProps) {
   const store = useAppStore();
-  const { app, common } = useTexts();
+  const { proposals } = useTexts(POINTER_TEXTS);
+  const { run, trace } = useAppState(({ session }) => session);
+  const variables = useVariablesOffer();
+  const { experiment, phase } = useExperiment(onFinding);
+  const isRecovered = useFrameSelector(useCallback((frame: Frame) => hasRecovered(trace, frame), [trace]));
+  const [askedAbout, setAskedAbout] = useState<typeof run | null>(null);
+  const showRules = () => {
+    setAskedAbout(run);
+    store.showPanel('rules');
+  };
+  const rules: Offer | null =
+    isRecovered && hasSituations(trace) && (phase === 'unused' || phase === 'none')
+      ? { 'aria-haspopup': 'dialog', onClick: showRules, children: proposals.rules }
+      : null;
+  // The question about the reader's own run comes first, until they've moved on from it or taken up the experiments.
+  const isRulesFirst = phase === 'unused' && (askedAbout ?? run) === run;
+  const offer = variables ?? (isRulesFirst ? (rules ?? experiment) : (experiment ?? rules));
+  return offer && <Button ref={focusStageWhenRemoved} {...offer} />;
+}
+
+/** Proposes what to try next, once the cluster has been healthy and calm for a while. */
+function useExperiment(onFinding: ProposalProps['onFinding']) {
+  const store = useAppStore();
+  const { common } = useTexts();
   const { proposals } = useTexts(POINTER_TEXTS);
   const run = useAppState(({ session }) => session.run);
   const situation = useSituation()?.situation;
@@ -52,7 +63,8 @@ function Experiment({ onFinding, onDraw, onRunning }: ProposalProps & { readonly
   const phase = useFrameSelector(
     useCallback(
       ({ time }: Frame) => {
-        if (plan?.run !== run) return 'none';
+        if (plan === null) return 'unused';
+        if (plan.run !== run) return 'none';
         return time < plan.end ? 'running' : 'found';
       },
       [plan, run],
@@ -64,9 +76,8 @@ function Experiment({ onFinding, onDraw, onRunning }: ProposalProps & { readonly
     return () => onFinding(null);
   }, [finding, onFinding]);
   useEffect(() => {
-    if (phase === 'none') for (const id of IDS) if (PROPOSALS[id].shows === type) tried.add(id);
-  }, [type, phase]);
-  useEffect(() => onRunning(phase !== 'none'), [phase, onRunning]);
+    if (plan?.run !== run) for (const id of IDS) if (PROPOSALS[id].shows === type) tried.add(id);
+  }, [type, plan, run]);
   const isCalm = useFrameSelector(isReadyForProposals) && type === 'heartbeats' && phase !== 'running';
   const [calmRun, setCalmRun] = useState<unknown>(null);
   useEffect(() => {
@@ -74,15 +85,9 @@ function Experiment({ onFinding, onDraw, onRunning }: ProposalProps & { readonly
     const timer = setTimeout(() => setCalmRun(run), CALM_FOR);
     return () => clearTimeout(timer);
   }, [isCalm, run]);
-  if (!isCalm || calmRun !== run || (run.config.groups ?? 1) > 1) return null;
-  if (onDraw && tried.has('cutLeader') && !hasSeenHowToCut()) return <Button onClick={onDraw}>{app.few.draw}</Button>;
   const id = IDS.find((one) => !tried.has(one));
-  if (id === undefined)
-    return (
-      <a className="button button--outline" href="#puzzle=two-votes">
-        {proposals.puzzles}
-      </a>
-    );
+  if (!isCalm || calmRun !== run || (run.config.groups ?? 1) > 1 || id === undefined)
+    return { phase, experiment: null };
   const begin = () => {
     tried.add(id);
     const { session, playback } = store.getState();
@@ -96,5 +101,5 @@ function Experiment({ onFinding, onDraw, onRunning }: ProposalProps & { readonly
     if (playback.playing) store.play();
     else store.playTo({ until: planned.end });
   };
-  return <Button onClick={begin}>{proposals[id][0]}</Button>;
+  return { phase, experiment: { onClick: begin, children: proposals[id][0] } };
 }

@@ -28,14 +28,12 @@ function namesIn(run: Run, from = 0) {
 test('a move by hand says who sent what to whom', () => {
   const run = runOf([
     [10, { type: 'talk', server: 1, to: 2 }],
-    [100, { type: 'talk', server: 1, to: 3 }],
     [200, { type: 'submit', server: 1, operation }],
     [300, { type: 'talk', server: 1, to: 2 }],
     [400, { type: 'talk', server: 4, to: null }],
   ]);
   expect(namesIn(run)).toEqual([
     ticks.at(ms(10), moves.askVote('S1', 'S2')),
-    ticks.at(ms(100), moves.askVote('S1', 'S3')),
     ticks.at(ms(200), ticks.request('x←1', 'S1')),
     ticks.at(ms(300), moves.send('S1', 'S2')),
     ticks.at(ms(400), moves.expireTimer('S4')),

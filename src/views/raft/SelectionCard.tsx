@@ -68,11 +68,11 @@ function ServerCard({ id }: { readonly id: ServerId }) {
       </Button>
       <MenuButton
         hideArrow
-        className="button button--plain"
+        className="button selection-card__moves"
         label={app.byHand.menu}
         items={() => itemsByHand(store, id, texts)}
       >
-        <Icon name="hand" />
+        {app.byHand.menu}
       </MenuButton>
     </Card>
   );

@@ -16,10 +16,11 @@ import {
   SECOND,
   withMove,
 } from '../../engine/sim';
+import { firstFaultOf } from '../../engine/trace/faults';
 import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
-import { ableLeaderOf, isUp, talksTo } from '../../engine/trace/reach';
+import { ableLeaderOf, isUp, leadersOf, talksTo } from '../../engine/trace/reach';
 import { forkTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { ProposalId, Situation, Trouble } from '../../i18n/situation-text-params';
@@ -266,4 +267,13 @@ export function rehearse(id: ProposalId, trace: Trace, time: Microseconds, begin
   const followers = run.frame.servers.map((one) => one.id).filter((one) => one !== leader?.id);
   const server = leader ? PROPOSALS[id].play(run, { leader: leader.id, term: leader.term, followers }) : null;
   return { run: run.trace.run, end: run.time, server: run.hasFailed ? null : server };
+}
+
+const RECOVERIES: readonly string[] = ['leader', 'heal', 'restart'];
+
+/** Whether the cluster has come through a failure and has one working leader again. */
+export function hasRecovered({ run, marks }: Trace, frame: Frame): boolean {
+  const fault = firstFaultOf(run);
+  if (fault === undefined || leadersOf(frame).length !== 1 || ableLeaderOf(frame) === undefined) return false;
+  return marks.some(({ type, at }) => at > fault.to && at <= frame.time && RECOVERIES.includes(type));
 }

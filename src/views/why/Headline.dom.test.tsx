@@ -70,7 +70,7 @@ test('a selected server doesn’t change the answer', async () => {
   expect(textOf('aside h2')).toMatch(matching(en.ruleExplanations.winElection.question(facts({ server: 3 }))));
 });
 
-test('a sentence without an answer has no “Why?”', async () => {
+test('a sentence without an answer shows no “Why?”', async () => {
   const healed: ActionAt[] = [
     [200, { type: 'isolate', server: 2 }],
     [210, { type: 'heal' }],
@@ -78,5 +78,5 @@ test('a sentence without an answer has no “Why?”', async () => {
   expect((await open(210, healed)).why()).toBeNull();
   expect((await open(500, healed)).why()).not.toBeNull();
   const pointing = await open(205, [[200, { type: 'partition', groups: [[1, 2]] }]], { pointed: { type: 'cut' } });
-  expect(pointing.why()).toBeNull();
+  expect(pointing.why()?.closest('.unseen')).toBeInstanceOf(HTMLElement);
 });

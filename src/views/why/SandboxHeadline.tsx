@@ -1,11 +1,12 @@
+import { createPortal } from 'react-dom';
 import type { Action } from '../../engine/sim';
-import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
+import { EXPLANATION_TEXTS, useTexts, withUnbrokenNumbers } from '../../i18n';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
-import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { type AppStore, useAppStore } from '../../store';
 import { changeAllLinks, changeTiming } from '../../store/setting-moves';
 import { Button } from '../../ui';
 import { ComparisonLink } from '../ComparisonLink';
+import { focusStageWhenRemoved } from '../StagePane';
 import { useShareCaption } from '../screen-reader/shown-view';
 import { showOutage } from '../show-outage';
 import { useSelectedMessage } from '../useSelectedMessage';
@@ -21,10 +22,19 @@ export interface SandboxHeadlineProps {
   readonly inWords?: boolean;
   /** The mark that the reader is pointing at, which is explained instead of the situation. */
   readonly pointed?: PointedMark | null;
+  /** False if the situation isn't what the mark's explanation covers, so that its buttons don't belong on the page. */
+  readonly hasButtons?: boolean;
+  /** Where the suggested fix goes. */
+  readonly remedyBox?: HTMLElement | null;
 }
 
 /** The headline with its "Why?" button and its suggested fix, which embeds don't load. */
-export function SandboxHeadline({ inWords = false, pointed = null }: SandboxHeadlineProps) {
+export function SandboxHeadline({
+  inWords = false,
+  pointed = null,
+  hasButtons = true,
+  remedyBox,
+}: SandboxHeadlineProps) {
   const store = useAppStore();
   const { regions } = useTexts().app;
   const { otherOutcomes } = useTexts().tables.timeline;
@@ -33,45 +43,52 @@ export function SandboxHeadline({ inWords = false, pointed = null }: SandboxHead
   const isLost = useSelectedMessage()?.lostIn != null;
   const [situation, showItsMoment] = useUntilRead(useSituation(inWords));
   const ofMark = useMarkSentence(message === null ? pointed : null);
-  const told = ofMark === null ? situation : { says: ofMark };
-  const ofMessage = message && (isLost ? message.why : pane.before(message.question));
-  useShareCaption(told && (ofMessage?.trim() || told.says));
-  if (told === null) return <ExplanationPane brief after={<WhyButton />} />;
-  const { says, button, link, remedy, replayWith }: Omit<NarratedSituation, 'situation'> = ofMessage
-    ? { says: ofMessage.trim() }
-    : told;
-  const isAnswered = ofMessage ? !isLost && message.why !== '' : hasAnswer(told);
-  const [start, end] = link ? says.split(link) : [says];
+  const ofMessage = message && (isLost ? message.why : pane.before(message.question)).trim();
+  const asked = ofMark ?? (situation && ofMessage);
+  const says = asked || situation?.says;
+  useShareCaption(says ?? null);
+  if (says === undefined) return <ExplanationPane brief after={<WhyButton />} />;
+  const told = hasButtons ? situation : null;
+  const isAnswered = ofMessage ? !isLost && message.why !== '' : told !== null && hasAnswer(told);
+  const link = told?.link && told.says.includes(told.link) ? told.link : undefined;
+  const [start, end = ''] = link && !asked ? says.split(link) : [says];
+  const { button, remedy, replayWith } = told ?? {};
+  const fix = remedy ? (
+    <Button ref={focusStageWhenRemoved} onClick={() => applyRemedy(store, remedy)}>
+      {button}
+    </Button>
+  ) : (
+    replayWith && (
+      <ComparisonLink className="button button--outline" rule={replayWith}>
+        {button}
+      </ComparisonLink>
+    )
+  );
   return (
     <section className="why why--brief" aria-label={regions.why}>
       <p className="why__sentence">
-        <span key={says}>
-          {start}
-          {end !== undefined && (
+        <span>
+          <span key={says}>{withUnbrokenNumbers(start)}</span>
+          {link && (
             <button
               type="button"
-              className="why__link"
-              data-in-sentence=""
+              className={asked ? 'unseen' : 'why__link'}
+              data-in-sentence={asked ? undefined : ''}
               title={otherOutcomes}
               onClick={() => showOutage(store)}
             >
               {link}
             </button>
           )}
-          {end}
+          {end && <span key={end}>{withUnbrokenNumbers(end)}</span>}
         </span>
         {isAnswered && (
-          <span onClickCapture={ofMessage ? undefined : showItsMoment}>
+          <span className={ofMark ? 'unseen' : undefined} onClickCapture={ofMessage ? undefined : showItsMoment}>
             <WhyButton />
           </span>
         )}
-        {remedy && <Button onClick={() => applyRemedy(store, remedy)}>{button}</Button>}
-        {replayWith && (
-          <ComparisonLink className="button button--outline" rule={replayWith}>
-            {button}
-          </ComparisonLink>
-        )}
       </p>
+      {remedyBox && createPortal(fix, remedyBox)}
     </section>
   );
 }

@@ -35,5 +35,4 @@ export const proposalTexts: ProposalTexts = {
     () => 'Every server crashed, but the committed write survived on disk.',
   ],
   rules: 'Which rules did this run need?',
-  puzzles: 'Try breaking Raft yourself in the puzzles',
 };

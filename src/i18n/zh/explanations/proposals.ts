@@ -10,5 +10,4 @@ export const proposalTexts: ProposalTexts = {
   cutFollower: ['试试把一个跟随者隔开一阵', (s) => `${s} 独自抬高了任期，一回来就引发了多余的选举。`],
   crashAll: ['试试写入后让所有节点宕机', () => '节点全都宕机过，已提交的写入仍留在磁盘上。'],
   rules: '这次运行靠了哪些规则？',
-  puzzles: '试试在谜题里亲手攻破 Raft',
 };

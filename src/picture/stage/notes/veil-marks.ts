@@ -13,7 +13,6 @@ const unknownDisc = ({ texts: { verdicts } }: StageScene, mark: ServerMark): Ser
   term: UNKNOWN_TERM,
   termText: '?',
   termNumber: '?',
-  hint: '',
   description: `${mark.name}, ${verdicts.veil.unknown}`,
   says: verdicts.spoken.unknown(mark.id),
   saysOfLog: '',

@@ -2,7 +2,6 @@
 
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
-import { serverHint } from '../../texts/server-labels';
 import { isTerse } from '../layout/layout-needs';
 import { isDecisive } from '../scene/labeled-changes';
 import type { StageScene } from '../scene/stage-scene';
@@ -46,8 +45,6 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     : role === 'precandidate';
   const [held] = scene.hasOneValue && status !== 'crashed' ? server.values : [];
   const termText = scene.shows('terms') ? texts.chip(term) : '';
-  // The hint gives a vote and a commitIndex, which only Raft's servers have.
-  const hasHint = scene.look.offersDetails && scene.shows('terms') && scene.kit.hasRoles;
   return {
     type: 'server',
     key: `server ${id}`,
@@ -63,7 +60,6 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     name: scene.nameOf(id),
     description: accessibleNameOf(scene, server, state),
     ...(scene.options.isSpoken && sentencesAbout(scene, server, state)),
-    hint: hasHint ? serverHint(server, texts) : '',
     termText: isTerse(scene) && role !== 'leader' ? '' : termText,
     termNumber: termText === '' ? '' : String(term),
     value: held && scene.valueLabel(...held),

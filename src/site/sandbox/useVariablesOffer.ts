@@ -7,8 +7,8 @@ import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useHasVariables, useTools } from './tools';
 
 /**
- * While a follower is rejecting entries, returns a link to Variables, unless the reader has already had them open. With
- * them open, the link selects that follower, so that stepping skips the other servers.
+ * While a follower is rejecting entries, offers to open Variables, unless the reader has already had them open. With
+ * them open, it offers to select that follower, so that stepping skips the other servers.
  */
 export function useVariablesOffer() {
   const { variables } = useTexts(EXPLANATION_TEXTS);
@@ -27,9 +27,7 @@ export function useVariablesOffer() {
   );
   if (rejecting === undefined) return null;
   const follow = () => store.select({ type: 'server', id: rejecting, isByKey: true });
-  return (
-    <button type="button" className="why__more is-kept" onClick={isWanted ? () => toggle('variables') : follow}>
-      {isWanted ? variables.offer : variables.follow(common.server(rejecting))}
-    </button>
-  );
+  return isWanted
+    ? { onClick: () => toggle('variables'), children: variables.offer }
+    : { onClick: follow, children: variables.follow(common.server(rejecting)) };
 }
