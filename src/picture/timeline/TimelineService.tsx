@@ -4,6 +4,7 @@ import { useCallback, useSyncExternalStore } from 'react';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import { type Outage, outageAt } from '../../engine/trace/service-record';
 import type { Trace } from '../../engine/trace/trace-types';
+import { clamp } from '../../engine/utils';
 import { useTexts } from '../../i18n';
 import { estimateTextWidth } from '../primitives/geometry';
 import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
@@ -93,7 +94,8 @@ export function OutageLabel({ trace, source, axis, layout, driver, onOutage }: O
     const isFree = (left: number) =>
       left >= 0 && left + width <= layout.width && taken.every((x) => x <= left - margin || x >= left + width + margin);
     const besideMarkers = taken.filter((x) => x >= from - margin && x <= to + margin).map((x) => x + margin);
-    const left = [(from + to - width) / 2, ...besideMarkers, from - margin - width].find(isFree);
+    const centered = clamp((from + to - width) / 2, 0, layout.width - width);
+    const left = [centered, ...besideMarkers, from - margin - width].find(isFree);
     if (left === undefined) continue;
     const place = { className: 'timeline-outage', style: { left, top } };
     if (onOutage === undefined || outage.failure === null) return <span {...place}>{text}</span>;

@@ -48,7 +48,7 @@ export function Proposal({ onFinding }: ProposalProps) {
   // The question about the reader's own run comes first, until they've moved on from it or taken up the experiments.
   const isRulesFirst = phase === 'unused' && (askedAbout ?? run) === run;
   const offer = variables ?? (isRulesFirst ? (rules ?? experiment) : (experiment ?? rules));
-  return offer && <Button ref={focusStageWhenRemoved} {...offer} />;
+  return offer && <Button key={variables ? 'variables' : 'next'} ref={focusStageWhenRemoved} {...offer} />;
 }
 
 /** Proposes what to try next, once the cluster has been healthy and calm for a while. */

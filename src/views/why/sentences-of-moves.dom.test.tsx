@@ -36,7 +36,7 @@ async function open(language: Language = 'en', reduced = false) {
       root.render(
         <TextsProvider value={texts}>
           <StoreProvider value={store}>
-            <SandboxHeadline />
+            <SandboxHeadline remedyBox={document.body} />
             {site !== undefined && (
               <SiteMenu
                 site={sites[site]}
