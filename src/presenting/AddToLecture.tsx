@@ -1,6 +1,6 @@
 /** The “Add to a lecture” forms for a chapter, a challenge, a scenario, and the sandbox. */
 import '../views/layout/panels.css';
-import { type ReactNode, useState } from 'react';
+import { useState } from 'react';
 import { LECTURE_LIMITS, type LectureStep } from '../engine/share/lecture-file';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../i18n';
 import { useAppState, useAppStore } from '../store';
@@ -27,17 +27,11 @@ export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps 
   const [stepId] = useState(stepOfPage);
   const whole = async () => lectureStepsOfChapter(chapter);
   const one = async () => (await whole()).filter((step, i) => (stepId === null ? i === 0 : step.cue === stepId));
-  return (
-    <Framed onClose={onClose}>
-      <AddToLectureForm
-        offers={[
-          { label: texts.thisStep, steps: one },
-          { label: texts.wholeChapter, steps: whole },
-        ]}
-        onClose={onClose}
-      />
-    </Framed>
-  );
+  const offers = [
+    { label: texts.thisStep, steps: one },
+    { label: texts.wholeChapter, steps: whole },
+  ];
+  return <AddToLectureDialog offers={offers} onClose={onClose} />;
 }
 
 /** Reads the current step from the URL, which is always up to date. */
@@ -54,21 +48,13 @@ interface AddChallengeProps extends AddToLectureProps {
 export function AddChallengeToLecture({ challenge, variant, onClose }: AddChallengeProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const steps = async () => [{ type: 'challenge', challenge, variant } as const];
-  return (
-    <Framed onClose={onClose}>
-      <AddToLectureForm offers={[{ label: texts.thisChallenge, steps }]} onClose={onClose} />
-    </Framed>
-  );
+  return <AddToLectureDialog offers={[{ label: texts.thisChallenge, steps }]} onClose={onClose} />;
 }
 
 export function AddScenarioToLecture({ text, onClose }: AddToLectureProps & { readonly text: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const steps = async () => [{ type: 'scenario', text } as const];
-  return (
-    <Framed onClose={onClose}>
-      <AddToLectureForm offers={[{ label: texts.thisExample, steps }]} onClose={onClose} />
-    </Framed>
-  );
+  return <AddToLectureDialog offers={[{ label: texts.thisExample, steps }]} onClose={onClose} />;
 }
 
 /** Offers to add the sandbox's current moment or all of its bookmarks. */
@@ -89,12 +75,14 @@ export function AddRunToLecture({ onClose }: AddToLectureProps) {
   );
 }
 
-function Framed({ onClose, children }: AddToLectureProps & { readonly children: ReactNode }) {
+function AddToLectureDialog({ offers, onClose }: ChoosingProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app } = useTexts();
   return (
     <Dialog title={texts.addTo} closeLabel={app.close} onClose={onClose}>
-      <div className="panel-body">{children}</div>
+      <div className="panel-body">
+        <AddToLectureForm offers={offers} onClose={onClose} />
+      </div>
     </Dialog>
   );
 }

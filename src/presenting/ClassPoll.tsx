@@ -5,7 +5,7 @@ import { CLASS_POLL_TEXTS, type ClassPollTexts, useTexts } from '../i18n';
 import { isTurnAt } from '../steps/turns';
 import { LoadBoundary } from '../store/loading/LoadBoundary';
 import { Button, Icon, onSingleClick } from '../ui';
-import { useLatest } from '../ui/useLatest';
+import { useEventListener } from '../ui/useEventListener';
 import { classPollStateOf } from './class-poll-state';
 import { useLectureSession, useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import { type ClassPollQuestion, pollBarLengths, verdictOn } from './poll';
@@ -257,19 +257,15 @@ interface HandCountFormProps extends Pick<BarsProps, 'poll' | 'words'> {
 /** A form in which the instructor types the results of a show of hands, which works without a network. */
 function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
   const form = useRef<HTMLFormElement>(null);
-  const done = useLatest(onDone);
-  useEffect(() => {
-    form.current?.querySelector('input')?.focus();
-    // The remote's keys go to the form wherever the focus is, because leaving the slide would lose the numbers.
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key === 'PageDown') form.current?.requestSubmit();
-      else if (event.key === 'PageUp' || event.key === 'Escape') done.current(null);
-      else return;
-      event.preventDefault();
-    };
-    document.addEventListener('keydown', onKeyDown, true);
-    return () => document.removeEventListener('keydown', onKeyDown, true);
-  }, []);
+  useEffect(() => form.current?.querySelector('input')?.focus(), []);
+  // The remote's keys go to the form wherever the focus is, because leaving the slide would lose the numbers.
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key === 'PageDown') form.current?.requestSubmit();
+    else if (event.key === 'PageUp' || event.key === 'Escape') onDone(null);
+    else return;
+    event.preventDefault();
+  };
+  useEventListener('document', 'keydown', onKeyDown, { capture: true });
   return (
     <form
       ref={form}

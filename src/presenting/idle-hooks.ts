@@ -1,5 +1,6 @@
 /** Hooks that hide the pointer and keep the screen on while the instructor isn't touching the computer. */
-import { useEffect, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
+import { useEventListener } from '../ui/useEventListener';
 
 /** The pointer hides after this many milliseconds without movement. */
 const IDLE = 2500;
@@ -7,21 +8,14 @@ const IDLE = 2500;
 /** Whether the pointer has neither moved nor tapped for a while. */
 export function useIdlePointer(): boolean {
   const [isIdle, setIdle] = useState(true);
-  useEffect(() => {
-    let timer: ReturnType<typeof setTimeout> | undefined;
-    const onMove = () => {
-      setIdle(false);
-      clearTimeout(timer);
-      timer = setTimeout(() => setIdle(true), IDLE);
-    };
-    document.addEventListener('pointermove', onMove);
-    document.addEventListener('pointerdown', onMove);
-    return () => {
-      document.removeEventListener('pointermove', onMove);
-      document.removeEventListener('pointerdown', onMove);
-      clearTimeout(timer);
-    };
-  }, []);
+  const timer = useRef(0);
+  const onMove = () => {
+    setIdle(false);
+    clearTimeout(timer.current);
+    timer.current = window.setTimeout(() => setIdle(true), IDLE);
+  };
+  useEventListener('document', 'pointermove', onMove);
+  useEventListener('document', 'pointerdown', onMove);
   return isIdle;
 }
 

@@ -1,6 +1,6 @@
-/** React hooks for a lecture's session, current step, keyboard shortcuts, and document title. */
+/** React hooks for a lecture's session, current step, and keyboard shortcuts. */
 
-import { createContext, useContext, useEffect, useLayoutEffect, useSyncExternalStore } from 'react';
+import { createContext, useContext, useLayoutEffect, useSyncExternalStore } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
 import { lectureCommandForKey, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
@@ -130,12 +130,6 @@ function fullScreen(): void {
   toggleFullScreen();
   const { keyboard } = navigator as Navigator & { readonly keyboard?: KeyboardLock };
   keyboard?.lock?.(['Escape']).catch(() => undefined);
-}
-
-export function useDocumentTitle(title: string): void {
-  useEffect(() => {
-    document.title = title;
-  }, [title]);
 }
 
 /** Whether the slide has an unanswered question. If it does, its pictures must not give away the answer. */

@@ -80,7 +80,7 @@ export function NumberField({ label, unit, text, placeholder, fault, onChange, f
   );
 }
 
-interface SelectFieldProps<Value extends string> {
+interface SelectFieldProps<Value extends string | number> {
   readonly label: string;
   readonly value: Value;
   /** Choices with the same `group` are listed together under that heading. */
@@ -91,7 +91,7 @@ interface SelectFieldProps<Value extends string> {
 }
 
 /** A native select. */
-export function SelectField<Value extends string>(props: SelectFieldProps<Value>) {
+export function SelectField<Value extends string | number>(props: SelectFieldProps<Value>) {
   const { label, value, choices, onChange, quiet = false } = props;
   const id = useId();
   const select = (
@@ -100,7 +100,7 @@ export function SelectField<Value extends string>(props: SelectFieldProps<Value>
       className="input"
       value={value}
       aria-label={quiet ? label : undefined}
-      onChange={(event) => onChange(event.target.value as Value)}
+      onChange={({ target }) => onChange((typeof value === 'number' ? Number(target.value) : target.value) as Value)}
     >
       {[...new Set(choices.map(({ group }) => group))].map((group) => {
         const options = choices

@@ -4,6 +4,7 @@ import { Icon } from './icons';
 import { maxMenuHeight, positionBesideAnchor, type Rect } from './place-menu';
 import { dropSecondClick } from './single-click';
 import { useClosedFromOutside } from './useClosedFromOutside';
+import { useEventListener } from './useEventListener';
 import { useFocusInside } from './useFocusInside';
 
 export type MenuItem =
@@ -24,6 +25,20 @@ export type MenuItem =
     }
   /** A submenu. Its items replace the others while it is open. */
   | { readonly type: 'group'; readonly id: string; readonly label: string; readonly items: readonly MenuItem[] };
+
+type Command = Extract<MenuItem, { type: 'item' }>;
+
+export const menuItem = (label: string, onSelect: () => void, more?: Partial<Command>): Command => ({
+  type: 'item',
+  id: label,
+  label,
+  onSelect,
+  ...more,
+});
+
+/** Joins two lists of items, with a rule between them unless the first is empty. */
+export const joinMenus = (first: readonly MenuItem[], second: readonly MenuItem[]): readonly MenuItem[] =>
+  first.length > 0 ? [...first, { type: 'rule' }, ...second] : second;
 
 export interface MenuProps {
   /** The name of the menu. */
@@ -65,13 +80,9 @@ export function Menu({ label, titled = false, items, anchor, isPassive = false, 
     positionBesideAnchor(anchor, menu);
   }, [anchor, shown]);
   useFocusInside(ref, isPassive ? nowhere : startOf);
-  useEffect(() => {
-    if (!isPassive) return;
-    const onKey = ({ target }: Event) => ref.current?.contains(target as Node) || onClose();
-    // Listen on the window, to run before any shortcut that would cause a render that removes this listener.
-    window.addEventListener('keydown', onKey, true);
-    return () => window.removeEventListener('keydown', onKey, true);
-  }, [isPassive, onClose]);
+  const onAnyKey = ({ target }: Event) => !isPassive || ref.current?.contains(target as Node) || onClose();
+  // Listen on the window, to run before any shortcut that would cause a render that removes this listener.
+  useEventListener('window', 'keydown', onAnyKey, { capture: true });
   // In a short window, the focused item may be out of view.
   useLayoutEffect(() => {
     ref.current?.querySelector(':focus')?.scrollIntoView?.({ block: 'nearest' });
@@ -115,38 +126,25 @@ export function Menu({ label, titled = false, items, anchor, isPassive = false, 
           // biome-ignore lint/suspicious/noArrayIndexKey: rules are all alike.
           <hr key={`rule ${i}`} className="menu__rule" />
         ) : item.type === 'group' ? (
-          <GroupItem key={item.id} id={item.id} label={item.label} onOpen={() => setShown(item.id)} />
+          <button
+            key={item.id}
+            type="button"
+            role="menuitem"
+            aria-haspopup="menu"
+            aria-expanded="false"
+            data-group={item.id}
+            className="menu__item"
+            tabIndex={-1}
+            onClick={() => setShown(item.id)}
+          >
+            <span>{item.label}</span>
+            <Icon name="next" />
+          </button>
         ) : (
           <Item key={item.id} item={item} onClose={onClose} />
         ),
       )}
     </div>
-  );
-}
-
-function GroupItem({
-  id,
-  label,
-  onOpen,
-}: {
-  readonly id: string;
-  readonly label: string;
-  readonly onOpen: () => void;
-}) {
-  return (
-    <button
-      type="button"
-      role="menuitem"
-      aria-haspopup="menu"
-      aria-expanded="false"
-      data-group={id}
-      className="menu__item"
-      tabIndex={-1}
-      onClick={onOpen}
-    >
-      <span>{label}</span>
-      <Icon name="next" />
-    </button>
   );
 }
 
@@ -158,7 +156,7 @@ function isGroupKey({ key }: KeyboardEvent, isInside: boolean): boolean {
   return key === 'ArrowRight' && groupOf(document.activeElement) !== null;
 }
 
-function Item({ item, onClose }: { readonly item: Extract<MenuItem, { type: 'item' }>; readonly onClose: () => void }) {
+function Item({ item, onClose }: { readonly item: Command; readonly onClose: () => void }) {
   const { label, icon, keyName, disabled = false, checked, isToggle, onSelect } = item;
   const choose = () => {
     if (disabled) return;

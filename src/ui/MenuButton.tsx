@@ -1,5 +1,5 @@
 import { type ReactNode, useRef, useState } from 'react';
-import { Icon } from './icons';
+import { Icon, type IconName } from './icons';
 import { Menu, type MenuItem } from './Menu';
 import type { Rect } from './place-menu';
 
@@ -13,13 +13,7 @@ interface MenuButtonProps {
 }
 
 /** A button that opens a menu on a click, or on the Up or Down arrow key. */
-export function MenuButton({
-  label,
-  children,
-  items,
-  hideArrow = false,
-  className = 'button button--outline',
-}: MenuButtonProps) {
+export function MenuButton({ label, children, items, hideArrow = false, className = 'button' }: MenuButtonProps) {
   const ref = useRef<HTMLButtonElement>(null);
   const [anchor, setAnchor] = useState<Rect | null>(null);
   const open = () => setAnchor(ref.current?.getBoundingClientRect() ?? null);
@@ -46,3 +40,9 @@ export function MenuButton({
     </>
   );
 }
+
+export const IconMenuButton = ({ icon = 'more', ...menu }: Omit<MenuButtonProps, 'children'> & { icon?: IconName }) => (
+  <MenuButton hideArrow className="button button--plain button--icon" {...menu}>
+    <Icon name={icon} size={18} />
+  </MenuButton>
+);

@@ -1,9 +1,9 @@
-import { type ReactNode, useEffect, useId, useRef } from 'react';
+import { type ReactNode, useId, useRef } from 'react';
 import { IconButton } from './Button';
 import { Icon } from './icons';
+import { useEventListener } from './useEventListener';
 import { useFocusableScroll } from './useFocusableScroll';
 import { useFocusInside } from './useFocusInside';
-import { useLatest } from './useLatest';
 import { usePanelMotion } from './usePanelMotion';
 
 const firstIn = (sheet: HTMLElement) =>
@@ -33,7 +33,12 @@ export function SideSheet({ title, closeLabel, onClose, isReadWhole = false, chi
   const id = useId();
   usePanelMotion(ref);
   useFocusInside(ref, firstIn);
-  useEscape(onClose);
+  // Esc closes the sheet wherever the focus is, unless a menu, a dialog, or a shortcut handles the key first.
+  useEventListener('document', 'keydown', (event) => {
+    if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
+    event.preventDefault();
+    onClose();
+  });
   return (
     <section ref={ref} className="sheet" role="dialog" aria-labelledby={id} tabIndex={-1}>
       <div className="panel-head">
@@ -47,18 +52,4 @@ export function SideSheet({ title, closeLabel, onClose, isReadWhole = false, chi
       </PanelBody>
     </section>
   );
-}
-
-/** Calls `onClose` on Esc, wherever the focus is, unless a menu, a dialog, or a shortcut handles the key first. */
-function useEscape(onClose: () => void): void {
-  const close = useLatest(onClose);
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape' || event.defaultPrevented || document.querySelector('dialog[open]') !== null) return;
-      event.preventDefault();
-      close.current();
-    };
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
-  }, []);
 }

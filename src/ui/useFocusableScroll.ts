@@ -12,21 +12,27 @@ export function useFocusableScroll<Box extends HTMLElement>(label?: string) {
   useLayoutEffect(() => {
     const box = ref.current;
     if (box === null) return;
-    const look = () => setScrolls(box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1);
-    const sizes = new ResizeObserver(look);
-    const observe = () => {
-      sizes.disconnect();
-      for (const element of [box, ...box.children]) sizes.observe(element);
-    };
-    observe();
-    // Content may be added later.
-    const changes = new MutationObserver(observe);
-    changes.observe(box, { childList: true });
-    return () => {
-      sizes.disconnect();
-      changes.disconnect();
-    };
+    return observeContent(box, () =>
+      setScrolls(box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1),
+    );
   }, []);
   const named = label === undefined ? {} : { role: 'group', 'aria-label': label };
   return { ref, ...(scrolls ? { tabIndex: 0, ...named } : {}) };
+}
+
+/** Calls `look` whenever a box or one of its children changes size. Returns a function that stops it. */
+export function observeContent(box: Element, look: () => void): () => void {
+  const sizes = new ResizeObserver(look);
+  const observe = () => {
+    sizes.disconnect();
+    for (const element of [box, ...box.children]) sizes.observe(element);
+  };
+  observe();
+  // Content may be added later.
+  const changes = new MutationObserver(observe);
+  changes.observe(box, { childList: true });
+  return () => {
+    sizes.disconnect();
+    changes.disconnect();
+  };
 }

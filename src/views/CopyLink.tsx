@@ -6,7 +6,7 @@ interface CopyProps {
   readonly text: string;
   readonly copied: string;
   /** Called if the browser denies clipboard access, as in a sandboxed frame. */
-  readonly onRefused: () => void;
+  readonly onRefused?: () => void;
 }
 
 type Source = () => string | Promise<string>;
@@ -29,12 +29,12 @@ export function CopyText({
       await navigator.clipboard.writeText(await content());
       setCopied(true);
     } catch {
-      onRefused();
+      onRefused?.();
     }
   };
   return (
     <Button icon={<Icon name={isCopied ? 'check' : icon} />} onClick={copy} onBlur={() => setCopied(false)}>
-      {isCopied ? copied : text}
+      <span aria-live="polite">{isCopied ? copied : text}</span>
     </Button>
   );
 }

@@ -10,6 +10,7 @@ import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
 import { type AppStore, seekSynchronously } from '../../store';
 import type { MenuItem } from '../../ui';
+import { menuItem } from '../../ui';
 import { BoardHandles } from '../../views/by-hand/BoardHandles';
 import { useBoardGesture } from '../../views/by-hand/useBoardGesture';
 import { handlesOf } from './handles-of';
@@ -50,10 +51,7 @@ export function useWhiteboard(
       if (hosts[server - 1]?.status !== 'up') return [];
       const talks = hosts.flatMap(({ id }) => (id === server ? [] : ({ type: 'talk', from: server, to: id } as const)));
       const writes = hosts[server - 1].server.role === 'leader' ? [{ type: 'write', server } as const] : [];
-      return [...talks, ...writes].map((move) => {
-        const label = moveInWords(move, hosts, texts);
-        return { type: 'item', id: label, label, onSelect: () => gesture.make(move) };
-      });
+      return [...talks, ...writes].map((move) => menuItem(moveInWords(move, hosts, texts), () => gesture.make(move)));
     },
   };
 }

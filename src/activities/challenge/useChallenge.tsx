@@ -16,7 +16,7 @@ import { LiveStage } from '../../views/LiveStage';
 import { RaftGroupChooser } from '../../views/raft/RaftGroupChooser';
 import { useRaftGroups } from '../../views/raft/useRaftGroups';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
-import { type ExerciseAction, type ExerciseView, menuItem } from '../exercise/ExerciseFrame';
+import { type ExerciseAction, type ExerciseView, itemOfAction } from '../exercise/ExerciseFrame';
 import { Answer, OpenPart, PartResult } from './ChallengeAnswers';
 import { ChallengeRule, WhyButton } from './ChallengeRule';
 import type { ChallengePlayer } from './challenge-player';
@@ -212,7 +212,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
       id: 'sure',
       label: contents.confidence,
       items: ANSWER_CONFIDENCES.map((id) => ({
-        ...menuItem({ label: contents.confidences[id], go: () => setConfidence(id) }),
+        ...itemOfAction({ label: contents.confidences[id], go: () => setConfidence(id) }),
         checked: id === confidence,
       })),
     };
@@ -282,7 +282,7 @@ export function useChallenge({ posed, variant, words, player, poll, ...options }
     ),
     next: isExample ? { label: contents.backToLogs, go: () => leaveExample() } : options.end,
     other: isExample ? null : options.another,
-    items: [...(table ? [] : [{ label: contents.again, go: () => player.watch() }]), change].map(menuItem),
+    items: [...(table ? [] : [{ label: contents.again, go: () => player.watch() }]), change].map(itemOfAction),
   };
 
   function leaveExample() {

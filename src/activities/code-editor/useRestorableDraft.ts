@@ -1,6 +1,7 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { currentHash, replaceUrl } from '../../store/address/url-writer';
 import { useSavedDraft } from '../../store/useSavedDraft';
+import { useEventListener } from '../../ui/useEventListener';
 import type { UserFunctionId } from '../../user-code/rules';
 import { storageOf } from './code-drafts';
 import {
@@ -43,11 +44,7 @@ export function useRestorableDraft(
   const draft = useInCurrentLanguage(saved, builtIn);
   const [isEdited, setEdited] = useState(false);
   // Opening the same link again doesn't change the route's `code`.
-  useEffect(() => {
-    const onHashChange = () => setEdited(!currentHash().includes('&code='));
-    window.addEventListener('hashchange', onHashChange);
-    return () => window.removeEventListener('hashchange', onHashChange);
-  }, []);
+  useEventListener('window', 'hashchange', () => setEdited(!currentHash().includes('&code=')));
   const isFromLink = linked !== null && !isEdited;
   const isOwn = draft.trim() !== '' && !builtIn.includes(draft);
   const write = (next: string) => {

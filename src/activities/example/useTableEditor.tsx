@@ -9,7 +9,7 @@ import { clamp } from '../../engine/utils';
 import { EXAMPLE_TEXTS, type ExampleTexts, useTexts } from '../../i18n';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
-import { Menu, type MenuItem } from '../../ui';
+import { joinMenus, Menu, type MenuItem, menuItem } from '../../ui';
 import { termsAround, withEntryAdded, withEntryTerm, withLeader, withLogCut, withRow } from './table-edits';
 
 /** Rows and columns count from 0. The server itself is column -1. */
@@ -141,11 +141,7 @@ export function useTableEditor(
       titled
       label={labelOf(open)}
       anchor={open.anchor}
-      items={[
-        ...moves,
-        ...(moves.length > 0 ? [{ type: 'rule' } as const] : []),
-        ...(open.column < 0 ? serverItems : cellItems)(table, open, words, onChange),
-      ]}
+      items={joinMenus(moves, (open.column < 0 ? serverItems : cellItems)(table, open, words, onChange))}
       onClose={() => setOpen(null)}
     />
   ) : null;
@@ -159,25 +155,21 @@ type Items = (
   onChange: (table: LogTable) => void,
 ) => readonly MenuItem[];
 
-const item = (label: string, onSelect: () => void, checked?: boolean): MenuItem => ({
-  type: 'item',
-  id: label,
-  label,
-  checked,
-  onSelect,
-});
-
 const cellItems: Items = (table, { row, column }, words, onChange) => {
   const { log, committed } = table.rows[row];
   const isCommitted = column < committed;
   return [
-    item(column === log.length - 1 ? words.remove : words.removeRest, () => onChange(withLogCut(table, row, column))),
-    item(isCommitted ? words.uncommit : words.commit, () =>
+    menuItem(column === log.length - 1 ? words.remove : words.removeRest, () =>
+      onChange(withLogCut(table, row, column)),
+    ),
+    menuItem(isCommitted ? words.uncommit : words.commit, () =>
       onChange(withRow(table, row, { committed: isCommitted ? column : column + 1 })),
     ),
     { type: 'rule' },
     ...termsAround(log[column].term, 1, table).map((term) =>
-      item(words.term(term), () => onChange(withEntryTerm(table, row, column, term)), term === log[column].term),
+      menuItem(words.term(term), () => onChange(withEntryTerm(table, row, column, term)), {
+        checked: term === log[column].term,
+      }),
     ),
   ];
 };
@@ -186,11 +178,11 @@ const serverItems: Items = (table, { row }, words, onChange) => {
   const { log, leader, down } = table.rows[row];
   const own = termsOf(table)[row];
   return [
-    item(leader ? words.follow : words.lead, () => onChange(withLeader(table, leader ? null : row))),
-    item(down ? words.up : words.down, () => onChange(withRow(table, row, { down: !down }))),
+    menuItem(leader ? words.follow : words.lead, () => onChange(withLeader(table, leader ? null : row))),
+    menuItem(down ? words.up : words.down, () => onChange(withRow(table, row, { down: !down }))),
     { type: 'rule' },
     ...termsAround(own, log.at(-1)?.term ?? 1, table).map((term) =>
-      item(words.term(term), () => onChange(withRow(table, row, { term })), term === own),
+      menuItem(words.term(term), () => onChange(withRow(table, row, { term })), { checked: term === own }),
     ),
   ];
 };

@@ -5,7 +5,7 @@ import './exercise.css';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
-import { Button, Icon, IconButton, MenuButton, type MenuItem, onSingleClick } from '../../ui';
+import { Button, Icon, IconButton, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { announceRef } from '../../ui/announcer';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
 import { useSentenceInView } from '../reader/useSentenceInView';
@@ -36,7 +36,7 @@ export interface ExerciseView {
   readonly items: readonly MenuItem[];
 }
 
-export const menuItem = ({ label, go }: ExerciseAction) => ({ type: 'item', id: label, label, onSelect: go }) as const;
+export const itemOfAction = ({ label, go }: ExerciseAction) => menuItem(label, go);
 
 export const linkTo = (label: string, address: string): ExerciseAction => ({
   label,
@@ -120,11 +120,7 @@ export function ExerciseControls({
 
 export function ExerciseMenu({ items }: Pick<ExerciseView, 'items'>) {
   const { menu } = useTexts(CHALLENGE_LIST_TEXTS);
-  return items.length === 0 ? null : (
-    <MenuButton className="button button--plain button--icon" label={menu} items={() => items} hideArrow>
-      <Icon name="more" size={18} />
-    </MenuButton>
-  );
+  return items.length === 0 ? null : <IconMenuButton label={menu} items={() => items} />;
 }
 
 interface OpenQuestionProps {

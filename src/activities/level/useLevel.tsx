@@ -7,7 +7,7 @@ import { Button, onSingleClick } from '../../ui';
 import { LiveStage } from '../../views/LiveStage';
 import { ScreenReaderText } from '../../views/screen-reader/ScreenReaderText';
 import { ChallengeRule, WhyButton } from '../challenge/ChallengeRule';
-import { type ExerciseAction, type ExerciseView, Marked, menuItem, OpenQuestion } from '../exercise/ExerciseFrame';
+import { type ExerciseAction, type ExerciseView, itemOfAction, Marked, OpenQuestion } from '../exercise/ExerciseFrame';
 import {
   decisionAnswerText,
   decisionPromptContent,
@@ -91,6 +91,6 @@ export function useLevel(level: BeAServerLevel, player: LevelPlayer, end: Exerci
       </>
     ),
     next: consequence === null ? end : { label: words.takeBack, go: player.takeBack },
-    items: [menuItem({ label: again, go: player.watch })],
+    items: [itemOfAction({ label: again, go: player.watch })],
   };
 }

@@ -9,7 +9,7 @@ import { StepQuestion } from '../../steps/StepQuestion';
 import { narratedStepIndex } from '../../steps/step';
 import { pressNext, type StepPlayer } from '../../steps/step-player';
 import { onlyOptionLeft, sequelOf } from '../../steps/turns';
-import { Button, Icon, IconButton, MenuButton, type MenuItem, onSingleClick } from '../../ui';
+import { Button, Icon, IconButton, IconMenuButton, type MenuItem, onSingleClick } from '../../ui';
 import { PickWayContext } from '../../views/proof/lazy-proof-list';
 
 interface ReaderControlsProps {
@@ -133,11 +133,7 @@ export function ReaderMenu({ player, autoplay, items }: ReaderMenuProps) {
     { type: 'rule' },
     ...items(),
   ];
-  return (
-    <MenuButton className="button button--plain button--icon" label={texts.more} items={allItems} hideArrow>
-      <Icon name="more" size={18} />
-    </MenuButton>
-  );
+  return <IconMenuButton label={texts.more} items={allItems} />;
 }
 
 /** Menu items for the parts of a story, with the current part checked. */

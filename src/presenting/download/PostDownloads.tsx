@@ -52,10 +52,10 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
           <SelectField
             quiet
             label={texts.part}
-            value={String(parts.indexOf(part))}
-            choices={parts.map(({ title }, i) => ({ value: String(i), label: title }))}
+            value={parts.indexOf(part)}
+            choices={parts.map(({ title }, i) => ({ value: i, label: title }))}
             onChange={(i) => {
-              setPart(parts[Number(i)]);
+              setPart(parts[i]);
               if (range !== null) setChoice('central');
             }}
           />
@@ -106,21 +106,13 @@ interface RangeFieldsProps {
 /** Fields for the first and last step. If one is moved past the other, both change, so the range is never empty. */
 function RangeFields({ part, range: [first, last], onChange }: RangeFieldsProps) {
   const texts = useTexts(DOWNLOAD_TEXTS);
-  const choices = part.steps.map(({ name }, i) => ({ value: String(i), label: `${i + 1}. ${name}` }));
+  const choices = part.steps.map(({ name }, i) => ({ value: i, label: `${i + 1}. ${name}` }));
+  const chooseFirst = (i: number) => onChange([i, Math.max(i, last)]);
+  const chooseLast = (i: number) => onChange([Math.min(first, i), i]);
   return (
     <div className="download__range">
-      <SelectField
-        label={texts.firstStep}
-        value={String(first)}
-        choices={choices}
-        onChange={(i) => onChange([Number(i), Math.max(Number(i), last)])}
-      />
-      <SelectField
-        label={texts.lastStep}
-        value={String(last)}
-        choices={choices}
-        onChange={(i) => onChange([Math.min(first, Number(i)), Number(i)])}
-      />
+      <SelectField label={texts.firstStep} value={first} choices={choices} onChange={chooseFirst} />
+      <SelectField label={texts.lastStep} value={last} choices={choices} onChange={chooseLast} />
     </div>
   );
 }

@@ -45,7 +45,7 @@ export function SequenceDownloads({ lesson }: { readonly lesson: Lesson }) {
     [steps, places, first, last, words],
   );
   const choices = places.map(({ step, isSetup }, i) => ({
-    value: `${i}`,
+    value: i,
     label: isSetup ? texts.setup : `${step.number}. ${step.sentence.text}`,
   }));
   const chooseFirst = (i: number) => setRange([i, isSameScene(i, last) ? Math.max(i, last) : endOf(i)]);
@@ -54,18 +54,8 @@ export function SequenceDownloads({ lesson }: { readonly lesson: Lesson }) {
     <section className="download">
       <h3>{words.title}</h3>
       <div className="share-range" hidden={places.length === 1}>
-        <SelectField
-          label={texts.firstStep}
-          value={`${first}`}
-          choices={choices}
-          onChange={(i) => chooseFirst(Number(i))}
-        />
-        <SelectField
-          label={texts.lastStep}
-          value={`${last}`}
-          choices={choices}
-          onChange={(i) => chooseLast(Number(i))}
-        />
+        <SelectField label={texts.firstStep} value={first} choices={choices} onChange={chooseFirst} />
+        <SelectField label={texts.lastStep} value={last} choices={choices} onChange={chooseLast} />
       </div>
       <SequenceFormats
         sequence={sequence}

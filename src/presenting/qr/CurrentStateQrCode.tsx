@@ -1,5 +1,5 @@
 import './qr.css';
-import { type FormEvent, useEffect, useId, useMemo, useState } from 'react';
+import { type FormEvent, useId, useMemo, useState } from 'react';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
@@ -9,6 +9,7 @@ import { LECTURE_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useFrameSelector } from '../../store';
 import { publicPageUrl, setPublicPageUrl, toPublicUrl } from '../../store/address/public-url';
 import { Button } from '../../ui';
+import { useEventListener } from '../../ui/useEventListener';
 import { useLecturerState } from '../sync/lecturer-client';
 import { MAX_QR_LENGTH, QrCode } from './QrCode';
 
@@ -35,12 +36,8 @@ export function CurrentStateQrCode({ tooLong, address }: CurrentStateQrCodeProps
   // During a class, use the class server's URL, which the phones in the room can reach.
   const room = useLecturerState()?.address;
   const page = (room === undefined ? null : toPublicUrl(new URL('.', room).href)) ?? known;
-  useEffect(() => {
-    // The presenter may have entered the public URL in the other window.
-    const onStorage = () => setPage(publicPageUrl());
-    window.addEventListener('storage', onStorage);
-    return () => window.removeEventListener('storage', onStorage);
-  }, []);
+  // The presenter may have entered the public URL in the other window.
+  useEventListener('window', 'storage', () => setPage(publicPageUrl()));
   const own = useMemo(() => address?.(MAX_QR_LENGTH - (page?.length ?? 0)) ?? null, [address, page]);
   if (page === null) return <PublicUrlPrompt onKnown={() => setPage(publicPageUrl())} />;
   if (playing) return <div className="qr-place" />;

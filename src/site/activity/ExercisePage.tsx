@@ -1,16 +1,13 @@
 /** The page for an exercise, with the same header as a tour. */
 import type { ComponentProps, MouseEventHandler, ReactNode } from 'react';
 import { ExerciseControls, ExerciseScene, type ExerciseView } from '../../activities/exercise/ExerciseFrame';
-import { useTexts } from '../../i18n';
-import { Icon, MenuButton, type MenuItem } from '../../ui';
+import { Icon, type MenuItem } from '../../ui';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { HeaderFrame } from '../shell/PageHeader';
-import { LanguageButton } from '../shell/PreferenceButtons';
-import { useSiteMenuItems } from '../shell/site-menu';
+import { ReaderHeader } from '../shell/ReaderHeader';
 import { type ChallengeVariant, useLectureItems } from './useLectureItems';
 
-interface ExerciseHeaderProps extends Omit<ComponentProps<typeof HeaderFrame>, 'children'> {
+interface ExerciseHeaderProps extends Omit<ComponentProps<typeof ReaderHeader>, 'children' | 'items'> {
   readonly title: string;
   /** The link before the title. It leads out of the exercise, usually to the list that the exercise is in. */
   readonly list: { readonly label: string; readonly address: string; readonly onClick?: MouseEventHandler };
@@ -20,13 +17,10 @@ interface ExerciseHeaderProps extends Omit<ComponentProps<typeof HeaderFrame>, '
 }
 
 export function ExerciseHeader({ title, list, place, items, ...frame }: ExerciseHeaderProps) {
-  const { app } = useTexts();
-  const siteItems = useSiteMenuItems();
   const lecture = useLectureItems(place);
-  const own = [...items, ...lecture.items];
-  const all = (): MenuItem[] => [...own, ...(own.length > 0 ? [{ type: 'rule' } as const] : []), ...siteItems()];
+
   return (
-    <HeaderFrame content="narration" {...frame}>
+    <ReaderHeader {...frame} items={() => [...items, ...lecture.items]}>
       <a
         className="button button--plain reader__place"
         href={list.address}
@@ -38,12 +32,9 @@ export function ExerciseHeader({ title, list, place, items, ...frame }: Exercise
         <span>{title}</span>
       </a>
       <div className="head__space" />
-      {usePageLayout().form !== 'narrow' && <LanguageButton />}
-      <MenuButton className="button button--plain button--icon" label={app.few.more} items={all} hideArrow>
-        <Icon name="more" size={18} />
-      </MenuButton>
+
       {lecture.dialog}
-    </HeaderFrame>
+    </ReaderHeader>
   );
 }
 

@@ -1,13 +1,10 @@
 import './practice.css';
 import type { ReactNode } from 'react';
-import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { practiceAddress } from '../../store/route';
-import { Icon, MenuButton, type MenuItem } from '../../ui';
+import type { MenuItem } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
-import { HeaderFrame } from '../shell/PageHeader';
-import { LanguageButton } from '../shell/PreferenceButtons';
-import { useSiteMenuItems } from '../shell/site-menu';
+import { ReaderHeader } from '../shell/ReaderHeader';
 
 interface PracticeFrameProps {
   readonly page: 'round' | 'explain' | 'quiz';
@@ -25,26 +22,19 @@ interface PracticeFrameProps {
 /** The same layout as a tour, with a header whose title links back to the course or to the Practice page. */
 export function PracticeFrame({ page, title, place, action, items = [], children }: PracticeFrameProps) {
   const layout = useMeasuredPageLayout();
-  const { more } = useTexts(TOUR_TEXTS);
-  const siteItems = useSiteMenuItems();
-  const allItems = (): MenuItem[] =>
-    items.length > 0 ? [...items, { type: 'rule' }, ...siteItems()] : [...siteItems()];
+
   usePageTitle(`${title} · Raftarium`);
   return (
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour ${page}`}>
-        <HeaderFrame page={page} content="narration">
+        <ReaderHeader page={page} items={() => items}>
           <a className="button button--plain reader__place" href={page === 'explain' ? '#learn' : practiceAddress()}>
             {place && <span className="reader__title">{`${title} / `}</span>}
             <span>{place ?? title}</span>
           </a>
           <div className="head__space" />
           {action}
-          {layout.form !== 'narrow' && <LanguageButton />}
-          <MenuButton className="button button--plain button--icon" label={more} items={allItems} hideArrow>
-            <Icon name="more" size={18} />
-          </MenuButton>
-        </HeaderFrame>
+        </ReaderHeader>
         {children}
       </div>
     </PageLayoutProvider>

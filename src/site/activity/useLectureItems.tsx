@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { menuItem } from '../../activities/exercise/ExerciseFrame';
+import { itemOfAction } from '../../activities/exercise/ExerciseFrame';
 import { useTexts } from '../../i18n';
 import { LazyAddChallengeToLecture } from '../../presenting/lazy-lecture-components';
 import { navigate } from '../../store/address/url-writer';
@@ -31,6 +31,6 @@ export function useLectureItems(place: ChallengeVariant) {
   const { story } = useTexts().pages;
   const [isOpen, setOpen] = useState(false);
   usePresentAsLectureShortcut(place);
-  const items: MenuItem[] = hasLecture() ? [menuItem({ label: story.addToLecture, go: () => setOpen(true) })] : [];
+  const items: MenuItem[] = hasLecture() ? [itemOfAction({ label: story.addToLecture, go: () => setOpen(true) })] : [];
   return { items, dialog: isOpen && <LazyAddChallengeToLecture {...place} onClose={() => setOpen(false)} /> };
 }

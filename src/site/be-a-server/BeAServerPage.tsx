@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { runAddress } from '../../activities/challenge/run-address';
-import { linkTo, menuItem } from '../../activities/exercise/ExerciseFrame';
+import { itemOfAction, linkTo } from '../../activities/exercise/ExerciseFrame';
 import { createLevelPlayer, type LevelPlayer } from '../../activities/level/level-player';
 import { useLevel } from '../../activities/level/useLevel';
 import { changeChallengeProgress, getChallengeProgress } from '../../activities/progress/challenge-record';
@@ -83,7 +83,7 @@ function LevelPage({
   const open =
     link === null || phase !== 'revealed'
       ? []
-      : [menuItem(linkTo(words.open, withSandboxOrigin(link, { level: level.id })))];
+      : [itemOfAction(linkTo(words.open, withSandboxOrigin(link, { level: level.id })))];
   return (
     <ExercisePage
       page="server"

@@ -9,7 +9,7 @@ import type { StepPlayer } from '../../steps/step-player';
 import { type ChapterLink, chapterAddress, chapterLectureAddress, exampleAddress } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
-import { MenuButton, type MenuItem } from '../../ui';
+import { MenuButton, type MenuItem, menuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { HeaderFrame } from '../shell/PageHeader';
 import { LanguageButton } from '../shell/PreferenceButtons';
@@ -75,12 +75,7 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
   const [dialog, setDialog] = useState<'download' | 'lecture' | null>(null);
   const close = () => setDialog(null);
   const lecture = chapterLectureAddress({ ...link, stepId: null });
-  const add: MenuItem = {
-    type: 'item',
-    id: 'add',
-    label: pages.story.addToLecture,
-    onSelect: () => setDialog('lecture'),
-  };
+  const add = menuItem(pages.story.addToLecture, () => setDialog('lecture'));
   const items = (): MenuItem[] => [
     ...(part && hasArticle()
       ? [linkItem('article', pages.article.section, articleAddress(language, part.anchor))]
@@ -90,7 +85,7 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
     linkItem('lecture', texts.present, chapterLectureAddress(link)),
     ...(lesson === undefined && hasLecture() ? [add] : []),
     ...(steps[0].together ? [] : [linkItem('embed', texts.embed, chapterAddress(link).replace('#', '#embed&'))]),
-    { type: 'item', id: 'download', label: texts.download, onSelect: () => setDialog('download') },
+    menuItem(texts.download, () => setDialog('download')),
     { type: 'rule' },
     ...siteItems(),
   ];

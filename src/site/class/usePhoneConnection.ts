@@ -13,6 +13,7 @@ import {
 import { deliverVote } from '../../presenting/sync/deliver-vote';
 import type { DisconnectReason, Subscription } from '../../presenting/sync/long-polling';
 import { subscribeAcrossTabs } from '../../presenting/sync/shared-subscription';
+import { useEventListener } from '../../ui/useEventListener';
 import { usePhoneStorage } from './usePhoneStorage';
 
 export interface PhoneConnection {
@@ -48,16 +49,10 @@ export function usePhoneConnection(code: string): PhoneConnection {
       setConnection,
     );
     stream.current = events;
-    // A phone that slept may have a dead connection that looks alive.
-    const onWake = () => {
-      if (!document.hidden) events.reconnect();
-    };
-    document.addEventListener('visibilitychange', onWake);
-    return () => {
-      document.removeEventListener('visibilitychange', onWake);
-      events.close();
-    };
+    return () => events.close();
   }, [code, name, server]);
+  // A phone that slept may have a dead connection that looks alive.
+  useEventListener('document', 'visibilitychange', () => document.hidden || stream.current?.reconnect());
 
   const question = steering?.question ?? null;
   const round = pollRoundKey(question);

@@ -58,7 +58,7 @@ function FileStep({ name, base }: { readonly name: BlogToolName; readonly base: 
           {texts.folderHint} {usualBase && texts.baseHint(base ?? usualBase)}
         </p>
       )}
-      <a className="button button--outline" href="figure.js" download>
+      <a className="button" href="figure.js" download>
         {texts.download}
       </a>
     </Step>

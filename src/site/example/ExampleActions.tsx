@@ -11,7 +11,7 @@ import {
 import { navigate } from '../../store/address/url-writer';
 import { hasLecture } from '../../store/stored-keys';
 import { useMayLoseWork } from '../../store/useMayLoseWork';
-import { Button, Icon, MenuButton, type MenuItem } from '../../ui';
+import { Button, Icon, MenuButton, menuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { CopyLink } from '../../views/CopyLink';
 import { availablePages } from '../../views/layout/site-sections';
@@ -44,25 +44,13 @@ export function ExampleActions({ text, whole, stepId, onText }: ExampleActionsPr
     };
   const lectureOf = (run: string) => `#lecture=own&${run}`;
   usePageShortcuts({ lecture: go(lectureOf) });
-  const item = (id: keyof typeof words, onSelect: () => void): MenuItem => ({
-    type: 'item',
-    id,
-    onSelect,
-    label: words[id],
-    disabled: whole === null,
-  });
+  const item = (label: string, onSelect: () => void) => menuItem(label, onSelect, { disabled: whole === null });
+  const embed = go((run) => `#embed&figure&${run}`);
   const others = () => [
-    item('translate', () => whole && onText(withLabelLines(whole, stage.labels, language))),
-    item('class', () => setInClass(true)),
-    ...(hasLecture() ? [item('lecture', () => setAdding(true))] : []),
-    ...(availablePages().some(({ id }) => id === 'embed')
-      ? [
-          item(
-            'embed',
-            go((run) => `#embed&figure&${run}`),
-          ),
-        ]
-      : []),
+    item(words.translate, () => whole && onText(withLabelLines(whole, stage.labels, language))),
+    item(words.class, () => setInClass(true)),
+    ...(hasLecture() ? [item(words.lecture, () => setAdding(true))] : []),
+    ...(availablePages().some(({ id }) => id === 'embed') ? [item(words.embed, embed)] : []),
   ];
   const save = () =>
     downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), whole?.title || 'example', 'raft');

@@ -12,7 +12,7 @@ import { hasPuzzle, linesOf, withTable } from '../../engine/scenario-text';
 import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import type { ExampleLink } from '../../store/route';
-import { Icon, IconButton, MenuButton, type MenuItem } from '../../ui';
+import { Icon, IconButton, MenuButton, menuItem } from '../../ui';
 import { useSettled } from '../../ui/useSettled';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -71,27 +71,15 @@ function Example({ example }: { readonly example: ExampleText }) {
   };
   const { undo } = example;
   const isEditable = isCurrent && text === example.text;
-  const own = (): MenuItem[] =>
-    withTitles(savedTexts()).map(({ key, title, text: other }) => ({
-      type: 'item',
-      id: key,
-      label: title,
-      checked: key === example.saved?.key,
-      onSelect: () => example.open(other),
-    }));
-  const manage: MenuItem = {
-    type: 'item',
-    id: 'all',
-    label: words.manage,
-    onSelect: () => navigate('#teach'),
-  };
-  const starts = (): MenuItem[] =>
-    Object.entries(examples).map(([id, start]) => ({
-      type: 'item',
-      id,
-      label: start.slice('# '.length, start.indexOf('\n')),
-      onSelect: () => example.open(start),
-    }));
+  const own = () =>
+    withTitles(savedTexts()).map(({ key, title, text: other }) =>
+      menuItem(title, () => example.open(other), { id: key, checked: key === example.saved?.key }),
+    );
+  const manage = menuItem(words.manage, () => navigate('#teach'));
+  const starts = () =>
+    Object.values(examples).map((start) =>
+      menuItem(start.slice('# '.length, start.indexOf('\n')), () => example.open(start)),
+    );
   return (
     <main className="example__main">
       <div className="example__text">

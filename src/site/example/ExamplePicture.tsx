@@ -36,6 +36,7 @@ import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon, onSingleClick } from '../../ui';
 import { announceChangesRef } from '../../ui/announcer';
+import { useEventListener } from '../../ui/useEventListener';
 import { useLatest } from '../../ui/useLatest';
 import { LiveStage } from '../../views/LiveStage';
 import { RunCaveat } from '../../views/RunCaveat';
@@ -197,7 +198,14 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
     narratedIndex > 1 && steps[narratedIndex - 1].isTable
       ? player.goTo(narratedIndex - 2)
       : player.back() || onLeave?.();
-  useStepKeys(next, back);
+  useEventListener('document', 'keydown', (event) => {
+    const action = { PageDown: next, ArrowRight: next, PageUp: back, ArrowLeft: back }[
+      unclaimedShortcutKey(event) ?? ''
+    ];
+    if (action === undefined || document.querySelector('dialog[open], [role="menu"]') !== null) return;
+    event.preventDefault();
+    action();
+  });
   const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
   const box = useRef<HTMLDivElement>(null);
   const answersBox = useRef<HTMLElement>(null);
@@ -366,23 +374,4 @@ function useTakeOver({ run, time }: PreviewStep): () => void {
     if (!sandbox.isMotionReduced()) sandbox.play();
     navigate('#play');
   };
-}
-
-function useStepKeys(next: () => unknown, back: () => unknown): void {
-  useEffect(() => {
-    const actions: Readonly<Record<string, () => unknown>> = {
-      PageDown: next,
-      ArrowRight: next,
-      PageUp: back,
-      ArrowLeft: back,
-    };
-    const onKeyDown = (event: KeyboardEvent) => {
-      const action = actions[unclaimedShortcutKey(event) ?? ''];
-      if (action === undefined || document.querySelector('dialog[open], [role="menu"]') !== null) return;
-      event.preventDefault();
-      action();
-    };
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
-  }, [next, back]);
 }

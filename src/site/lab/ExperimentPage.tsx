@@ -3,12 +3,13 @@ import { LAB_TEXTS, useTexts } from '../../i18n';
 import { type Experiment, seriesResultsOf } from '../../lab';
 import { replaceUrl } from '../../store/address/url-writer';
 import { lazyComponent } from '../../store/loading/lazy-component';
+import { useEventListener } from '../../ui/useEventListener';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { BackToListLink } from '../shell/BackToListLink';
 import { ExperimentConclusion, ExperimentFindings } from './ExperimentFindings';
 import { ExperimentRunControls } from './ExperimentRunControls';
 import { ExperimentSetupForm } from './ExperimentSetupForm';
-import { createExperimentRunner, type ExperimentRunner, type ExperimentRunnerState } from './experiment-runner';
+import { createExperimentRunner, type ExperimentRunner } from './experiment-runner';
 import { CUSTOM_EXPERIMENT, labAddress, parseExperimentAddress } from './lab-address';
 import { chartCount, seriesInChart } from './plot-labels';
 import { ResultTable } from './ResultTable';
@@ -98,17 +99,10 @@ function sharedRunner(first: Experiment): ExperimentRunner {
 }
 
 /** The runner, with this experiment loaded. */
-function useRunner(experiment: Experiment): {
-  readonly runner: ExperimentRunner;
-  readonly state: ExperimentRunnerState;
-} {
+function useRunner(experiment: Experiment) {
   const runner = sharedRunner(experiment);
   const state = useSyncExternalStore(runner.subscribe, runner.getState);
   useEffect(() => runner.open(experiment), [runner, experiment]);
-  useEffect(() => {
-    const save = () => runner.save();
-    window.addEventListener('pagehide', save);
-    return () => window.removeEventListener('pagehide', save);
-  }, [runner]);
+  useEventListener('window', 'pagehide', runner.save);
   return { runner, state };
 }

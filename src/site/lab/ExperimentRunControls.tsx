@@ -2,6 +2,7 @@ import { type FocusEvent, useLayoutEffect, useRef, useState } from 'react';
 import { LAB_TEXTS, type LabTexts, type Texts, useTexts } from '../../i18n';
 import { currentUrl } from '../../store/address/url-writer';
 import { Button, Icon, MenuButton, type MenuItem, onSingleClick } from '../../ui';
+import { CopyText } from '../../views/CopyLink';
 import type { ExperimentRunner, ExperimentRunnerState } from './experiment-runner';
 import { downloadPlots, downloadResultsCsv } from './export-results';
 
@@ -52,7 +53,7 @@ export function ExperimentRunControls({ runner, state, disabled }: RunBarProps) 
           <Button onClick={onSingleClick(runner.clear)}>{texts.startAnew}</Button>
         ) : null}
         <ExportButton state={state} />
-        <CopyLink />
+        <CopyText icon="share" text={texts.copyLink} copied={texts.copied} content={currentUrl} />
       </div>
     </div>
   );
@@ -121,23 +122,5 @@ function ExportButton({ state: { experiment, results, done } }: { readonly state
     <MenuButton label={texts.export} items={items}>
       {texts.export}
     </MenuButton>
-  );
-}
-
-function CopyLink() {
-  const texts = useTexts(LAB_TEXTS);
-  const [copied, setCopied] = useState(false);
-  const copy = () => {
-    const said = () => {
-      setCopied(true);
-      setTimeout(() => setCopied(false), 2000);
-    };
-    // A sandboxed frame may deny clipboard access, but the link is also in the address bar.
-    navigator.clipboard?.writeText(currentUrl()).then(said, () => undefined);
-  };
-  return (
-    <Button variant="plain" icon={<Icon name="share" />} onClick={copy}>
-      <span aria-live="polite">{copied ? texts.copied : texts.copyLink}</span>
-    </Button>
   );
 }

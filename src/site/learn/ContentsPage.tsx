@@ -35,7 +35,7 @@ export function ContentsPage() {
             <p>{nextStepOf(progress).type === 'finished' ? words.ending.title : words.course.about}</p>
             {!isSaved && <p role="status">{words.file.cannotSave}</p>}
             <div className="wrap">
-              <a className="button button--outline" href={SELF_TEST_ADDRESS}>
+              <a className="button" href={SELF_TEST_ADDRESS}>
                 {words.course.test}
               </a>
               <ArticleLink />

@@ -13,7 +13,6 @@ import { isSame } from '../../presenting/lecture-edits';
 import {
   LecturePermissionsProvider,
   LectureSessionProvider,
-  useDocumentTitle,
   useLeaveProps,
   useLectureKeys,
   useLectureSession,
@@ -37,6 +36,7 @@ import { chapterAddress } from '../../store/route';
 import { Button, useStoreSelector } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
 import { upgradeLectureUrl } from '../../upgrade/lectures';
+import { usePageTitle } from '../../views/layout/document-hooks';
 import { PrivateLink } from '../../views/PrivateLink';
 import { OpenPanel } from '../overlays/OpenPanel';
 import type { EditSlideDialogProps } from './EditSlideDialog';
@@ -242,7 +242,7 @@ function Lecture({ address, isEditing, onOutdated }: LectureProps) {
       </LoadBoundary>
     );
   useWakeLock();
-  useDocumentTitle(isPresenter ? words.presenterTitle(title) : words.title(title));
+  usePageTitle(isPresenter ? words.presenterTitle(title) : words.title(title));
   return (
     <LecturePermissionsProvider value={allows}>
       {isPresenter ? (

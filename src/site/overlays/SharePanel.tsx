@@ -76,7 +76,7 @@ export function SharePanel() {
           </Button>
         )}
         {link === null || IS_SINGLE_FILE || shared.config.code !== undefined ? null : (
-          <PrivateLink className="button button--outline" href={`#embed&${link.slice(1)}`}>
+          <PrivateLink className="button" href={`#embed&${link.slice(1)}`}>
             {texts.share.embed}
           </PrivateLink>
         )}

@@ -45,14 +45,7 @@ export function ClassBox({ assignedVariant }: { readonly assignedVariant: number
           ))}
         </select>
         {assignedVariant === undefined ? null : (
-          <CopyLink
-            text={texts.copy}
-            copied={texts.copied}
-            address={() => link}
-            onRefused={() => {
-              navigate(link);
-            }}
-          />
+          <CopyLink text={texts.copy} copied={texts.copied} address={() => link} onRefused={() => navigate(link)} />
         )}
         <a className="button" href="#sheet">
           {texts.sheet}

@@ -42,10 +42,10 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
           <p>{about}</p>
           {part && (
             <div className="wrap">
-              <a className="button button--outline" href={stepAddress(part.key, LOOKUP)}>
+              <a className="button" href={stepAddress(part.key, LOOKUP)}>
                 {texts.learn(titleOfPart(part, language))}
               </a>
-              <a className="button button--outline" href={roundAddress(questions)}>
+              <a className="button" href={roundAddress(questions)}>
                 {texts.questions}
               </a>
             </div>

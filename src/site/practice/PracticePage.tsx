@@ -65,12 +65,12 @@ function Head() {
         {(round || score) && (
           <div className="wrap">
             {round && (
-              <a className="button button--outline" href={SELF_TEST_ADDRESS}>
+              <a className="button" href={SELF_TEST_ADDRESS}>
                 {test}
               </a>
             )}
             {score && (
-              <a className="button button--outline" href={score.address}>
+              <a className="button" href={score.address}>
                 {texts.lastScore(score.right, score.count)}
               </a>
             )}

@@ -10,12 +10,10 @@ import { BOARD_TEXTS, PROGRESS_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from 
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { currentUrl } from '../../store/address/url-writer';
 import { exampleAddress, type PuzzleLink, puzzleAddress } from '../../store/route';
-import { Icon, MenuButton, type MenuItem } from '../../ui';
+import { MenuButton, type MenuItem, menuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
-import { usePageLayout } from '../../views/layout/layout-hooks';
-import { HeaderFrame } from '../shell/PageHeader';
-import { LanguageButton } from '../shell/PreferenceButtons';
-import { linkItem, useSiteMenuItems } from '../shell/site-menu';
+import { ReaderHeader } from '../shell/ReaderHeader';
+import { linkItem } from '../shell/site-menu';
 
 interface PuzzleHeaderProps {
   readonly link: PuzzleLink;
@@ -31,51 +29,38 @@ export function PuzzleHeader({ link, state: { puzzle, game }, title, skip, onSta
   const tour = useTexts(TOUR_TEXTS);
   const all = useTexts(PUZZLE_TEXTS);
   const statuses = useTexts(PROGRESS_TEXTS).puzzleStatuses;
-  const siteItems = useSiteMenuItems();
-  const isNarrow = usePageLayout().form === 'narrow';
+
   const puzzles = (): MenuItem[] =>
     PUZZLES.map(({ id }, i) => {
       const status = puzzleStatusOf(id);
       const label = texts.listed(i + 1, puzzleTitleOf(all[id]), status && statuses[status]);
       return { ...linkItem(id, label, puzzleAddress({ puzzle: id })), checked: id === link.puzzle };
     });
-  const item = (label: string, onSelect: () => void, disabled = false): MenuItem => ({
-    type: 'item',
-    id: label,
-    label,
-    onSelect,
-    disabled,
-  });
+
   const saveMoves = () => {
     const moves = game.map(({ outcome }, i) => `${i + 1}. ${texts.outcome(outcome)}`);
     const text = [title, puzzle.task.sentence.text, '', ...moves, '', currentUrl(), ''].join('\n');
     downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), title, 'txt');
   };
   const others = (): MenuItem[] => [
-    item(texts.startOver, onStartOver, game.length === 0),
-    item(texts.saveMoves, saveMoves, game.length === 0),
+    menuItem(texts.startOver, onStartOver, { disabled: game.length === 0 }),
+    menuItem(texts.saveMoves, saveMoves, { disabled: game.length === 0 }),
     linkItem('editor', texts.openInEditor, exampleAddress(textOfGame(puzzle, game))),
-    item(texts.openInFreePlay, () => void continueInSandbox(positionOf(puzzle, game), null)),
+    menuItem(texts.openInFreePlay, () => void continueInSandbox(positionOf(puzzle, game), null)),
     linkItem('lecture', tour.present, `#lecture=own&run=${encodeRun(puzzle.lesson.scenes[0].run)}`),
-    { type: 'rule' },
-    ...siteItems(),
   ];
   return (
-    <HeaderFrame page="puzzle" content="narration">
+    <ReaderHeader page="puzzle" items={others}>
       <MenuButton className="button button--plain reader__place" label={`${texts.title} / ${title}`} items={puzzles}>
         <span className="reader__title">{`${texts.title} / `}</span>
         <span>{title}</span>
       </MenuButton>
       <div className="head__space" />
       {skip && (
-        <a className="button button--outline" href={skip.address} onClick={skip.onClick}>
+        <a className="button" href={skip.address} onClick={skip.onClick}>
           {skip.label}
         </a>
       )}
-      {!isNarrow && <LanguageButton />}
-      <MenuButton className="button button--plain button--icon" label={tour.more} items={others} hideArrow>
-        <Icon name="more" size={18} />
-      </MenuButton>
-    </HeaderFrame>
+    </ReaderHeader>
   );
 }

@@ -4,6 +4,7 @@ import { useTexts } from '../../i18n';
 import { type AppStore, useAppStore } from '../../store';
 import { navigate, updateHistoryState } from '../../store/address/url-writer';
 import { captureDropData, type DroppedData, takeBufferedDrop } from '../../tools/files/buffer-early-drops';
+import { useEventListener } from '../../ui/useEventListener';
 import { useSandboxContext } from '../../views/useSandboxContext';
 
 interface DropZoneProps {
@@ -20,7 +21,50 @@ interface DropZoneProps {
  */
 export function DropZone({ isSandbox }: DropZoneProps) {
   const texts = useTexts().app;
-  return useDropping(isSandbox) ? <div className="drop-zone">{texts.drop}</div> : null;
+  const own = useAppStore();
+  const sandbox = useSandboxContext();
+  const [isOver, setOver] = useState(false);
+  // Ignore plain text, so that it can still be dropped into a text field.
+  const isForUs = ({ types }: DataTransfer) =>
+    types.includes('Files') || (isSandbox && types.includes('text/uri-list'));
+  const target = () => {
+    if (isSandbox) return own;
+    const store = sandbox();
+    navigate('#play');
+    updateHistoryState({ awaitsFile: true });
+    return store;
+  };
+  const open = (dropped: DroppedData) => {
+    const store = target();
+    withOpener(store, async ({ droppedFiles, openFiles }) => openFiles(store, await droppedFiles(dropped)));
+  };
+  useEventListener('window', 'dragover', (event) => {
+    if (event.dataTransfer === null || !isForUs(event.dataTransfer)) return;
+    event.preventDefault();
+    setOver(true);
+  });
+  useEventListener('window', 'dragleave', (event) => {
+    if (event.relatedTarget === null) setOver(false);
+  });
+  useEventListener('window', 'drop', (event) => {
+    setOver(false);
+    const data = event.dataTransfer;
+    if (data === null || !isForUs(data)) return;
+    event.preventDefault();
+    if (data.files.length > 0) return open(captureDropData(data));
+    const [store, text] = [target(), data.getData('text/plain')];
+    withOpener(store, ({ openPastedText }) => openPastedText(store, text));
+  });
+  useEventListener('window', 'paste', ({ clipboardData, target: field }) => {
+    if (field instanceof Element && field.closest('input, textarea, [contenteditable]') !== null) return;
+    const text = clipboardData?.getData('text/plain') ?? '';
+    withOpener(own, ({ openScenario }) => openScenario(text));
+  });
+  useEffect(() => {
+    const early = takeBufferedDrop();
+    if (early !== null) open(early);
+  });
+  return isOver ? <div className="drop-zone">{texts.drop}</div> : null;
 }
 
 /** Loads the code that opens files, which most visits never need, and calls `open` with it. */
@@ -28,62 +72,4 @@ function withOpener(store: AppStore, open: (opener: typeof import('../../tools/f
   import('../../tools/files/open-file').then(open, () =>
     store.notify({ type: 'notOpened', name: null, part: null, error: null }),
   );
-}
-
-/** Handles drops on the page. Returns whether something that can be opened is being dragged over it. */
-function useDropping(isSandbox: boolean): boolean {
-  const own = useAppStore();
-  const sandbox = useSandboxContext();
-  const [isOver, setOver] = useState(false);
-  useEffect(() => {
-    // Ignore plain text, so that it can still be dropped into a text field.
-    const isForUs = ({ types }: DataTransfer) =>
-      types.includes('Files') || (isSandbox && types.includes('text/uri-list'));
-    const target = () => {
-      if (isSandbox) return own;
-      const store = sandbox();
-      navigate('#play');
-      updateHistoryState({ awaitsFile: true });
-      return store;
-    };
-    const open = (dropped: DroppedData) => {
-      const store = target();
-      withOpener(store, async ({ droppedFiles, openFiles }) => openFiles(store, await droppedFiles(dropped)));
-    };
-    const onOver = (event: DragEvent) => {
-      if (event.dataTransfer === null || !isForUs(event.dataTransfer)) return;
-      event.preventDefault();
-      setOver(true);
-    };
-    const onLeave = (event: DragEvent) => {
-      if (event.relatedTarget === null) setOver(false);
-    };
-    const onDrop = (event: DragEvent) => {
-      setOver(false);
-      const data = event.dataTransfer;
-      if (data === null || !isForUs(data)) return;
-      event.preventDefault();
-      if (data.files.length > 0) return open(captureDropData(data));
-      const [store, text] = [target(), data.getData('text/plain')];
-      withOpener(store, ({ openPastedText }) => openPastedText(store, text));
-    };
-    const onPaste = ({ clipboardData, target: field }: ClipboardEvent) => {
-      if (field instanceof Element && field.closest('input, textarea, [contenteditable]') !== null) return;
-      const text = clipboardData?.getData('text/plain') ?? '';
-      withOpener(own, ({ openScenario }) => openScenario(text));
-    };
-    const early = takeBufferedDrop();
-    if (early !== null) open(early);
-    window.addEventListener('dragover', onOver);
-    window.addEventListener('dragleave', onLeave);
-    window.addEventListener('drop', onDrop);
-    window.addEventListener('paste', onPaste);
-    return () => {
-      window.removeEventListener('paste', onPaste);
-      window.removeEventListener('dragover', onOver);
-      window.removeEventListener('dragleave', onLeave);
-      window.removeEventListener('drop', onDrop);
-    };
-  }, [own, sandbox, isSandbox]);
-  return isOver;
 }

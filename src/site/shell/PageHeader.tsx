@@ -1,7 +1,7 @@
 import { type ReactNode, useEffect, useState } from 'react';
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
 import type { PageId } from '../../store/route';
-import { Icon, MenuButton, type MenuItem } from '../../ui';
+import { IconMenuButton, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { sectionOfPage, siteSections } from '../../views/layout/site-sections';
@@ -119,9 +119,5 @@ function PageMenu() {
     { type: 'rule' },
     ...preferences(),
   ];
-  return (
-    <MenuButton hideArrow className="button button--plain button--icon" label={texts.pages.menu} items={items}>
-      <Icon name="menu" size={18} />
-    </MenuButton>
-  );
+  return <IconMenuButton icon="menu" label={texts.pages.menu} items={items} />;
 }

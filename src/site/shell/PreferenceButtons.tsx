@@ -1,6 +1,6 @@
 import { languageInfo, nextLanguage, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
-import { Button, Icon, MenuButton } from '../../ui';
+import { Button, IconMenuButton } from '../../ui';
 import { useTheme } from '../../views/layout/document-hooks';
 import { useThemeItems } from './site-menu';
 
@@ -25,14 +25,5 @@ export function ThemeButton() {
   const texts = app.header;
   const theme = useTheme();
   const items = useThemeItems();
-  return (
-    <MenuButton
-      hideArrow
-      className="button button--plain button--icon"
-      label={common.labeled(texts.theme, texts.themes[theme])}
-      items={items}
-    >
-      <Icon name="sun" size={18} />
-    </MenuButton>
-  );
+  return <IconMenuButton icon="sun" label={common.labeled(texts.theme, texts.themes[theme])} items={items} />;
 }

@@ -3,6 +3,7 @@ import { languageInfo, nextLanguage, useTexts } from '../../i18n';
 import { type UserSettings, useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import type { MenuItem } from '../../ui';
+import { menuItem } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';
 
 const THEMES: readonly UserSettings['theme'][] = ['auto', 'light', 'dark', 'projector'];
@@ -19,13 +20,9 @@ export function useThemeItems(): () => MenuItem[] {
   const store = useAppStore();
   const { themes } = useTexts().app.header;
   return () =>
-    THEMES.map((id) => ({
-      type: 'item',
-      id,
-      label: themes[id],
-      checked: id === store.getState().settings.theme,
-      onSelect: () => store.setSettings({ theme: id }),
-    }));
+    THEMES.map((id) =>
+      menuItem(themes[id], () => store.setSettings({ theme: id }), { checked: id === store.getState().settings.theme }),
+    );
 }
 
 export function usePreferenceItems(): () => MenuItem[] {
@@ -45,13 +42,7 @@ export function useSiteMenuItems(): () => MenuItem[] {
   const pageItems = usePageItems();
   const preferences = usePreferenceItems();
   return () => [
-    {
-      type: 'item',
-      id: 'search',
-      label: pages.search,
-      keyName: keyName('Ctrl+k'),
-      onSelect: () => store.showPanel('palette'),
-    },
+    menuItem(pages.search, () => store.showPanel('palette'), { keyName: keyName('Ctrl+k') }),
     { type: 'group', id: 'pages', label: pages.nav, items: pageItems() },
     ...preferences(),
   ];

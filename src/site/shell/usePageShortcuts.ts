@@ -1,19 +1,15 @@
-import { useEffect } from 'react';
 import { type UiCommandId, useAppStore } from '../../store';
 import { uiCommandForKey } from '../../store/commands/shortcuts';
+import { useEventListener } from '../../ui/useEventListener';
 
 /** Runs each of these actions on the key that its command has in the sandbox, such as S for `lecture`. */
 export function usePageShortcuts(actions: Partial<Readonly<Record<UiCommandId, () => void>>>): void {
   const store = useAppStore();
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      const id = uiCommandForKey(event, store.getState().settings.shortcuts)?.entry.id;
-      const action = id === undefined ? undefined : actions[id];
-      if (action === undefined || document.querySelector('dialog[open]') !== null) return;
-      event.preventDefault();
-      action();
-    };
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
-  }, [store, actions]);
+  useEventListener('document', 'keydown', (event) => {
+    const id = uiCommandForKey(event, store.getState().settings.shortcuts)?.entry.id;
+    const action = id === undefined ? undefined : actions[id];
+    if (action === undefined || document.querySelector('dialog[open]') !== null) return;
+    event.preventDefault();
+    action();
+  });
 }

@@ -14,7 +14,7 @@ export function Pseudocode() {
     <section id="line-pseudocode" className="summary-part">
       <h2>{texts.title}</h2>
       <div className="wrap">
-        <a className="button button--outline" href={ALGORITHM_START_ADDRESS}>
+        <a className="button" href={ALGORITHM_START_ADDRESS}>
           {texts.run}
         </a>
         <CopyText text={texts.copy} copied={texts.copied} content={() => listingAsText(texts)} onRefused={select} />

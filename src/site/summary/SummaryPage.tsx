@@ -67,7 +67,7 @@ function Summary({ link }: SummaryPageProps) {
         </div>
         <div className="wrap">
           <Button onClick={() => window.print()}>{words.print}</Button>
-          <a className="button button--outline" href={summaryAddress('pseudocode')}>
+          <a className="button" href={summaryAddress('pseudocode')}>
             {words.pseudocode}
           </a>
           <a className="button button--primary" href={SELF_TEST_ADDRESS}>

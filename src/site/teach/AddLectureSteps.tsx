@@ -38,12 +38,12 @@ export function AddLectureSteps({ room, count, place, onPlace, onAdd }: AddSteps
       {count === 0 ? null : (
         <SelectField
           label={texts.whereNew}
-          value={String(place ?? count)}
+          value={place ?? count}
           choices={Array.from({ length: count + 1 }, (_, i) => ({
-            value: String(i),
+            value: i,
             label: i === count ? texts.atEnd : i === 0 ? texts.atStart : texts.afterStep(i),
           }))}
-          onChange={(value) => onPlace(Number(value) === count ? null : Number(value))}
+          onChange={(value) => onPlace(value === count ? null : value)}
         />
       )}
       <FromChapter onAdd={add} />

@@ -52,6 +52,7 @@ import { STORY_CACHE } from '../../activities/chapter/load-story';
 import { isTour, readyLectureOf } from '../../content/tours/catalog';
 import { markdownOf, parseSentence } from '../../engine/scenario-text/syntax/sentences';
 import { editableNotesOf } from '../../presenting/plan/slide-edits';
+import { useEventListener } from '../../ui/useEventListener';
 
 /** Edits a saved lecture: its steps in order, with times, captions and notes. */
 export function LectureEditor({ id }: { readonly id: string }) {
@@ -147,24 +148,14 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     setOpen(-1);
     setPlace(null);
   };
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      // Fields and dialogs have an undo of their own.
-      const isTaken =
-        event.target instanceof Element && event.target.closest('input, textarea, dialog, [contenteditable]');
-      if (
-        undoIndex < 0 ||
-        isTaken ||
-        event.key.toLowerCase() !== 'z' ||
-        !(event.ctrlKey || event.metaKey) ||
-        event.shiftKey
-      )
-        return;
-      event.preventDefault();
-      undo();
-    };
-    window.addEventListener('keydown', onKeyDown);
-    return () => window.removeEventListener('keydown', onKeyDown);
+  useEventListener('window', 'keydown', (event) => {
+    // Fields and dialogs have an undo of their own.
+    const isTaken =
+      event.target instanceof Element && event.target.closest('input, textarea, dialog, [contenteditable]');
+    const isUndo = event.key.toLowerCase() === 'z' && (event.ctrlKey || event.metaKey) && !event.shiftKey;
+    if (undoIndex < 0 || isTaken || !isUndo) return;
+    event.preventDefault();
+    undo();
   });
   const show = (step: number) => {
     setOpen(step === open ? -1 : step);

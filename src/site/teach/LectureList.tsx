@@ -17,7 +17,7 @@ import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '..
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
 import { hasClass } from '../../store/stored-keys';
-import { Button, Icon, MenuButton, type MenuItem, onSingleClick, useStoreSelector } from '../../ui';
+import { Button, Icon, IconMenuButton, type MenuItem, menuItem, onSingleClick, useStoreSelector } from '../../ui';
 import { BackupButtons } from '../shell/backup/BackupButtons';
 import { LastChanged, LectureSize, StorageWarning } from './LectureFacts';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
@@ -165,24 +165,19 @@ function Row({ kept: { id, lecture, changed, origin }, name, tools, onRemove }: 
   const { download } = useTexts(TEACH_PAGE_TEXTS);
   const [isDownloading, setDownloading] = useState(false);
   const { steps } = lecture;
-  const item = (key: string, label: string, onSelect: () => void): MenuItem => ({
-    type: 'item',
-    id: key,
-    label,
-    onSelect,
-  });
+
   const sharing = (): MenuItem[] => [
-    item('link', texts.link, () => tools.copyLink(lecture, false)),
-    item('notes', texts.linkWithNotes, () => tools.copyLink(lecture, true)),
-    item('save', texts.save, () => tools.save(lecture)),
-    item('download', download, () => setDownloading(true)),
+    menuItem(texts.link, () => tools.copyLink(lecture, false)),
+    menuItem(texts.linkWithNotes, () => tools.copyLink(lecture, true)),
+    menuItem(texts.save, () => tools.save(lecture)),
+    menuItem(download, () => setDownloading(true)),
     { type: 'rule' },
   ];
   const items = (): MenuItem[] => [
     // There is nothing to share yet in a lecture without steps.
     ...(steps.length === 0 ? [] : sharing()),
-    item('duplicate', texts.duplicate, () => tools.duplicate(lecture, origin)),
-    item('remove', texts.remove, onRemove),
+    menuItem(texts.duplicate, () => tools.duplicate(lecture, origin)),
+    menuItem(texts.remove, onRemove),
   ];
   return (
     <div className="lectures__row">
@@ -196,18 +191,12 @@ function Row({ kept: { id, lecture, changed, origin }, name, tools, onRemove }: 
         <LastChanged changed={changed} />
       </span>
       {steps.length === 0 ? null : (
-        <a
-          className="button button--outline"
-          href={savedLectureAddress({ id, lecture })}
-          aria-label={texts.presentOf(name)}
-        >
+        <a className="button" href={savedLectureAddress({ id, lecture })} aria-label={texts.presentOf(name)}>
           <Icon name="play" />
           {texts.present}
         </a>
       )}
-      <MenuButton hideArrow className="button button--plain button--icon" label={texts.more(name)} items={items}>
-        <Icon name="more" />
-      </MenuButton>
+      <IconMenuButton label={texts.more(name)} items={items} />
       {isDownloading && (
         <LazyDownloadDialog address={savedLectureAddress({ id, lecture })} onClose={() => setDownloading(false)} />
       )}

@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { navigate } from '../../store/address/url-writer';
-import { Button, Icon, MenuButton, type MenuItem, onSingleClick } from '../../ui';
+import { Button, Icon, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';
 
 interface LectureOutletsProps {
@@ -28,19 +28,7 @@ interface LectureOutletsProps {
 
 /** The buttons and menu for presenting, editing, and exporting a lecture. */
 export function LectureOutlets(props: LectureOutletsProps) {
-  const {
-    name,
-    isEmpty = false,
-    hasOurNotes,
-    isMain,
-    isEmbeddable = true,
-    open,
-    onInvalid,
-    file,
-    edit,
-    isCopy,
-    more = [],
-  } = props;
+  const { name, isEmpty, hasOurNotes, isMain, isEmbeddable = true, open, onInvalid, file, edit, isCopy } = props;
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const editor = useTexts(LECTURE_EDITOR_TEXTS);
   const [dialog, setDialog] = useState<'class' | 'download' | null>(null);
@@ -56,11 +44,9 @@ export function LectureOutlets(props: LectureOutletsProps) {
   const embed = go((address, embedAddress) => embedAddress?.() ?? address);
   const canEmbed = isEmbeddable && availablePages().some(({ id }) => id === 'embed');
   const items = (): MenuItem[] => [
-    { type: 'item', id: 'class', label: texts.classroom.title, onSelect: show('class') },
-    ...(canEmbed
-      ? [{ type: 'item', id: 'embed', label: isCopy ? texts.embedOriginal : texts.embed, onSelect: embed } as const]
-      : []),
-    ...more,
+    menuItem(texts.classroom.title, show('class')),
+    ...(canEmbed ? [menuItem(isCopy ? texts.embedOriginal : texts.embed, embed)] : []),
+    ...(props.more ?? []),
   ];
   return (
     <>
@@ -79,9 +65,7 @@ export function LectureOutlets(props: LectureOutletsProps) {
           </Button>
         )}
         <Button onClick={show('download')}>{texts.download}</Button>
-        <MenuButton hideArrow className="button button--plain button--icon" label={editor.more(name)} items={items}>
-          <Icon name="more" />
-        </MenuButton>
+        <IconMenuButton label={editor.more(name)} items={items} />
       </fieldset>
       {latest && dialog === 'class' && (
         <LazyClassDialog title={name} file={file} address={latest.address} onClose={close} />

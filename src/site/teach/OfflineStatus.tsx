@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { Button } from '../../ui';
+import { useEventListener } from '../../ui/useEventListener';
 import { canWorkOffline, registerServiceWorker } from '../shell/register-service-worker';
 
 type Status = 'saving' | 'ready' | 'failed';
@@ -12,15 +13,10 @@ export function OfflineStatus() {
   useEffect(() => {
     if (status === 'saving') void saveSite().then(setStatus);
   }, [status]);
-  useEffect(() => {
-    if (status !== 'ready') return;
-    // A site in another tab may have emptied the cache in the meantime.
-    const checkAgain = () => {
-      if (!document.hidden) setStatus('saving');
-    };
-    document.addEventListener('visibilitychange', checkAgain);
-    return () => document.removeEventListener('visibilitychange', checkAgain);
-  }, [status]);
+  // A site in another tab may have emptied the cache in the meantime.
+  useEventListener('document', 'visibilitychange', () => {
+    if (status === 'ready' && !document.hidden) setStatus('saving');
+  });
   if (status === null) return null;
   return (
     <p aria-live="polite">

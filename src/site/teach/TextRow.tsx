@@ -4,20 +4,12 @@ import { forAudience } from '../../engine/share/for-audience';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import { exampleAddress } from '../../store/route';
-import type { MenuItem } from '../../ui';
+import { menuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { LectureOutlets } from './LectureOutlets';
 
 /** A saved lesson in the list of the instructor's lectures. */
-export function TextRow({
-  text,
-  title,
-  onRemove,
-}: {
-  readonly text: string;
-  readonly title: string;
-  readonly onRemove: () => void;
-}) {
+export function TextRow({ text, title, onRemove }: { text: string; title: string; onRemove: () => void }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const open = () => {
     const scene = compileScenario(text);
@@ -31,10 +23,7 @@ export function TextRow({
   // A text with an error opens in the editor, which explains the error.
   const showError = () => navigate(exampleAddress(text));
   const save = () => downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), title, 'raft');
-  const more: MenuItem[] = [
-    { type: 'item', id: 'save', label: texts.save, onSelect: save },
-    { type: 'item', id: 'remove', label: texts.remove, onSelect: onRemove },
-  ];
+  const more = [menuItem(texts.save, save), menuItem(texts.remove, onRemove)];
   return (
     <div className="lectures__row">
       <a href={exampleAddress(text)} aria-label={texts.editOf(title)}>

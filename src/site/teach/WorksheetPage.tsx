@@ -16,7 +16,7 @@ import { publicPageUrl } from '../../store/address/public-url';
 import { navigate } from '../../store/address/url-writer';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { retryDownload } from '../../store/loading/retry-download';
-import { Button, Checkbox } from '../../ui';
+import { Button, Checkbox, SelectField } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import type { LmsQuizDownloadsProps } from './LmsQuizDownloads';
@@ -164,7 +164,7 @@ const choiceOf = (items: readonly WorksheetItem[], shown: readonly SheetPart[]):
   show: shown.length === SHEETS.length ? null : shown.join(''),
 });
 
-const VARIANTS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => i + 1);
+const VARIANTS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => ({ value: i + 1, label: `${i + 1}` }));
 
 /** The form for choosing challenges, each with its variant. */
 function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
@@ -191,18 +191,13 @@ function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
                   }
                 />
                 {item === undefined ? null : (
-                  <select
-                    className="input"
-                    aria-label={texts.variant(titles[id])}
+                  <SelectField
+                    quiet
+                    label={texts.variant(titles[id])}
                     value={item.variant}
-                    onChange={({ target }) =>
-                      pick(chosen.map((one) => (one === item ? { id, variant: Number(target.value) } : one)))
-                    }
-                  >
-                    {VARIANTS.map((variant) => (
-                      <option key={variant}>{variant}</option>
-                    ))}
-                  </select>
+                    choices={VARIANTS}
+                    onChange={(variant) => pick(chosen.map((one) => (one === item ? { id, variant } : one)))}
+                  />
                 )}
               </div>
             );

@@ -3,7 +3,7 @@ import { CodeExercise } from '../../activities/code-editor/CodeExercise';
 import { saveVerdict } from '../../activities/code-editor/code-drafts';
 import { useCodeDraft } from '../../activities/code-editor/useRestorableDraft';
 import { sourceIn, userFunctionAddress } from '../../activities/code-editor/user-function-link';
-import { menuItem } from '../../activities/exercise/ExerciseFrame';
+import { itemOfAction } from '../../activities/exercise/ExerciseFrame';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../i18n';
 import type { StageView } from '../../picture/stage/stage-view';
 import { navigate } from '../../store/address/url-writer';
@@ -62,7 +62,7 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
       title={words.title}
       list={{ label: texts.all, address: practiceAddress({ kind: 'code' }) }}
       place={{ challenge: exerciseChallengeId(id), variant: 1 }}
-      items={items.map(menuItem)}
+      items={items.map(itemOfAction)}
     />
   );
   return (

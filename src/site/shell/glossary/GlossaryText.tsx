@@ -7,6 +7,7 @@ import { GLOSSARY_TEXTS, type GlossaryTermId } from '../../../i18n/faq-text-load
 import { lookupAddress } from '../../../store/texts/listed-chapters';
 import { positionBesideAnchor } from '../../../ui/place-menu';
 import { useClosedFromOutside } from '../../../ui/useClosedFromOutside';
+import { useEventListener } from '../../../ui/useEventListener';
 import { type GlossaryMatch, markGlossaryTerms } from './find-terms';
 
 /** A text in which the first occurrence of each glossary term opens its definition. */
@@ -123,20 +124,14 @@ function Card({ id, anchor, isPressed, onStay, onLeave, onClose }: CardProps) {
     if (isPressed) card.current?.querySelector('a')?.focus();
   }, [isPressed]);
   useClosedFromOutside(card, onClose);
-  useEffect(() => {
-    const onKey = (event: KeyboardEvent) => {
-      if (event.key !== 'Escape') return;
-      event.stopPropagation();
-      if (card.current?.contains(document.activeElement)) anchor.focus();
-      onClose();
-    };
-    window.addEventListener('keydown', onKey, true);
-    window.addEventListener('hashchange', onClose);
-    return () => {
-      window.removeEventListener('keydown', onKey, true);
-      window.removeEventListener('hashchange', onClose);
-    };
-  }, [anchor, onClose]);
+  const onKey = (event: KeyboardEvent) => {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    if (card.current?.contains(document.activeElement)) anchor.focus();
+    onClose();
+  };
+  useEventListener('window', 'keydown', onKey, { capture: true });
+  useEventListener('window', 'hashchange', onClose);
   if (words === undefined) return null;
   return (
     <div

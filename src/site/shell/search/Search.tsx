@@ -8,6 +8,7 @@ import { lazyComponent } from '../../../store/loading/lazy-component';
 import { OverlayFallback } from '../../../store/loading/OverlayFallback';
 import type { PageId } from '../../../store/route';
 import { Icon, IconButton } from '../../../ui';
+import { useEventListener } from '../../../ui/useEventListener';
 import type { SearchDialogProps } from './SearchDialog';
 
 export function SearchButton() {
@@ -37,16 +38,12 @@ export function Search({ page }: { readonly page: PageId }) {
     replaceUrl(location.pathname + currentHash());
     store.showPanel('palette');
   }, [store]);
-  useEffect(() => {
-    const onKeyDown = (event: KeyboardEvent) => {
-      if (!isSearchShortcut(event)) return;
-      // Override the browser's own search shortcut.
-      event.preventDefault();
-      store.showPanel('palette');
-    };
-    document.addEventListener('keydown', onKeyDown);
-    return () => document.removeEventListener('keydown', onKeyDown);
-  }, [store]);
+  useEventListener('document', 'keydown', (event) => {
+    if (!isSearchShortcut(event)) return;
+    // Override the browser's own search shortcut.
+    event.preventDefault();
+    store.showPanel('palette');
+  });
   const hide = () => {
     cameFromStaticPage.current = false;
     store.showPanel(null);

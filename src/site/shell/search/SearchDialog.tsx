@@ -6,6 +6,7 @@ import { navigate } from '../../../store/address/url-writer';
 import { uiCommandContextOf } from '../../../store/commands/command-hooks';
 import type { PageId } from '../../../store/route';
 import { Dialog, Icon, IconButton } from '../../../ui';
+import { useEventListener } from '../../../ui/useEventListener';
 import { useSandboxContext } from '../../../views/useSandboxContext';
 import { loadSearchDocuments, type SearchDocument } from './search-documents';
 import { createSearchIndex, excerptOf, type SearchIndex } from './search-index';
@@ -85,10 +86,7 @@ export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
     if (library !== undefined && isEntered) choose(at);
   }, [library]);
   // Closes on any navigation, including links and the browser's buttons.
-  useEffect(() => {
-    window.addEventListener('hashchange', onLeave);
-    return () => window.removeEventListener('hashchange', onLeave);
-  }, [onLeave]);
+  useEventListener('window', 'hashchange', onLeave);
   useEffect(() => {
     list.current?.children[at]?.scrollIntoView({ block: 'nearest' });
   }, [at]);
