@@ -13,7 +13,7 @@ import widgets from '../ui/widgets.css?inline';
  * one.
  */
 const themes = tokens.replace(
-  /\[data-theme="dark"\] (\{[^}]*\})/,
+  /\[data-theme="projector"\],\s*\[data-theme="dark"\] (\{[^}]*\})/,
   '@media screen { $& } @media screen and (prefers-color-scheme: dark) { :root:not([data-theme]) $1 }',
 );
 

@@ -269,7 +269,7 @@ function HandCountForm({ poll, words, onDone }: HandCountFormProps) {
   return (
     <form
       ref={form}
-      className={`class-poll__hands${longOf(poll)}`}
+      className={`class-poll__hands wrap${longOf(poll)}`}
       onSubmit={(event) => {
         event.preventDefault();
         const fields = new FormData(event.currentTarget);

@@ -19,7 +19,7 @@ export function LectureQrOverlay() {
   const ofStep = useCallback((most: number) => readerAddressOf(step, most), [step]);
   const title = room === undefined ? words.qrTitle : words.qrRoom;
   return (
-    <div className="slide__qr" role="status" aria-label={title}>
+    <div className="slide__qr stack" role="status" aria-label={title}>
       {room === undefined ? (
         <CurrentStateQrCode tooLong={words.qrTooLong} address={improvised || side !== 0 ? undefined : ofStep} />
       ) : (

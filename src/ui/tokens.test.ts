@@ -8,11 +8,11 @@ type Tokens = ReadonlyMap<string, Rgb>;
 const THEMES = ['light', 'dark', 'projector', 'projector-light'] as const;
 const sheet = readFileSync(new URL('./tokens.css', import.meta.url), 'utf8');
 
-/** The colors of a theme. Light slides override only some of the light theme's. */
+/** The colors of a theme. Slides override only some of the light or dark theme's. */
 function tokensOf(theme: string): Tokens {
   const body = sheet.slice(sheet.indexOf(`[data-theme="${theme}"] {`)).split('\n}')[0];
   const found = [...body.matchAll(/--([\w-]+): #([0-9a-f]{6});/g)];
-  const inherited = theme === 'projector-light' ? tokensOf('light') : [];
+  const inherited = theme.startsWith('projector') ? tokensOf(theme === 'projector' ? 'dark' : 'light') : [];
   return new Map([...inherited, ...found.map(([, name, hex]) => [name, rgbOf(hex)] as const)]);
 }
 

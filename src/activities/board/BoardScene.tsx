@@ -26,8 +26,8 @@ export function BoardScene({ isNotRaft, task, stage, moves, hasList, sentence, i
   const { app, pages } = useTexts();
   const texts = useTexts(BOARD_TEXTS);
   return (
-    <div className="tour__main board">
-      <p className="board__task">
+    <div className="tour__main column board">
+      <p className="board__task row quiet">
         {isNotRaft && <span className="tour__off">{texts.notRaft}</span>}
         {task && <span>{task}</span>}
       </p>

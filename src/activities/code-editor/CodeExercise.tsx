@@ -108,7 +108,7 @@ function ExerciseReference({
   return (
     <>
       <h2 className="write__more">{texts.given}</h2>
-      <dl className="write__given">
+      <dl className="write__given definitions">
         {exercise.given.map((name) => (
           <div key={name}>
             <dt>

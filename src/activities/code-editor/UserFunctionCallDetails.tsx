@@ -18,7 +18,7 @@ export function UserFunctionCallDetails({ call, texts }: CallProps) {
         {printed.length === 0 ? null : <Row name="console.log" value={printed.join('\n')} isField />}
       </tbody>
       {unread.length === 0 ? null : (
-        <tbody className="write__unread">
+        <tbody className="write__unread quiet">
           <tr>
             <th scope="rowgroup" colSpan={2}>
               {texts.call.unread}

@@ -48,7 +48,7 @@ export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView })
   const { picture, sentence, longest, aside } = exercise;
   const caption = useSentenceInView(exercise.moment);
   return (
-    <div className="tour__main exercise-scene">
+    <div className="tour__main column exercise-scene">
       <section className="tour__stage" aria-label={app.regions.stage}>
         {picture}
       </section>

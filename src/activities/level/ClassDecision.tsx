@@ -68,7 +68,7 @@ export function LevelDecisionPrompt({ due, given, onDecide }: AskProps) {
         </table>
       )}
       {note === null ? null : <p>{note}</p>}
-      <fieldset ref={box} className="server__answers" aria-label={question} tabIndex={-1}>
+      <fieldset ref={box} className="server__answers wrap" aria-label={question} tabIndex={-1}>
         {due.choices.map((choice, place) => (
           <Button
             key={String(choice)}

@@ -92,7 +92,7 @@ export function LessonScene(props: LessonSceneProps) {
   const caption = useSentenceInView(usualWord === undefined ? id + sentence.text : id);
   const usual = <Words sentence={{ ...sentence, spans }} step={step} />;
   return (
-    <div className="tour__main" lang={voice?.language} data-playing={position.goal !== null}>
+    <div className="tour__main column" lang={voice?.language} data-playing={position.goal !== null}>
       <section className={`tour__stage${handlers.onCut ? ' is-cutting' : ''}`} aria-label={app.regions.stage}>
         {!step.hasNoCluster &&
           (picture ?? (

@@ -63,7 +63,7 @@ export function PublicUrlPrompt({ onKnown }: { readonly onKnown: () => void }) {
     if (isPublic) onKnown();
   };
   return (
-    <form className="qr-ask" onSubmit={onSubmit}>
+    <form className="qr-ask stack" onSubmit={onSubmit}>
       <label htmlFor={id}>{words.qrAsk}</label>
       <input
         id={id}

@@ -49,7 +49,10 @@ export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePicture
         <ScaledToFit>
           <PrintedStepPicture step={step} still={still} width={isBare ? BARE_WIDTH : WIDTH} />
         </ScaledToFit>
-        <div className={`slide-picture__words${isLongCaption(step) ? ' is-long' : ''}`} lang={step.voice?.language}>
+        <div
+          className={`slide-picture__words column${isLongCaption(step) ? ' is-long' : ''}`}
+          lang={step.voice?.language}
+        >
           {title}
           <SlideWords step={step} />
           <small>{step.source?.text}</small>

@@ -38,13 +38,13 @@ export function EditorAndClusterLayout(props: EditorAndClusterLayoutProps) {
   const foot = useFooterHeightCssVariable();
   const isClass = page === 'class';
   return (
-    <div className={`${className} learn--story learn--logs write${isClass ? '' : ' write--quiet'}`}>
+    <div className={`${className} write${isClass ? '' : ' write--quiet'}`}>
       {header ?? <PageHeader page={page} content="question" title={title} sandbox />}
       <main className="story">
-        <section id="question" className="narration write__column" aria-label={title} tabIndex={-1}>
+        <section id="question" className="narration column write__column" aria-label={title} tabIndex={-1}>
           {children}
         </section>
-        <div className="story__pictures">
+        <div className="story__pictures column">
           <StagePane
             // In a class, the students make the servers' decisions, so the picture must not give them away.
             view={{ ...view, isQuestion: isClass }}

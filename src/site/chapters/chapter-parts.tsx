@@ -31,7 +31,7 @@ export function ChapterPicture({ player, onOpen }: ChapterPictureProps) {
 function Figure(props: Pick<ChapterPictureProps, 'onOpen'> & { readonly step: Step }) {
   useOtherStage();
   return (
-    <div className="tour__figure">
+    <div className="tour__figure column">
       <ChapterFigures {...props} />
     </div>
   );

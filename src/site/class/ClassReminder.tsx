@@ -10,7 +10,7 @@ export function ClassReminder({ code }: { readonly code: string }) {
   const question = connection === 'connected' ? steering?.question : null;
   const isAsked = question?.isOpen && (question.server ?? server) === server && given === null;
   return isAsked ? (
-    <div className="class-reminder" role="alert">
+    <div className="class-reminder row apart" role="alert">
       <p>{words.questionOpen}</p>
       <a className="button button--primary" href={sandboxOriginAddress({ room: code })}>
         {words.answerNow}

@@ -88,7 +88,7 @@ export function ClassRolePlayProjector({ className, code, desk }: ClassRolePlayP
       title={words.groups.title}
       isAsking={isAsking}
     >
-      <p className="challenge__number">
+      <p className="quiet">
         <BackToListLink href={lecturerPageAddress(code, desk)}>{words.desk.title}</BackToListLink>
       </p>
       {rolePlay !== null ? (
@@ -157,7 +157,7 @@ function Turn({ rolePlay, store, openPoll, phones }: TurnProps) {
     };
     return (
       <>
-        <PageHeading className="challenge__ask">{words.groups.title}</PageHeading>
+        <PageHeading className="challenge__ask voice">{words.groups.title}</PageHeading>
         <p>{words.groups.join}</p>
         {desk === null ? null : <p className="class__address">{displayUrl(desk.address)}</p>}
         <ul className="flow">
@@ -174,7 +174,7 @@ function Turn({ rolePlay, store, openPoll, phones }: TurnProps) {
   }
   return (
     <>
-      <PageHeading className="challenge__ask" aria-live="polite">
+      <PageHeading className="challenge__ask voice" aria-live="polite">
         {due === null
           ? words.groups.playing
           : texts.common.labeled(texts.common.server(due.by), decisionPromptContent(due, levels, texts).question)}

@@ -33,7 +33,7 @@ export function OwnQuestion({
     correct: answer?.includes(i) === true,
   }));
   return (
-    <div className="class__own sections" lang={voice?.language}>
+    <div className="class__own stack" lang={voice?.language}>
       {children}
       <h1>{text}</h1>
       <QuestionOptions

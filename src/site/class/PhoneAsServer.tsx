@@ -32,7 +32,7 @@ export function PhoneAsServer({ steering, server, undelivered, given, onServer, 
   const [last, setLast] = useState<JudgedLevelDecision | null>(null);
   if (server === 0 || server > groups) {
     return (
-      <fieldset className="class__groups">
+      <fieldset className="class__groups wrap">
         <legend>{words.choose}</legend>
         {Array.from({ length: groups }, (_, i) => i + 1).map((id) => (
           <Button key={id} onClick={() => onServer(id)}>

@@ -40,7 +40,7 @@ export function FilesPlaceField({ place: { typed, type } }: { readonly place: Fi
     setDownload('saved');
   };
   return (
-    <div className="builder__place">
+    <div className="builder__place wrap">
       <TextField
         label={texts.address}
         inputMode="url"

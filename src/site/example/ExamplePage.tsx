@@ -82,7 +82,7 @@ function Example({ example }: { readonly example: ExampleText }) {
     );
   return (
     <main className="example__main">
-      <div className="example__text">
+      <div className="example__text column">
         <div className="wrap">
           <PageHeading>{words.title}</PageHeading>
           {undo === null ? null : <IconButton label={words.undo} icon={<Icon name="undo" />} onClick={undo} />}
@@ -154,7 +154,7 @@ function Grammar() {
 
 function GrammarLines({ lines }: { readonly lines: readonly (readonly string[])[] }) {
   return (
-    <dl>
+    <dl className="definitions">
       {lines.map(([line, meaning]) => (
         <div key={line}>
           <dt>

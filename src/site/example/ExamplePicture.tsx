@@ -110,7 +110,7 @@ export function ExamplePicture({
       if (!tellsLine(player, latest.current.line)) onStep(player.steps[narratedStepIndex(player.position())]);
     });
   }, [player, preview, onStep]);
-  if (player === null) return <div className="example__picture" />;
+  if (player === null) return <div className="example__picture column" />;
   return (
     <Steps
       player={player}
@@ -238,7 +238,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const line = preview.steps[narratedIndex]?.line ?? null;
   return (
     <div
-      className="example__picture"
+      className="example__picture column"
       style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ run }) => run.config.servers)) }}
     >
       <div ref={box} className="example__said stack" tabIndex={-1}>

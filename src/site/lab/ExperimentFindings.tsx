@@ -60,8 +60,8 @@ export function ExperimentFindings({ experiment, results }: FindingsProps) {
   const texts = useTexts(LAB_TEXTS);
   if (experiment.base !== 'continents' && experiment.id !== 'figure-16') return null;
   return (
-    <section className="findings">
-      {experiment.base === 'continents' ? <p className="findings__source">{texts.latencySource}</p> : null}
+    <section className="findings stack">
+      {experiment.base === 'continents' ? <p className="findings__source quiet">{texts.latencySource}</p> : null}
       {experiment.id === 'figure-16' ? <Differences experiment={experiment} results={results} /> : null}
     </section>
   );
@@ -72,7 +72,7 @@ function Differences({ experiment, results }: FindingsProps) {
   const texts = useTexts(LAB_TEXTS);
   const { common } = useTexts();
   const { differences } = texts;
-  if (!matchesPaperSetup(experiment)) return <p className="findings__source">{differences.notPapers}</p>;
+  if (!matchesPaperSetup(experiment)) return <p className="findings__source quiet">{differences.notPapers}</p>;
   const reasons = paperDifferenceReasons(results, (result) => seriesName(texts, experiment, result.line));
   const sentences = [
     ...(reasons.clocks ? [differences.clocks] : []),
@@ -97,7 +97,7 @@ function Differences({ experiment, results }: FindingsProps) {
       ) : isDone ? (
         <p>{differences.none}</p>
       ) : null}
-      <p className="findings__source">{texts.paperSource}</p>
+      <p className="findings__source quiet">{texts.paperSource}</p>
     </>
   );
 }

@@ -50,7 +50,7 @@ export function ExperimentPage({ preset, address }: { readonly preset: Experimen
           <BackToListLink href="#lab">{texts.all}</BackToListLink>
         </p>
         <PageHeading className="lab__title voice">{title}</PageHeading>
-        <p className="lab__about">{about}</p>
+        <p className="lab__about quiet">{about}</p>
         {fault === null ? null : (
           <p className="lab__fault" role="status">
             {texts.badLink(fault)}

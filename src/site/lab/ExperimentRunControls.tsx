@@ -23,7 +23,7 @@ export function ExperimentRunControls({ runner, state, disabled }: RunBarProps) 
   return (
     // biome-ignore lint/a11y/useSemanticElements: a fieldset has its own layout rules.
     <div ref={box} id="run" className="run-bar flow apart" role="group" aria-label={texts.run} tabIndex={-1} {...focus}>
-      <div className="run-bar__progress">
+      <div className="run-bar__progress stack">
         <p className="run-bar__status">{statusText(state, texts, common)}</p>
         <RunStatus state={state} />
         <div

@@ -21,7 +21,7 @@ export const KeySample = ({ children }: { readonly children: ReactNode }) => (
 export function PlotKey({ names }: { readonly names: readonly string[] }) {
   if (names.length < 2) return null;
   return (
-    <ul className="plot__key">
+    <ul className="plot__key flow">
       {names.map((name, i) => (
         <li key={name}>
           <KeySample>

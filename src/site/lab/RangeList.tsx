@@ -21,16 +21,16 @@ export function RangeList({ experiment, results, panel, busy, onChange }: RangeL
   const ownRanges = new Set(experiment.variants.slice(experimentPreset(experiment.id)?.variants.length));
   return (
     <div className="range-list stack">
-      <div className="set-up__head set-up__head--row">
+      <div className="set-up__head row apart">
         <h2>{texts.ranges}</h2>
-        <span>{texts.trials}</span>
+        <span className="quiet">{texts.trials}</span>
       </div>
       <ul>
         {variants.map((variant) => {
           const mine = results.filter(({ line }) => line.variant.id === variant.id);
           const name = variantName(texts, experiment, variant);
           return (
-            <li key={variant.id} className="range-list__line">
+            <li key={variant.id} className="range-list__line row">
               <span>{name}</span>
               {ownRanges.has(variant) ? (
                 <button
@@ -45,7 +45,7 @@ export function RangeList({ experiment, results, panel, busy, onChange }: RangeL
                   <Icon name="close" size={12} />
                 </button>
               ) : null}
-              <span className="range-list__count">
+              <span className="range-list__count quiet">
                 {mine.reduce((sum, { outcomes }) => sum + outcomes.length, 0).toLocaleString('en')}
               </span>
             </li>

@@ -25,14 +25,14 @@ interface EditingProps {
 export function PresenterView(editing: EditingProps) {
   return (
     <main className="presenter">
-      <div className="presenter__left">
+      <div className="presenter__left column">
         <LectureSlide quiet />
         <Tools {...editing} />
         <Question />
         <AudienceSyncStatus />
         <AllSteps />
       </div>
-      <div className="presenter__right">
+      <div className="presenter__right column">
         <Time />
         <Next />
         <Notes />

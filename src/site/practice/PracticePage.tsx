@@ -33,7 +33,7 @@ export function PracticePage({ link: { rule = '', kind, variant } }: { readonly 
         ) : (
           <>
             <Head />
-            <nav className="practice__kinds" aria-label={texts.filter}>
+            <nav className="practice__kinds wrap" aria-label={texts.filter}>
               {[undefined, ...EXERCISE_KINDS].map((one) => (
                 <a key={one ?? ''} href={practiceAddress({ kind: one })} aria-current={one === kind || undefined}>
                   {one ? texts.kinds[one].name : texts.byRule}

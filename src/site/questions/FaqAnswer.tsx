@@ -30,11 +30,11 @@ export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, isR
   const heading = (
     <>
       <BackToListLink href="#questions">{contents.all}</BackToListLink>
-      <PageHeading className="question__ask">{words.ask}</PageHeading>
+      <PageHeading className="question__ask voice">{words.ask}</PageHeading>
     </>
   );
   const run = (
-    <section className="question__run" aria-label={contents.see}>
+    <section className="question__run column" aria-label={contents.see}>
       {children}
     </section>
   );
@@ -46,7 +46,7 @@ export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, isR
           {run}
         </div>
       )}
-      <div className="question__said">
+      <div className="question__said sections">
         {!isRunFirst && heading}
         {isAsking ? (
           <details className="question__folded">
@@ -57,7 +57,7 @@ export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, isR
           answer
         )}
         {question.bug && (
-          <p className="question__report">
+          <p className="question__report quiet">
             <strong>{contents.hadBug(question.bug)}</strong> {words.report} {contents.ourRun}{' '}
             <a href={sources[0].url} rel="noreferrer" target="_blank">
               {contents.readReport}
@@ -65,7 +65,7 @@ export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, isR
           </p>
         )}
         {words.howTo && (
-          <ol className="question__how">
+          <ol className="question__how stack">
             {words.howTo.map(({ says, command }) => (
               <li key={says}>
                 {says} {command && <code translate="no">{command}</code>}
@@ -74,7 +74,7 @@ export function FaqAnswer({ contents, question, words, onTakeOver, isAsking, isR
           </ol>
         )}
         {words.fields === undefined ? null : (
-          <dl className="question__fields">
+          <dl className="question__fields definitions">
             {Object.entries(words.fields).map(([name, says]) => (
               <div key={name}>
                 <dt>{name}</dt>

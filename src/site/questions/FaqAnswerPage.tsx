@@ -59,11 +59,11 @@ export function FaqAnswerPage({ found, safeWay, ...answered }: AnswerPageProps) 
         {moments[shown].step.sentence.text}
       </p>
       <DisabledRulesNote className="narration__modified" />
-      <div className="question__stage">
+      <div className="question__stage column">
         <RaftGroupChooser groups={states} />
         <LiveStage player={player} view={AS_ANSWER} />
       </div>
-      <div className="question__controls">
+      <div className="question__controls wrap">
         <Button variant="primary" icon={<Icon name={isPlaying ? 'pause' : 'play'} />} onClick={play}>
           {isPlaying ? contents.pause : contents.play}
         </Button>

@@ -90,7 +90,7 @@ function Runs({ player, ways }: { readonly player: StepPlayer; readonly ways: re
   const second = ways[0].steps.length;
   const shown = useNarratedIndex(player) < second ? 0 : 1;
   return (
-    <div className={`question__lesson reader${isWide ? '' : ' reader--narrow'}`}>
+    <div className={`question__lesson column reader${isWide ? '' : ' reader--narrow'}`}>
       {ways.length > 1 && (
         <div className="question__ways wrap">
           {ways.map(({ label }, way) => (

@@ -75,7 +75,7 @@ export function ReferencePage() {
         <div className="sections">
           <PageHeading>{pages.reference}</PageHeading>
           <UnstyledButton
-            className="reference__search"
+            className="reference__search row quiet"
             aria-haspopup="dialog"
             onClick={() => store.showPanel('palette')}
           >

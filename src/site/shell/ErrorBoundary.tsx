@@ -78,7 +78,7 @@ function Failure({ error, onResume }: { readonly error: unknown; readonly onResu
   const address = shareableUrl(run ?? location.hash);
   const detail = error instanceof Error ? (error.stack ?? `${error.name}: ${error.message}`) : String(error);
   return (
-    <main className="failure" role="alert">
+    <main className="failure sections" role="alert">
       <h1>{isPromised() ? texts.title : texts.old}</h1>
       <p>{texts.text}</p>
       <p className="failure__message" translate="no">

@@ -58,7 +58,7 @@ export function SummaryFigure({
         </ShadowHost>
       )}
       {REAL_BUGS.filter(({ line }) => line === id).map((bug) => (
-        <p key={bug.id} className="summary__bug">
+        <p key={bug.id} className="summary__bug quiet">
           {words.hadBug(bug.project, bug.year)} {titles && <a href={`#question=${bug.id}`}>{titles[bug.id].ask}</a>}
         </p>
       ))}

@@ -98,7 +98,7 @@ function FromChapter({ onAdd }: PartProps) {
           setChosen([]);
         }}
       />
-      <label className="editor__choice">
+      <label className="editor__choice row">
         <input
           type="checkbox"
           checked={isWhole}
@@ -109,7 +109,7 @@ function FromChapter({ onAdd }: PartProps) {
       <ul>
         {slides.map((step) => (
           <li key={step.id}>
-            <label className="editor__choice">
+            <label className="editor__choice row">
               <input type="checkbox" checked={chosen.includes(step.id)} onChange={() => toggle(step.id)} />
               <span>{step.sentence.text}</span>
             </label>
@@ -137,7 +137,7 @@ function FromChallenges({ onAdd }: PartProps) {
   const [challenge, setChallenge] = useState<string>(CHALLENGES[0].id);
   const [variant, setVariant] = useState('1');
   return (
-    <div className="editor__row">
+    <div className="editor__row row">
       <SelectField
         label={texts.chooseChallenge}
         value={challenge}
@@ -172,7 +172,7 @@ function FromLink({ onAdd, onFault }: PartProps & { readonly onFault: (text: str
   };
   return (
     <form
-      className="editor__row"
+      className="editor__row row"
       onSubmit={(event) => {
         event.preventDefault();
         add().catch(() => onFault(app.missing.text));

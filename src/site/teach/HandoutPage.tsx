@@ -156,7 +156,7 @@ function Handout(props: HandoutProps) {
   );
   return (
     <main className="handout">
-      <div className="handout__tools">
+      <div className="handout__tools wrap apart">
         <PrivateLink className="button" href={plan?.home ?? (source?.type === 'own' ? `#run=${source.run}` : '#teach')}>
           {texts.back}
         </PrivateLink>

@@ -391,7 +391,7 @@ function MoveTo({ place, count, onMove, children }: MoveToProps) {
   const [typed, setTyped] = useState(String(place + 1));
   return (
     <form
-      className="editor__to"
+      className="editor__to row"
       onSubmit={(event) => {
         event.preventDefault();
         onMove(Math.min(count, Math.max(1, Number(typed))) - 1);

@@ -123,7 +123,7 @@ function Teach() {
           </a>
         </Fold>
         <Fold title={texts.keys}>
-          <dl className="teach__keys">
+          <dl className="teach__keys definitions">
             {texts.keyRows.map(([key, what]) => (
               <div key={key}>
                 <dt>

@@ -94,7 +94,7 @@ function Sheets({ lecture, lacks, chosen, shown, onChoose }: SheetsProps) {
   const chooser = <Chooser chosen={chosen} shown={shown} onChoose={onChoose} />;
   return (
     <main className="handout sheets">
-      <div className="handout__tools">
+      <div className="handout__tools wrap apart">
         <a className="button" href="#teach">
           {texts.back}
         </a>
@@ -182,7 +182,7 @@ function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
           {CHALLENGES.filter((entry) => entry.topic === topic).map(({ id }) => {
             const item = chosen.find((one) => one.id === id);
             return (
-              <div key={id} className="sheets__item">
+              <div key={id} className="sheets__item row apart">
                 <Checkbox
                   label={titles[id]}
                   checked={item !== undefined}

@@ -45,7 +45,7 @@ function Row({ stage, children }: RowProps) {
       <div className="exercise__stage" style={STAGE} aria-hidden="true" inert>
         {stage}
       </div>
-      <div className="exercise__parts">{children}</div>
+      <div className="exercise__parts column">{children}</div>
     </div>
   );
 }
@@ -75,7 +75,7 @@ function SituationPictures({ situation, challenge: { logs, hidesCommits }, clien
   const { app, common, stage } = useTexts();
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { trace, frame, groups } = useMemo(() => stillOf(situation), [situation]);
-  if (frame.time === 0) return <div className="exercise__parts">{children}</div>;
+  if (frame.time === 0) return <div className="exercise__parts column">{children}</div>;
   const notes = shortServerNotes(situation) ?? serverNotesAt(situation.notes, frame, contents);
   const operations = clients === null ? [] : latestOperations(frame, OPERATIONS);
   const ring: StageView = { arrangement: 'ring', without: ['logs', 'values', 'client'], notes, isQuestion: true };

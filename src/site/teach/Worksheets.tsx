@@ -32,7 +32,7 @@ export function QuestionWorksheet({ texts, questions, written, sheet }: SheetPro
   const [first, ...others] = new Set(questions.map(({ protocol }) => names[protocol]));
   return (
     <article className="paper">
-      <header className="paper__head">
+      <header className="paper__head flow">
         <h2>{written?.title ?? (others.length === 0 ? texts.headingOf(first) : texts.heading)}</h2>
         <strong>{texts.sheets[sheet]}</strong>
         <span className="paper__name">{texts.name}</span>
@@ -156,7 +156,7 @@ interface SolutionSheetProps extends SheetProps {
 export function SolutionWorksheet({ texts, questions, written, sheet, site }: SolutionSheetProps) {
   return (
     <article className="paper solutions">
-      <header className="paper__head">
+      <header className="paper__head flow">
         <h2>{texts.solutions(texts.sheets[sheet])}</h2>
         <small>{texts.source}</small>
       </header>

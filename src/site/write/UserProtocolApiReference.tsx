@@ -17,7 +17,7 @@ function Names({ title, names }: { readonly title: string; readonly names: Reado
   return (
     <>
       <h2>{title}</h2>
-      <dl className="write__given">
+      <dl className="write__given definitions">
         {Object.entries(names).map(([name, meaning]) => (
           <div key={name}>
             <dt>

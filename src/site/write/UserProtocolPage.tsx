@@ -81,7 +81,7 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
   const isBusy = result?.type === 'searching';
   return (
     <EditorAndClusterLayout className={className} title={texts.title}>
-      <p className="challenge__number">
+      <p className="quiet">
         <BackToListLink href={practiceAddress({ kind: 'code' })}>{texts.all}</BackToListLink>
       </p>
       <PageHeading className="write__ask">

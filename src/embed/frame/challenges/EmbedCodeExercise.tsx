@@ -49,8 +49,8 @@ export function EmbedCodeExercise({ embed, challenge }: EmbedCodeExerciseProps) 
               isTrusted={false}
               head={
                 <>
-                  <p className="challenge__number">{title}</p>
-                  <h1 className="challenge__ask">{ask}</h1>
+                  <p className="quiet">{title}</p>
+                  <h1 className="challenge__ask voice">{ask}</h1>
                   {code === null ? null : <p role="status">{texts.fromLink}</p>}
                 </>
               }

@@ -92,8 +92,8 @@ export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
   }, [at]);
   return (
     <Dialog title={texts.title} closeLabel={app.close} onClose={onClose} shape="top" quiet>
-      <div className="search">
-        <div className="search__head">
+      <div className="search column">
+        <div className="row">
           <input
             className="input"
             role="combobox"
@@ -136,7 +136,7 @@ export function SearchDialog({ page, onClose, onLeave }: SearchDialogProps) {
             </div>
           ))}
         </div>
-        <p className="search__foot">
+        <p className="search__foot apart quiet">
           <span role="status">
             {failed
               ? app.missing.text
@@ -178,7 +178,7 @@ function Result({ document: { id, kind: type, title, text }, kind, context }: Re
           {texts.keyName(command.keys[0])}
         </kbd>
       )}
-      <span className="search__kind">{kind}</span>
+      <span className="search__kind quiet">{kind}</span>
       {text === '' || command !== null ? null : <span className={`search__text search__text--${type}`}>{text}</span>}
     </>
   );
