@@ -4,6 +4,7 @@
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { finished } from 'node:stream';
+import { parseJson } from '../engine/utils';
 import {
   isPhoneName,
   isPhoneServerId,
@@ -250,11 +251,7 @@ async function bodyOf(request: IncomingMessage, most: number): Promise<unknown> 
     if (length > most) return null;
     parts.push(part);
   }
-  try {
-    return JSON.parse(Buffer.concat(parts).toString('utf8'));
-  } catch {
-    return null;
-  }
+  return parseJson(Buffer.concat(parts).toString('utf8')) ?? null;
 }
 
 /** Handles a request and returns true, or returns false so that the static files are served. */

@@ -2,6 +2,7 @@ export { Button, IconButton, UnstyledButton } from './Button';
 export { Checkbox } from './Checkbox';
 export { Dialog } from './Dialog';
 export { FieldGroup, NumberField, SelectField, TextField } from './Field';
+export { FileButton } from './FileButton';
 export { Icon, type IconName } from './icons';
 export { joinMenus, Menu, type MenuItem, menuItem } from './Menu';
 export { IconMenuButton, MenuButton } from './MenuButton';

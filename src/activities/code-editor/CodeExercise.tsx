@@ -94,7 +94,7 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
 }
 
 /** Scrolls to the stage, which is below the code on phones. */
-const showStage = () => document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
+export const showStage = () => document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
 
 /** The function's parameters, and the rule from the paper. */
 function ExerciseReference({

@@ -2,7 +2,7 @@
 import { type ReactNode, useEffect, useRef } from 'react';
 import { bugAddressOf } from '../../content/faq/bugs';
 import { NOTICE_TEXTS, type UserFunctionTexts, useTexts } from '../../i18n';
-import { useAppState, useAppStore } from '../../store';
+import { useAppStore } from '../../store';
 import { violationSentence } from '../../store/texts/violation-text';
 import { Button } from '../../ui';
 import {
@@ -35,11 +35,7 @@ interface OutcomeProps {
 export function UserFunctionOutcomeMessage({ id, result, texts, next, hasProof, onWatch }: OutcomeProps) {
   const notes = useTexts(NOTICE_TEXTS);
   const store = useAppStore();
-  // The notice on the stage would repeat this message, so it is dismissed.
-  const isTwice = useAppState(({ view }) => view.notice?.type === 'broken') && result?.type === 'broken';
-  useEffect(() => {
-    if (isTwice) store.dismissNotice();
-  }, [isTwice, store]);
+
   const box = useRef<HTMLDivElement>(null);
   // Scroll to the verdict, which would otherwise be off screen below a long function.
   useEffect(() => {

@@ -8,7 +8,7 @@ import {
   userFunctionDemoRun,
 } from '../../user-code/rules';
 import type { UserFunctionOutcome } from './UserFunctionOutcomeMessage';
-import { createUserCodeWorker } from './user-code-worker';
+import { useCodeRun } from './useCodeRun';
 import { createUserFunctionCluster, toUserFunctionFault } from './user-function-cluster';
 import { validateFuzzResult } from './validate-worker-output';
 
@@ -22,23 +22,13 @@ const RUNS = 1000;
  */
 export function useUserFunction(written: UserFunctionSource, isTrusted: boolean, onJudged: (isRight: boolean) => void) {
   const store = useAppStore();
-  const [result, setResult] = useState<UserFunctionOutcome | null>(null);
-  /** The code that `result` and `printed` are about. */
-  const [ran, setRan] = useState<string | null>(null);
+  const { result, setResult, ran, setRan, thread, search, stop } = useCodeRun<UserFunctionOutcome>(written.source);
   const [printed, setPrinted] = useState<readonly ConsoleLine[]>([]);
-  const [thread] = useState(createUserCodeWorker);
+
   const [cluster] = useState(() =>
     createUserFunctionCluster(store, thread, { onFault: setResult, onPrinted: setPrinted }),
   );
-  const [job, setJob] = useState<{ cancel(): void } | null>(null);
-  useEffect(() => {
-    const stop = cluster.start();
-    return () => {
-      stop();
-      thread.close();
-      store.pause();
-    };
-  }, [cluster, thread, store]);
+  useEffect(cluster.start, []);
   const play = () => {
     stop();
     setRan(written.source);
@@ -51,15 +41,7 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
     store.setAuto(true);
     if (isTrusted) play();
   }, []);
-  const stop = () => {
-    job?.cancel();
-    setJob(null);
-    setResult(null);
-  };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: when the text changes.
-  useEffect(() => {
-    if (job !== null) stop();
-  }, [written.source]);
+
   /** Plays the run that the search found, or the demo run if the function passed. */
   const watch = (found: FunctionFuzzResult) => {
     if (found.type === 'failed') return;
@@ -71,14 +53,14 @@ export function useUserFunction(written: UserFunctionSource, isTrusted: boolean,
     setRan(written.source);
     cluster.reset(written);
     setResult({ type: 'searching', done: 0, all: RUNS });
-    const search = thread.start('fuzzUserFunction', [{ ...written, seed: 1, runs: RUNS }], {
+    const job = thread.start('fuzzUserFunction', [{ ...written, seed: 1, runs: RUNS }], {
       watch: (done) => setResult({ type: 'searching', done, all: RUNS }),
     });
-    setJob(search);
-    search.result
+    search.current = job;
+    job.result
       .then(([told]) => {
         const found = validateFuzzResult(told);
-        setJob(null);
+        search.current = null;
         setResult(found);
         onJudged(found.type === 'right');
         watch(found);

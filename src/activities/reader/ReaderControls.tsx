@@ -9,7 +9,7 @@ import { StepQuestion } from '../../steps/StepQuestion';
 import { narratedStepIndex } from '../../steps/step';
 import { pressNext, type StepPlayer } from '../../steps/step-player';
 import { onlyOptionLeft, sequelOf } from '../../steps/turns';
-import { Button, Icon, IconButton, IconMenuButton, type MenuItem, onSingleClick } from '../../ui';
+import { Button, Icon, IconButton, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { PickWayContext } from '../../views/proof/lazy-proof-list';
 
 interface ReaderControlsProps {
@@ -122,13 +122,9 @@ export function ReaderMenu({ player, autoplay, items }: ReaderMenuProps) {
   const texts = useTexts(TOUR_TEXTS);
   const index = useNarratedIndex(player);
   const allItems = (): MenuItem[] => [
-    {
-      type: 'item',
-      id: 'play',
-      label: autoplay.isOn ? texts.pause : texts.play,
+    menuItem(autoplay.isOn ? texts.pause : texts.play, autoplay.isOn ? autoplay.stop : autoplay.start, {
       disabled: index + 1 === player.steps.length,
-      onSelect: autoplay.isOn ? autoplay.stop : autoplay.start,
-    },
+    }),
     { type: 'item', id: 'again', label: story.again, disabled: index === 0, onSelect: player.again },
     { type: 'rule' },
     ...items(),

@@ -1,7 +1,7 @@
 import { useCallback, useSyncExternalStore } from 'react';
 import { useAppStore } from '../../store';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { type ProtocolTextsProps, ProtocolTextsProvider } from '../../store/texts/ProtocolTextsProvider';
-import { LazyUserProtocolRunner } from './LazyUserProtocolRunner';
 
 /** Provides the texts for the current run's protocol. For a user-written protocol, it also mounts the runner. */
 export function CurrentProtocolTextsProvider({ children, first }: ProtocolTextsProps) {
@@ -16,3 +16,8 @@ export function CurrentProtocolTextsProvider({ children, first }: ProtocolTextsP
     </ProtocolTextsProvider>
   );
 }
+
+const LazyUserProtocolRunner = lazyComponent<object>(
+  async () => (await import('./UserProtocolRunner')).UserProtocolRunner,
+  () => null,
+);

@@ -78,13 +78,8 @@ function readTable<Item>(value: unknown, read: (item: unknown) => Item | null): 
   if (!isRecord(value)) return null;
   const entries = Object.entries(value);
   if (entries.length > REGISTERS_MOST) return null;
-  const found: [string, Item][] = [];
-  for (const [name, item] of entries) {
-    const known = isId(name) ? read(item) : null;
-    if (known === null) return null;
-    found.push([name, known]);
-  }
-  return Object.fromEntries(found);
+  const found = entries.map(([name, item]) => [name, isId(name) ? read(item) : null]);
+  return found.every(([, item]) => item !== null) ? Object.fromEntries(found) : null;
 }
 
 function readRegister(value: unknown): LastWriteWinsValue | null {

@@ -1,5 +1,6 @@
 /** Plays a cluster whose servers are groups of students, and pauses at each decision that a group has to make. */
 
+import { createStore } from 'zustand/vanilla';
 import {
   type JudgedLevelDecision,
   levelRunWithAnswers,
@@ -61,62 +62,59 @@ export function createClassRolePlay(
   players: () => readonly ServerId[],
   before: ProjectedRunState | null,
 ): ClassRolePlay {
-  const listeners = new Set<() => void>();
-  let state: ClassRolePlayState = { isStarted: (before?.time ?? 0) > 0, due: null, last: null };
+  const {
+    getState: state,
+    setState: set,
+    subscribe,
+  } = createStore<ClassRolePlayState>(() => ({ isStarted: (before?.time ?? 0) > 0, due: null, last: null }));
   let planned: {
     readonly run: unknown;
     readonly next: PendingLevelDecision | null;
     readonly until: number;
     readonly by: string;
   };
-  const set = (next: ClassRolePlayState) => {
-    state = next;
-    for (const listener of listeners) listener();
-  };
+
   const plan = () => {
     const run = store.getState().session.run as Run;
     const from = store.time();
     const by = players();
     const next = nextDecisionForServers(run, from, by);
     planned = { run, next, until: next === null ? from + DECISION_HORIZON : next.at - 1, by: by.join() };
-    if (state.due !== null) set({ ...state, due: null });
+    if (state().due !== null) set({ due: null });
   };
   const look = () => {
     const time = store.time();
     const { run, next, until } = planned;
-    const isElsewhere = state.due === null ? next === null && time > until : time !== until;
+    const isElsewhere = state().due === null ? next === null && time > until : time !== until;
     // Planning withdraws an open question and its votes, so a change of groups waits until it's answered.
-    const hasOtherGroups = state.due === null && planned.by !== players().join();
+    const hasOtherGroups = state().due === null && planned.by !== players().join();
     // Plan again if the instructor acted, rewound, or continued without an answer, or if a group joined or left.
     if (run !== store.getState().session.run || isElsewhere || hasOtherGroups) plan();
-    else if (next !== null && state.due === null && time >= until) {
+    else if (next !== null && state().due === null && time >= until) {
       store.pause();
       store.seek(until);
-      set({ ...state, due: next });
+      set({ due: next });
     }
   };
   store.openRun(before?.run ?? CLASS_ROLE_PLAY_RUN, before?.time ?? 0);
   plan();
   look();
-  if (state.isStarted && state.due === null) store.play();
+  if (state().isStarted && state().due === null) store.play();
   const endings = [store.subscribeTime(look), store.subscribe(look)];
   return {
-    state: () => state,
-    subscribe: (listener) => {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
-    },
+    state,
+    subscribe,
     start: () => {
-      set({ ...state, isStarted: true });
+      set({ isStarted: true });
       store.play();
     },
     decide: (place) => {
-      const { due } = state;
+      const { due } = state();
       if (due === null) return;
       const answer = place === null ? due.raftAnswer.answer : due.choices[place];
       const run = levelRunWithAnswers({ run: planned.run as Run }, withLevelAnswer([], due, answer));
       const last = place === null ? null : { due, answer, isRight: answer === due.raftAnswer.answer };
-      set({ ...state, due: null, last });
+      set({ due: null, last });
       store.amend(run);
       store.play();
     },

@@ -1,9 +1,14 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { CHALLENGES } from '../../content/challenges/catalog';
 import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-file';
-import { CHALLENGE_LIST_TEXTS, CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
+import {
+  CHALLENGE_LIST_TEXTS,
+  CHAPTER_LIST_TEXTS,
+  LECTURE_EDITOR_TEXTS,
+  useLocalizedResource,
+  useTexts,
+} from '../../i18n';
 import { lectureStepsOfLinkOrText } from '../../presenting/plan/create-lecture-steps';
-import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import { TOUR_AND_CHAPTERS } from '../../store/texts/listed-chapters';
 import { Button, SelectField, TextField } from '../../ui';
@@ -64,25 +69,16 @@ interface PartProps {
   readonly onAdd: (steps: readonly LectureStep[]) => boolean;
 }
 
+const loadPlan = (language: string, id: string) => loadStoryPlan(id, language);
+
 function FromChapter({ onAdd }: PartProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const chapters = useTexts(CHAPTER_LIST_TEXTS);
-  const all = useTexts();
+
   const [id, setId] = useState(TOUR_AND_CHAPTERS[0].id);
-  const [slides, setSteps] = useState<readonly SlideStep[]>([]);
+  const slides = useLocalizedResource(loadPlan, id).data?.steps ?? [];
   const [chosen, setChosen] = useState<readonly string[]>([]);
-  useEffect(() => {
-    let wanted = true;
-    loadStoryPlan(id, all.language).then(
-      (plan) => {
-        if (wanted) setSteps(plan?.steps ?? []);
-      },
-      () => undefined,
-    );
-    return () => {
-      wanted = false;
-    };
-  }, [id, all]);
+
   const toggle = (stepId: string) =>
     setChosen(chosen.includes(stepId) ? chosen.filter((one) => one !== stepId) : [...chosen, stepId]);
   const isWhole = slides.length > 0 && chosen.length === slides.length;
@@ -94,7 +90,7 @@ function FromChapter({ onAdd }: PartProps) {
         choices={TOUR_AND_CHAPTERS.map((entry) => ({ value: entry.id, label: chapters[entry.id].title }))}
         onChange={(next) => {
           setId(next);
-          setSteps([]);
+
           setChosen([]);
         }}
       />

@@ -80,6 +80,10 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const [open, setOpen] = useState(-1);
   /** The index at which to insert new steps, or null to append them. */
   const [place, setPlace] = useState<number | null>(null);
+  const closeRow = () => {
+    setOpen(-1);
+    setPlace(null);
+  };
   const [dragged, setDragged] = useState<Drag | null>(null);
   const rows = useRef<HTMLOListElement>(null);
   const slides = useSteps(lecture.steps);
@@ -114,8 +118,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     if (from === to) return;
     changeWithUndo((one) => moveLectureStep(one, from, to));
     tools.say(texts.moved(from + 1, to + 1));
-    setOpen(-1);
-    setPlace(null);
+    closeRow();
     rows.current?.children[to].querySelector<HTMLElement>('.editor__what')?.focus();
   };
   const changeCluster = async (at: number) => {
@@ -138,15 +141,13 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     if (current.steps.length - 1 + steps.length > LECTURE_LIMITS.steps)
       return tools.say(texts.faults.full(LECTURE_LIMITS.steps));
     changeWithUndo((one) => ({ ...one, steps: one.steps.toSpliced(at, 1, ...steps) }));
-    setOpen(-1);
-    setPlace(null);
+    closeRow();
   };
   const undo = () => {
     change((latest) => undos[undoIndex](latest) ?? latest);
     setUndos(undos.slice(0, undoIndex));
     tools.say('');
-    setOpen(-1);
-    setPlace(null);
+    closeRow();
   };
   useEventListener('window', 'keydown', (event) => {
     // Fields and dialogs have an undo of their own.
@@ -170,8 +171,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
       addUndo((latest) => restoreLectureStep(lecture, at, latest)?.lecture);
       tools.say(texts.stepRemoved);
       change((one) => withoutLectureStep(one, at));
-      setOpen(-1);
-      setPlace(null);
+      closeRow();
     },
   });
   return (
@@ -534,7 +534,7 @@ function Row({ step, place, count, where, slide, address, isOpen, actions }: Ste
       <IconButton
         label={texts.earlier(number)}
         className="is-earlier"
-        icon={<Arrow up />}
+        icon={<Icon name="chevron" />}
         aria-disabled={place === 0}
         onClick={({ detail }) => actions.current.move(place, -1, detail > 0)}
         tip="end"
@@ -542,7 +542,7 @@ function Row({ step, place, count, where, slide, address, isOpen, actions }: Ste
       <IconButton
         label={texts.later(number)}
         className="is-later"
-        icon={<Arrow />}
+        icon={<Icon name="chevron" />}
         aria-disabled={number === count}
         onClick={({ detail }) => actions.current.move(place, 1, detail > 0)}
         tip="end"
@@ -555,14 +555,6 @@ function Row({ step, place, count, where, slide, address, isOpen, actions }: Ste
         tip="end"
       />
     </div>
-  );
-}
-
-function Arrow({ up = false }: { readonly up?: boolean }) {
-  return (
-    <span className={`editor__arrow${up ? ' editor__up' : ''}`}>
-      <Icon name="chevron" />
-    </span>
   );
 }
 

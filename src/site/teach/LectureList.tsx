@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import {
   followSavedTexts,
   numbered,
@@ -17,7 +17,16 @@ import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '..
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
 import { hasClass } from '../../store/stored-keys';
-import { Button, Icon, IconMenuButton, type MenuItem, menuItem, onSingleClick, useStoreSelector } from '../../ui';
+import {
+  Button,
+  FileButton,
+  Icon,
+  IconMenuButton,
+  type MenuItem,
+  menuItem,
+  onSingleClick,
+  useStoreSelector,
+} from '../../ui';
 import { BackupButtons } from '../shell/backup/BackupButtons';
 import { LastChanged, LectureSize, StorageWarning } from './LectureFacts';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
@@ -26,9 +35,7 @@ import { navigate } from '../../store/address/url-writer';
 
 const TextRow = lazyComponent(async () => (await import('./TextRow')).TextRow);
 
-const openEditor = (id: string) => {
-  navigate(`#teach=${id}`);
-};
+const openEditor = (id: string) => navigate(`#teach=${id}`);
 
 /** Lists the lectures and lessons saved on this device, with controls for creating a new one. */
 export function LectureList() {
@@ -36,7 +43,7 @@ export function LectureList() {
   const { app } = useTexts();
   const shelf = getSavedLectureStore();
   const all = useStoreSelector(shelf);
-  const { notText } = useTexts().app;
+
   const tools = useLectureFileActions();
   const [own, setOwn] = useState(savedTexts);
   useEffect(() => followSavedTexts(setOwn), []);
@@ -47,13 +54,12 @@ export function LectureList() {
     tools.say(texts.removed(name));
   };
   const names = numbered(all.map(({ lecture }) => lecture.name));
-  const file = useRef<HTMLInputElement>(null);
-  const open = async (chosen: File | undefined) => {
-    if (chosen === undefined) return;
+
+  const open = async (chosen: File) => {
     setRemoval(null);
     const { lectureStepsOfFile } = await import('../../presenting/plan/create-lecture-steps');
     const text = await decodeFile(chosen).catch(() => '');
-    if (text === null) return tools.say(notText);
+    if (text === null) return tools.say(app.notText);
     const found = await lectureStepsOfFile(text);
     if (!found.ok) return tools.say(lectureFileErrorText(found.fault, texts));
     const [first] = found.steps;
@@ -121,22 +127,16 @@ export function LectureList() {
         >
           {texts.new}
         </Button>
-        <Button icon={<Icon name="open" />} onClick={() => file.current?.click()}>
+        <FileButton
+          icon={<Icon name="open" />}
+          accept=".json,.raft,application/json"
+          onFile={(file) => open(file).catch(() => tools.say(app.missing.text))}
+        >
           {texts.open}
-        </Button>
+        </FileButton>
         <a className="button" href="#example">
           {texts.own}
         </a>
-        <input
-          ref={file}
-          type="file"
-          accept=".json,.raft,application/json"
-          hidden
-          onChange={({ target }) => {
-            open(target.files?.[0]).catch(() => tools.say(app.missing.text));
-            target.value = '';
-          }}
-        />
       </div>
       <p className="wrap quiet">
         {texts.backup} <BackupButtons onOpened={() => setOwn(savedTexts())} />

@@ -103,7 +103,7 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
 }
 
 /** The clipboard API needs HTTPS, so fall back to putting the link in the address bar. */
-function copyAddress(address: string, onCopied: () => void): void {
+export function copyAddress(address: string, onCopied: () => void): void {
   const url = new URL(address, window.location.href).href;
   (navigator.clipboard?.writeText(url) ?? Promise.reject()).then(onCopied, () => navigate(url));
 }

@@ -1,6 +1,8 @@
 import { useEffect, useMemo, useState } from 'react';
+import { showStage } from '../../activities/code-editor/CodeExercise';
 import { UserCodeConsole } from '../../activities/code-editor/UserCodeConsole';
-import { createUserCodeWorker, userCodeWorkerFaultOf } from '../../activities/code-editor/user-code-worker';
+import { useCodeRun } from '../../activities/code-editor/useCodeRun';
+import { userCodeWorkerFaultOf } from '../../activities/code-editor/user-code-worker';
 import {
   allowUserCode,
   isUserCodeAllowed,
@@ -19,7 +21,7 @@ import { useAppState, useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { practiceAddress } from '../../store/route';
-import { Button, SelectField, useStoreSelector } from '../../ui';
+import { Button, FileButton, SelectField, useStoreSelector } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 import {
   counterexampleSentences,
@@ -34,6 +36,7 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { EditorAndClusterLayout } from '../activity/EditorAndClusterLayout';
 import { BackToListLink } from '../shell/BackToListLink';
+import { copyAddress } from './CodeExercisePage';
 import { LazyCodeEditor } from './LazyCodeEditor';
 import { RestoreDraft } from './RestoreDraft';
 import { UserProtocolApiReference } from './UserProtocolApiReference';
@@ -120,20 +123,10 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
 /** Opens runs of the code on stage, and fuzzes it with a thousand random runs. */
 function useOwnCode(source: string, isTrusted: boolean, onRun: () => void) {
   const store = useAppStore();
-  const [result, setResult] = useState<Result | null>(null);
-  /** The code that's on stage, which `result` is about. */
-  const [ran, setRan] = useState<string | null>(null);
+  const { result, setResult, ran, setRan, thread, search, stop } = useCodeRun<Result>(source);
   const isCurrent = ran === source;
   const fault = useStoreSelector(userProtocolStore, (state) => state.fault);
-  const [job, setJob] = useState<{ cancel(): void } | null>(null);
-  const [thread] = useState(createUserCodeWorker);
-  useEffect(
-    () => () => {
-      thread.close();
-      store.pause();
-    },
-    [thread, store],
-  );
+
   const open = (run: AnyRun, from: Microseconds) => {
     store.openRun(run, from);
     store.play();
@@ -143,8 +136,7 @@ function useOwnCode(source: string, isTrusted: boolean, onRun: () => void) {
     return allowUserCode(source);
   };
   const openNew = (code: string) => open(createUserProtocolRun({ source, code }, SEED, SERVERS), 0);
-  // On phones, the stage is below the code.
-  const show = () => document.getElementById('stage')?.scrollIntoView({ block: 'nearest' });
+
   const play = () => {
     stop();
     setRan(source);
@@ -157,17 +149,9 @@ function useOwnCode(source: string, isTrusted: boolean, onRun: () => void) {
     if (isTrusted) play();
     else store.openRun(createUserProtocolRun({ source, code: compressUserCode(source) }, SEED, SERVERS), 0);
   }, []);
-  const stop = () => {
-    job?.cancel();
-    setJob(null);
-    setResult(null);
-  };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: when the text changes.
-  useEffect(() => {
-    if (job !== null) stop();
-  }, [source]);
+
   const watch = (found: Result) => {
-    show();
+    showStage();
     if (found.type === 'broken') open(found.run, Math.max(0, found.at - LEAD));
     if (found.type === 'silent') open(found.run, 0);
   };
@@ -178,14 +162,14 @@ function useOwnCode(source: string, isTrusted: boolean, onRun: () => void) {
     store.showPanel(null);
     store.openRun(createUserProtocolRun({ source, code }, SEED, SERVERS), 0);
     setResult({ type: 'searching', done: 0 });
-    const search = thread.start('fuzzUserProtocol', [{ source, code, seed: 1, runs: RUNS }], {
+    const job = thread.start('fuzzUserProtocol', [{ source, code, seed: 1, runs: RUNS }], {
       watch: (done) => setResult({ type: 'searching', done }),
     });
-    setJob(search);
-    search.result
+    search.current = job;
+    job.result
       .then(([told]) => {
         const found = validateProtocolFuzzResult(told, code);
-        setJob(null);
+        search.current = null;
         setResult(found);
         if (found.type === 'broken' || found.type === 'silent') watch(found);
         else if (found.type === 'right') openNew(code);
@@ -196,7 +180,7 @@ function useOwnCode(source: string, isTrusted: boolean, onRun: () => void) {
   };
   const playHere = () => {
     play();
-    show();
+    showStage();
   };
   const openInSandbox = async () => {
     if (!isCurrent) play();
@@ -211,12 +195,7 @@ function useOwnCode(source: string, isTrusted: boolean, onRun: () => void) {
 function Outcome({ result, onWatch }: { readonly result: Result | null; readonly onWatch: (found: Result) => void }) {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
   const words = useTexts(PROTOCOL_TEXTS);
-  const store = useAppStore();
-  // Dismiss the stage's violation notice, which would duplicate this result.
-  const isTwice = useAppState(({ view }) => view.notice?.type === 'broken') && result?.type === 'broken';
-  useEffect(() => {
-    if (isTwice) store.dismissNotice();
-  }, [isTwice, store]);
+
   const isBad = result !== null && !['playing', 'changed', 'searching', 'right'].includes(result.type);
   return (
     <div className={`write__outcome ${result === null ? 'is-empty' : isBad ? 'is-broken' : ''}`} role="status">
@@ -276,15 +255,7 @@ function Files({ source, onOpen }: FilesProps) {
     setRefused(text === null);
     if (text !== null) onOpen(text);
   };
-  const share = () => {
-    const address = new URL(`#write=own&code=${compressUserCode(source)}`, window.location.href).href;
-    // The clipboard API needs HTTPS, so fall back to putting the link in the address bar.
-    const copying = navigator.clipboard?.writeText(address) ?? Promise.reject();
-    copying.then(
-      () => setShared(source),
-      () => navigate(address),
-    );
-  };
+  const share = () => copyAddress(`#write=own&code=${compressUserCode(source)}`, () => setShared(source));
   const ids = Object.keys(texts.names) as ExampleProtocolId[];
   const example = ids.find((id) => exampleProtocolSource(texts, id) === source) ?? '';
   const choices = [
@@ -304,19 +275,9 @@ function Files({ source, onOpen }: FilesProps) {
       <Button onClick={() => downloadBlob(new Blob([source], { type: 'text/javascript' }), 'my-protocol.js')}>
         {texts.save}
       </Button>
-      <label className="button">
+      <FileButton accept=".js,.mjs,.txt" onFile={open}>
         {texts.open}
-        <input
-          className="unseen"
-          type="file"
-          accept=".js,.mjs,.txt"
-          onChange={({ target }) => {
-            if (target.files?.[0]) void open(target.files[0]);
-            // Choosing the same file again has to fire another change event.
-            target.value = '';
-          }}
-        />
-      </label>
+      </FileButton>
       {isRefused && <span role="alert">{notText}</span>}
     </div>
   );

@@ -1,7 +1,7 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { decodeFile } from '../../../engine/share/decode-text';
 import { PROGRESS_TEXTS, useTexts } from '../../../i18n';
-import { Button } from '../../../ui';
+import { Button, FileButton } from '../../../ui';
 import { downloadBlob } from '../../../ui/download';
 import type { OpeningResult } from './backup';
 
@@ -12,7 +12,7 @@ const MAX_FILE_SIZE = 50_000_000;
 
 export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) {
   const texts = useTexts(PROGRESS_TEXTS).file;
-  const input = useRef<HTMLInputElement>(null);
+
   const { missing, notText } = useTexts().app;
   const [result, setResult] = useState<OpeningResult | 'missing' | 'notText' | null>(null);
   const fail = () => setResult('missing');
@@ -29,17 +29,9 @@ export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) 
   return (
     <>
       <Button onClick={save}>{texts.save}</Button>
-      <Button onClick={() => input.current?.click()}>{texts.open}</Button>
-      <input
-        ref={input}
-        type="file"
-        accept=".json,application/json"
-        hidden
-        onChange={({ target }) => {
-          if (target.files?.[0]) void open(target.files[0]);
-          target.value = '';
-        }}
-      />
+      <FileButton accept=".json,application/json" onFile={open}>
+        {texts.open}
+      </FileButton>
       <span aria-live="polite">
         {result === 'missing' ? missing.text : result === 'notText' ? notText : result && texts[result]}
       </span>
