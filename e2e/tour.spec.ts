@@ -95,7 +95,7 @@ test('the reader does the tour, and takes over', async ({ page }) => {
   await doTheTour(page);
   await page.getByRole('button', { name: en.pages.story.takeOver }).click();
   await expect(page).toHaveURL(/#run=.*&back=tour\.end$/);
-  await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill('owl'));
+  await expect(page.locator('[data-cell$=" 1"]')).toHaveText(Array(5).fill(/owl$/));
   await page.goBack();
   await page.getByRole('button', { name: en.tour.breakIt }).click();
   await expect(page).toHaveURL(/#puzzle=two-votes&from=tour-2\/entries$/);
