@@ -17,6 +17,7 @@ import {
   clipboardText,
   displayedTime,
   emulateReducedMotion,
+  entriesOf,
   expect,
   linkTo,
   openPage,
@@ -59,7 +60,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   const says = live.locator('.hero__say');
   await expect(says).toHaveText(en.home.say.kept(facts({ word: en.home.words[2], leader: 4, isFirst: true })));
   await live.focus();
-  await expect(live.getByText(`S1 ${en.home.stored(en.home.words.slice(0, 3))}`)).toBeAttached();
+  await expect.poll(() => entriesOf(page, 1)).toEqual(en.home.words.slice(0, 3));
   expect(await page.evaluate('layoutShift()')).toBeLessThan(0.005);
 
   await page.getByRole('textbox', { name: en.home.word }).fill('apples');
@@ -105,7 +106,7 @@ test('on a first visit the servers remember a word after their leader crashes, a
   await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));
   await page.goto(String(link));
   await expect(serverLocator(page, 4)).toHaveAccessibleName(inState('crashed'));
-  await expect(live.getByText(startingWith(`S1 ${en.home.stored([ANY_TEXT, 'apples'])}`))).toBeAttached();
+  await expect.poll(() => entriesOf(page, 1)).toContain('apples');
 });
 
 test('the home page replaces its leader by itself, and then the visitor partitions the network', async ({ page }) => {

@@ -212,8 +212,15 @@ test('every server is seen with its log, held sideways, too, where a chapter goe
 test('picture, sentence, field and Crash of the first page fit a small phone', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await openPage(page, '#home');
-  for (const part of ['.hero__stage', '.hero__say', '.hero__form', '.hero__go .button', '.hero__ways'])
+  for (const part of ['.hero__stage', '.hero__say', '.hero__form', '.hero__next', '.hero__ways'])
     await expect(page.locator(`#root ${part}`)).toBeInViewport({ ratio: 1 });
+});
+
+test('on the shortest phone, Pause covers no log on the first page', async ({ page }) => {
+  await page.setViewportSize({ width: 375, height: 553 });
+  await openPage(page, '#home');
+  await expectAbove(page.locator('#root .hero__more'), page.locator('#root [data-cell]').first());
+  await expect(page.locator('#root .hero__next')).toBeInViewport({ ratio: 1 });
 });
 
 test('a page opens at its top, going back returns to where one was, and settings stand above the long table', async ({

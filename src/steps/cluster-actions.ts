@@ -27,6 +27,9 @@ export function wordsOfMove({ name, target, refusal }: ClusterMove, { labels, in
   return { label: labels[name](refusal ? null : target), fullName: fullNames[name] };
 }
 
+const keyOf = ({ name, target, refusal }: ClusterMove) => `${name} ${target} ${refusal}`;
+export const lookTheSame = (a: ClusterMove[], b: ClusterMove[]) => a.map(keyOf).join() === b.map(keyOf).join();
+
 export const moveOnServer = (
   name: 'crash' | 'restart' | 'resume' | 'expireTimer' | 'isolate',
   server: ServerId,

@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import type { ServerId } from '../engine/cluster-model';
 import type { Frame } from '../engine/trace/frame-types';
 import { useTexts } from '../i18n';
-import type { ClusterMove } from '../steps/cluster-actions';
+import { type ClusterMove, lookTheSame } from '../steps/cluster-actions';
 import { putX, unusedValue } from '../steps/requests-by-hand';
 import { useAppState, useAppStore, useFrameSelector } from '../store';
 import { clusterMovesOf, makeMove } from '../store/commands/cluster-moves';
@@ -19,9 +19,6 @@ export function useExampleWrite(): (to: ServerId) => void {
   const [store, value] = [useAppStore(), useNextValue()];
   return (to) => sendByHand(store, putX(value), to);
 }
-
-const keyOf = ({ name, target, refusal }: ClusterMove) => `${name} ${target} ${refusal}`;
-const lookTheSame = (a: ClusterMove[], b: ClusterMove[]) => a.map(keyOf).join() === b.map(keyOf).join();
 
 /** The main moves at the play head, and a function that makes one. */
 export function useClusterMoves() {

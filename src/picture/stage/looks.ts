@@ -45,6 +45,14 @@ const PLAIN = {
   favorsRing: false,
   /** Whether every entry with room shows its term. If not, a run of entries has one label, above it or on a tab. */
   hasTermsInCells: false,
+  /** Whether the ring gets most of a wider stage too, as it must when the text is very large. */
+  isCompact: false,
+  /** Whether a leader has a tally of acknowledgments, besides the one of its votes. */
+  countsAcks: true,
+  /** Whether every copy of an entry in flight has a label, and other messages have none, so that copies look alike. */
+  drawsCopiesAlike: false,
+  /** Whether a small disc shows its term as a bare number, which a newcomer wouldn't recognize. */
+  hasBareTerms: true,
 };
 
 export type Look = Readonly<typeof PLAIN>;
@@ -67,14 +75,21 @@ const LOOKS = {
   exercise: { hidesIdleLinks: true },
   voteExercise: { hidesIdleLinks: true, showsVotes: true },
   board: { showsVotes: true },
-  home: LIVE,
+  home: {
+    ...LIVE,
+    hasVerdicts: false,
+    favorsRing: true,
+    countsAcks: false,
+    drawsCopiesAlike: true,
+    hasBareTerms: false,
+  },
   figure: LIVE,
   /** A cluster that the reader can act on, without narration. */
   pane: { showsSettings: true },
   /** A picture beside a text that says what happens, as in a comparison. */
   narrated: NARRATED,
   sandbox: SANDBOX,
-  projector: SANDBOX,
+  projector: { ...SANDBOX, isCompact: true },
   /** The sandbox after the reader takes over from a step, which keeps that step's look so that nothing moves. */
   takenLesson: { ...LIVE, ...IN_SANDBOX },
   takenChapter: { isQuiet: true, ...IN_SANDBOX },
@@ -112,6 +127,6 @@ export function lookOf({ look = 'plain', subject, isQuestion }: LookChoice, isSp
     // Lessons explain retries themselves, but a page's narration doesn't.
     ...(subject && { ...CAPTIONED, namesRetries: !own.hasVerdicts }),
     ...(isQuestion && { hidesAnswers: true, namesRetries: false }),
-    ...(isSpoken && { hasVerdicts: true, hasTermsInCells: false }),
+    ...(isSpoken && { hasVerdicts: true, hasTermsInCells: false, hasBareTerms: true }),
   };
 }

@@ -183,7 +183,7 @@ function marksOf(scene: StageScene): Mark[] {
   // A step is composed so that its messages stay readable, but in a narrated run, such as the sandbox's, they can pass
   // over servers' names.
   const names = scene.look.favorsRing ? bodies.flatMap(boxOfServerName) : [];
-  const shown = withoutCoveredWords([...others, ...running], names, scene);
+  const shown = scene.look.drawsCopiesAlike ? messages : withoutCoveredWords([...others, ...running], names, scene);
   return [...givingWay(standing, [...standing, ...shown]), ...shown];
 }
 

@@ -1,16 +1,27 @@
-import { type FormEvent, type ReactNode, type RefObject, useCallback, useMemo, useRef, useState } from 'react';
+import { type FormEvent, useCallback, useMemo, useRef, useState } from 'react';
 import { LazyMainLinks } from '../../activities/progress/LazyNextStepLink';
 import type { Action, Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
-import { leadersOf } from '../../engine/trace/reach';
 import { HOME_TEXTS, useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
-import type { StageView } from '../../picture/stage/stage-view';
-import { type ClusterMove, crashOrRestart, moveOnServer, partitionOrHeal } from '../../steps/cluster-actions';
-import { type AppStore, unusedNumber, useAppState, useAppStore, useFrameSelector, valuesWrittenIn } from '../../store';
-import { continueInSandbox } from '../../store/address/continue-in-sandbox';
+import {
+  type ClusterMove,
+  clusterMovesAt,
+  crashOrRestart,
+  lookTheSame,
+  partitionOrHeal,
+} from '../../steps/cluster-actions';
+import {
+  importLinkCodec,
+  unusedNumber,
+  useAppState,
+  useAppStore,
+  useFrameSelector,
+  valuesWrittenIn,
+} from '../../store';
+import { serializeAddress } from '../../store/address/serialize-address';
 import { navigate, shareableUrl } from '../../store/address/url-writer';
-import { chapterAddress, FIRST_VOTE, TOUR_ADDRESS } from '../../store/route';
+import { chapterAddress, FIRST_VOTE, TOUR_ADDRESS, withSandboxOrigin } from '../../store/route';
 import { hasProgress, storeWord } from '../../store/stored-keys';
 import { Button, Icon, IconButton } from '../../ui';
 import { announceRef } from '../../ui/announcer';
@@ -18,41 +29,24 @@ import { LiveStage, type LiveStageProps } from '../../views/LiveStage';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { MoveButton } from '../../views/MoveButton';
 import { ClickServerHint } from './ClickServerHint';
-import { type HomeNarrationEvent, isPartitioned } from './home-narration';
-import { storeWordAction, withOneKey } from './home-page-run';
+import type { HomeNarrationEvent } from './home-narration';
+import { HOME_VIEW, storeWordAction, withOneKey } from './home-page-run';
 import { useHomeDemo } from './useHomeDemo';
 import { useHomeNarration } from './useHomeNarration';
 
 /** The longest word that fits beside a server. */
 const WORD_MAX = 12;
 
-/** A minimal view, in which a server is just a circle that stores words. */
-const VIEW: StageView = {
-  arrangement: 'ring',
-  entries: 3,
-  look: 'home',
-  without: ['values', 'verdicts', 'indexes', 'keys'],
-};
-
 /** The headline, next to a cluster that stores the reader's word. */
 export function Hero({ isLost, isShared }: { readonly isLost: boolean; readonly isShared: boolean }) {
-  const store = useAppStore();
   const texts = useTexts(HOME_TEXTS);
-  const stays = useRef(false);
-  const act = (action: Parameters<AppStore['act']>[0]) => {
-    stays.current = false;
-    store.act(action);
-    store.play();
-  };
   return (
     <section className="hero">
       <div className="hero__text">
         <PageHeading className="hero__title">{texts.title}</PageHeading>
         <p className="hero__about">{isLost ? texts.noLink : texts.about}</p>
       </div>
-      <Cluster stays={stays} isShared={isShared} onAct={act}>
-        <WordField onWord={(word, key) => act(storeWordAction(word, key))} />
-      </Cluster>
+      <Cluster isShared={isShared} />
       <WaysOn />
     </section>
   );
@@ -108,11 +102,12 @@ function WaysOn() {
   const texts = useTexts(HOME_TEXTS);
   const { tour } = useTexts().pages;
   const openSandbox = () => {
-    // The link opens the cluster as it is now, including what the user did.
-    const taken = { run: withOneKey(store.getState().session.run as Run), time: store.time() };
-    continueInSandbox(taken, { home: true }).catch(() => {
-      navigate('#play');
-    });
+    // The run has no tricks to end, and handing it over would keep the reader from undoing their moves.
+    const run = withOneKey(store.getState().session.run as Run);
+    importLinkCodec().then(
+      (links) => navigate(withSandboxOrigin(serializeAddress(run, store.time(), links), { home: true })),
+      () => navigate('#play'),
+    );
   };
   return (
     <div className="hero__ways">
@@ -133,69 +128,39 @@ function WaysOn() {
   );
 }
 
-/** The action that the caption invites the reader to take next. */
-interface SuggestedAction {
-  readonly type: 'crash' | 'restart';
-  readonly server: number;
-  /** Set if this is a secondary action, because entering a word is the primary one. */
-  readonly isSecond?: true;
-}
-
-function nextOf(saying: HomeNarrationEvent, frame: Frame): SuggestedAction | null {
-  const { servers } = frame;
-  const ids = (isDown: boolean) =>
-    servers.filter(({ status }) => (status === 'crashed') === isDown).map(({ id }) => id);
-  if (saying.type === 'leads') return { type: 'crash', server: saying.server, isSecond: true };
-  const isWhole = saying.up === saying.all;
-  if (saying.type === 'kept' && isWhole && !isPartitioned(frame)) return { type: 'crash', server: saying.leader };
-  if (saying.up * 2 <= saying.all) return { type: 'restart', server: ids(true)[0] };
-  const isOpen = saying.type === 'down' || (['elected', 'kept'].includes(saying.type) && !isWhole);
-  const leads = (id: number) =>
-    servers[id - 1].role === 'leader' || (saying.type === 'elected' && saying.server === id);
-  const follower = ids(false).find((id) => !leads(id));
-  if (isOpen && follower !== undefined) return { type: 'crash', server: follower };
-  const leader = saying.type === 'elected' ? saying.server : leadersOf(frame).at(0)?.id;
-  if (leader !== undefined) return { type: 'crash', server: leader, isSecond: true };
-  const [crashed] = ids(true);
-  return crashed === undefined ? null : { type: 'restart', server: crashed, isSecond: true };
-}
-
-interface ClusterProps {
-  readonly stays: RefObject<boolean>;
-  readonly isShared: boolean;
-  readonly onAct: (action: Action) => void;
-  /** Shown beside the button that crashes or restarts a server. */
-  readonly children: ReactNode;
-}
-
-function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
+function Cluster({ isShared }: { readonly isShared: boolean }) {
   const store = useAppStore();
-  const { narration, words } = useHomeNarration(stays);
-  const texts = useTexts();
+  const stays = useRef(false);
+  const narration = useHomeNarration(stays);
   const hero = useTexts(HOME_TEXTS);
   const playing = useAppState((state) => state.playback.playing);
-  const down = useFrameSelector(
-    useCallback((frame: Frame) => frame.servers.filter(({ status }) => status === 'crashed').map(({ id }) => id), []),
-    isSameList,
-  );
   const demo = useHomeDemo(narration, isShared);
-  useFrameSelector(isPartitioned);
-  const onMove = ({ actions }: ClusterMove) => onAct(actions[0]);
+  const movesAt = useCallback((frame: Frame) => clusterMovesAt(store.getState().session.trace, frame), [store]);
+  const [crash, restart, network] = useFrameSelector(movesAt, lookTheSame);
+  const act = (action: Action) => {
+    stays.current = false;
+    store.act(action);
+    store.play();
+  };
+  const onMove = ({ actions }: ClusterMove) => act(actions[0]);
   const saying = narration?.event;
-  const next = saying === undefined ? null : nextOf(saying, store.frame());
+  const isStuck = saying !== undefined && saying.up * 2 <= saying.all;
+  // There's room for one of the two. The crash comes first, for as long as there's a leader that can commit.
+  const next = isStuck || crash.refusal ? restart : crash;
   // TypeScript can't tell that the text function for this event type accepts this event, so it needs a cast.
   const sentence =
     saying === undefined ? '' : (hero.say[saying.type] as (saying: HomeNarrationEvent) => string)(saying);
+  const isInvited = isStuck || (saying?.type === 'kept' && saying.isFirst);
   const overlay: LiveStageProps['overlay'] = (layout) =>
-    next === null || next.isSecond || (demo.isRunning && down.length > 0) ? null : (
+    isInvited && (
       <ClickServerHint
         layout={layout}
-        server={next.server}
-        label={next.type === 'crash' ? hero.crashMe : hero.restartMe}
+        server={Number(next.target)}
+        label={next === crash ? hero.crashMe : hero.restartMe}
       />
     );
   const deletedAt = saying?.type === 'replaced' ? narration?.at : undefined;
-  const view = useMemo(() => ({ ...VIEW, deletedAt }), [deletedAt]);
+  const view = useMemo(() => ({ ...HOME_VIEW, deletedAt }), [deletedAt]);
   const select = (target: StageSelectionTarget | null) => {
     if (target?.type === 'server') onMove(crashOrRestart(store.frame(), target.id));
   };
@@ -216,15 +181,9 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
         {sentence}
       </p>
       <div className="hero__next">
-        <div className="hero__go">
-          {next && <MoveButton move={moveOnServer(next.type, next.server)} onMove={onMove} />}
-        </div>
-        <MoveButton
-          className="hero__network"
-          move={partitionOrHeal(store.frame())}
-          onMove={() => onMove(partitionOrHeal(store.frame()))}
-        />
-        {children}
+        <MoveButton move={next} onMove={onMove} />
+        <MoveButton move={network} onMove={() => onMove(partitionOrHeal(store.frame()))} />
+        <WordField onWord={(word, key) => act(storeWordAction(word, key))} />
         <div className="hero__more">
           {demo.isRunning ? null : <ShareButton />}
           <IconButton
@@ -239,19 +198,9 @@ function Cluster({ stays, isShared, onAct, children }: ClusterProps) {
           />
         </div>
       </div>
-      <ul className="unseen">
-        {words.map((stored, i) => (
-          // biome-ignore lint/suspicious/noArrayIndexKey: the index is the server.
-          <li key={i}>
-            {texts.common.server(i + 1)} {hero.stored(stored.map(({ text }) => text))}
-          </li>
-        ))}
-      </ul>
     </section>
   );
 }
-
-const isSameList = (a: readonly number[], b: readonly number[]): boolean => a.join() === b.join();
 
 /** Copies a link that replays the run. It appears once the run has a crash or a partition. */
 function ShareButton() {

@@ -5,8 +5,8 @@
 import type { Action, Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { minorityPartition } from '../../engine/trace/minority-partition';
-import { leadersOf } from '../../engine/trace/reach';
-import { type HomeNarrationEvent, isPartitioned } from './home-narration';
+import { isHealthy, leadersOf } from '../../engine/trace/reach';
+import type { HomeNarrationEvent } from './home-narration';
 import { storeWordAction, wordWrittenByAction } from './home-page-run';
 
 /** The demo's next action, or null until the cluster has settled. */
@@ -27,7 +27,7 @@ export function nextDemoAction(
     case 'stranded':
       return { ...write, to: leader.id };
     case 'kept': {
-      if (isPartitioned(frame)) return { type: 'heal' };
+      if (!isHealthy(frame)) return { type: 'heal' };
       const crashed = frame.servers.find(({ status }) => status === 'crashed');
       return crashed === undefined ? { type: 'crash', server: leader.id } : { type: 'restart', server: crashed.id };
     }

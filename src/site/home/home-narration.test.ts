@@ -5,7 +5,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { homePageTexts } from '../../i18n/en/site/home';
 import { nextDemoAction } from './demo-script';
-import { createHomeNarrator, type HomeNarrationEvent, storedWordsOf } from './home-narration';
+import { createHomeNarrator, type HomeNarrationEvent, putsIn } from './home-narration';
 import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction, withOneKey } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 
@@ -25,13 +25,14 @@ const say = (saying: HomeNarrationEvent): string =>
   (homePageTexts.say[saying.type] as (saying: HomeNarrationEvent) => string)(saying);
 
 const sentences = (run: Run, until: number): string[] =>
-  createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)
-    .until(HOME_PAGE_RUN_START_TIME + until * 1000)
-    .map(({ event }) => say(event));
+  createHomeNarrator(
+    run,
+    HOME_PAGE_RUN_START_TIME,
+  )(HOME_PAGE_RUN_START_TIME + until * 1000).map(({ event }) => say(event));
 
 test('the first page opens with a word on its way, which is committed within three seconds', () => {
   const run = createHomePageRun(['tea', 'bread', 'milk'], false);
-  const told = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(HOME_PAGE_RUN_START_TIME + 1_000_000);
+  const told = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)(HOME_PAGE_RUN_START_TIME + 1_000_000);
   expect(told.map(({ event }) => say(event))).toMatchInlineSnapshot(`
     [
       "S4 is the leader. It adds “milk” to its log and sends it to the other servers.",
@@ -89,9 +90,10 @@ test('a word told to two of five is no promise until a third is back', () => {
 
 test('whenever the leader crashes in the first minute, somebody is elected and knows the words', () => {
   for (let at = 10; at < 2000; at += 90) {
-    const told = createHomeNarrator(runWith([at, crash(4)]), HOME_PAGE_RUN_START_TIME).until(
-      HOME_PAGE_RUN_START_TIME + (at + 900) * 1000,
-    );
+    const told = createHomeNarrator(
+      runWith([at, crash(4)]),
+      HOME_PAGE_RUN_START_TIME,
+    )(HOME_PAGE_RUN_START_TIME + (at + 900) * 1000);
     expect(told.map(({ event }) => event.type)).toEqual(['leads', 'leaderDown', 'asks', 'vote', 'elected']);
     expect(told[4].event).toMatchObject({ word: 'milk', knows: true });
   }
@@ -101,13 +103,13 @@ test('each sentence comes before its motion, silence is short, and one can count
   const run = runWith([400, crash(4)]);
   const narrator = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME);
   let time = HOME_PAGE_RUN_START_TIME + 400_000;
-  const scenes = () => narrator.until(time + 700_000);
+  const scenes = () => narrator(time + 700_000);
   const tempo = createNarrationPacer({ time: () => time, scenes, usual: 1 / 30, isStill: () => false });
   /** When each sentence appeared, and when its event happened, in real milliseconds. */
   const shown: Record<string, number> = {};
   const moved: Record<string, number> = {};
   for (let now = 0; now < 11_000; now += 10) {
-    const told = narrator.until(time + 1);
+    const told = narrator(time + 1);
     const { at, event } = told[narrationIndexAt(told, time)];
     shown[event.type] ??= now;
     if (time >= at) moved[event.type] ??= now;
@@ -123,13 +125,13 @@ test('a word stands beside the leader soon after the sentence about it, though t
   const narrator = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME);
   for (const isStill of [false, true]) {
     let time = HOME_PAGE_RUN_START_TIME + 1_500_000;
-    const scenes = () => narrator.until(time + 700_000);
+    const scenes = () => narrator(time + 700_000);
     const tempo = createNarrationPacer({ time: () => time, scenes, usual: 1 / 30, isStill: () => isStill });
     for (let now = 0; now <= 300; now += 10) time += Math.floor(tempo(10));
     const leader = simulateRaftRun(run, time).hosts.find(
       ({ status, server }) => status === 'up' && server.role === 'leader',
     );
-    expect(storedWordsOf(leader?.server.log ?? EMPTY_LOG, EMPTY_LOG).at(-1)?.text).toBe('plums');
+    expect(putsIn(leader?.server.log ?? EMPTY_LOG).at(-1)?.text).toBe('plums');
   }
 });
 
@@ -153,7 +155,7 @@ test('whatever the reader does, in whatever order, the last sentence is true', (
     }
     const run = runWith(...acts);
     const until = HOME_PAGE_RUN_START_TIME + 4_000_000;
-    const { event } = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(until).at(-1) ?? expect.fail();
+    const { event } = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)(until).at(-1) ?? expect.fail();
     const { hosts } = simulateRaftRun(run, until);
     const up = hosts.filter(({ status }) => status === 'up');
     expect(event).toMatchObject({ up: 5 - down.size, all: 5 });
@@ -161,9 +163,7 @@ test('whatever the reader does, in whatever order, the last sentence is true', (
     const leaders = up.filter(({ server }) => server.role === 'leader').map(({ id }) => id);
     if (event.type === 'elected') expect(leaders).toContain(event.server);
     if (event.type === 'kept') {
-      const holders = hosts.filter(({ server }) =>
-        storedWordsOf(server.log, EMPTY_LOG).some(({ text }) => text === event.word),
-      );
+      const holders = hosts.filter(({ server }) => putsIn(server.log).some(({ text }) => text === event.word));
       expect(holders.length).toBeGreaterThanOrEqual(3);
     }
   }
@@ -171,9 +171,10 @@ test('whatever the reader does, in whatever order, the last sentence is true', (
 
 test('a confirmation that was under way does not hide that too few are left', () => {
   const word = [200, storeWordAction('plums', 4)] as const;
-  const kept = createHomeNarrator(runWith(word), HOME_PAGE_RUN_START_TIME)
-    .until(HOME_PAGE_RUN_START_TIME + 400_000)
-    .find(({ event }) => event.type === 'kept');
+  const kept = createHomeNarrator(
+    runWith(word),
+    HOME_PAGE_RUN_START_TIME,
+  )(HOME_PAGE_RUN_START_TIME + 400_000).find(({ event }) => event.type === 'kept');
   const before = Math.floor(((kept?.at ?? 0) - HOME_PAGE_RUN_START_TIME) / 1000) - 4;
   const told = runWith(word, [before, crash(1)], [before + 1, crash(2)], [before + 2, crash(3)]);
   expect(sentences(told, 2000).at(-1)).toMatchInlineSnapshot(
@@ -204,7 +205,7 @@ test('a word that a healthy cluster is told is sent once', () => {
 
 test('a majority is told only once the leader has counted it', () => {
   const run = createHomePageRun(['tea', 'bread', 'milk'], false);
-  const told = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME).until(HOME_PAGE_RUN_START_TIME + 1_000_000);
+  const told = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)(HOME_PAGE_RUN_START_TIME + 1_000_000);
   const kept = told.findIndex(({ event }) => event.type === 'kept');
   const begins = told[kept].at - 1;
   expect([narrationIndexAt(told, begins - 1), narrationIndexAt(told, begins)]).toEqual([kept - 1, kept]);
@@ -213,9 +214,7 @@ test('a majority is told only once the leader has counted it', () => {
 });
 
 const eventsOf = (run: Run, until: number) =>
-  createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)
-    .until(HOME_PAGE_RUN_START_TIME + until * 1000)
-    .map(({ event }) => event);
+  createHomeNarrator(run, HOME_PAGE_RUN_START_TIME)(HOME_PAGE_RUN_START_TIME + until * 1000).map(({ event }) => event);
 
 const PARTITION: Action = { type: 'partition', groups: [[3, 4]] };
 
@@ -240,7 +239,7 @@ function playDemo(seconds: number, pause: number) {
   let run = createHomePageRun(homePageTexts.words, false);
   let narrator = createHomeNarrator(run, HOME_PAGE_RUN_START_TIME);
   let time = HOME_PAGE_RUN_START_TIME;
-  const scenes = () => narrator.until(time + 700_000);
+  const scenes = () => narrator(time + 700_000);
   const pace = createNarrationPacer({ time: () => time, scenes, usual: 1 / 30, isStill: () => false });
   const shown: { at: number; since: number; event: HomeNarrationEvent }[] = [];
   for (let now = 0; now < seconds * 1000; now += 50) {
@@ -286,7 +285,7 @@ test('within a minute, the demo explains terms, writes in each, and loses an unc
   `);
   for (const written of [run, withOneKey(run)]) {
     for (const { server } of simulateRaftRun(written, time).hosts) {
-      const words = storedWordsOf(server.log, EMPTY_LOG).map(({ text }) => text);
+      const words = putsIn(server.log).map(({ text }) => text);
       expect(words).toEqual(['tea', 'bread', 'milk', 'eggs', 'oats']);
     }
   }

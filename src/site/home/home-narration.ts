@@ -12,6 +12,7 @@ import {
   type Transition,
 } from '../../engine/sim';
 import { becameLeader, startedElection, truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
+import { isHealthy } from '../../engine/trace/reach';
 import { wordWrittenByAction } from './home-page-run';
 import type { PacedNarrationEvent } from './narration-pacer';
 
@@ -87,26 +88,11 @@ export interface NarratedHomeEvent extends PacedNarrationEvent {
   readonly event: HomeNarrationEvent;
 }
 
-interface HomeNarrator {
-  /** The events up to at least the given time, in order. It includes later ones if an earlier call went further. */
-  until(time: Microseconds): readonly NarratedHomeEvent[];
-  /** The committed log at a time that `until` has already reached. */
-  committedLogAt(time: Microseconds): Log;
-}
-
-export interface HomeWordLogEntry {
-  readonly text: string;
-  /** Whether the word is committed. */
-  readonly isCommitted: boolean;
-}
-
-/** The words in a server's log. A word is committed if the `committed` log has the same term at its index. */
-export function storedWordsOf(log: Log, committed: Log): readonly HomeWordLogEntry[] {
-  return putsIn(log).map(({ index, term, text }) => ({ text, isCommitted: entryAt(committed, index)?.term === term }));
-}
+/** Returns the events up to at least the given time, in order. It includes later ones if an earlier call went further. */
+type HomeNarrator = (time: Microseconds) => readonly NarratedHomeEvent[];
 
 /** The words in a log, without the duplicates that a leader may append when a client retries. */
-function putsIn(log: Log) {
+export function putsIn(log: Log) {
   const seen = new Set<string>();
   return entriesBetween(log, 1, log.index).flatMap(({ index, term, command }) => {
     if (command.type !== 'client' || command.operation.type !== 'put') return [];
@@ -131,7 +117,7 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
     asked: null,
     elections: 0,
     replaced: null,
-    committedLogs: [{ at: 0, log: EMPTY_LOG }],
+    committed: EMPTY_LOG,
   };
   const note = (transition: Transition, after: SimulatedCluster) => {
     const last = narrated[narrated.length - 1];
@@ -155,12 +141,9 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
     const event: HomeNarrationEvent = { type: 'leads', server: leader.id, ...strengthOf(cluster) };
     narrated.push({ at: from - 1, event, ...SCENE_DURATION_MS.leads });
   }
-  return {
-    until: (time) => {
-      if (time > cluster.time) advanceCluster(cluster, run, time, note);
-      return narrated;
-    },
-    committedLogAt: (time) => memory.committedLogs.findLast(({ at }) => at <= time)?.log ?? EMPTY_LOG,
+  return (time) => {
+    if (time > cluster.time) advanceCluster(cluster, run, time, note);
+    return narrated;
   };
 }
 
@@ -201,8 +184,7 @@ interface Memory {
   elections: number;
   /** The last word whose deletion was narrated. Each server that had it deletes it in turn. */
   replaced: string | null;
-  /** A snapshot of the committed log from each time that it grew. */
-  readonly committedLogs: { readonly at: Microseconds; readonly log: Log }[];
+  committed: Log;
 }
 
 type Plain = HomeNarrationEvent extends infer One
@@ -225,9 +207,6 @@ function majorityIn({ hosts, network: { groups } }: SimulatedCluster): ServerId[
   );
 }
 
-export const isPartitioned = ({ network }: { readonly network: { readonly groups: readonly number[] } }): boolean =>
-  new Set(network.groups).size > 1;
-
 function duringPartition(action: Action, cluster: SimulatedCluster): Plain {
   const majority = majorityIn(cluster);
   const stranded = cluster.hosts.find((host) => isLeading(host) && !majority.includes(host.id))?.id ?? null;
@@ -245,7 +224,7 @@ function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Mem
   const { action, server: id, before, after } = transition;
   if (action !== null) {
     const usual = afterAction(action, transition, cluster, memory);
-    return isPartitioned(cluster) ? duringPartition(action, cluster) : usual;
+    return isHealthy(cluster) ? usual : duringPartition(action, cluster);
   }
   if (id === null || before === null || after === null) return null;
   const { server } = cluster.hosts[id - 1];
@@ -263,15 +242,14 @@ function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Mem
   }
   if (before.role === 'leader' && after.role === 'follower') return { type: 'stepsDown', server: id, term };
   if (startedElection(transition) && majorityIn(cluster).includes(id)) return asked(id, term, memory);
-  const known = memory.committedLogs[memory.committedLogs.length - 1].log;
+  const known = memory.committed;
   if (after.role === 'leader' && after.commitIndex > known.index) {
-    const log = entryAt(after.log, after.commitIndex) ?? after.log;
-    memory.committedLogs.push({ at: transition.at, log });
-    const words = putsIn(log);
+    memory.committed = entryAt(after.log, after.commitIndex) ?? after.log;
+    const words = putsIn(memory.committed);
     const kept = words.findLast(({ index }) => index > known.index);
     if (kept === undefined) return null;
     const isFirstOfNewTerm = kept.term > words[0].term && words.at(-2)?.term === words[0].term;
-    const isFirst = !memory.crashed && !isPartitioned(cluster);
+    const isFirst = !memory.crashed && isHealthy(cluster);
     return { type: 'kept', word: kept.text, leader: id, isFirst, newTerm: isFirstOfNewTerm ? kept.term : null };
   }
   const packet = transition.flight?.packet;
@@ -281,10 +259,10 @@ function sayingOf(transition: Transition, cluster: SimulatedCluster, memory: Mem
 }
 
 /** The last word that a server deleted in this transition, unless a retry has committed it anyway. */
-function lostWordIn(transition: Transition, { committedLogs }: Memory): string | undefined {
+function lostWordIn(transition: Transition, memory: Memory): string | undefined {
   const kept = truncatedEntriesOf(transition)?.kept;
   if (kept === undefined || transition.before === null) return undefined;
-  const committed = putsIn(committedLogs[committedLogs.length - 1].log).map(({ request }) => request);
+  const committed = putsIn(memory.committed).map(({ request }) => request);
   return putsIn(transition.before.log).findLast(({ index, request }) => index > kept && !committed.includes(request))
     ?.text;
 }

@@ -8,6 +8,15 @@ import {
   type Microseconds,
   type Run,
 } from '../../engine/sim';
+import type { StageView } from '../../picture/stage/stage-view';
+
+/** A minimal view, in which a server is just a circle that stores words. */
+export const HOME_VIEW: StageView = {
+  arrangement: 'ring',
+  entries: 3,
+  look: 'home',
+  without: ['client', 'values', 'verdicts', 'indexes', 'keys'],
+};
 
 /** The time at which the reader arrives, when S4 is already the leader. */
 export const HOME_PAGE_RUN_START_TIME: Microseconds = 700 * MILLISECOND;

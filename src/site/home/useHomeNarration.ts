@@ -1,10 +1,9 @@
 /** Drives the home page's cluster: opens its run, narrates it, and sets the speed. */
-import { type RefObject, useEffect, useMemo, useState } from 'react';
+import { type RefObject, useEffect, useMemo, useSyncExternalStore } from 'react';
 import type { Run } from '../../engine/sim';
-import { recentHistory } from '../../picture/stage/scene/recent-history';
 import { type AppStore, useAppState, useAppStore } from '../../store';
 import { loadedLinkCodec } from '../../store/loading/preload-for-address';
-import { createHomeNarrator, type HomeWordLogEntry, type NarratedHomeEvent, storedWordsOf } from './home-narration';
+import { createHomeNarrator, type NarratedHomeEvent } from './home-narration';
 import { createHomePageRun, HOME_PAGE_RUN_START_TIME, withWrites, wordWrittenByAction } from './home-page-run';
 import { createNarrationPacer, narrationIndexAt } from './narration-pacer';
 
@@ -51,53 +50,27 @@ export function translateHomePageRun(store: AppStore, words: readonly string[]):
   if (playing) store.play();
 }
 
-export interface HomeNarrationState {
-  /** The event being narrated. If a link's run begins without a leader, it's undefined until something happens. */
-  readonly narration: NarratedHomeEvent | undefined;
-  /** The words in each server's log. Index 0 is S1. */
-  readonly words: readonly (readonly HomeWordLogEntry[])[];
-}
-
 /**
- * The narration at the play head, and what the servers have stored.
+ * The event being narrated at the play head. If a link's run begins without a leader, it's undefined until something
+ * happens.
  *
  * @param stays whether to keep playing with reduced motion, which otherwise pauses after the last caption
  */
-export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState {
+export function useHomeNarration(stays: RefObject<boolean>): NarratedHomeEvent | undefined {
   const store = useAppStore();
   const run = useAppState((state) => state.session.run as Run);
-  const narrator = useMemo(() => createHomeNarrator(run, HOME_PAGE_RUN_START_TIME), [run]);
+  const eventsUntil = useMemo(() => createHomeNarrator(run, HOME_PAGE_RUN_START_TIME), [run]);
   const look = () => {
-    const time = store.time();
-    const all = narrator.until(time + 1);
-    // Logs change only in transitions, so reuse the frame that the stage has for the latest transition.
-    const { servers } = recentHistory(store.getState().session.trace, time).frame;
-    return {
-      narration: all.at(Math.max(0, narrationIndexAt(all, time))),
-      words: servers.map(({ log }) => storedWordsOf(log, narrator.committedLogAt(time))),
-    };
+    const events = eventsUntil(store.time() + 1);
+    return events.at(Math.max(0, narrationIndexAt(events, store.time())));
   };
-  const [shown, setShown] = useState(() => ({ narrator, ...look() }));
-  const current = shown.narrator === narrator ? shown : { narrator, ...look() };
-  // biome-ignore lint/correctness/useExhaustiveDependencies: `look` reads the same store and narrator.
-  useEffect(() => {
-    let last = '';
-    const update = () => {
-      const next = look();
-      const key = JSON.stringify([next.narration?.at, next.words]);
-      if (key !== last) setShown({ narrator, ...next });
-      last = key;
-    };
-    update();
-    return store.subscribeTime(update);
-  }, [store, narrator]);
   useEffect(() => {
     const pace = createNarrationPacer({
       time: store.time,
       scenes: () => {
         const now = store.time();
         const act = run.actions.find(({ at }) => at > now)?.at ?? 0;
-        return narrator.until(Math.max(now + ELECTION_HORIZON, act));
+        return eventsUntil(Math.max(now + ELECTION_HORIZON, act));
       },
       usual: IDLE_RATE,
       isStill: store.isMotionReduced,
@@ -106,6 +79,6 @@ export function useHomeNarration(stays: RefObject<boolean>): HomeNarrationState 
       },
     });
     return store.playTo({ until: Number.POSITIVE_INFINITY, pace, waits: true });
-  }, [store, run, narrator, stays]);
-  return current;
+  }, [store, run, eventsUntil, stays]);
+  return useSyncExternalStore(store.subscribeTime, look);
 }

@@ -39,8 +39,6 @@ export const homePageTexts = {
   /** Labels on the server that the reader is invited to crash or restart. */
   crashMe: 'Crash me',
   restartMe: 'Restart me',
-  /** What a server has stored, for screen readers. */
-  stored: (words: readonly string[]): string => (words.length === 0 ? 'stores nothing' : `stores ${words.join(', ')}`),
 
   /** What happened, each event in a sentence or two. */
   say: {

@@ -35,7 +35,6 @@ export const homePageTexts: typeof en = {
   noLink: '链接已损坏，这里是一个新的集群。',
   crashMe: '让我宕机',
   restartMe: '重启我',
-  stored: (words) => (words.length === 0 ? '什么也没有保存' : `保存着${words.join('、')}`),
 
   say: {
     leads: ({ server: id, all }) => `现在由 ${server(id)} 领导。告诉它一个词，${number(all)}个节点都会记住。`,

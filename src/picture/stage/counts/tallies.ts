@@ -186,7 +186,7 @@ function raftCount(
   const isSettled =
     !scene.look.stressesTallies && entry !== null && entry.term < term && commitmentOf(scene, server, entry) === 1;
   const isDrawn = scene.shows('logs') && entry !== null && index > 0 && scene.columnOf(entry) !== null;
-  const countsCopies = isDrawn && !isAboutPointers(scene.view) && !isSettled;
+  const countsCopies = scene.look.countsAcks && isDrawn && !isAboutPointers(scene.view) && !isSettled;
   const won = roles.findLast(({ to }) => to === 'leader');
   const commits = counts.filter(({ question }) => question.type === 'commit');
   // Hide the votes once this leader has changed the configuration, because the old members cast them.

@@ -70,7 +70,8 @@ export function pillMark(
 }
 
 /** Whether a message shows its label. Usually only one message in a broadcast does. A lost message keeps its label. */
-const speaks = ({ emphasis }: StageScene, journey: Journey): boolean =>
+const speaks = ({ emphasis, look }: StageScene, journey: Journey): boolean =>
+  !look.drawsCopiesAlike &&
   emphasis.message({ ...journey, end: undefined }) === 1 &&
   emphasis.hasWords(journey) &&
   emphasis.speaksFor(journey) > 0;
@@ -285,7 +286,10 @@ export function entriesInLine(
   const { key } = journey.flight;
   const { sizes } = scene.layout;
   const sender = scene.frame.servers[message.from - 1];
-  const hasWords = speaks(scene, journey) && !isFutile(scene, journey);
+  // In a small ring, a label on every copy would hide the servers.
+  const hasWords = scene.look.drawsCopiesAlike
+    ? scene.layout.r > 3.5 * sizes.sign
+    : speaks(scene, journey) && !isFutile(scene, journey);
   if (entries.length === 0) {
     const words = hasWords
       ? [scene.texts.verdicts.asks(scene.texts.verdicts.entries(request.index, request.index))]

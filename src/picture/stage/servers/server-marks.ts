@@ -61,7 +61,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     description: accessibleNameOf(scene, server, state),
     ...(scene.options.isSpoken && sentencesAbout(scene, server, state)),
     termText: isTerse(scene) && role !== 'leader' ? '' : termText,
-    termNumber: termText === '' ? '' : String(term),
+    termNumber: termText === '' || !scene.look.hasBareTerms ? '' : String(term),
     value: held && scene.valueLabel(...held),
   };
 }
