@@ -17,7 +17,10 @@ import { useSteadyLoop } from './useSteadyLoop';
 
 export interface LiveStageProps<S extends Step = Step>
   extends Partial<
-    Pick<StageProps, 'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onPoint' | 'overlay' | 'selection' | 'broken'>
+    Pick<
+      StageProps,
+      'onSelect' | 'onMenu' | 'onCut' | 'onDragCut' | 'onPoint' | 'overlay' | 'selection' | 'broken' | 'leastScale'
+    >
   > {
   /** With a player, the stage shows the current step and animates between steps. */
   readonly player?: StepPlayer<S> | null;

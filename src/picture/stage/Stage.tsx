@@ -26,6 +26,8 @@ export interface StageProps extends StageMoment, Omit<StageOptions, 'size'> {
   readonly animation?: StageAnimation | null;
   /** The size in pixels. By default, the stage fills its parent. */
   readonly size?: Size;
+  /** The least magnification for a stage of this size. */
+  readonly leastScale?: (size: Size) => number;
   /** Called when the selection changes. Without this handler, nothing on the stage can be selected. */
   readonly onSelect?: (target: StageSelectionTarget | null) => void;
   /** Opens the menu of a server or message; `anchor` is its position on the screen. */
@@ -60,7 +62,12 @@ export function Stage(props: StageProps) {
   const isCutting = props.onCut !== undefined;
   useEffect(() => (isCutting ? preventTouchScroll(box.current) : undefined), [isCutting]);
   const ratioTo = (other: Size) => (size === null ? 1 : Math.min(size.width / other.width, size.height / other.height));
-  const scale = Math.max(1, ratioTo(NATURAL_SIZE), Math.min(textScale, ratioTo(LEAST_SIZE)));
+  const scale = Math.max(
+    1,
+    ratioTo(NATURAL_SIZE),
+    Math.min(textScale, ratioTo(LEAST_SIZE)),
+    (size && props.leastScale?.(size)) ?? 1,
+  );
   return (
     <div className="stage" translate="no" ref={box} style={props.size}>
       {size !== null && size.width > 0 && size.height > 0 && (

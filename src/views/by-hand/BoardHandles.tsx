@@ -123,8 +123,8 @@ const Arrow = ({ way, isGuide }: { readonly way: QuadraticCurve; readonly isGuid
 );
 
 /** Sits beside the arrow if it can do so without covering either end, and otherwise above or below them. */
-function Label({ text, way, layout: { size, r } }: { text: string; way: QuadraticCurve; layout: StageLayout }) {
-  const font = Math.min(size.width < 500 ? 14 : 18, (size.width - 24) / estimateTextWidth(text, 1));
+function Label({ text, way, layout: { size, sizes, r } }: { text: string; way: QuadraticCurve; layout: StageLayout }) {
+  const font = Math.min(sizes.cause + 1, (size.width - 24) / estimateTextWidth(text, 1));
   const [width, height] = [estimateTextWidth(text, font) + 16, font + 12];
   const { a, b } = way;
   const middle = interpolatePoint(interpolatePoint(a, b), way.control);

@@ -16,11 +16,16 @@ function onResize(listener: () => void): () => void {
   return () => window.removeEventListener('resize', listener);
 }
 
+export function useWindowSize() {
+  const width = useSyncExternalStore(onResize, () => window.innerWidth);
+  return { width, height: useSyncExternalStore(onResize, () => window.innerHeight) };
+}
+
 /** The scale of the page: the user's setting, times that of the projector theme, as far as the window has room. */
 export function usePageZoom(): number {
   const scale = useAppState((state) => state.settings.scale);
   const theme = useTheme();
-  const width = useSyncExternalStore(onResize, () => window.innerWidth);
+  const { width } = useWindowSize();
   const wanted = theme === 'projector' ? scale * Math.max(1, width / PROJECTOR_WIDTH) : scale;
   return Math.min(wanted, Math.max(1, width / LEAST_WIDTH));
 }
@@ -28,8 +33,8 @@ export function usePageZoom(): number {
 /** The layout for the current window and font size. */
 export function useMeasuredPageLayout(): PageLayout {
   const zoom = usePageZoom();
-  const width = useSyncExternalStore(onResize, () => Math.round(window.innerWidth / zoom));
-  const height = useSyncExternalStore(onResize, () => Math.round(window.innerHeight / zoom));
+  const size = useWindowSize();
+  const [width, height] = [Math.round(size.width / zoom), Math.round(size.height / zoom)];
   const isProjected = useTheme() === 'projector';
   return useMemo(() => pageLayoutFor(width, height, isProjected), [width, height, isProjected]);
 }
