@@ -15,7 +15,6 @@ import {
   serverLocator,
   serversInState,
   test,
-  toggleTool,
 } from './helpers.ts';
 import { recordAnnouncements, takeAnnouncements } from './live-regions.ts';
 import { LOST_WRITE } from './lost-write.ts';
@@ -119,7 +118,6 @@ test('a chapter, a crash, steps and writes are announced in whole sentences', as
 
   await page.keyboard.press('Space');
   // A lasting situation has no chain of causes, so go back to the election.
-  await toggleTool(page, en.app.tools.names.timeline);
   const elected = en.tables.timeline.mark(facts({ kind: 'leader', others: 0, said: undefined }));
   await page
     .getByRole('button', { name: matching(elected) })
