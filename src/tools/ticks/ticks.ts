@@ -6,7 +6,7 @@ import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Texts } from '../../i18n';
 import type { playbackToolTexts } from '../../i18n/en/sandbox/playback-tools';
-import type { Moment } from '../../picture/timeline/TimelineParts';
+import type { NamedMoment } from '../../picture/timeline/TimelineParts';
 import { type TimeAxis, timeToX } from '../../picture/timeline/time-axis';
 
 type TickTexts = Pick<Texts, 'common'> & Pick<typeof playbackToolTexts, 'ticks'>;
@@ -83,7 +83,11 @@ export function shownMoves(trace: Trace, from: number, to: number): Move[] {
 const MOST_NAMES = 3;
 
 /** Puts each tick at its true time. Those on the same pixel look like one, so they share a button. */
-export function placeTicks(all: readonly Omit<Moment, 'x'>[], axis: TimeAxis, { ticks }: TickTexts): Moment[] {
+export function placeTicks(
+  all: readonly Omit<NamedMoment, 'x'>[],
+  axis: TimeAxis,
+  { ticks }: TickTexts,
+): NamedMoment[] {
   const sorted = all.toSorted((a, b) => a.at - b.at);
   return groups(sorted, ({ at }) => Math.round(timeToX(axis, at))).map(([x, same]) => {
     const names = same.slice(0, MOST_NAMES).map(({ name }) => name);
