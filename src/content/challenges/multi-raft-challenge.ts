@@ -1,7 +1,7 @@
 /** The challenge about several Raft groups on the same servers (D§2.2, §5.2). */
 import type { ServerId } from '../../engine/cluster-model';
-import { createRaftRun, type Run, runOfRaftGroup, SECOND } from '../../engine/sim';
-import { randomTimeoutConfig, toRecordedActions } from '../scenarios';
+import { type Run, runOfRaftGroup, SECOND } from '../../engine/sim';
+import { randomTimeoutConfig, scriptedRun } from '../scenarios';
 import { act, fact, ms, on } from '../vocabulary';
 import { type Challenge, multipleChoiceQuestion, pausedRun, valueAnswerChoice } from './challenge-builders';
 import {
@@ -83,16 +83,13 @@ function chooseCrashedServers(
 function runOf(random: SeededRandom, leaders: readonly ServerId[], down: readonly ServerId[]): Run {
   const base = randomTimeoutConfig();
   const config = { ...base, groups: 3, clients: { ...base.clients, timeout: ms(120) } };
-  return {
-    ...createRaftRun(random.runSeed, config),
-    actions: toRecordedActions(
-      ...leaders.map(
-        (id, i) => [20 + 20 * i, i === 0 ? act.expireTimer(id) : act.inGroup(i + 1, act.expireTimer(id))] as const,
-      ),
-      ...down.map((id, i) => [CRASH_AT + i / 1000, act.crash(id)] as const),
-      ...GROUPS.map(
-        (group) => [WRITE_AT, group === 1 ? act.put('x', '1') : act.inGroup(group, act.put('x', '1'))] as const,
-      ),
+  return scriptedRun(random.runSeed, config, [
+    ...leaders.map(
+      (id, i) => [20 + 20 * i, i === 0 ? act.expireTimer(id) : act.inGroup(i + 1, act.expireTimer(id))] as const,
     ),
-  };
+    ...down.map((id, i) => [CRASH_AT + i / 1000, act.crash(id)] as const),
+    ...GROUPS.map(
+      (group) => [WRITE_AT, group === 1 ? act.put('x', '1') : act.inGroup(group, act.put('x', '1'))] as const,
+    ),
+  ]);
 }

@@ -14,12 +14,7 @@ import {
   type ScenarioPlan,
 } from '../protocols/scenario-plan';
 import { ms, on } from '../vocabulary';
-
-interface ChallengePlan extends Pick<ScenarioPlan, 'steps' | 'config'> {
-  readonly protocol: NonRaftProtocolId;
-  readonly seed: number;
-  readonly servers?: number;
-}
+import type { SeededRandom } from './seeded-random';
 
 /** Clients that ask once and wait for their answer. */
 export const nonRetryingClientsConfig = (count: number): NonRaftRunConfig['clients'] => ({
@@ -31,8 +26,16 @@ export const nonRetryingClientsConfig = (count: number): NonRaftRunConfig['clien
 });
 
 /** The run that these steps produce and the time of its last action, or null if a step is never reached. */
-export function runFromPlanSteps({ protocol, seed, servers = 5, config, steps }: ChallengePlan) {
-  return performPlanSteps(initialRunOfPlan(protocol, { seed, config: { servers, ...config } }), steps);
+export function runFromPlanSteps(
+  protocol: NonRaftProtocolId,
+  random: SeededRandom,
+  steps: ScenarioPlan['steps'],
+  config: ScenarioPlan['config'],
+) {
+  return performPlanSteps(
+    initialRunOfPlan(protocol, { seed: random.runSeed, config: { servers: 5, ...config } }),
+    steps,
+  );
 }
 
 export const traceStateAt = ({ run }: Trace, time: Microseconds): ClusterAtStep => raftGroupClusterAt(run, 1, time);

@@ -1,8 +1,8 @@
 /** Works out which pairs of logs are possible for a leader and a follower, and builds a run that produces them. */
 import type { Term } from '../../engine/cluster-model';
 import { possibilityOf, searchToEnd, tableOfLogs } from '../../engine/log-questions';
-import { createRaftRun, type Run } from '../../engine/sim';
-import { paperFigureConfig, type TimedAction, toRecordedActions } from '../scenarios';
+import type { Run } from '../../engine/sim';
+import { paperFigureConfig, scriptedRun, type TimedAction } from '../scenarios';
 import { act, ms } from '../vocabulary';
 import type { RunSegment } from './challenge-builders';
 import { runStateAt } from './run-queries';
@@ -92,10 +92,7 @@ class RunBuilder {
 
   end(): RunSegment<Run> {
     const initial = [1, 2, ...VOTERS].map(() => ({ currentTerm: 0, votedFor: null, log: [] }));
-    const run: Run = {
-      ...createRaftRun(1, paperFigureConfig(initial, ms(50))),
-      actions: toRecordedActions(...this.steps),
-    };
+    const run: Run = scriptedRun(1, paperFigureConfig(initial, ms(50)), this.steps);
     return { run, from: 0, until: ms(this.time) };
   }
 

@@ -1,7 +1,7 @@
 /** The challenge about which entries are safe. It plays the election that keeps the fewest entries (§5.4). */
 import { fatesOf, searchToEnd, tableOfLogs } from '../../engine/log-questions';
-import { createRaftRun, type Microseconds, type Run } from '../../engine/sim';
-import { paperFigureConfig, toRecordedActions } from '../scenarios';
+import type { Microseconds, Run } from '../../engine/sim';
+import { paperFigureConfig, scriptedRun, type TimedAction } from '../scenarios';
 import { act, fact, ms, on } from '../vocabulary';
 import { type AnswerChoice, type Challenge, multipleChoiceQuestion } from './challenge-builders';
 import {
@@ -23,7 +23,7 @@ interface SafetyStart {
  */
 function randomLeaderlessRun(random: SeededRandom): SafetyStart {
   const empty = serversExcept(5).map(() => ({ currentTerm: 0, votedFor: null, log: [] }));
-  const steps: Parameters<typeof toRecordedActions> = [];
+  const steps: TimedAction[] = [];
   let time = 10;
   for (let round = 0; round < 4; round++) {
     const [leader, ...others] = random.shuffle(serversExcept(5));
@@ -41,10 +41,7 @@ function randomLeaderlessRun(random: SeededRandom): SafetyStart {
   }
   steps.push([time, act.heal()], ...serversExcept(5).map((id) => [time + 1, act.crash(id)] as const));
   steps.push(...serversExcept(5).map((id) => [time + 30, act.restart(id)] as const));
-  const run = {
-    ...createRaftRun(random.runSeed, paperFigureConfig(empty, ms(50))),
-    actions: toRecordedActions(...steps),
-  };
+  const run = scriptedRun(random.runSeed, paperFigureConfig(empty, ms(50)), steps);
   return { run, instant: ms(time + 40) };
 }
 

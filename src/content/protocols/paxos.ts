@@ -69,7 +69,7 @@ export const PAXOS_SCENARIO_PLANS: readonly ScenarioPlan[] = [
       {
         when: on.rule('accept'),
         after: 1,
-        act: ({ cause: _, ...step }) => act.crash(leaderOf(step.flight?.packet.from)),
+        act: ({ flight }) => act.crash(flight?.packet.from ?? 1),
       },
     ],
     climax: on.rule('adoptValue'),
@@ -89,5 +89,3 @@ export const PAXOS_SCENARIO_PLANS: readonly ScenarioPlan[] = [
     climaxAfter: 16,
   },
 ];
-
-const leaderOf = (server: number | undefined): number => server ?? 1;

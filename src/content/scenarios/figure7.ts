@@ -1,7 +1,7 @@
 /** Figure 7 of the paper (§5.3): a leader of term 8 and six followers whose logs differ from its own. */
-import { createRaftRun, MILLISECOND, SECOND } from '../../engine/sim';
+import { MILLISECOND, SECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
-import { paperFigureConfig, type Scenario, toRecordedActions } from './scenario-builders';
+import { paperFigureConfig, type Scenario, scriptedRun } from './scenario-builders';
 
 /** S1 is the figure's leader; S2 to S7 are its followers (a) to (f). */
 export const FIGURE_7_LOGS = [
@@ -24,10 +24,10 @@ export const figure7Scenario: Scenario = {
   id: 'figure-7',
   topic: 'log',
   about: 'A new leader brings six diverged logs in line with its own, stepping nextIndex back one by one.',
-  run: {
-    ...createRaftRun(7, paperFigureConfig(initial, SECOND)),
-    actions: toRecordedActions([10, act.expireTimer(1)], [500, act.put('x', '8', { to: 1 })]),
-  },
+  run: scriptedRun(7, paperFigureConfig(initial, SECOND), [
+    [10, act.expireTimer(1)],
+    [500, act.put('x', '8', { to: 1 })],
+  ]),
   until: FIGURE_7_REPAIRED_AT,
 };
 

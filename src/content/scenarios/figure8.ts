@@ -2,9 +2,9 @@
  * Figure 8 of the paper (§5.4.2), which shows why a leader can't conclude that an entry from an earlier term is
  * committed just because a majority stores it. The letters in parentheses are the figure's.
  */
-import { createRaftRun, MILLISECOND } from '../../engine/sim';
+import { MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
-import { paperFigureConfig, type Scenario, type TimedAction, toRecordedActions } from './scenario-builders';
+import { paperFigureConfig, type Scenario, scriptedRun, type TimedAction } from './scenario-builders';
 
 /** Times at which the states of the figure are visible. */
 export const FIGURE_8_TIMES = {
@@ -68,7 +68,7 @@ export const figure8Scenario: Scenario = {
   id: 'figure-8',
   topic: 'log',
   about: 'An entry of an older term is on a majority, is not committed, and is overwritten: (a) to (d).',
-  run: { ...createRaftRun(8, config), actions: toRecordedActions(...start, ...overwritten) },
+  run: scriptedRun(8, config, [...start, ...overwritten]),
   until: 750 * MILLISECOND,
 };
 
@@ -76,7 +76,7 @@ export const figure8CommitScenario: Scenario = {
   id: 'figure-8-commit',
   topic: 'log',
   about: 'Once an entry of the own term is on a majority, all before it are safe: (a), (b), (c), (e).',
-  run: { ...createRaftRun(8, config), actions: toRecordedActions(...start, ...committed) },
+  run: scriptedRun(8, config, [...start, ...committed]),
   until: 650 * MILLISECOND,
 };
 

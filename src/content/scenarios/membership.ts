@@ -1,7 +1,7 @@
 /** Membership changes: single-server changes (D§4.1), joint consensus (§6), and catching up (D§4.2.1). */
-import { createRaftRun, MILLISECOND, type RunConfig } from '../../engine/sim';
+import { MILLISECOND, type RunConfig } from '../../engine/sim';
 import { act } from '../vocabulary';
-import { randomTimeoutConfig, type Scenario, toRecordedActions } from './scenario-builders';
+import { randomTimeoutConfig, type Scenario, scriptedRun } from './scenario-builders';
 
 /** A cluster of `servers` in which S1 to S`voters` vote at first. */
 const withVoters = (servers: number, voters: number): RunConfig => ({ ...randomTimeoutConfig(servers), voters });
@@ -10,17 +10,14 @@ export const addAServerScenario: Scenario = {
   id: 'add-server',
   topic: 'members',
   about: 'A fourth server is added: it catches up as a learner, then one entry makes it a voter.',
-  run: {
-    ...createRaftRun(41, randomTimeoutConfig(3)),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1')],
-      [180, act.put('y', '2')],
-      [300, act.addServer()],
-      [350, act.changeMembers(1, [1, 2, 3, 4])],
-      [600, act.put('z', '3')],
-    ),
-  },
+  run: scriptedRun(41, randomTimeoutConfig(3), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1')],
+    [180, act.put('y', '2')],
+    [300, act.addServer()],
+    [350, act.changeMembers(1, [1, 2, 3, 4])],
+    [600, act.put('z', '3')],
+  ]),
   until: 750 * MILLISECOND,
 };
 
@@ -28,19 +25,20 @@ export const slowNewcomerScenario: Scenario = {
   id: 'slow-newcomer',
   topic: 'members',
   about: 'A newcomer on a slow link never catches up while the client writes on; after ten rounds it is given up.',
-  run: {
-    ...createRaftRun(42, {
+  run: scriptedRun(
+    42,
+    {
       ...randomTimeoutConfig(3),
       clients: { ...randomTimeoutConfig().clients, interval: 120 * MILLISECOND },
-    }),
-    actions: toRecordedActions(
+    },
+    [
       [20, act.expireTimer(1)],
       [150, act.addServer()],
       [160, act.linkLatency(1, 4, 160), 'setUp'],
       [161, act.linkLatency(4, 1, 80), 'setUp'],
       [200, act.changeMembers(1, [1, 2, 3, 4])],
-    ),
-  },
+    ],
+  ),
   until: 2900 * MILLISECOND,
 };
 
@@ -48,15 +46,12 @@ const removeLeader: Scenario = {
   id: 'remove-leader',
   topic: 'members',
   about: 'The leader removes itself: it leads until the others have committed the change, then leaves.',
-  run: {
-    ...createRaftRun(43, randomTimeoutConfig(4)),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1')],
-      [200, act.changeMembers(1, [2, 3, 4])],
-      [700, act.put('y', '2', { to: 2 })],
-    ),
-  },
+  run: scriptedRun(43, randomTimeoutConfig(4), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1')],
+    [200, act.changeMembers(1, [2, 3, 4])],
+    [700, act.put('y', '2', { to: 2 })],
+  ]),
   until: 900 * MILLISECOND,
 };
 
@@ -64,15 +59,12 @@ export const jointConsensusScenario: Scenario = {
   id: 'joint-consensus',
   topic: 'members',
   about: 'Two of three servers are replaced at once: while Cold and Cnew are joint, majorities of both decide.',
-  run: {
-    ...createRaftRun(44, withVoters(5, 3)),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1')],
-      [200, act.changeMembers(1, [3, 4, 5], true)],
-      [700, act.put('y', '2', { to: 4 })],
-    ),
-  },
+  run: scriptedRun(44, withVoters(5, 3), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1')],
+    [200, act.changeMembers(1, [3, 4, 5], true)],
+    [700, act.put('y', '2', { to: 4 })],
+  ]),
   until: 850 * MILLISECOND,
 };
 
@@ -80,15 +72,12 @@ export const deferredMembershipChangesScenario: Scenario = {
   id: 'changes-wait',
   topic: 'members',
   about: 'A leader changes members neither before it has committed an entry of its term nor twice at once.',
-  run: {
-    ...createRaftRun(45, withVoters(5, 4)),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [62, act.changeMembers(1, [1, 2, 3])],
-      [200, act.changeMembers(1, [1, 2, 3])],
-      [201, act.changeMembers(1, [1, 2, 3, 5])],
-    ),
-  },
+  run: scriptedRun(45, withVoters(5, 4), [
+    [20, act.expireTimer(1)],
+    [62, act.changeMembers(1, [1, 2, 3])],
+    [200, act.changeMembers(1, [1, 2, 3])],
+    [201, act.changeMembers(1, [1, 2, 3, 5])],
+  ]),
   until: 350 * MILLISECOND,
 };
 
@@ -96,18 +85,15 @@ const changeRolledBack: Scenario = {
   id: 'change-rolled-back',
   topic: 'members',
   about: 'A leader that is cut off begins a change nobody else hears of; the next leader deletes it, and it is undone.',
-  run: {
-    ...createRaftRun(46, randomTimeoutConfig()),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [150, act.isolate(1)],
-      [160, act.changeMembers(1, [1, 2, 3, 4])],
-      [200, act.expireTimer(2)],
-      [300, act.put('x', '2', { to: 2 })],
-      [450, act.rejoin(1)],
-      [460, act.heal()],
-    ),
-  },
+  run: scriptedRun(46, randomTimeoutConfig(), [
+    [20, act.expireTimer(1)],
+    [150, act.isolate(1)],
+    [160, act.changeMembers(1, [1, 2, 3, 4])],
+    [200, act.expireTimer(2)],
+    [300, act.put('x', '2', { to: 2 })],
+    [450, act.rejoin(1)],
+    [460, act.heal()],
+  ]),
   until: 700 * MILLISECOND,
 };
 
@@ -116,13 +102,14 @@ const changeRolledBack: Scenario = {
 export const abruptMembershipChangeScenario: Scenario = {
   id: 'config-jump',
   about: 'Three voters become five in one step: the old three elect a leader, and in the same term so do the new five.',
-  run: {
-    ...createRaftRun(47, {
+  run: scriptedRun(
+    47,
+    {
       ...randomTimeoutConfig(5, { off: ['configJump'] }),
       voters: 3,
       clients: { ...randomTimeoutConfig().clients, count: 2 },
-    }),
-    actions: toRecordedActions(
+    },
+    [
       [20, act.expireTimer(3)],
       [120, act.changeMembers(3, [1, 2, 3, 4, 5])],
       [140, act.partition([1, 2], [3, 4, 5])],
@@ -130,27 +117,24 @@ export const abruptMembershipChangeScenario: Scenario = {
       [207, act.expireTimer(4)],
       [290, act.put('x', '1', { to: 1 })],
       [292, act.put('x', '2', { client: 2, to: 4 })],
-    ),
-  },
+    ],
+  ),
   until: 420 * MILLISECOND,
 };
 
 export const earlyMembershipChangeScenario: Scenario = {
   id: 'early-change',
   about: 'A new leader changes the members before it has committed anything, and an older change overtakes it.',
-  run: {
-    ...createRaftRun(48, { ...randomTimeoutConfig(5, { off: ['configBeforeNoop'] }), voters: 4 }),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.changeMembers(1, [1, 2, 3, 4, 5])],
-      [140, act.partition([1, 5], [2, 3, 4])],
-      [240, act.expireTimer(2)],
-      [290, act.partition([1, 4, 5], [2, 3])],
-      [295, act.changeMembers(2, [2, 3, 4])],
-      [420, act.expireTimer(1)],
-      [560, act.heal()],
-    ),
-  },
+  run: scriptedRun(48, { ...randomTimeoutConfig(5, { off: ['configBeforeNoop'] }), voters: 4 }, [
+    [20, act.expireTimer(1)],
+    [120, act.changeMembers(1, [1, 2, 3, 4, 5])],
+    [140, act.partition([1, 5], [2, 3, 4])],
+    [240, act.expireTimer(2)],
+    [290, act.partition([1, 4, 5], [2, 3])],
+    [295, act.changeMembers(2, [2, 3, 4])],
+    [420, act.expireTimer(1)],
+    [560, act.heal()],
+  ]),
   until: 760 * MILLISECOND,
 };
 

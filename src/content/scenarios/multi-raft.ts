@@ -1,25 +1,22 @@
 /** The scenario for the chapter on multiple Raft groups. */
-import { createRaftRun, MILLISECOND } from '../../engine/sim';
+import { MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
-import { randomTimeoutConfig, type Scenario, toRecordedActions } from './scenario-builders';
+import { randomTimeoutConfig, type Scenario, scriptedRun } from './scenario-builders';
 
 export const multiRaftScenario: Scenario = {
   id: 'many-groups',
   about: 'Three groups on five servers: each with its own leader and log; one is handed over, one loses its leader.',
-  run: {
-    ...createRaftRun(8, { ...randomTimeoutConfig(), groups: 3 }),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [25, act.inGroup(2, act.expireTimer(2))],
-      [30, act.inGroup(3, act.expireTimer(2))],
-      [130, act.put('x', '1', { to: 1 })],
-      [170, act.inGroup(2, act.put('x', '7', { to: 2 }))],
-      [280, act.inGroup(3, act.transferLeadership(2, 4))],
-      [400, act.crash(2)],
-      [430, act.put('y', '2', { to: 1 })],
-      [760, act.restart(2)],
-    ),
-  },
+  run: scriptedRun(8, { ...randomTimeoutConfig(), groups: 3 }, [
+    [20, act.expireTimer(1)],
+    [25, act.inGroup(2, act.expireTimer(2))],
+    [30, act.inGroup(3, act.expireTimer(2))],
+    [130, act.put('x', '1', { to: 1 })],
+    [170, act.inGroup(2, act.put('x', '7', { to: 2 }))],
+    [280, act.inGroup(3, act.transferLeadership(2, 4))],
+    [400, act.crash(2)],
+    [430, act.put('y', '2', { to: 1 })],
+    [760, act.restart(2)],
+  ]),
   until: 950 * MILLISECOND,
 };
 
@@ -27,17 +24,14 @@ const multiRaft: Scenario = {
   id: 'multi-raft',
   topic: 'groups',
   about: 'Three groups on five servers; S2 leads two of them, and its crash starts two elections.',
-  run: {
-    ...createRaftRun(3, { ...randomTimeoutConfig(), groups: 3 }),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [40, act.inGroup(2, act.expireTimer(2))],
-      [60, act.inGroup(3, act.expireTimer(2))],
-      [150, act.put('x', '1')],
-      [300, act.crash(2)],
-      [700, act.restart(2)],
-    ),
-  },
+  run: scriptedRun(3, { ...randomTimeoutConfig(), groups: 3 }, [
+    [20, act.expireTimer(1)],
+    [40, act.inGroup(2, act.expireTimer(2))],
+    [60, act.inGroup(3, act.expireTimer(2))],
+    [150, act.put('x', '1')],
+    [300, act.crash(2)],
+    [700, act.restart(2)],
+  ]),
   until: 900 * MILLISECOND,
 };
 

@@ -1,7 +1,7 @@
 /** Clients: the guarantees of reads (D§6.4), and exactly-once execution (D§6.3). */
-import { createRaftRun, MILLISECOND } from '../../engine/sim';
+import { MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
-import { randomTimeoutConfig, type Scenario, type TimedAction, toRecordedActions } from './scenario-builders';
+import { randomTimeoutConfig, type Scenario, scriptedRun, type TimedAction } from './scenario-builders';
 
 /** S1 and S2 are cut off. S3 is the leader of the others, and has written a newer value to x. */
 const cutOff: readonly TimedAction[] = [
@@ -21,15 +21,12 @@ export const readIndexScenario: Scenario = {
   id: 'read-index',
   topic: 'clients',
   about: 'A leader that was cut off answers no ReadIndex read: nobody confirms that it still leads.',
-  run: {
-    ...createRaftRun(71, twoClients()),
-    actions: toRecordedActions(
-      [150, act.read('x', 'readIndex')],
-      ...cutOff,
-      [450, act.read('x', 'readIndex', { to: 1 })],
-      [800, act.heal()],
-    ),
-  },
+  run: scriptedRun(71, twoClients(), [
+    [150, act.read('x', 'readIndex')],
+    ...cutOff,
+    [450, act.read('x', 'readIndex', { to: 1 })],
+    [800, act.heal()],
+  ]),
   until: 1200 * MILLISECOND,
 };
 
@@ -37,10 +34,7 @@ export const staleReadScenario: Scenario = {
   id: 'stale-read',
   topic: 'clients',
   about: 'The same, read stale: the cut-off leader answers at once, and its answer is old.',
-  run: {
-    ...createRaftRun(71, twoClients()),
-    actions: toRecordedActions(...cutOff, [450, act.read('x', 'stale', { to: 1 })], [800, act.heal()]),
-  },
+  run: scriptedRun(71, twoClients(), [...cutOff, [450, act.read('x', 'stale', { to: 1 })], [800, act.heal()]]),
   until: 900 * MILLISECOND,
 };
 
@@ -48,18 +42,15 @@ export const leaseReadScenario: Scenario = {
   id: 'lease-read',
   topic: 'clients',
   about: 'During its lease a leader answers reads by itself; cut off, its lease runs out before another can lead.',
-  run: {
-    ...createRaftRun(72, randomTimeoutConfig(5, { stickyLeader: true })),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1')],
-      [200, act.read('x', 'lease', { to: 1 })],
-      [230, act.partition([1, 2], [3, 4, 5])],
-      [300, act.read('x', 'lease', { to: 1 })],
-      [450, act.read('x', 'lease', { to: 1 })],
-      [1000, act.heal()],
-    ),
-  },
+  run: scriptedRun(72, randomTimeoutConfig(5, { stickyLeader: true }), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1')],
+    [200, act.read('x', 'lease', { to: 1 })],
+    [230, act.partition([1, 2], [3, 4, 5])],
+    [300, act.read('x', 'lease', { to: 1 })],
+    [450, act.read('x', 'lease', { to: 1 })],
+    [1000, act.heal()],
+  ]),
   until: 1300 * MILLISECOND,
 };
 
@@ -67,15 +58,12 @@ export const newLeaderReadScenario: Scenario = {
   id: 'new-leader-read',
   topic: 'clients',
   about: 'A new leader has every committed entry but not the knowledge: a read waits for its own empty entry.',
-  run: {
-    ...createRaftRun(73, randomTimeoutConfig(3)),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1')],
-      [200, act.transferLeadership(1, 2)],
-      [247, act.read('x', 'readIndex', { to: 2 })],
-    ),
-  },
+  run: scriptedRun(73, randomTimeoutConfig(3), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1')],
+    [200, act.transferLeadership(1, 2)],
+    [247, act.read('x', 'readIndex', { to: 2 })],
+  ]),
   until: 450 * MILLISECOND,
 };
 
@@ -84,15 +72,12 @@ export const followerReadScenario: Scenario = {
   topic: 'clients',
   about:
     'A follower answers a read itself: it asks the leader for its ReadIndex and first applies what it still lacks.',
-  run: {
-    ...createRaftRun(75, twoClients({ followerReads: true })),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1', { to: 1 })],
-      [200, act.put('x', '2', { to: 1 })],
-      [232, act.read('x', 'readIndex', { client: 2, to: 4 })],
-    ),
-  },
+  run: scriptedRun(75, twoClients({ followerReads: true }), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1', { to: 1 })],
+    [200, act.put('x', '2', { to: 1 })],
+    [232, act.read('x', 'readIndex', { client: 2, to: 4 })],
+  ]),
   until: 450 * MILLISECOND,
 };
 
@@ -100,16 +85,13 @@ export const exactlyOnceScenario: Scenario = {
   id: 'exactly-once',
   topic: 'clients',
   about: 'A client crashes before it hears the answer and asks again when it is back: the counter has grown by one.',
-  run: {
-    ...createRaftRun(74, randomTimeoutConfig(3)),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.increment('x', { to: 1 })],
-      [150, act.crashClient()],
-      [300, act.restartClient()],
-      [500, act.increment('x')],
-    ),
-  },
+  run: scriptedRun(74, randomTimeoutConfig(3), [
+    [20, act.expireTimer(1)],
+    [120, act.increment('x', { to: 1 })],
+    [150, act.crashClient()],
+    [300, act.restartClient()],
+    [500, act.increment('x')],
+  ]),
   until: 650 * MILLISECOND,
 };
 
@@ -118,39 +100,30 @@ export const exactlyOnceScenario: Scenario = {
 export const readsComparedScenario: Scenario = {
   id: 'reads-compared',
   about: 'One value read four ways: through the log, by ReadIndex, during a lease, and stale at a follower.',
-  run: {
-    ...createRaftRun(33, randomTimeoutConfig(5, { stickyLeader: true })),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [110, act.put('x', '1', { to: 1 })],
-      [210, act.get('x', { to: 1 })],
-      [320, act.read('x', 'readIndex', { to: 1 })],
-      [400, act.read('x', 'lease', { to: 1 })],
-      [440, act.put('x', '2', { to: 1 })],
-      [483, act.read('x', 'stale', { to: 4 })],
-    ),
-  },
+  run: scriptedRun(33, randomTimeoutConfig(5, { stickyLeader: true }), [
+    [20, act.expireTimer(1)],
+    [110, act.put('x', '1', { to: 1 })],
+    [210, act.get('x', { to: 1 })],
+    [320, act.read('x', 'readIndex', { to: 1 })],
+    [400, act.read('x', 'lease', { to: 1 })],
+    [440, act.put('x', '2', { to: 1 })],
+    [483, act.read('x', 'stale', { to: 4 })],
+  ]),
   until: 650 * MILLISECOND,
 };
 
 export const unconfirmedLeaderReadScenario: Scenario = {
   id: 'read-alone',
   about: 'With the rule off a leader answers reads without asking anybody: cut off, it tells what was true before.',
-  run: {
-    ...createRaftRun(71, {
-      ...randomTimeoutConfig(5, { off: ['readLocal'] }),
-      clients: { ...randomTimeoutConfig().clients, count: 2, patience: 2000 * MILLISECOND },
-    }),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1', { to: 1 })],
-      [200, act.partition([1, 2], [3, 4, 5])],
-      [220, act.expireTimer(3)],
-      [350, act.put('x', '2', { client: 2, to: 3 })],
-      [450, act.read('x', 'readIndex', { to: 1 })],
-      [560, act.heal()],
-    ),
-  },
+  run: scriptedRun(71, twoClients({ off: ['readLocal'] }), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1', { to: 1 })],
+    [200, act.partition([1, 2], [3, 4, 5])],
+    [220, act.expireTimer(3)],
+    [350, act.put('x', '2', { client: 2, to: 3 })],
+    [450, act.read('x', 'readIndex', { to: 1 })],
+    [560, act.heal()],
+  ]),
   until: 700 * MILLISECOND,
 };
 

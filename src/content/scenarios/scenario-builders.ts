@@ -3,6 +3,7 @@ import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../eng
 import {
   type Action,
   type ActionSource,
+  createRaftRun,
   defaultRunConfig,
   type InitialServerState,
   MILLISECOND,
@@ -62,6 +63,12 @@ export function toRecordedActions(...steps: TimedAction[]): RecordedAction[] {
       return { at: last, action, by };
     });
 }
+
+/** A Raft run that follows a script. */
+export const scriptedRun = (seed: number, config: RunConfig, steps: readonly TimedAction[]): Run => ({
+  ...createRaftRun(seed, config),
+  actions: toRecordedActions(...steps),
+});
 
 /** A new cluster whose clients act only on request. */
 export function randomTimeoutConfig(servers = 5, options: Partial<RaftOptions> = {}): RunConfig {

@@ -1,9 +1,9 @@
 /**
  * How leadership stays stable or moves: PreVote, CheckQuorum, transfers, priorities (D§3.10, D§4.2.3, D§6.2, D§9.6).
  */
-import { createRaftRun, MILLISECOND } from '../../engine/sim';
+import { MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
-import { randomTimeoutConfig, type Scenario, type TimedAction, toRecordedActions } from './scenario-builders';
+import { randomTimeoutConfig, type Scenario, scriptedRun, type TimedAction } from './scenario-builders';
 
 /** S5 is cut off for a while and returns. */
 const away: readonly TimedAction[] = [
@@ -18,7 +18,7 @@ export const noPreVoteScenario: Scenario = {
   id: 'isolated-returns',
   topic: 'calm',
   about: 'A server that was cut off kept raising its term; when it returns, a healthy leader must step down.',
-  run: { ...createRaftRun(61, randomTimeoutConfig()), actions: toRecordedActions(...away) },
+  run: scriptedRun(61, randomTimeoutConfig(), away),
   until: 1500 * MILLISECOND,
 };
 
@@ -26,7 +26,7 @@ export const preVoteScenario: Scenario = {
   id: 'prevote',
   topic: 'calm',
   about: 'The same with PreVote: the server that was cut off asks first, is refused, and returns without harm.',
-  run: { ...createRaftRun(61, randomTimeoutConfig(5, { preVote: true })), actions: toRecordedActions(...away) },
+  run: scriptedRun(61, randomTimeoutConfig(5, { preVote: true }), away),
   until: 1500 * MILLISECOND,
 };
 
@@ -35,10 +35,10 @@ export const removedServerScenario: Scenario = {
   topic: 'members',
   about:
     'A removed server never hears of its removal and asks for votes again and again; who hears the leader ignores it.',
-  run: {
-    ...createRaftRun(62, randomTimeoutConfig(4, { stickyLeader: true })),
-    actions: toRecordedActions([20, act.expireTimer(1)], [150, act.changeMembers(1, [1, 2, 3])]),
-  },
+  run: scriptedRun(62, randomTimeoutConfig(4, { stickyLeader: true }), [
+    [20, act.expireTimer(1)],
+    [150, act.changeMembers(1, [1, 2, 3])],
+  ]),
   until: 900 * MILLISECOND,
 };
 
@@ -46,16 +46,13 @@ export const checkQuorumScenario: Scenario = {
   id: 'check-quorum',
   topic: 'calm',
   about: 'A leader can send but hears nobody: with CheckQuorum it steps down, and a leader that hears is elected.',
-  run: {
-    ...createRaftRun(63, randomTimeoutConfig(3, { checkQuorum: true })),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1')],
-      [200, act.cut(2, 1)],
-      [200, act.cut(3, 1)],
-      [900, act.heal()],
-    ),
-  },
+  run: scriptedRun(63, randomTimeoutConfig(3, { checkQuorum: true }), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1')],
+    [200, act.cut(2, 1)],
+    [200, act.cut(3, 1)],
+    [900, act.heal()],
+  ]),
   until: 1200 * MILLISECOND,
 };
 
@@ -64,15 +61,12 @@ export const leadershipTransferScenario: Scenario = {
   topic: 'calm',
   about:
     'The leader hands over: the other server gets all entries, is told to start an election, and wins without waiting.',
-  run: {
-    ...createRaftRun(64, randomTimeoutConfig()),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [120, act.put('x', '1')],
-      [200, act.transferLeadership(1, 3)],
-      [205, act.put('y', '2', { to: 1 })],
-    ),
-  },
+  run: scriptedRun(64, randomTimeoutConfig(), [
+    [20, act.expireTimer(1)],
+    [120, act.put('x', '1')],
+    [200, act.transferLeadership(1, 3)],
+    [205, act.put('y', '2', { to: 1 })],
+  ]),
   until: 550 * MILLISECOND,
 };
 
@@ -80,16 +74,13 @@ export const failedTransferScenario: Scenario = {
   id: 'transfer-fails',
   topic: 'calm',
   about: 'The server that was to take over cannot be reached; after an election timeout the leader goes on.',
-  run: {
-    ...createRaftRun(65, randomTimeoutConfig()),
-    actions: toRecordedActions(
-      [20, act.expireTimer(1)],
-      [150, act.isolate(3)],
-      [160, act.put('x', '1')],
-      [200, act.transferLeadership(1, 3)],
-      [210, act.put('y', '2', { to: 1 })],
-    ),
-  },
+  run: scriptedRun(65, randomTimeoutConfig(), [
+    [20, act.expireTimer(1)],
+    [150, act.isolate(3)],
+    [160, act.put('x', '1')],
+    [200, act.transferLeadership(1, 3)],
+    [210, act.put('y', '2', { to: 1 })],
+  ]),
   until: 600 * MILLISECOND,
 };
 
@@ -97,10 +88,10 @@ export const prioritiesScenario: Scenario = {
   id: 'priorities',
   topic: 'calm',
   about: 'S3 is wanted as leader and S5 never: whoever wins hands over to S3 once it has all entries.',
-  run: {
-    ...createRaftRun(66, randomTimeoutConfig(5, { priorities: [1, 1, 2, 1, 0] })),
-    actions: toRecordedActions([20, act.expireTimer(1)], [200, act.put('x', '1')]),
-  },
+  run: scriptedRun(66, randomTimeoutConfig(5, { priorities: [1, 1, 2, 1, 0] }), [
+    [20, act.expireTimer(1)],
+    [200, act.put('x', '1')],
+  ]),
   until: 700 * MILLISECOND,
 };
 

@@ -1,11 +1,11 @@
 /** Challenges about commitment: which entries are safe, since when, and which servers know it (§5.3, §5.4.2). */
-import { type Action, createRaftRun, type Run } from '../../../engine/sim';
+import type { Action, Run } from '../../../engine/sim';
 import {
   FIGURE_8_TIMES,
   figure8CommitScenario,
   figure8Scenario,
   randomTimeoutConfig,
-  toRecordedActions,
+  scriptedRun,
 } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
@@ -44,24 +44,21 @@ export const replyBeforePersistChallenge: Challenge = {
     // The other servers' timers started earlier. For a self-test, restart those servers too, so that a server with the
     // entry can time out first.
     const late = wanted === 'luck' && random.isForTest ? others : [];
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { off: isOff ? ['ackBeforeFsync'] : [] })),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [110, act.put('x', '1', { to: leader })],
-        [190, act.partition([leader, one_, two], others)],
-        ...slow.map((id) => [191, act.diskLatency(id, isOff ? 120 : 12)] as const),
-        [205, act.put('y', '2', { to: leader })],
-        [285, act.crash(leader)],
-        [286, act.crash(one_)],
-        [287, act.crash(two)],
-        ...slow.map((id) => [288, act.diskLatency(id, 1)] as const),
-        [292, act.restart(one_)],
-        [293, act.restart(two)],
-        ...late.flatMap((id) => [[289, act.crash(id)] as const, [294, act.restart(id)] as const]),
-        [295, act.heal()],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(5, { off: isOff ? ['ackBeforeFsync'] : [] }), [
+      [20, act.expireTimer(leader)],
+      [110, act.put('x', '1', { to: leader })],
+      [190, act.partition([leader, one_, two], others)],
+      ...slow.map((id) => [191, act.diskLatency(id, isOff ? 120 : 12)] as const),
+      [205, act.put('y', '2', { to: leader })],
+      [285, act.crash(leader)],
+      [286, act.crash(one_)],
+      [287, act.crash(two)],
+      ...slow.map((id) => [288, act.diskLatency(id, 1)] as const),
+      [292, act.restart(one_)],
+      [293, act.restart(two)],
+      ...late.flatMap((id) => [[289, act.crash(id)] as const, [294, act.restart(id)] as const]),
+      [295, act.heal()],
+    ]);
     const told = firstMatchingTransition(run, ms(200), ms(285), on.commit(3, leader));
     const instant = ms(296);
     const start = runStateAt(run, instant);
@@ -108,20 +105,17 @@ export const deposedLeaderChallenge: Challenge = {
     const isAlone = wanted === 'alone';
     const slow = [random.int(9, 18) * 10, random.int(9, 18) * 10];
     const next = isAlone ? others[0] : one_;
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [110, act.put('x', '1', { to: leader })],
-        [190, act.linkLatency(one_, leader, slow[0]), 'trick'],
-        [190, act.linkLatency(two, leader, slow[1]), 'trick'],
-        ...others.map((id) => [191, act.cut(leader, id)] as const),
-        ...others.map((id) => [191, act.linkLatency(id, leader, 170), 'trick'] as const),
-        ...(isAlone ? [[191, act.cut(leader, two)] as const] : []),
-        [200, act.put('y', '2', { to: leader })],
-        [252, act.expireTimer(next)],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(), [
+      [20, act.expireTimer(leader)],
+      [110, act.put('x', '1', { to: leader })],
+      [190, act.linkLatency(one_, leader, slow[0]), 'trick'],
+      [190, act.linkLatency(two, leader, slow[1]), 'trick'],
+      ...others.map((id) => [191, act.cut(leader, id)] as const),
+      ...others.map((id) => [191, act.linkLatency(id, leader, 170), 'trick'] as const),
+      ...(isAlone ? [[191, act.cut(leader, two)] as const] : []),
+      [200, act.put('y', '2', { to: leader })],
+      [252, act.expireTimer(next)],
+    ]);
     const won = firstMatchingTransition(run, ms(250), ms(310), on.elected(next));
     if (won === null) return null;
     const instant = won.at;
@@ -236,13 +230,10 @@ export const stuckCommitIndexChallenge: Challenge = {
     const noop = random.cycle([false, true]);
     const writes = random.int(1, 3);
     const first_ = noop ? 1 : 0;
-    const begin: Run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { noop })),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        ...integersBetween(1, writes).map((n) => [110 + 4 * n, act.put('x', String(n), { to: leader })] as const),
-      ),
-    };
+    const begin: Run = scriptedRun(random.runSeed, randomTimeoutConfig(5, { noop }), [
+      [20, act.expireTimer(leader)],
+      ...integersBetween(1, writes).map((n) => [110 + 4 * n, act.put('x', String(n), { to: leader })] as const),
+    ]);
     const last = first_ + writes;
     const told = firstMatchingTransition(begin, ms(100), ms(300), on.commit(last, leader));
     if (told === null) return null;
@@ -294,18 +285,15 @@ export const whoseAckCommitsChallenge: Challenge = {
     const [leader, ...followers] = random.shuffle(serversExcept(servers));
     const trips = random.shuffle([12, 20, 28, 36, 44, 52, 60, 68]);
     const down = servers > 3 && random.cycle([false, true]) ? followers.slice(0, 1) : [];
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(servers)),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        ...followers.flatMap((id, i) => [
-          [150, act.linkLatency(leader, id, trips[i]), 'setUp'] as const,
-          [150, act.linkLatency(id, leader, trips[i]), 'setUp'] as const,
-        ]),
-        ...down.map((id) => [320, act.crash(id)] as const),
-        [450, act.put('x', '1', { to: leader })],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(servers), [
+      [20, act.expireTimer(leader)],
+      ...followers.flatMap((id, i) => [
+        [150, act.linkLatency(leader, id, trips[i]), 'setUp'] as const,
+        [150, act.linkLatency(id, leader, trips[i]), 'setUp'] as const,
+      ]),
+      ...down.map((id) => [320, act.crash(id)] as const),
+      [450, act.put('x', '1', { to: leader })],
+    ]);
     const taken = firstMatchingTransition(run, ms(450), ms(500), on.rule('acceptCommand', leader));
     if (taken === null) return null;
     const instant = taken.at + 1;
@@ -351,17 +339,14 @@ export const fullClusterRestartChallenge: Challenge = {
     const writes = random.int(2, 4);
     const noop = random.cycle([true, false]);
     const hasSnapshot = random.cycle([false, false, true]);
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { noop })),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        ...integersBetween(1, writes).map((n) => [90 + 40 * n, act.put('x', String(n), { to: leader })] as const),
-        ...(hasSnapshot ? serversExcept(5).map((id) => [195, act.compactLog(id)] as const) : []),
-        ...serversExcept(5).map((id) => [400, act.crash(id)] as const),
-        ...serversExcept(5).map((id) => [430, act.restart(id)] as const),
-        [1100, act.put('y', '9')],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(5, { noop }), [
+      [20, act.expireTimer(leader)],
+      ...integersBetween(1, writes).map((n) => [90 + 40 * n, act.put('x', String(n), { to: leader })] as const),
+      ...(hasSnapshot ? serversExcept(5).map((id) => [195, act.compactLog(id)] as const) : []),
+      ...serversExcept(5).map((id) => [400, act.crash(id)] as const),
+      ...serversExcept(5).map((id) => [430, act.restart(id)] as const),
+      [1100, act.put('y', '9')],
+    ]);
     const instant = ms(399);
     const start = runStateAt(run, instant);
     const risen = runStateAt(run, ms(431));

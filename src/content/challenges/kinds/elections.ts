@@ -1,6 +1,4 @@
-/** Challenges about elections: candidates, votes and winners (§5.2, §5.4.1). */
-import { createRaftRun } from '../../../engine/sim';
-import { paperFigureConfig, randomTimeoutConfig, toRecordedActions } from '../../scenarios';
+import { paperFigureConfig, randomTimeoutConfig, scriptedRun } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
@@ -34,21 +32,18 @@ export const firstCandidateChallenge: Challenge = {
     const [late] = random.shuffle(serversExcept(5, leader));
     const isLate = random.cycle([false, true, true]);
     const crashAt = random.int(262, 320);
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [120, act.put('x', '1', { to: leader })],
-        [200, act.put('y', '2', { to: leader })],
-        ...(isLate
-          ? ([
-              [190, act.isolate(late)],
-              [crashAt + 1, act.rejoin(late)],
-            ] as const)
-          : []),
-        [crashAt, act.crash(leader)],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(), [
+      [20, act.expireTimer(leader)],
+      [120, act.put('x', '1', { to: leader })],
+      [200, act.put('y', '2', { to: leader })],
+      ...(isLate
+        ? ([
+            [190, act.isolate(late)],
+            [crashAt + 1, act.rejoin(late)],
+          ] as const)
+        : []),
+      [crashAt, act.crash(leader)],
+    ]);
     const instant = ms(crashAt + 30);
     const stood = firstMatchingTransition(run, ms(60), ms(1600), on.electionStart());
     const won = firstMatchingTransition(run, instant, ms(1600), on.elected());
@@ -90,10 +85,10 @@ export const nearlySimultaneousTimeoutsChallenge: Challenge = {
   draw: (random) => {
     const leader = random.int(1, 5);
     const crashAt = random.int(120, 300);
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-      actions: toRecordedActions([20, act.expireTimer(leader)], [crashAt, act.crash(leader)]),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(), [
+      [20, act.expireTimer(leader)],
+      [crashAt, act.crash(leader)],
+    ]);
     const instant = ms(crashAt + 30);
     const start = runStateAt(run, instant);
     const [one, two, three] = runningElectionTimers(start);
@@ -141,18 +136,15 @@ export const shortLogCandidateChallenge: Challenge = {
     const lacking = others.slice(0, random.cycle([1, 3, 2]));
     const [stale] = lacking;
     const [holder] = others.slice(lacking.length);
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [110, act.put('x', '1', { to: leader })],
-        ...lacking.map((id) => [190, act.isolate(id)] as const),
-        [205, act.put('y', '2', { to: leader })],
-        [250, act.crash(leader)],
-        ...lacking.map((id) => [251, act.rejoin(id)] as const),
-        [275, act.expireTimer(stale)],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(), [
+      [20, act.expireTimer(leader)],
+      [110, act.put('x', '1', { to: leader })],
+      ...lacking.map((id) => [190, act.isolate(id)] as const),
+      [205, act.put('y', '2', { to: leader })],
+      [250, act.crash(leader)],
+      ...lacking.map((id) => [251, act.rejoin(id)] as const),
+      [275, act.expireTimer(stale)],
+    ]);
     const instant = ms(274);
     const start = runStateAt(run, instant);
     const last = start.server(leader).log.index;
@@ -214,10 +206,10 @@ export const longLogChallenge: Challenge = {
       votedFor: null,
       log: outdated.includes(id) ? ofFirstTerm(shared + extra) : [...ofFirstTerm(shared), 2],
     }));
-    const run = {
-      ...createRaftRun(random.runSeed, paperFigureConfig(initial, ms(50), { noop: true })),
-      actions: toRecordedActions([1, act.crash(leader)], [30, act.expireTimer(candidate)]),
-    };
+    const run = scriptedRun(random.runSeed, paperFigureConfig(initial, ms(50), { noop: true }), [
+      [1, act.crash(leader)],
+      [30, act.expireTimer(candidate)],
+    ]);
     const [instant, until] = [ms(29), ms(55)];
     const votes = countVotesFor(candidate, 3, runTransitionsBetween(run, instant, until));
     const wins = firstMatchingTransition(run, instant, until, on.elected(candidate)) !== null;
@@ -246,17 +238,14 @@ export const forgottenVoteChallenge: Challenge = {
     const wanted = random.cycle(['two', 'enough', 'kept', 'two', 'kept'] as const);
     const isOff = wanted !== 'kept';
     const off = isOff ? (['noPersistVote'] as const) : [];
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { noop: false, off })),
-      actions: toRecordedActions(
-        [5, act.partition([leader, ...voters], [second, ...fresh])],
-        [20, act.expireTimer(leader)],
-        ...forget.map((id) => [70, act.crash(id)] as const),
-        ...forget.map((id) => [80, act.restart(id)] as const),
-        [85, act.partition([leader], serversExcept(5, leader))],
-        [90, act.expireTimer(second)],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(5, { noop: false, off }), [
+      [5, act.partition([leader, ...voters], [second, ...fresh])],
+      [20, act.expireTimer(leader)],
+      ...forget.map((id) => [70, act.crash(id)] as const),
+      ...forget.map((id) => [80, act.restart(id)] as const),
+      [85, act.partition([leader], serversExcept(5, leader))],
+      [90, act.expireTimer(second)],
+    ]);
     const instant = ms(89);
     const start = runStateAt(run, instant);
     const isSet = start.leaders[0] === leader && start.server(second).currentTerm === 0 && start.crashed.length === 0;

@@ -1,6 +1,6 @@
 /** Challenges about logs: which are possible, how they diverge, and how they are repaired (§5.3). */
-import { createRaftRun, type Microseconds, type Run } from '../../../engine/sim';
-import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
+import type { Microseconds, Run } from '../../../engine/sim';
+import { randomTimeoutConfig, scriptedRun } from '../../scenarios';
 import { act, fact, ms } from '../../vocabulary';
 import {
   type AnswerChoice,
@@ -158,16 +158,13 @@ function tooSmall(random: SeededRandom): ChallengeInstance | null {
   const [leader, follower] = random.shuffle(serversExcept(5));
   const writes = random.int(1, 3);
   const back = 260 + 40 * writes;
-  const run = {
-    ...createRaftRun(random.runSeed, randomTimeoutConfig()),
-    actions: toRecordedActions(
-      [20, act.expireTimer(leader)],
-      [110, act.put('x', '1', { to: leader })],
-      [200, act.cut(follower, leader)],
-      ...Array.from({ length: writes }, (_, i) => [205 + 40 * i, act.put('y', String(i + 1), { to: leader })] as const),
-      [back, act.repair(follower, leader)],
-    ),
-  };
+  const run = scriptedRun(random.runSeed, randomTimeoutConfig(), [
+    [20, act.expireTimer(leader)],
+    [110, act.put('x', '1', { to: leader })],
+    [200, act.cut(follower, leader)],
+    ...Array.from({ length: writes }, (_, i) => [205 + 40 * i, act.put('y', String(i + 1), { to: leader })] as const),
+    [back, act.repair(follower, leader)],
+  ]);
   return repairSituation(run, ms(back), leader, follower, 'small', random);
 }
 
@@ -176,39 +173,30 @@ function tooLarge(random: SeededRandom, isDiverged: boolean): ChallengeInstance 
   const late = isDiverged ? old : follower;
   const missed = random.int(1, 3);
   const extra = random.int(1, 2);
-  const run = {
-    ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { noop: false })),
-    actions: toRecordedActions(
-      [20, act.expireTimer(old)],
-      [110, act.put('x', '1', { to: old })],
-      [190, act.isolate(late)],
-      ...(isDiverged
-        ? [
-            ...Array.from(
-              { length: extra },
-              (_, i) => [195 + 5 * i, act.put('z', String(i + 5), { to: old })] as const,
-            ),
-            [260, act.crash(old)] as const,
-            [265, act.expireTimer(rest[0])] as const,
-            ...Array.from(
-              { length: missed },
-              (_, i) => [340 + 5 * i, act.put('y', String(i + 1), { to: rest[0] })] as const,
-            ),
-            [425, act.crash(rest[0])] as const,
-          ]
-        : [
-            ...Array.from(
-              { length: missed },
-              (_, i) => [195 + 5 * i, act.put('y', String(i + 1), { to: old })] as const,
-            ),
-            [265, act.crash(follower)] as const,
-            [290, act.crash(old)] as const,
-          ]),
-      [430, act.expireTimer(leader)],
-      [505, act.restart(late)],
-      [506, act.rejoin(late)],
-    ),
-  };
+  const run = scriptedRun(random.runSeed, randomTimeoutConfig(5, { noop: false }), [
+    [20, act.expireTimer(old)],
+    [110, act.put('x', '1', { to: old })],
+    [190, act.isolate(late)],
+    ...(isDiverged
+      ? [
+          ...Array.from({ length: extra }, (_, i) => [195 + 5 * i, act.put('z', String(i + 5), { to: old })] as const),
+          [260, act.crash(old)] as const,
+          [265, act.expireTimer(rest[0])] as const,
+          ...Array.from(
+            { length: missed },
+            (_, i) => [340 + 5 * i, act.put('y', String(i + 1), { to: rest[0] })] as const,
+          ),
+          [425, act.crash(rest[0])] as const,
+        ]
+      : [
+          ...Array.from({ length: missed }, (_, i) => [195 + 5 * i, act.put('y', String(i + 1), { to: old })] as const),
+          [265, act.crash(follower)] as const,
+          [290, act.crash(old)] as const,
+        ]),
+    [430, act.expireTimer(leader)],
+    [505, act.restart(late)],
+    [506, act.rejoin(late)],
+  ]);
   return repairSituation(run, ms(507), leader, late, isDiverged ? 'diverged' : 'large', random);
 }
 
@@ -269,16 +257,13 @@ export const reorderedAppendEntriesChallenge: Challenge = {
     const [leader, follower] = random.shuffle(serversExcept(3));
     const more = random.int(1, 3);
     const isOff = random.cycle([false, true, false]);
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(3, { off: isOff ? ['overTruncate'] : [] })),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [95, act.linkLatency(leader, follower, 150), 'trick'],
-        [100, act.put('x', '1', { to: leader })],
-        [125, act.linkLatency(leader, follower, 5), 'trick'],
-        ...Array.from({ length: more }, (_, i) => [130 + 4 * i, act.put('y', String(i + 2), { to: leader })] as const),
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(3, { off: isOff ? ['overTruncate'] : [] }), [
+      [20, act.expireTimer(leader)],
+      [95, act.linkLatency(leader, follower, 150), 'trick'],
+      [100, act.put('x', '1', { to: leader })],
+      [125, act.linkLatency(leader, follower, 5), 'trick'],
+      ...Array.from({ length: more }, (_, i) => [130 + 4 * i, act.put('y', String(i + 2), { to: leader })] as const),
+    ]);
     const late = firstMatchingTransition(
       run,
       ms(200),
@@ -327,24 +312,18 @@ export const snapshotGapChallenge: Challenge = {
     const writes = random.int(2, 4);
     const isEarly = random.cycle([false, true, false]);
     const crashAt = 190 + 40 * early;
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(3)),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        ...Array.from(
-          { length: early },
-          (_, i) => [100 + 40 * i, act.put('x', String(i + 1), { to: leader })] as const,
-        ),
-        ...(isEarly ? [[crashAt - 5, act.compactLog(leader)] as const] : []),
-        [crashAt, act.crash(follower)],
-        ...Array.from(
-          { length: writes },
-          (_, i) => [crashAt + 20 + 45 * i, act.put('y', String(i + 3), { to: leader })] as const,
-        ),
-        ...(isEarly ? [] : [[crashAt + 45 * writes - 15, act.compactLog(leader)] as const]),
-        [crashAt + 260, act.restart(follower)],
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(3), [
+      [20, act.expireTimer(leader)],
+      ...Array.from({ length: early }, (_, i) => [100 + 40 * i, act.put('x', String(i + 1), { to: leader })] as const),
+      ...(isEarly ? [[crashAt - 5, act.compactLog(leader)] as const] : []),
+      [crashAt, act.crash(follower)],
+      ...Array.from(
+        { length: writes },
+        (_, i) => [crashAt + 20 + 45 * i, act.put('y', String(i + 3), { to: leader })] as const,
       ),
-    };
+      ...(isEarly ? [] : [[crashAt + 45 * writes - 15, act.compactLog(leader)] as const]),
+      [crashAt + 260, act.restart(follower)],
+    ]);
     const instant = ms(crashAt + 261);
     const start = runStateAt(run, instant);
     const { snapshot, log } = start.server(leader);

@@ -1,7 +1,7 @@
 /** Challenges about membership changes (§6, D§4) and about several groups. */
 import { entriesBetween } from '../../../engine/raft/log';
-import { createRaftRun, type Run, SECOND } from '../../../engine/sim';
-import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
+import { type Run, SECOND } from '../../../engine/sim';
+import { randomTimeoutConfig, scriptedRun } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
@@ -23,17 +23,14 @@ export const leaderRemovesItselfEarlyChallenge: Challenge = {
     const isOff = random.cycle([true, true, false, true, true]);
     const crashes = random.cycle([true, false, true]) && servers > 3;
     const change = act.changeMembers(leader, serversExcept(servers, leader));
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(servers, { off: isOff ? ['removeSelfEarly'] : [] })),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [110, act.put('x', '1', { to: leader })],
-        ...(crashes ? [[190, act.crash(down)] as const] : []),
-        ...serversExcept(servers, leader).map((id) => [239, act.cut(leader, id)] as const),
-        [240, change],
-        [272, act.heal()],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(servers, { off: isOff ? ['removeSelfEarly'] : [] }), [
+      [20, act.expireTimer(leader)],
+      [110, act.put('x', '1', { to: leader })],
+      ...(crashes ? [[190, act.crash(down)] as const] : []),
+      ...serversExcept(servers, leader).map((id) => [239, act.cut(leader, id)] as const),
+      [240, change],
+      [272, act.heal()],
+    ]);
     const instant = ms(238);
     const until = instant + 3 * SECOND;
     const start = runStateAt(run, instant);
@@ -85,13 +82,14 @@ export const jointMajorityChallenge: Challenge = {
     const mode = random.cycle(['joint', 'jump', 'single'] as const);
     const sides = random.cycle([SIDES[0], SIDES[0], SIDES[0], SIDES[1], SIDES[0], SIDES[2]]);
     const voters = mode === 'single' ? [1, 2, 3, 4] : [1, 2, 3, 4, 5];
-    const run: Run = {
-      ...createRaftRun(random.runSeed, {
+    const run: Run = scriptedRun(
+      random.runSeed,
+      {
         ...randomTimeoutConfig(5, { off: mode === 'jump' ? ['configJump'] : [] }),
         voters: 3,
         clients: { ...randomTimeoutConfig().clients, count: 2 },
-      }),
-      actions: toRecordedActions(
+      },
+      [
         [20, act.expireTimer(3)],
         [110, act.put('x', '1', { to: 3 })],
         [180, act.cut(3, 1)],
@@ -102,8 +100,8 @@ export const jointMajorityChallenge: Challenge = {
         [277, act.repair(3, 2)],
         [700, act.put('x', '7', { to: 1 })],
         [700, act.put('x', '8', { client: 2, to: 3 })],
-      ),
-    };
+      ],
+    );
     const instant = ms(278);
     const until = ms(1200);
     const start = runStateAt(run, instant);

@@ -1,8 +1,8 @@
 /** Challenges about partitions, crashes and what clients see (§5.3, §8, D§6). */
 import { entriesBetween } from '../../../engine/raft/log';
-import { createRaftRun, type Microseconds, type Run, SECOND } from '../../../engine/sim';
+import { type Microseconds, type Run, SECOND } from '../../../engine/sim';
 import { truncatedEntriesOf } from '../../../engine/trace/explain/detect-server-changes';
-import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
+import { randomTimeoutConfig, scriptedRun } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
   type AnswerChoice,
@@ -43,15 +43,12 @@ export const minorityLeaderChallenge: Challenge = {
     const checkQuorum = random.cycle([false, true]);
     const own = isMinor ? [leader, near] : [leader, near, rest[0]];
     const others = serversExcept(5, ...own);
-    const start = {
-      ...createRaftRun(random.runSeed, config({ checkQuorum })),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [120, act.put('x', '1', { to: leader })],
-        [230, act.partition(own, others)],
-        [300, act.put('x', '7', { to: leader })],
-      ),
-    };
+    const start = scriptedRun(random.runSeed, config({ checkQuorum }), [
+      [20, act.expireTimer(leader)],
+      [120, act.put('x', '1', { to: leader })],
+      [230, act.partition(own, others)],
+      [300, act.put('x', '7', { to: leader })],
+    ]);
     // If the other side has elected a leader, send the second write there. The client would be redirected there anyway,
     // and the list of requests shows where it went.
     const other = runStateAt(start, ms(900)).leaders.find((id) => others.includes(id)) ?? others[0];
@@ -102,18 +99,15 @@ export const partitionHealingChallenge: Challenge = {
     const values = random.shuffle(['3', '4', '5', '6', '7', '8', '9']);
     const lost = values.slice(0, random.int(1, 2));
     const kept = values.slice(2, 2 + random.int(1, 2));
-    const run = {
-      ...createRaftRun(random.runSeed, config({}, ms(260))),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [120, act.put('x', '1', { to: leader })],
-        [230, act.partition([leader, near], others)],
-        ...lost.map((value, i) => [250 + 12 * i, act.put('x', value, { to: leader })] as const),
-        [330, act.expireTimer(next)],
-        ...kept.map((value, i) => [440 + 70 * i, act.put('y', value, { client: 2, to: next })] as const),
-        [760, act.heal()],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, config({}, ms(260)), [
+      [20, act.expireTimer(leader)],
+      [120, act.put('x', '1', { to: leader })],
+      [230, act.partition([leader, near], others)],
+      ...lost.map((value, i) => [250 + 12 * i, act.put('x', value, { to: leader })] as const),
+      [330, act.expireTimer(next)],
+      ...kept.map((value, i) => [440 + 70 * i, act.put('y', value, { client: 2, to: next })] as const),
+      [760, act.heal()],
+    ]);
     const instant = ms(760) - 1;
     const until = ms(1300);
     const start = runStateAt(run, instant);
@@ -199,10 +193,11 @@ export const clusterSizeChallenge: Challenge = {
         [200 + RECOVERY_MS * i, act.crash(id)] as const,
         [200 + RECOVERY_MS * i + 600, act.put('x', String(i + 1))] as const,
       ]);
-    const run = {
-      ...createRaftRun(random.runSeed, { ...base, clients: { ...base.clients, patience: ms(RECOVERY_MS - 650) } }),
-      actions: toRecordedActions([20, act.expireTimer(leader)], ...steps),
-    };
+    const run = scriptedRun(
+      random.runSeed,
+      { ...base, clients: { ...base.clients, patience: ms(RECOVERY_MS - 650) } },
+      [[20, act.expireTimer(leader)], ...steps],
+    );
     const instant = ms(199);
     if (runStateAt(run, instant).leaders[0] !== leader) return null;
     const survived = order.findIndex((_, i) => !isWritten(run, i));
@@ -253,16 +248,17 @@ export const staleReadChallenge: Challenge = {
     const [next] = others;
     const [old, fresh] = random.cycle([1, 2, 3, 4].map((n) => [String(n), String(n + 1)]));
     const readAt = isEarly ? random.int(240, 270) : random.int(640, 700);
-    const run = {
-      ...createRaftRun(random.runSeed, config({ stickyLeader: true, off: mode === 'stale' ? ['readLocal'] : [] })),
-      actions: toRecordedActions(
+    const run = scriptedRun(
+      random.runSeed,
+      config({ stickyLeader: true, off: mode === 'stale' ? ['readLocal'] : [] }),
+      [
         [20, act.expireTimer(leader)],
         [120, act.put('x', old, { to: leader })],
         [225, act.partition([leader, near], others)],
         [540, act.put('x', fresh, { client: 2, to: next })],
         [readAt, act.read('x', mode, { to: leader })],
-      ),
-    };
+      ],
+    );
     const instant = ms(readAt) - 1;
     const until = ms(readAt + 400);
     const start = runStateAt(run, instant);
@@ -321,15 +317,12 @@ function twiceWith(random: SeededRandom, isOff: boolean): ChallengeInstance | nu
   const before = first + earlier;
   const base = randomTimeoutConfig(5, { off: isOff ? ['noDedup'] : [] });
   const writeAt = 200 + 70 * earlier;
-  const begin: Run = {
-    ...createRaftRun(random.runSeed, { ...base, clients: { ...base.clients, timeout: ms(120) } }),
-    actions: toRecordedActions(
-      [20, act.expireTimer(leader)],
-      [90, act.put('x', String(first), { to: leader })],
-      ...Array.from({ length: earlier }, (_, i) => [180 + 70 * i, act.increment('x')] as const),
-      [writeAt, act.increment('x')],
-    ),
-  };
+  const begin: Run = scriptedRun(random.runSeed, { ...base, clients: { ...base.clients, timeout: ms(120) } }, [
+    [20, act.expireTimer(leader)],
+    [90, act.put('x', String(first), { to: leader })],
+    ...Array.from({ length: earlier }, (_, i) => [180 + 70 * i, act.increment('x')] as const),
+    [writeAt, act.increment('x')],
+  ]);
   const committed = firstMatchingTransition(begin, ms(writeAt), ms(writeAt + 120), on.commit(3 + earlier, leader));
   const reply = committed?.events.find(
     (event) => event.type === 'send' && event.flight.packet.type === 'ClientResponse',

@@ -25,7 +25,11 @@ import { serversExcept } from '../run-queries';
 registerProtocolKit(PAXOS);
 
 const LAMPORT = 'Lamport (2001)';
-const ONE = { options: { off: [], mode: 'one' }, clients: nonRetryingClientsConfig(2) } as const;
+const ONE = {
+  ...CONSTANT_LATENCY_CONFIG,
+  options: { off: [], mode: 'one' },
+  clients: nonRetryingClientsConfig(2),
+} as const;
 
 type Steps = ScenarioPlan['steps'];
 
@@ -50,12 +54,7 @@ export const paxosPromisesChallenge: Challenge = {
       { when: 30, act: act.put('x', '5', { to: early }) },
       { when: on.rule('promise'), after: 6, act: act.put('x', '7', { client: 2, to: late }) },
     ];
-    const posed = runFromPlanSteps({
-      protocol: 'paxos',
-      seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY_CONFIG, ...ONE },
-      steps,
-    });
+    const posed = runFromPlanSteps('paxos', random, steps, ONE);
     if (posed === null) return null;
     const { trace, time } = posed;
     const number = firstNumber(late);
@@ -112,12 +111,7 @@ export const paxosChosenValueChallenge: Challenge = {
       { when: on.rule('accept', holder), after: 2, act: dead.map(act.crash) },
       { when: 'then', after: 20, act: act.put('x', wanted, { client: 2, to: late }) },
     ];
-    const posed = runFromPlanSteps({
-      protocol: 'paxos',
-      seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY_CONFIG, ...ONE },
-      steps,
-    });
+    const posed = runFromPlanSteps('paxos', random, steps, ONE);
     if (posed === null) return null;
     const { trace, time } = posed;
     const instant = timeAfterRuleFires(trace, time, 'prepare', 8);
@@ -194,11 +188,9 @@ export const paxosSurvivingWritesChallenge: Challenge = {
       { when: on.rule('choose'), after: 16, act: () => act.heal() },
       ...last,
     ];
-    const posed = runFromPlanSteps({
-      protocol: 'paxos',
-      seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(3) },
-      steps,
+    const posed = runFromPlanSteps('paxos', random, steps, {
+      ...CONSTANT_LATENCY_CONFIG,
+      clients: nonRetryingClientsConfig(3),
     });
     if (posed === null) return null;
     const { trace, time: instant } = posed;
@@ -243,12 +235,7 @@ export const paxosDuelingProposersChallenge: Challenge = {
       // promise counts.
       { when: on.rule('prepare', late), after: 1, act: act.cut(early, late) },
     ];
-    const posed = runFromPlanSteps({
-      protocol: 'paxos',
-      seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY_CONFIG, ...ONE },
-      steps,
-    });
+    const posed = runFromPlanSteps('paxos', random, steps, ONE);
     if (posed === null) return null;
     const { trace } = posed;
     const proposed = nextMatchingTransition(trace, 0, on.rule('proposeOwn', early));

@@ -1,6 +1,6 @@
 /** Challenges about timing: heartbeats, timeouts, latency, servers with a bad connection (§5.2, §5.6, D§9.6). */
-import { createRaftRun, type Microseconds, type Run, SECOND } from '../../../engine/sim';
-import { randomTimeoutConfig, toRecordedActions } from '../../scenarios';
+import { type Microseconds, type Run, SECOND } from '../../../engine/sim';
+import { randomTimeoutConfig, scriptedRun } from '../../scenarios';
 import { act, fact, ms, on } from '../../vocabulary';
 import {
   type Challenge,
@@ -55,12 +55,11 @@ export const highLatencyTimeoutChallenge: Challenge = {
   draw: (random) => {
     const latency = random.cycle([40, 180, 500, 110, 250, 20, 400]);
     const leader = random.int(1, 5);
-    const base = createRaftRun(random.runSeed, { ...randomTimeoutConfig(), network: link(5) });
     const instant = ms(400);
-    const calm = {
-      ...base,
-      actions: toRecordedActions([20, act.expireTimer(leader)], [200, act.put('x', '1', { to: leader })]),
-    };
+    const calm = scriptedRun(random.runSeed, { ...randomTimeoutConfig(), network: link(5) }, [
+      [20, act.expireTimer(leader)],
+      [200, act.put('x', '1', { to: leader })],
+    ]);
     const run = withExtraAction(calm, instant + 1, { type: 'setNetwork', quality: link(latency) });
     const until = instant + 10 * SECOND;
     const elections = countElections(run, instant, until);
@@ -109,14 +108,11 @@ export const oneWayLinkFailureChallenge: Challenge = {
     const hearsOthers = random.cycle([false, true, false, true]);
     const preVote = random.cycle([false, false, true, true]);
     const unheard = hearsOthers ? [leader] : serversExcept(5, deaf);
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { preVote })),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [120, act.put('x', '1', { to: leader })],
-        ...unheard.map((from) => [250, act.cut(from, deaf)] as const),
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(5, { preVote }), [
+      [20, act.expireTimer(leader)],
+      [120, act.put('x', '1', { to: leader })],
+      ...unheard.map((from) => [250, act.cut(from, deaf)] as const),
+    ]);
     const instant = ms(251);
     const until = instant + 2 * SECOND;
     const start = runStateAt(run, instant);
@@ -167,16 +163,13 @@ export const inflatedTermChallenge: Challenge = {
     const preVote = random.cycle([false, false, true]);
     const isStale = random.cycle([true, false]);
     const back = 200 + 1000 * seconds;
-    const run = {
-      ...createRaftRun(random.runSeed, randomTimeoutConfig(5, { preVote })),
-      actions: toRecordedActions(
-        [20, act.expireTimer(leader)],
-        [110, act.put('x', '1', { to: leader })],
-        [200, act.isolate(away)],
-        ...(isStale ? [[400, act.put('y', '2', { to: leader })] as const] : []),
-        [back, act.rejoin(away)],
-      ),
-    };
+    const run = scriptedRun(random.runSeed, randomTimeoutConfig(5, { preVote }), [
+      [20, act.expireTimer(leader)],
+      [110, act.put('x', '1', { to: leader })],
+      [200, act.isolate(away)],
+      ...(isStale ? [[400, act.put('y', '2', { to: leader })] as const] : []),
+      [back, act.rejoin(away)],
+    ]);
     const instant = ms(back) - 1;
     const until = instant + SECOND;
     const start = runStateAt(run, instant);
@@ -228,11 +221,10 @@ export const slowHeartbeatsChallenge: Challenge = {
 
 function slowHeartbeat(random: SeededRandom, heartbeat: number): ChallengeInstance | null {
   const leader = random.int(1, 5);
-  const base = createRaftRun(random.runSeed, randomTimeoutConfig());
   const instant = ms(300);
   const until = instant + 4 * SECOND;
-  const calm = { ...base, actions: toRecordedActions([20, act.expireTimer(leader)]) };
-  const timing = { ...base.config.timing, heartbeat: ms(heartbeat) };
+  const calm = scriptedRun(random.runSeed, randomTimeoutConfig(), [[20, act.expireTimer(leader)]]);
+  const timing = { ...calm.config.timing, heartbeat: ms(heartbeat) };
   const run = withExtraAction(calm, instant + 1, { type: 'setTiming', timing });
   if (runStateAt(run, instant).leaders[0] !== leader) return null;
   const reign = longestLeadership(run, leader, instant, until);

@@ -51,7 +51,7 @@ export const twoPhaseCommitOrAbortChallenge: Challenge = {
       down: [{ when: 10, act: act.crash(who) }, asked],
       after: [asked, { when: on.diskWrite(who), act: act.crash(who) }],
     }[kind];
-    const posed = runFromPlanSteps({ protocol: 'two-phase-commit', seed: random.runSeed, servers, steps });
+    const posed = runFromPlanSteps('two-phase-commit', random, steps, { servers });
     if (posed === null) return null;
     const { trace, time } = posed;
     const instant = kind === 'after' ? time : timeAfterRuleFires(trace, time, 'askAll', 8);
@@ -101,7 +101,7 @@ export const twoPhaseBlockingChallenge: Challenge = {
         { when: on.rule('voteNo'), after: 2, act: act.crash(1) },
       ],
     }[kind];
-    const posed = runFromPlanSteps({ protocol: 'two-phase-commit', seed: random.runSeed, servers, steps });
+    const posed = runFromPlanSteps('two-phase-commit', random, steps, { servers });
     if (posed === null) return null;
     const { trace, time: instant } = posed;
     const until = instant + ms(1000);
@@ -148,7 +148,7 @@ export const twoPhaseCoordinatorRestartChallenge: Challenge = {
       ...before,
       { when: 'then', after: random.int(200, 400), act: [act.rejoin(1), act.restart(1)] },
     ];
-    const posed = runFromPlanSteps({ protocol: 'two-phase-commit', seed: random.runSeed, servers, steps });
+    const posed = runFromPlanSteps('two-phase-commit', random, steps, { servers });
     if (posed === null) return null;
     const { trace, time } = posed;
     const instant = time - 2;
@@ -183,7 +183,7 @@ export const twoPhaseConflictingWritesChallenge: Challenge = {
     const texts = keys.map((key, i) => `${key}=${values[i]}`);
     const steps: Steps = keys.map((key, i) => ({ when: 30 + 3 * i, act: act.put(key, values[i], { client: i + 1 }) }));
     const config = { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(3) };
-    const posed = runFromPlanSteps({ protocol: 'two-phase-commit', seed: random.runSeed, servers, config, steps });
+    const posed = runFromPlanSteps('two-phase-commit', random, steps, { servers, ...config });
     if (posed === null) return null;
     const { trace, time } = posed;
     const instant = timeAfterRuleFires(trace, time + ms(14.5), 'askAll', 6);

@@ -47,12 +47,7 @@ export const viewstampedNextPrimaryChallenge: Challenge = {
       },
       { when: on.rule('commit', old), after: 40, act: [...dead.map(act.crash), act.heal()] },
     ];
-    const posed = runFromPlanSteps({
-      protocol,
-      seed: random.runSeed,
-      config: { clients: nonRetryingClientsConfig(1) },
-      steps,
-    });
+    const posed = runFromPlanSteps(protocol, random, steps, { clients: nonRetryingClientsConfig(1) });
     if (posed === null) return null;
     const { trace, time: instant } = posed;
     const begun = nextMatchingTransition(trace, instant, on.rule('startView'));
@@ -97,11 +92,9 @@ export const viewstampedPartlySentRequestChallenge: Challenge = {
       { when: 'then', after: 2, act: act.put('x', value, { client: 2, to: 1 }) },
       { when: on.rule('prepareOk', holder), after: 5, act: dead.map(act.crash) },
     ];
-    const posed = runFromPlanSteps({
-      protocol,
-      seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(2) },
-      steps,
+    const posed = runFromPlanSteps(protocol, random, steps, {
+      ...CONSTANT_LATENCY_CONFIG,
+      clients: nonRetryingClientsConfig(2),
     });
     if (posed === null) return null;
     const { trace, time: instant } = posed;
@@ -152,12 +145,7 @@ export const viewstampedMemoryLossChallenge: Challenge = {
       { when: 'then', after: 20, act: forgetful.map(act.restart) },
     ];
     const steps: Steps = [{ when: 20, act: act.put('x', value, { to: 1 }) }, ...(kind === 'turn' ? inTurn : together)];
-    const posed = runFromPlanSteps({
-      protocol,
-      seed: random.runSeed,
-      config: { clients: nonRetryingClientsConfig(1) },
-      steps,
-    });
+    const posed = runFromPlanSteps(protocol, random, steps, { clients: nonRetryingClientsConfig(1) });
     if (posed === null) return null;
     const { trace, time } = posed;
     const instant = (trace.run.actions.find(({ action }) => action.type === 'crash')?.at ?? 0) - 1;

@@ -49,12 +49,7 @@ export const zabElectionChallenge: Challenge = {
       { when: on.rule('deliver', helper), after: 60, act: act.crash(FIRST_LEADER) },
       { when: on.rule('leaderSilent'), after: 1, act: away.map(act.restart) },
     ];
-    const posed = runFromPlanSteps({
-      protocol: 'zab',
-      seed: random.runSeed,
-      config: { clients: nonRetryingClientsConfig(1) },
-      steps,
-    });
+    const posed = runFromPlanSteps('zab', random, steps, { clients: nonRetryingClientsConfig(1) });
     if (posed === null) return null;
     const { trace, time: instant } = posed;
     const active = nextMatchingTransition(trace, instant, on.rule('activate'));
@@ -110,11 +105,9 @@ export const zabTruncationChallenge: Challenge = {
         act: act.rejoin(FIRST_LEADER),
       },
     ];
-    const posed = runFromPlanSteps({
-      protocol: 'zab',
-      seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(4) },
-      steps,
+    const posed = runFromPlanSteps('zab', random, steps, {
+      ...CONSTANT_LATENCY_CONFIG,
+      clients: nonRetryingClientsConfig(4),
     });
     if (posed === null) return null;
     const { trace, time } = posed;
@@ -173,12 +166,7 @@ export const zabNextZxidChallenge: Challenge = {
         act: act.put('x', values[count], { client: 2, to: asked }),
       },
     ];
-    const posed = runFromPlanSteps({
-      protocol: 'zab',
-      seed: random.runSeed,
-      config: { clients: nonRetryingClientsConfig(2) },
-      steps,
-    });
+    const posed = runFromPlanSteps('zab', random, steps, { clients: nonRetryingClientsConfig(2) });
     if (posed === null) return null;
     const { trace, time } = posed;
     const instant = trace.run.actions.find(({ action }) => action.type === 'crash')?.at ?? 0;
@@ -232,11 +220,9 @@ export const zabCrashDuringWriteChallenge: Challenge = {
         act: dead.map(act.crash),
       },
     ];
-    const posed = runFromPlanSteps({
-      protocol: 'zab',
-      seed: random.runSeed,
-      config: { ...CONSTANT_LATENCY_CONFIG, clients: nonRetryingClientsConfig(2) },
-      steps,
+    const posed = runFromPlanSteps('zab', random, steps, {
+      ...CONSTANT_LATENCY_CONFIG,
+      clients: nonRetryingClientsConfig(2),
     });
     if (posed === null) return null;
     const { trace, time: instant } = posed;

@@ -44,13 +44,11 @@ export function defineCounterexample({
 }: Shortest): Scenario {
   // Built lazily, because many pages load all scenarios to show one.
   let made: Pick<Scenario, 'run' | 'until'> | undefined;
-  const make = () => {
+  const plan = () => {
+    if (made !== undefined) return made;
     const config = timerlessConfig(rule, world);
     const actions = counterexampleStepsToActions(steps, initialVoters(config));
-    return { run: { ...createRaftRun(1, config), actions }, until: actions[actions.length - 1].at + after };
-  };
-  const plan = () => {
-    made ??= make();
+    made = { run: { ...createRaftRun(1, config), actions }, until: actions[actions.length - 1].at + after };
     return made;
   };
   return {
