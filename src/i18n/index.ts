@@ -1,37 +1,10 @@
-export {
-  type ChallengeListTexts,
-  type ChallengeTexts,
-  loadChallengeTexts,
-} from './challenge-text-loaders';
-export {
-  type ChapterCaptions,
-  type ChapterListTexts,
-  fillCaptionPlaceholders,
-  loadChapterCaptions,
-  tryItTextAtStep,
-} from './chapter-text-loaders';
+export * from './challenge-text-loaders';
+export * from './chapter-text-loaders';
 export type { UnreadableFileCause } from './en/diagnose/log-report';
 export type { BreakpointVocabulary } from './en/sandbox/notice-bundle';
 export type { ExplanationTopicTexts, RaftMessageTextParams } from './explanation-text-types';
-export {
-  formatDuration,
-  formatInstant,
-  formatLogTimestamp,
-  formatNumber,
-  formatPercent,
-  formatPlaybackRate,
-  withUnbrokenNumbers,
-} from './format-numbers';
-export {
-  LANGUAGES,
-  type Language,
-  languageChoices,
-  languageInfo,
-  languageSuffix,
-  negotiateLanguage,
-  nextLanguage,
-  preferredLanguages,
-} from './language';
+export * from './format-numbers';
+export * from './language';
 export { createLazyCache, forgetLoadFailures, isLoadFailure, type LazyCache, onLazyLoad } from './lazy-cache';
 export { loadTexts, STARTUP_TEXTS } from './load-texts';
 export { useScenarioClimaxTexts, useScenarioName } from './scenario-text-hooks';

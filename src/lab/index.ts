@@ -1,17 +1,6 @@
 export * from './experiments';
-export {
-  counterexampleLength,
-  type FuzzInput,
-  findFirstViolation,
-  findViolationForSeed,
-  fuzzUntilViolation,
-  type ViolatingRun,
-} from './fuzz';
-export {
-  type GuidedSearchInput,
-  type GuidedSearchProgress,
-  guidedViolationSearch,
-} from './guided-search';
+export * from './fuzz';
+export * from './guided-search';
 export { allFeaturesChaosRun, chaosRun, faultFreeRun } from './raft/chaos-runs';
 export type { NearMiss } from './raft/near-miss';
 export { findNeededRules, type NeededRule, type NeededRules } from './raft/needed-rules';

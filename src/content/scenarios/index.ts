@@ -13,62 +13,17 @@ import { RULE_COUNTEREXAMPLES } from './shortest';
 import { SNAPSHOT_SCENARIOS } from './snapshots';
 import { STABLE_LEADERSHIP_SCENARIOS } from './stable-leadership';
 
-export {
-  crashAfterCommitScenario,
-  crashAfterOneCopyScenario,
-  crashBeforeAcksScenario,
-  crashBeforeReplicationScenario,
-  crashBeforeRequestScenario,
-  lostClientReplyScenario,
-  staleCandidateScenario,
-} from './chapter-scenarios';
+export * from './chapter-scenarios';
 export { FIGURE_7_LOGS, FIGURE_7_MATCHED_AT, FIGURE_7_REPAIRED_AT, figure7Scenario } from './figure7';
 export { FIGURE_8_TIMES, figure8CommitScenario, figure8Scenario, figure8UnsafeScenario } from './figure8';
-export {
-  abruptMembershipChangeScenario,
-  addAServerScenario,
-  deferredMembershipChangesScenario,
-  earlyMembershipChangeScenario,
-  jointConsensusScenario,
-  slowNewcomerScenario,
-} from './membership';
+export * from './membership';
 export { multiRaftScenario } from './multi-raft';
-export {
-  addBeforeRemoveScenario,
-  allMembersLeaveScenario,
-  conditionalPaymentScenario,
-  duplicatePaymentScenario,
-  quorumRestoredScenario,
-  rebuildFromSurvivorScenario,
-  removeBeforeAddScenario,
-  sevenServersScenario,
-  slowDiskLongTimeoutsScenario,
-  slowDiskScenario,
-  slowFollowerScenario,
-  twoServersScenario,
-} from './operator-scenarios';
+export * from './operator-scenarios';
 export { replicationScenario } from './random-timeouts';
-export {
-  exactlyOnceScenario,
-  followerReadScenario,
-  leaseReadScenario,
-  newLeaderReadScenario,
-  readIndexScenario,
-  readsComparedScenario,
-  staleReadScenario,
-  unconfirmedLeaderReadScenario,
-} from './reads';
+export * from './reads';
 export * from './scenario-builders';
 export { entryAfterSnapshotKeptScenario, installSnapshotScenario, logsGrowScenario } from './snapshots';
-export {
-  checkQuorumScenario,
-  failedTransferScenario,
-  leadershipTransferScenario,
-  noPreVoteScenario,
-  preVoteScenario,
-  prioritiesScenario,
-  removedServerScenario,
-} from './stable-leadership';
+export * from './stable-leadership';
 
 export const SCENARIOS: readonly Scenario[] = [
   ...RANDOM_TIMEOUT_SCENARIOS,

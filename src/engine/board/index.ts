@@ -3,20 +3,7 @@ export { byRaftsRules, type RaftsGame } from './by-rafts-rules';
 export { formatMoves, parseMoves } from './move-list-format';
 export type { MoveOutcome, Refusal, Replication, Word } from './move-outcome';
 export { type PlayedMove, type Position, playMove, positionAt, withheldSince } from './position';
-export {
-  actionsIn,
-  type Game,
-  MAX_MOVES,
-  movesOf,
-  type Puzzle,
-  positionOf,
-  puzzleOf,
-  puzzleOfText,
-  replay,
-  textOfGame,
-  winOf,
-  withMove,
-} from './puzzle';
+export * from './puzzle';
 export type { Advice } from './search/board-tasks';
 export type { SearchBounds, SearchProgress, SearchResult } from './search/shortest-win';
 export { type Harm, type PlayedOn, showHarm } from './show-harm';
