@@ -69,69 +69,45 @@ export const searchMovesPerRound = (task: GuidedSearchInput): number =>
   isPlain(task) ? Math.ceil(task.moves / COST) : task.moves;
 
 export function* exploreSearchSpace<P extends SearchCheckpoint>(
-  terrain: SearchSpace<P>,
+  space: SearchSpace<P>,
   { seed, round, moves }: Pick<GuidedSearchInput, 'seed' | 'round' | 'moves'>,
 ): Generator<GuidedSearchProgress, GuidedSearchProgress, void> {
   let draws = 0;
-  const search = new GuidedSearch(terrain, (n) => seededRandom(seed, STREAM + round, draws++) % n, moves);
-  for (let next = MOVES_PER_REPORT; search.shouldContinue(); next += MOVES_PER_REPORT) {
-    while (search.moves < next && search.shouldContinue()) search.explore();
-    yield search.outcome();
-  }
-  return search.outcome();
-}
-
-class GuidedSearch<P extends SearchCheckpoint> {
-  moves = 0;
-  private readonly searchSpace: SearchSpace<P>;
-  private readonly atlas: SearchFrontier<P>;
-  private readonly findings: ViolatingRun[] = [];
-  private readonly pick: (n: number) => number;
-  private readonly encore: number;
+  const pick = (n: number) => seededRandom(seed, STREAM + round, draws++) % n;
+  const frontier = new SearchFrontier<P>(pick);
+  for (const [situation, place] of space.start) frontier.add(situation, place);
+  const findings: ViolatingRun[] = [];
+  let made = 0;
   /** The number of moves after which the search ends. */
-  private end: number;
+  let end = moves;
   /** The most actions that a run can have and still be of interest. */
-  private depth: number;
-
-  constructor(terrain: SearchSpace<P>, pick: (n: number) => number, moves: number) {
-    this.searchSpace = terrain;
-    this.pick = pick;
-    this.end = moves;
-    this.encore = EXTRA_MOVES_SHARE * moves;
-    this.depth = terrain.depth;
-    this.atlas = new SearchFrontier(pick);
-    for (const [situation, place] of terrain.start) this.atlas.add(situation, place);
-  }
-
-  shouldContinue(): boolean {
-    return this.moves < this.end && this.depth > 0;
-  }
-
-  outcome(): GuidedSearchProgress {
-    return { moves: this.moves, places: this.atlas.size, findings: this.findings.slice() };
-  }
+  let { depth } = space;
 
   /** Makes a few moves from a promising situation. */
-  explore(): void {
-    let place = this.atlas.choose();
-    for (let steps = 1 + this.pick(this.searchSpace.stride); steps > 0; steps--) {
-      this.moves++;
-      const done = place.depth < this.depth ? this.searchSpace.act(place, this.pick) : null;
+  const explore = () => {
+    let place = frontier.choose();
+    for (let steps = 1 + pick(space.stride); steps > 0; steps--) {
+      made++;
+      const done = place.depth < depth ? space.act(place, pick) : null;
       if (done === null) return;
       if (done.broken !== null) {
-        this.keep(done.broken);
+        findings.push(done.broken);
+        depth = done.broken.run.actions.length - 1;
+        end = Math.min(end, made + EXTRA_MOVES_SHARE * moves);
         return;
       }
-      for (const [situation, next] of done.reached) this.atlas.add(situation, next);
+      for (const [situation, next] of done.reached) frontier.add(situation, next);
       const last = done.reached.at(-1);
       if (last === undefined) return;
       place = last[1];
     }
-  }
+  };
 
-  private keep(finding: ViolatingRun): void {
-    this.findings.push(finding);
-    this.depth = finding.run.actions.length - 1;
-    this.end = Math.min(this.end, this.moves + this.encore);
+  const progress = () => ({ moves: made, places: frontier.size, findings: findings.slice() });
+  const goesOn = () => made < end && depth > 0;
+  for (let next = MOVES_PER_REPORT; goesOn(); next += MOVES_PER_REPORT) {
+    while (made < next && goesOn()) explore();
+    yield progress();
   }
+  return progress();
 }

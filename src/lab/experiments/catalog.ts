@@ -17,7 +17,7 @@ export function timeoutRangeVariant(
  * Both panels of Figure 16, each of which includes the 150–300 ms timeout range. The disk, skew, and log lengths are
  * chosen to reproduce the published curves.
  */
-const FIGURE_16: Experiment = {
+const FIGURE_16: Omit<Experiment, 'seed'> = {
   id: 'figure-16',
   base: 'failover',
   settings: { servers: 5, latency: 0.05, diskMin: 1, diskMax: 7, skew: 1, unequal: 1 },
@@ -36,7 +36,6 @@ const FIGURE_16: Experiment = {
   sweep: null,
   trials: 1000,
   measure: 'leaderless',
-  seed: 1,
 };
 
 const variants = (all: Readonly<Record<string, PartialExperimentSettings>>): ExperimentVariant[] =>
@@ -59,7 +58,7 @@ const PROTOCOLS = variants({
   raft: { protocol: 4 },
 });
 
-export const EXPERIMENTS: readonly Experiment[] = [
+const DEFINITIONS: readonly Omit<Experiment, 'seed'>[] = [
   FIGURE_16,
   {
     id: 'split-votes',
@@ -69,7 +68,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'electionMax', values: [151, 155, 160, 170, 185, 200, 225, 250, 300, 400] },
     trials: 300,
     measure: 'lostTerms',
-    seed: 1,
   },
   {
     id: 'availability',
@@ -79,7 +77,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'servers', values: [3, 4, 5, 6, 7, 8, 9] },
     trials: 40,
     measure: 'available',
-    seed: 1,
   },
   {
     id: 'throughput',
@@ -94,7 +91,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'slow', values: [0, 5, 20, 50] },
     trials: 10,
     measure: 'operationRate',
-    seed: 1,
   },
   {
     id: 'write-latency',
@@ -108,7 +104,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'slow', values: [0, 5, 10, 20, 40] },
     trials: 10,
     measure: 'writeLatency',
-    seed: 1,
   },
   {
     id: 'churn-loss',
@@ -118,7 +113,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'loss', values: [0, 5, 10, 15, 20, 25, 30, 40] },
     trials: 30,
     measure: 'leaderChanges',
-    seed: 1,
   },
   {
     id: 'churn-latency',
@@ -128,7 +122,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'latency', values: [5, 20, 40, 60, 80, 100, 120] },
     trials: 20,
     measure: 'leaderChanges',
-    seed: 1,
   },
   {
     id: 'recovery',
@@ -142,7 +135,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'lag', values: [1, 10, 30, 100, 300, 900] },
     trials: 20,
     measure: 'recovery',
-    seed: 1,
   },
   {
     id: 'read-rate',
@@ -152,7 +144,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'latency', values: [0.5, 1, 2, 5, 10] },
     trials: 10,
     measure: 'readRate',
-    seed: 1,
   },
   {
     id: 'staleness',
@@ -162,7 +153,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'loss', values: [0, 5, 10, 20, 30] },
     trials: 10,
     measure: 'staleness',
-    seed: 1,
   },
   {
     id: 'continents',
@@ -172,7 +162,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'client', values: [1, 2, 3, 4, 5] },
     trials: 10,
     measure: 'writeLatency',
-    seed: 1,
   },
   {
     // These are etcd's timeouts, with a heartbeat every 100 ms and an election after one to two seconds of silence.
@@ -187,7 +176,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'diskMax', values: [10, 100, 500, 1000, 1500, 2000, 3000] },
     trials: 10,
     measure: 'elections',
-    seed: 1,
   },
   {
     id: 'decision-messages',
@@ -197,7 +185,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'servers', values: [3, 5, 7, 9] },
     trials: 5,
     measure: 'decisionMessages',
-    seed: 1,
   },
   {
     id: 'decision-writes',
@@ -207,7 +194,6 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'servers', values: [3, 5, 7, 9] },
     trials: 5,
     measure: 'decisionWrites',
-    seed: 1,
   },
   {
     id: 'without-service',
@@ -217,9 +203,10 @@ export const EXPERIMENTS: readonly Experiment[] = [
     sweep: { parameter: 'downtime', values: [0.5, 1, 2, 3, 4] },
     trials: 20,
     measure: 'withoutService',
-    seed: 1,
   },
 ];
+
+export const EXPERIMENTS: readonly Experiment[] = DEFINITIONS.map((one) => ({ ...one, seed: 1 }));
 
 export const EXPERIMENT_IDS = EXPERIMENTS.map(({ id }) => id);
 
