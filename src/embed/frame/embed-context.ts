@@ -1,6 +1,6 @@
 import { createContext, useContext, useSyncExternalStore } from 'react';
 import { subscribeToNothing } from '../../ui/useStoreSelector';
-import type { EmbedModel, EmbedState } from './embed-state-types';
+import type { EmbedModel, EmbedState } from './embed-model';
 
 const EmbedContext = createContext<EmbedModel | null>(null);
 

@@ -7,16 +7,51 @@ import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
 import type { EmbedContent } from './content/embed-content-types';
 import { createEmbedStore, fetchEmbedContent, showEmbedContent } from './content/load-content';
-import type { EmbedModel, EmbedState } from './embed-state-types';
 import type { EmbedVisibility } from './playback/visibility';
 
-export function createEmbedModel(
-  visibility: EmbedVisibility,
-  options: EmbedOptions,
-  content: EmbedContent,
-): EmbedModel {
+export interface EmbedState {
+  readonly options: EmbedOptions;
+  readonly content: EmbedContent;
+  /** Plays the story, or the bookmarks of the run; null if there is neither. */
+  readonly player: StepPlayer | null;
+  /** Runs a prediction challenge or a level. Null for any other content, including puzzles and code exercises. */
+  readonly exercisePlayer: ExercisePlayer | null;
+  /** Whether autoplay stopped after five seconds and is waiting for the reader. */
+  readonly resting: boolean;
+  /** Whether the embed's first content failed to download. */
+  readonly missing: boolean;
+  /** URL parameters that look like misspellings of known ones. */
+  readonly misspelt: readonly string[];
+}
+
+/** The other embeds with the same `sync` value. */
+export interface SyncedEmbeds {
+  /** Whether this embed decides how time passes for the others. */
+  drivesPlayback(): boolean;
+  /** Whether there are others. */
+  hasOthers(): boolean;
+  /** Whether this embed has joined others and shows their state. */
+  hasJoined(): boolean;
+  /** Changes the store without broadcasting the changes. Afterward, the store shows the shared state again. */
+  quietly(work: () => void): void;
+  /**
+   * The URL hash of the lecture that the others are in. Null if they've left it, and undefined if none was reported.
+   */
+  lecture(): string | null | undefined;
+  /**
+   * Moves all synced embeds into the lecture with this URL hash, or out of their lecture if it's null. Does nothing in
+   * an audience embed.
+   */
+  sendLecture(address: string | null): void;
+  /** Listeners that are called when another embed sends its playback time, unless this is an audience embed. */
+  readonly positionListeners: Set<() => void>;
+}
+
+export type EmbedModel = ReturnType<typeof createEmbedModel>;
+
+export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOptions, content: EmbedContent) {
   const store = createEmbedStore(visibility, options, content);
-  const drivesPlayback = () => embed.copies?.drivesPlayback() ?? true;
+  const drivesPlayback = (): boolean => embed.copies?.drivesPlayback() ?? true;
   const {
     getState: state,
     setState: set,
@@ -30,7 +65,6 @@ export function createEmbedModel(
     missing: false,
     misspelt: [],
   }));
-  let emit: EmbedModel['emit'] = () => undefined;
   const failed = new Set<string>();
   let shown = store.getState().session.run;
   /** Whether the reader has left the run unchanged. A chapter that switches to another of its runs isn't a change. */
@@ -38,26 +72,30 @@ export function createEmbedModel(
     const { run } = store.getState().session;
     return run === shown || (state().player?.steps.some((step) => step.run === run) ?? false);
   };
-  const embed: EmbedModel = {
+  const embed = {
     store,
     visibility,
-    emit: (event, fields) => emit(event, fields),
-    fail: (error) => {
+    /** Sends an event to the host page. It does nothing until the bridge to that page replaces it. */
+    emit: (_event: string, _fields?: object): void => undefined,
+    /** Reports an error or a message to the host page. */
+    fail: (error: unknown): void => {
       const sentence = embedErrorMessage(error);
       // Several components may report the same failed download.
       if (typeof error === 'object' && failed.has(sentence)) return;
       failed.add(sentence);
       embed.emit('error', { error: sentence });
     },
-    setEmitter: (next) => {
-      emit = next;
-    },
-    copies: null,
+    /** The synced copies; null if the embed is not synced. */
+    copies: null as SyncedEmbeds | null,
+    /** Whether the lecture view is open, in which case it handles the keyboard. */
     inLecture: false,
+    /** Closes the lecture view, because the synced embeds have left it. */
+    leaveLecture: undefined as (() => void) | undefined,
     state,
     subscribe,
     set,
-    show: (next) => {
+    /** Shows different content, paused at its starting time. */
+    show: (next: EmbedContent): void => {
       state().player?.dispose();
       state().exercisePlayer?.dispose();
       showEmbedContent(store, state().options, next);
@@ -65,9 +103,14 @@ export function createEmbedModel(
       shown = store.getState().session.run;
       set({ content: next, resting: false, player, exercisePlayer: ask(store, next) });
     },
-    loadChallenge: async (challenge, seed) =>
+    /** Loads an exercise, such as a challenge or a level, by its ID and shows it. Rejects if a download fails. */
+    loadChallenge: async (challenge: string, seed: number): Promise<void> =>
       embed.show(await fetchEmbedContent({ ...EMBED_DEFAULTS, challenge, seed })),
-    step: (direction) => {
+    /**
+     * Goes to the next or previous step. Goes to a key moment instead if there are no steps, or if the steps are
+     * bookmarks and the reader has changed the run. Returns false if it can't move, as during a challenge.
+     */
+    step: (direction: -1 | 1): boolean => {
       const { player, exercisePlayer } = state();
       // Looking ahead would reveal the answer.
       if (exercisePlayer !== null) return false;
@@ -78,14 +121,15 @@ export function createEmbedModel(
       store.stepMark(direction);
       return store.time() !== before;
     },
-    goToStep: (id) => {
+    /** Goes to a step. Returns false if it does not exist. */
+    goToStep: (id: string): boolean => {
       const { player } = state();
       const index = player?.steps.findIndex((step) => step.id === id) ?? -1;
       if (player === null || index < 0) return false;
       player.goTo(index);
       return true;
     },
-    setSpeed: (speed) => {
+    setSpeed: (speed: EmbedOptions['speed']) => {
       if (speed === 'auto') store.setAuto(true);
       else store.setRate(speed);
       set({ options: { ...state().options, speed } });
@@ -105,7 +149,7 @@ export function createEmbedModel(
       if (until !== null && isUntouched() && store.time() >= until) store.seek(from);
       store.play();
     },
-    toggle: () => (store.getState().playback.playing ? store.hold() : embed.play()),
+    toggle: (): void => (store.getState().playback.playing ? store.hold() : embed.play()),
     isUntouched,
   };
   return embed;

@@ -1,6 +1,6 @@
 import { narratedStepIndex } from '../../steps/step';
 import { chapterAddress } from '../../store/route';
-import type { EmbedModel } from './embed-state-types';
+import type { EmbedModel } from './embed-model';
 
 /** The URL of the full page, which is in the same folder as the embed. */
 export function fullPageUrl(hash: string): string {

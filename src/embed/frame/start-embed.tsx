@@ -18,8 +18,8 @@ import { fetchEmbedContent } from './content/load-content';
 import { suggestParameterName } from './content/misspelt-parameters';
 import { preloadProtocolTexts } from './content/preload-protocol-texts';
 import { EmbedModelProvider } from './embed-context';
+import type { EmbedModel } from './embed-model';
 import { createEmbedModel, embedErrorMessage } from './embed-model';
-import type { EmbedModel } from './embed-state-types';
 import { openLecture } from './lecture/open-lecture';
 import { pauseAtEnd } from './playback/pause-at-end';
 import { watchVisibility } from './playback/visibility';
@@ -66,7 +66,7 @@ export async function startEmbed(root: HTMLElement): Promise<void> {
   };
   const leave = follow?.joinSyncGroup(embed, inbox);
   const bridge = openHostPageBridge({ embed, root, destroy }, inbox);
-  embed.setEmitter(bridge.emit);
+  embed.emit = bridge.emit;
   askDeck(embed, bridge);
   if (content.fault !== null) embed.fail(FAULTS[content.fault]);
   unfetched.forEach(embed.fail);

@@ -11,7 +11,7 @@ import {
   truncatedEntriesOf,
 } from '../../engine/trace/explain/detect-server-changes';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
-import type { EmbedModel } from '../frame/embed-state-types';
+import type { EmbedModel } from '../frame/embed-model';
 
 type Kind =
   | 'election'

@@ -11,14 +11,14 @@ import {
 } from '../../engine/share/embed-options';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { MILLISECOND } from '../../engine/sim';
-import { errorResult, okResult, type Result } from '../../engine/utils';
+import { errorResult, isRecord, okResult, type Result } from '../../engine/utils';
 import { LANGUAGES } from '../../i18n';
 import { isSlideMessage, SLIDE_START } from './slide-messages';
 
+type PlainCommand = 'play' | 'pause' | 'reset' | 'getState' | 'getLink' | 'getEmbedCode' | 'describe' | 'destroy';
+
 export type EmbedCommand =
-  | {
-      readonly type: 'play' | 'pause' | 'reset' | 'getState' | 'getLink' | 'getEmbedCode' | 'describe' | 'destroy';
-    }
+  | { readonly type: PlainCommand }
   /** With `play`, the embed plays the lead-up to the target and stops there, instead of jumping straight to it. */
   | { readonly type: 'seek'; readonly to: EmbedInstant; readonly play?: true }
   | { readonly type: 'step'; readonly by: 'event' | 'key' | 'cue'; readonly n: number }
@@ -52,15 +52,12 @@ interface ParsedCommand {
 
 type Fields = Readonly<Record<string, unknown>>;
 
-const isFields = (value: unknown): value is Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
-
 /** Parses a message. Null if it is not for an embed. */
 export function parseHostMessage(data: unknown): ParsedCommand | null {
   if (isSlideMessage(data)) {
     return { id: undefined, command: okResult({ type: data === SLIDE_START ? 'play' : 'pause' }) };
   }
-  if (!isFields(data)) return null;
+  if (!isRecord(data)) return null;
   const { method } = data;
   if (data.raftarium === undefined && (method === 'play' || method === 'pause')) {
     return { id: undefined, command: okResult({ type: method }) };
@@ -81,10 +78,7 @@ export function parseHostMessage(data: unknown): ParsedCommand | null {
 const isId = (id: unknown): id is string | number =>
   (typeof id === 'string' && id.length <= 200) || (typeof id === 'number' && Number.isFinite(id));
 
-const plain =
-  (type: 'play' | 'pause' | 'reset' | 'getState' | 'getLink' | 'getEmbedCode' | 'describe' | 'destroy') =>
-  (): Result<EmbedCommand> =>
-    okResult({ type });
+const plain = (type: PlainCommand) => (): Result<EmbedCommand> => okResult({ type });
 
 const READERS: { readonly [Type in EmbedCommandType]: (fields: Fields) => Result<EmbedCommand> } = {
   play: plain('play'),
@@ -114,7 +108,7 @@ const READERS: { readonly [Type in EmbedCommandType]: (fields: Fields) => Result
   setViews: ({ views }) => fromOptions('views', namesOf(views), ({ views }) => ({ type: 'setViews', views })),
   load: readLoad,
   act: ({ action }) =>
-    isFields(action) ? okResult({ type: 'act', action }) : errorResult('act needs an action with a type.'),
+    isRecord(action) ? okResult({ type: 'act', action }) : errorResult('act needs an action with a type.'),
   branch: ({ branch }) =>
     branch === undefined || Number.isInteger(branch)
       ? okResult({ type: 'branch', branch: (branch as number | undefined) ?? null })

@@ -1,7 +1,7 @@
 /** Handles messages of slide decks: the embed's slide is shown or hidden. */
 
 import type { HostPageBridge } from '../frame/api/host-page-bridge';
-import type { EmbedModel } from '../frame/embed-state-types';
+import type { EmbedModel } from '../frame/embed-model';
 import type { HostMessageQueue } from '../protocol/host-message-queue';
 import { isSlideMessage, SLIDE_START } from '../protocol/slide-messages';
 

@@ -74,7 +74,7 @@ async function sendTogether(commands: readonly object[]) {
   const embed = createEmbedModel(visibility, EMBED_DEFAULTS, await fetchEmbedContent(EMBED_DEFAULTS));
   const inbox = openHostMessageQueue();
   const bridge = openHostPageBridge({ embed, root: document.createElement('div'), destroy: vi.fn() }, inbox);
-  embed.setEmitter(bridge.emit);
+  embed.emit = bridge.emit;
   const received: Record<string, unknown>[] = [];
   await new Promise<void>((done) => {
     const postMessage = (message: Record<string, unknown>) => {

@@ -22,7 +22,7 @@ import type { HostPageConnection } from '../../protocol/host-message-queue';
 import { SLIDE_START } from '../../protocol/slide-messages';
 import type { EmbedContent } from '../content/embed-content-types';
 import { fetchEmbedContent, shownLanguage } from '../content/load-content';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { fullPageUrl, lessonAddressOf } from '../full-page-url';
 import { describeClusterForScreenReader } from './describe-cluster';
 

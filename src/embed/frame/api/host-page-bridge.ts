@@ -2,7 +2,7 @@
 import { formatLinkTime } from '../../../engine/share/link-time-format';
 import type { HostPageConnection } from '../../protocol/host-message-queue';
 import { type HostMessageQueue, iframeResizeMessages } from '../../protocol/host-message-queue';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { fullPageUrlForEmbed } from '../full-page-url';
 import { NARROW_CAPTION_HEIGHT_PX, NARROW_EMBED_WIDTH, PREFERRED_STAGE_HEIGHT } from '../views/view-layout';
 

@@ -17,7 +17,7 @@ import {
   useTexts,
 } from '../../../i18n';
 import type { EmbedChallengeContent, EmbedLevelContent } from '../content/embed-content-types';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { fullPageUrl } from '../full-page-url';
 import { EmbedFailure } from '../views/EmbedErrorBoundary';
 import { EmbedExercise } from './EmbedExercise';
@@ -40,7 +40,7 @@ async function loadTextsOfChallenge(language: Language, id: string): Promise<Cha
   return words[entry.id];
 }
 
-export interface EmbedChallengeProps {
+interface EmbedChallengeProps {
   readonly embed: EmbedModel;
   readonly challenge: EmbedChallengeContent | EmbedLevelContent;
   readonly exercisePlayer: ExercisePlayer;

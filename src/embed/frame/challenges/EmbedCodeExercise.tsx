@@ -7,14 +7,13 @@ import { Button } from '../../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../../user-code/rules/exercises';
 import { ScreenReaderText } from '../../../views/screen-reader/ScreenReaderText';
 import type { EmbedCodeExerciseContent } from '../content/embed-content-types';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { ActionButtons, hasActionButtons } from '../views/ActionButtons';
 import { InteractiveEmbedCluster } from '../views/EmbedCluster';
 import { EmbedControlBar } from '../views/EmbedControlBar';
-import { ChallengePictures } from './ChallengePictures';
 import { PlainTextEditor } from './PlainTextEditor';
 
-export interface EmbedCodeExerciseProps {
+interface EmbedCodeExerciseProps {
   readonly embed: EmbedModel;
   readonly challenge: EmbedCodeExerciseContent;
   /** Shown while this component loads. */
@@ -38,7 +37,11 @@ export function EmbedCodeExercise({ embed, challenge }: EmbedCodeExerciseProps) 
   return (
     <main className={`embed embed--asked embed--${embed.state().options.controls}`}>
       <div className="embed__top">
-        <ChallengePictures stage={<InteractiveEmbedCluster />} />
+        <div className="embed__pictures fold">
+          <section className="embed__view embed__view--cluster">
+            <InteractiveEmbedCluster />
+          </section>
+        </div>
         <section className="embed__question" aria-label={title} tabIndex={-1}>
           <div className="challenge">
             <CodeExercise

@@ -4,7 +4,7 @@ import { levelChallengeId } from '../../../content/levels/catalog';
 import type { BeAServerLevel } from '../../../content/levels/level-types';
 import { LEVELS } from '../../../content/levels/levels';
 import { LEVEL_TEXTS, useTexts } from '../../../i18n';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { EmbedExercise } from './EmbedExercise';
 
 interface LevelProps {

@@ -11,12 +11,12 @@ import { type Playthrough, usePlaythrough } from '../../../steps/playthrough';
 import { LOOKUP, puzzleAddress, stepAddress } from '../../../store/route';
 import { layoutClassNames, useMeasuredPageLayout } from '../../../views/layout/layout-hooks';
 import type { EmbedPuzzleContent } from '../content/embed-content-types';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { fullPageUrl } from '../full-page-url';
 import { FullPageLink } from '../views/EmbedControlBar';
 import { puzzleWinEventPayload } from './xapi-statements';
 
-export interface EmbedPuzzleProps {
+interface EmbedPuzzleProps {
   readonly embed: EmbedModel;
   readonly challenge: EmbedPuzzleContent;
 }

@@ -5,8 +5,8 @@ import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-o
 import { encodeRun } from '../../../engine/share/run-link';
 import { createRaftRun, defaultRunConfig } from '../../../engine/sim';
 import { createFakeEnvironment } from '../../../store/fake-environment';
+import type { EmbedModel } from '../embed-model';
 import { createEmbedModel } from '../embed-model';
-import type { EmbedModel } from '../embed-state-types';
 import { fullPageUrlForEmbed } from '../full-page-url';
 import { pauseAtEnd } from '../playback/pause-at-end';
 import { fetchEmbedContent, showEmbedContent } from './load-content';

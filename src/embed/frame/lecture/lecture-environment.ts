@@ -4,7 +4,7 @@ import { isRecord } from '../../../engine/utils';
 import { BROWSER_SERVICES, type LectureEnvironment } from '../../../presenting/lecture-session';
 import { storedJson } from '../../../store/browser-storage';
 import { navigateSlideDeck, type SlideDeckBridge } from '../../slides/navigate-deck';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { fullPageUrl } from '../full-page-url';
 
 const stored = () =>

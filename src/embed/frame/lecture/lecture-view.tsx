@@ -15,7 +15,7 @@ import { createWindowSync, openWindowChannel, randomWindowId, type SyncValuePars
 import type { StepPosition } from '../../../steps/step';
 import { isSamePosition } from '../../../steps/step-position';
 import { StoreProvider, UI_COMMAND_REGISTRY } from '../../../store';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { isCommandPermitted } from '../permissions';
 import { keyMomentsUntil, seekBarEndTime } from '../views/seek-bar-range';
 import { EmbeddedLecture, type EmbeddedLectureRequest, prepareEmbeddedLecture } from './EmbeddedLecture';

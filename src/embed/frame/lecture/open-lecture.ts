@@ -1,4 +1,4 @@
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 
 /** Opens the lecture view. Also called when the page is reloaded during a lecture. */
 export function openLecture(embed: EmbedModel, again: boolean): void {

@@ -2,7 +2,7 @@
  * Starts playback automatically, but only if the embed is visible, reduced motion is off, and no other embed holds the
  * autoplay lock.
  */
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 
 /** Without controls, automatic motion must stop within five seconds (WCAG 2.2.2). */
 const MAX_AUTOPLAY_MS = 5000;

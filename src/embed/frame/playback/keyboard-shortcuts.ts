@@ -5,7 +5,7 @@ import { type UiCommandId, uiCommandById, uiCommandForKey } from '../../../store
 import { uiCommandContextOf } from '../../../store/commands/command-hooks';
 import { navigateSlideDeck } from '../../slides/navigate-deck';
 import type { HostPageBridge } from '../api/host-page-bridge';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { openLecture } from '../lecture/open-lecture';
 import { isCommandPermitted } from '../permissions';
 

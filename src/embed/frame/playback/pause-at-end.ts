@@ -1,5 +1,5 @@
 /** Pauses at the end of the demonstration, and keeps the play head between `from` and `to`, unless a loop is set. */
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 
 export function pauseAtEnd(embed: EmbedModel): void {
   const { store, state } = embed;

@@ -1,14 +1,8 @@
 /** Tracks whether the embed is visible, so that it can stop animating while it's off screen or in a hidden tab. */
 
-export interface EmbedVisibility {
-  /** Whether part of the embed is on screen and its tab is active. */
-  isVisible(): boolean;
-  /** Like `isVisible`, but at least half of the embed must be on screen. */
-  isMostlyVisible(): boolean;
-  onChange(listener: () => void): () => void;
-}
+export type EmbedVisibility = ReturnType<typeof watchVisibility>;
 
-export function watchVisibility(element: Element): EmbedVisibility {
+export function watchVisibility(element: Element) {
   const listeners = new Set<() => void>();
   const tell = () => {
     for (const listener of listeners) listener();
@@ -27,11 +21,12 @@ export function watchVisibility(element: Element): EmbedVisibility {
     observer.observe(element);
   }
   document.addEventListener('visibilitychange', tell);
-  const isShown = () => !document.hidden;
   return {
-    isVisible: () => isShown() && share > 0,
-    isMostlyVisible: () => isShown() && share >= 0.5,
-    onChange: (listener) => {
+    /** Whether part of the embed is on screen and its tab is active. */
+    isVisible: () => !document.hidden && share > 0,
+    /** Like `isVisible`, but at least half of the embed must be on screen. */
+    isMostlyVisible: () => !document.hidden && share >= 0.5,
+    onChange: (listener: () => void): (() => void) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },

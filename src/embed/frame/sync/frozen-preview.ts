@@ -3,7 +3,7 @@ import { errorResult } from '../../../engine/utils';
 import { commandChangesRun, type EmbedCommandType } from '../../protocol/command-parser';
 import { refuseHostCommands } from '../../protocol/host-message-filter';
 import type { HostMessageQueue } from '../../protocol/host-message-queue';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 
 const MOVING: readonly EmbedCommandType[] = ['play', 'seek', 'step', 'setSpeed'];
 

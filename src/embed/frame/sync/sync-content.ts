@@ -7,7 +7,7 @@ import { serializeEmbedOptions } from '../../../engine/share/serialize-embed-opt
 import type { SyncValueParser, WindowSync } from '../../../presenting/sync';
 import type { EmbedContent } from '../content/embed-content-types';
 import { fetchEmbedContent } from '../content/load-content';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 
 const optionsIn = (query: string) => parseEmbedOptions(new URLSearchParams(query)).options;
 

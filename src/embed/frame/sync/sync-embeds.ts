@@ -21,7 +21,7 @@ import { parseStepPosition } from '../../../steps/step-position';
 import { filterHostMessages, refuseHostCommands } from '../../protocol/host-message-filter';
 import type { HostMessageQueue } from '../../protocol/host-message-queue';
 import { detectSpeakerWindow } from '../../slides/speaker-window';
-import type { EmbedModel, SyncedEmbeds } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 import { freezeEmbedAsPreview } from './frozen-preview';
 import { createAudienceSync } from './receive-only-sync';
 import { parseSyncedContent, syncEmbedContent } from './sync-content';
@@ -97,15 +97,20 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
     const position = sync.value('place') as SyncedPosition | undefined;
     if (position !== undefined) place.follow(position);
   });
-  const copies = createCopies(all, following);
   // An audience embed keeps playing by itself, but only the instructor's embed decides where to pause.
   const isLed = () =>
     audience?.hasLocalChanges() === false && [...all.peers().values()].some(({ role }) => role !== 'audience');
+  const positionListeners = new Set<() => void>();
   embed.copies = {
-    ...copies,
     drivesPlayback: () => following.drivesPlayback() && !isLed(),
-    sendLecture: audience === null ? copies.sendLecture : () => undefined,
+    hasOthers: () => all.peers().size > 0,
     hasJoined: () => joined,
+    quietly: following.quietly,
+    lecture: () => all.value('hall') as string | null | undefined,
+    sendLecture: (address) => {
+      if (audience === null && address !== (all.value('hall') ?? null)) all.set({ hall: address });
+    },
+    positionListeners,
   };
   let joined = false;
   const messageFilter = filterHostMessages(inbox, isEcho);
@@ -129,26 +134,13 @@ function keepWith(embed: EmbedModel, all: WindowSync, isEcho: boolean, inbox: Ho
     // If this embed was hidden or fell behind, the time may come from an audience embed, which never stops by itself.
     // So check whether playback has reached its target.
     store.stopIfArrived();
-    for (const listener of copies.positionListeners) listener();
+    for (const listener of positionListeners) listener();
   });
   return () => {
     for (const timer of timers) clearTimeout(timer);
     for (const end of [stop, stopContent, following.end, place.end, messageFilter.end]) end();
   };
 }
-
-const createCopies = (
-  sync: WindowSync,
-  { quietly }: StoreSync,
-): Omit<SyncedEmbeds, 'drivesPlayback' | 'hasJoined'> => ({
-  hasOthers: () => sync.peers().size > 0,
-  quietly,
-  lecture: () => sync.value('hall') as string | null | undefined,
-  sendLecture: (address) => {
-    if (address !== (sync.value('hall') ?? null)) sync.set({ hall: address });
-  },
-  positionListeners: new Set(),
-});
 
 /** The runs that the chapter plays, if there is one, followed by the run that the content was loaded with. */
 function runsOf(embed: EmbedModel) {

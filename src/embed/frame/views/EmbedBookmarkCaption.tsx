@@ -5,7 +5,7 @@ import type { StepPlayer } from '../../../steps/step-player';
 import { useAppState } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 
-export interface EmbedBookmarkCaptionProps {
+interface EmbedBookmarkCaptionProps {
   /** The player that steps through the bookmarks. */
   readonly player: StepPlayer;
   /** Shown whenever no bookmark's caption applies. */
@@ -39,6 +39,4 @@ export function EmbedBookmarkCaption({ player, otherwise }: EmbedBookmarkCaption
   );
 }
 
-const Question = lazyComponent<{ readonly player: StepPlayer }>(
-  async () => (await import('../../../steps/StepQuestion')).StepQuestion,
-);
+const Question = lazyComponent(async () => (await import('../../../steps/StepQuestion')).StepQuestion);

@@ -14,12 +14,9 @@ import { useSiteMenus } from '../../../views/useSiteMenus';
 import { isUnnamedCluster } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
-import type { EmbedContextMenuProps } from './EmbedContextMenu';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
 
-const EmbedContextMenu = lazyComponent<EmbedContextMenuProps>(
-  async () => (await import('./EmbedContextMenu')).EmbedContextMenu,
-);
+const EmbedContextMenu = lazyComponent(async () => (await import('./EmbedContextMenu')).EmbedContextMenu);
 
 function hasEntriesToShow(run: AnyRun): boolean {
   const { config, actions } = run as Run;

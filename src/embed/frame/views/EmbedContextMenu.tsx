@@ -4,10 +4,8 @@ import { useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
 import { SERVER_COMMANDS } from './server-commands';
 
-export type EmbedContextMenuProps = Pick<StageMenuProps, 'state' | 'onClose'>;
-
 /** The context menu of the actions that the reader may take on a server or a message. */
-export function EmbedContextMenu(props: EmbedContextMenuProps) {
+export function EmbedContextMenu(props: Pick<StageMenuProps, 'state' | 'onClose'>) {
   const { allow } = useEmbedState(({ options }) => options);
   const allows = (id: UiCommandId) => isCommandPermitted(id, allow);
   const allowed = (...ids: UiCommandId[]) => ids.filter(allows);

@@ -3,7 +3,7 @@ import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { retryDownload } from '../../../store/loading/retry-download';
 import { Button } from '../../../ui';
 import { useEmbedModel } from '../embed-context';
-import type { EmbedModel } from '../embed-state-types';
+import type { EmbedModel } from '../embed-model';
 
 interface GuardProps {
   readonly children: ReactNode;

@@ -16,7 +16,7 @@ import {
   useFrameSelector,
 } from '../../../store';
 import { uiCommandContextOf } from '../../../store/commands/command-hooks';
-import { MenuButton, type MenuItem } from '../../../ui';
+import { joinMenus, MenuButton, type MenuItem, menuItem } from '../../../ui';
 import { fetchEmbedContent } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
@@ -42,28 +42,16 @@ function Speed() {
   const keyOf = useShortcutNames();
   const rate = useAppState(({ playback }) => (playback.auto ? 0 : playback.rate));
   const nameOf = (value: number) => (value === 0 ? texts.auto : formatPlaybackRate(value));
-  const items = () => [
-    ...[0, ...PLAYBACK_RATES].map(
-      (value): MenuItem => ({
-        type: 'item',
-        id: String(value),
-        label: nameOf(value),
-        checked: value === rate,
-        onSelect: () => model.setSpeed(value === 0 ? 'auto' : value),
-      }),
-    ),
-    { type: 'rule' } as const,
-    ...(['slower', 'faster'] as const).map(
-      (id): MenuItem => ({
-        type: 'item',
-        id,
-        label: actions[id].label,
-        keyName: keyOf(id),
-        checked: false,
-        onSelect: () => uiCommandById(id).run(uiCommandContextOf(store)),
-      }),
-    ),
-  ];
+  const rates = [0, ...PLAYBACK_RATES].map((value) =>
+    menuItem(nameOf(value), () => model.setSpeed(value || 'auto'), { checked: value === rate }),
+  );
+  const changes = (['slower', 'faster'] as const).map((id) =>
+    menuItem(actions[id].label, () => uiCommandById(id).run(uiCommandContextOf(store)), {
+      keyName: keyOf(id),
+      checked: false,
+    }),
+  );
+  const items = () => joinMenus(rates, changes);
   return (
     <MenuButton className="button button--plain" label={`${texts.speed} ${nameOf(rate)}`} items={items}>
       {nameOf(rate)}
@@ -97,14 +85,9 @@ function Actions() {
   const itemOf = (id: UiCommandId): MenuItem => {
     const context = uiCommandContextOf(store);
     const undoesScript = id === 'undo' && model.isUntouched();
-    return {
-      type: 'item',
-      id,
-      label: uiCommandLabel(uiCommandById(id), texts.actions, context),
-      keyName: nameOf(id),
-      disabled: undoesScript || !uiCommandById(id).enabled(context),
-      onSelect: () => uiCommandById(id).run(context),
-    };
+    const command = uiCommandById(id);
+    const more = { id, keyName: nameOf(id), disabled: undoesScript || !command.enabled(context) };
+    return menuItem(uiCommandLabel(command, texts.actions, context), () => command.run(context), more);
   };
   const items = (): MenuItem[] => {
     const { kit, run } = store.getState().session.trace;
@@ -112,28 +95,21 @@ function Actions() {
     const offered = ACTIONS.filter(
       (id) => isCommandPermitted(id, allow) && commandSuitsProtocol(uiCommandById(id), kit),
     );
-    const sceneOf = (id: string, label: string, what: Partial<EmbedOptions>): MenuItem => ({
-      type: 'item',
-      id,
-      label,
-      onSelect: () => {
-        fetchEmbedContent({ ...EMBED_DEFAULTS, ...what })
-          .then((content) => {
-            model.show(content);
-            model.play();
-          })
-          .catch(model.fail);
-      },
-    });
+    const play = (what: Partial<EmbedOptions>) => async () => {
+      try {
+        model.show(await fetchEmbedContent({ ...EMBED_DEFAULTS, protocol, ...what }));
+        model.play();
+      } catch (error) {
+        model.fail(error);
+      }
+    };
     const scenes = [
-      ...fewOf(kit.id).map((id) =>
-        sceneOf(id, names[qualifiedScenarioName(kit.id, id)] ?? id, { protocol, scenario: id }),
-      ),
-      sceneOf('newCluster', words.newCluster, { protocol, servers: SERVER_COUNT_RANGE.usual }),
+      ...fewOf(kit.id).map((id) => menuItem(names[qualifiedScenarioName(kit.id, id)] ?? id, play({ scenario: id }))),
+      menuItem(words.newCluster, play({ servers: SERVER_COUNT_RANGE.usual })),
     ];
     const main = moves.map((move, i): MenuItem => {
       const { label, fullName = label } = wordsOfMove(move, texts.stage.moves);
-      return { type: 'item', id: `move ${i}`, label: fullName, disabled: !!move.refusal, onSelect: () => make(move) };
+      return menuItem(fullName, () => make(move), { id: `move ${i}`, disabled: !!move.refusal });
     });
     const actions = [...main, ...offered.map(itemOf)];
     return isUnrestricted(options) ? [...actions, { type: 'rule' }, ...scenes] : actions;

@@ -9,47 +9,38 @@ import { DisabledRulesNote } from '../../../views/DisabledRulesNote';
 import { LiveStage } from '../../../views/LiveStage';
 import { useDocumentSettings } from '../../../views/layout/document-hooks';
 import { LazyExplanationPane, LazyHeadline } from '../../../views/why/LazyExplanationPane';
-import type { EmbedChallengeProps } from '../challenges/EmbedChallenge';
-import type { EmbedCodeExerciseProps } from '../challenges/EmbedCodeExercise';
-import type { EmbedPuzzleProps } from '../challenges/EmbedPuzzle';
 import { isUnnamedCluster } from '../content/load-content';
 import { suggestParameterName } from '../content/misspelt-parameters';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { ActionButtons, hasActionButtons } from './ActionButtons';
-import type { EmbedBookmarkCaptionProps } from './EmbedBookmarkCaption';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { EmbedControlBar } from './EmbedControlBar';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
-import type { EmbedStoryProps, StoryParts } from './EmbedStory';
+import type { StoryParts } from './EmbedStory';
 import { EmbedViews } from './EmbedViews';
-import type { EmbedViolationBannerProps } from './EmbedViolationBanner';
 import { logsOnStageHeight, separateViews, useViewArrangement } from './view-layout';
 
 const ScreenReaderText = lazyComponent(
   async () => (await import('../../../views/screen-reader/ScreenReaderText')).ScreenReaderText,
 );
 const LectureButton = lazyComponent(async () => (await import('./LectureButton')).LectureButton);
-export const LazyEmbedStory = lazyComponent<EmbedStoryProps>(
+export const LazyEmbedStory = lazyComponent(
   async (language) =>
     (await Promise.all([import('./EmbedStory'), TOUR_TEXTS.load(language), STEP_QUESTION_TEXTS.load(language)]))[0]
       .EmbedStory,
 );
-const BookmarkCaption = lazyComponent<EmbedBookmarkCaptionProps>(
-  async () => (await import('./EmbedBookmarkCaption')).EmbedBookmarkCaption,
-);
-const Broken = lazyComponent<EmbedViolationBannerProps>(
-  async () => (await import('./EmbedViolationBanner')).EmbedViolationBanner,
-);
-const Challenge = lazyComponent<EmbedChallengeProps>(
+const BookmarkCaption = lazyComponent(async () => (await import('./EmbedBookmarkCaption')).EmbedBookmarkCaption);
+const Broken = lazyComponent(async () => (await import('./EmbedViolationBanner')).EmbedViolationBanner);
+const Challenge = lazyComponent(
   async () => (await import('../challenges/EmbedChallenge')).EmbedChallenge,
   ({ fallback, children }) => children ?? fallback,
 );
-const Exercise = lazyComponent<EmbedCodeExerciseProps>(
+const Exercise = lazyComponent(
   async () => (await import('../challenges/EmbedCodeExercise')).EmbedCodeExercise,
   ({ fallback, children }) => children ?? fallback,
 );
 
-const Puzzle = lazyComponent<EmbedPuzzleProps>(
+const Puzzle = lazyComponent(
   async (language) =>
     (
       await Promise.all([import('../challenges/EmbedPuzzle'), BOARD_TEXTS.load(language), PUZZLE_TEXTS.load(language)])

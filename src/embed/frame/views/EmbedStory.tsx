@@ -38,7 +38,7 @@ export interface StoryParts {
   readonly wayBack?: ReactNode;
 }
 
-export interface EmbedStoryProps {
+interface EmbedStoryProps {
   readonly story: EmbedStoryContent;
   readonly player: StepPlayer;
   readonly layOut: (parts: StoryParts) => ReactNode;

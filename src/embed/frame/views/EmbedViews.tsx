@@ -4,8 +4,6 @@ import { useAppState } from '../../../store';
 import { type LazyPlaceholder, lazyComponent } from '../../../store/loading/lazy-component';
 import { InteractiveEmbedCluster } from './EmbedCluster';
 import { type EmbedPane, EmbedViewPane } from './EmbedViewPane';
-import type { LazyEmbedViewProps } from './LazyEmbedView';
-import type { StackOrTabsProps } from './StackOrTabs';
 import { logsHeight, minViewHeight } from './view-layout';
 
 /** A placeholder that reserves a view's height while the view loads. */
@@ -15,19 +13,13 @@ const ViewPlaceholder: LazyPlaceholder<{ readonly height: number }> = ({ height,
   </div>
 );
 
-const Logs = lazyComponent<{ readonly height: number }>(
-  async () => (await import('./EmbedLogs')).EmbedLogs,
-  ViewPlaceholder,
-);
+const Logs = lazyComponent(async () => (await import('./EmbedLogs')).EmbedLogs, ViewPlaceholder);
 const Sequence = lazyComponent<object>(async () => (await import('../../../tools/sequence/SequenceRows')).SequenceView);
-const Fold = lazyComponent<StackOrTabsProps>(
+const Fold = lazyComponent(
   async () => (await import('./StackOrTabs')).StackOrTabs,
   ({ className, children }) => <div className={className}>{children}</div>,
 );
-const OtherView = lazyComponent<LazyEmbedViewProps>(
-  async () => (await import('./LazyEmbedView')).LazyEmbedView,
-  ViewPlaceholder,
-);
+const OtherView = lazyComponent(async () => (await import('./LazyEmbedView')).LazyEmbedView, ViewPlaceholder);
 
 interface ViewsProps {
   readonly views: readonly EmbedView[];

@@ -22,7 +22,7 @@ const VIEWS: Partial<Record<EmbedView, () => ReactNode>> = {
   safety: () => <SafetyPane />,
 };
 
-export interface LazyEmbedViewProps {
+interface LazyEmbedViewProps {
   readonly view: EmbedView;
   /** The height of the fallback while the view loads, in pixels. */
   readonly height: number;
