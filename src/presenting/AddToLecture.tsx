@@ -80,9 +80,7 @@ function AddToLectureDialog({ offers, onClose }: ChoosingProps) {
   const { app } = useTexts();
   return (
     <Dialog title={texts.addTo} closeLabel={app.close} onClose={onClose}>
-      <div className="panel-body">
-        <AddToLectureForm offers={offers} onClose={onClose} />
-      </div>
+      <AddToLectureForm offers={offers} onClose={onClose} />
     </Dialog>
   );
 }

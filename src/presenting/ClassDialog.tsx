@@ -1,5 +1,5 @@
 import { TEACH_PAGE_TEXTS, useTexts } from '../i18n';
-import { Button, Dialog, Icon, PanelBody } from '../ui';
+import { Button, Dialog, Icon } from '../ui';
 import { downloadBlob } from '../ui/download';
 import { PrivateLink } from '../views/PrivateLink';
 import { useLecturerState } from './sync/lecturer-client';
@@ -25,32 +25,30 @@ export function ClassDialog({ title, file, address, onClose }: ClassDialogProps)
   }.${file.ending}`;
   return (
     <Dialog title={classroom.title} closeLabel={useTexts().app.close} onClose={onClose}>
-      <PanelBody label={classroom.title}>
-        <div className="sections">
-          <p>{isRunning ? classroom.running : classroom.about}</p>
-          {!isRunning && (
-            <>
-              <div>
-                <Button
-                  variant="primary"
-                  icon={<Icon name="save" />}
-                  onClick={() => downloadBlob(new Blob([file.text]), name)}
-                >
-                  {classroom.save}
-                </Button>
-              </div>
-              <p>{classroom.run}</p>
-              <pre translate="no" style={{ whiteSpace: 'pre-wrap' }}>{`npm install\nnpx raftarium class ${name}`}</pre>
-              <p className="quiet">{classroom.hands}</p>
-            </>
-          )}
-          <div>
-            <PrivateLink className={isRunning ? 'button button--primary' : 'button'} href={address}>
-              {present}
-            </PrivateLink>
-          </div>
+      <div className="sections">
+        <p>{isRunning ? classroom.running : classroom.about}</p>
+        {!isRunning && (
+          <>
+            <div>
+              <Button
+                variant="primary"
+                icon={<Icon name="save" />}
+                onClick={() => downloadBlob(new Blob([file.text]), name)}
+              >
+                {classroom.save}
+              </Button>
+            </div>
+            <p>{classroom.run}</p>
+            <pre translate="no" style={{ whiteSpace: 'pre-wrap' }}>{`npm install\nnpx raftarium class ${name}`}</pre>
+            <p className="quiet">{classroom.hands}</p>
+          </>
+        )}
+        <div>
+          <PrivateLink className={isRunning ? 'button button--primary' : 'button'} href={address}>
+            {present}
+          </PrivateLink>
         </div>
-      </PanelBody>
+      </div>
     </Dialog>
   );
 }

@@ -197,9 +197,6 @@ function refuseRequest(
   return to !== null && hosts[to - 1] === undefined ? 'noServer' : null;
 }
 
-/**
- * Whether the network has no partitions, isolated servers, or cut or held links, in which case `heal` would do nothing.
- */
 /** Whether two groupings separate the same servers, whatever the numbers of their groups. */
 function hasSameCuts(a: readonly number[], b: readonly number[]): boolean {
   return a.every((group, i) => a.every((other, j) => (group === other) === (b[i] === b[j])));

@@ -79,6 +79,7 @@ const COMMANDS = {
     core.state.getState().playback.playing ? playback.hold(core) : playback.play(core),
   /** Moves the play head, simulating up to the new time if necessary. */
   seek: playback.seek,
+  pauseAt: playback.pauseAt,
   playTo: playback.playTo,
   finishPlayRequest: playback.finishPlayRequest,
   stopIfArrived: playback.stopIfArrived,

@@ -5,7 +5,7 @@ import type { ContrastScene } from '../engine/trace/compare/contrast';
 import { type AppState, branchesOf, type ComparedWith, comparedBranch, newlyOpened } from './app-state';
 import { branchLeftBehind, nextBranchName } from './branch-list';
 import type { LinkCodec } from './link-codec-type';
-import { pause, playTo, seek } from './playback/playback';
+import { pause, pauseAt, playTo } from './playback/playback';
 import { isSameRun } from './run-relations';
 import { openBranch } from './session-actions';
 import {
@@ -73,8 +73,7 @@ export function playDifference(core: StoreInternals, scene: ContrastScene | null
   const { comparison } = core.state.getState().view;
   if (comparison === null) return;
   patchAppState(core, 'view', { comparison: { ...comparison, isNew: false } });
-  pause(core);
-  seek(core, scene?.start ?? comparison.leftAt ?? core.playhead.time);
+  pauseAt(core, scene?.start ?? comparison.leftAt ?? core.playhead.time);
   if (scene === null) return;
   const { start, decidedAt, end } = scene;
   const near = Math.max(decidedAt - start, 10 * MILLISECOND);
@@ -105,8 +104,7 @@ export function closeComparison(core: StoreInternals): void {
   }
   // A notice from inside the comparison may name a time that the reader is about to leave.
   patchAppState(core, 'view', { notice: null });
-  pause(core);
-  seek(core, leftAt);
+  pauseAt(core, leftAt);
 }
 
 /** Closes the comparison and continues with the other run. The reader's run is saved as a branch. */

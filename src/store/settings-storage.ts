@@ -29,16 +29,10 @@ export const saveSettings = (changed: Partial<UserSettings>, storage: StorageAre
 function readSettings(saved: unknown): UserSettings {
   if (!isRecord(saved)) return DEFAULT_SETTINGS;
   const fields = upgradeSettings(saved);
-  const choose = <Name extends Choice>(name: Name): UserSettings[Name] =>
-    CHOICES[name].find((choice) => choice === fields[name]) ?? DEFAULT_SETTINGS[name];
+  const valid = Object.entries<readonly unknown[]>(CHOICES).filter(([name, choices]) => choices.includes(fields[name]));
   return {
-    theme: choose('theme'),
-    lightSlides: choose('lightSlides'),
-    language: choose('language'),
-    motion: choose('motion'),
-    shortcuts: choose('shortcuts'),
-    sound: choose('sound'),
-    scale: choose('scale'),
+    ...DEFAULT_SETTINGS,
+    ...Object.fromEntries(valid.map(([name]) => [name, fields[name]])),
     drawers: DRAWERS.filter((drawer) => Array.isArray(fields.drawers) && fields.drawers.includes(drawer)),
   };
 }

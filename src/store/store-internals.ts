@@ -1,5 +1,5 @@
 /** What the modules of the store share, and how they publish a change. */
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
 import { type AnyRun, type Microseconds, readersLastMove } from '../engine/sim';
 import type { firstBreakpointHit } from '../engine/trace/breakpoints';
 import { DEFAULT_PLAYBACK_RATE, type Frame } from '../engine/trace/frame-types';
@@ -8,7 +8,7 @@ import type { TraceObserverFactory } from '../engine/trace/trace-observer';
 import { attachTraceObserver, createTrace, isImportedRecording } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 import { setServerNames } from '../i18n/server-display-names';
-import { type AnimationClock, createAnimationClock } from '../steps/animation-clock';
+import { createAnimationClock } from '../steps/animation-clock';
 import type { PlayRequest } from '../steps/play-request';
 import { serializeAddress } from './address/serialize-address';
 import {
@@ -23,57 +23,14 @@ import {
 } from './app-state';
 import type { StoreEnvironment } from './environment-types';
 import type { LinkCodec } from './link-codec-type';
-import { createFramePublisher, type FramePublisher } from './playback/frame-publisher';
+import { createFramePublisher } from './playback/frame-publisher';
 import { movePlayheadTo, type Playhead } from './playback/playhead';
 import { playsTheSame } from './run-relations';
 
 /** The time between URL updates during playback, in real milliseconds. Each update repaints the browser's toolbar. */
 const ADDRESS_INTERVAL = { usual: 1000, slow: 5000 };
 
-export interface StoreInternals {
-  readonly environment: StoreEnvironment;
-  readonly state: StoreApi<AppState>;
-  readonly playhead: Playhead;
-  readonly publisher: FramePublisher;
-  readonly clock: AnimationClock;
-  /** The undo stack, oldest first. */
-  past: UndoRecord[];
-  /**
-   * An identity token that's new each time a run or a branch is opened, to distinguish its undo records from earlier
-   * ones.
-   */
-  opened: object;
-  /** Traces of hidden groups by number, created on first use. */
-  others: Map<number, { readonly whole: AnyRun; readonly trace: Trace }>;
-  /** The link codec, or null until it has loaded. */
-  links: LinkCodec | null;
-  /** The safety monitor factories that have loaded, by protocol. */
-  readonly monitors: Map<ProtocolKit, TraceObserverFactory>;
-  /** Where playback is to stop, and how it gets there; see `playTo`. */
-  playRequest: PlayRequest | null;
-  notices: number;
-  branches: number;
-  /** Whether something has interrupted steady playback since the last frame, such as a seek or a pause. */
-  hasJumped: boolean;
-  /** Whether an action on a paused run starts playback, up to the action's outcome. */
-  showsOutcomes: boolean;
-  /** Finds where a breakpoint pauses playback. It's set along with the breakpoints. */
-  findHit?: typeof firstBreakpointHit;
-  /** Whether playback was paused with `hold`, usually by the reader, in which case an action doesn't resume it. */
-  isHeld: boolean;
-  /** The time at which selecting a message paused playback. Playback resumes once the reader acts on the message. */
-  interruptedAt: Microseconds | null;
-  /** Whether the current speed was set by a play request instead of by the reader. */
-  hasRateOfPlayRequest: boolean;
-  /**
-   * How many more real milliseconds playback waits before advancing, such as to give the reader time to read a caption.
-   */
-  startDelayMs: number;
-  /** When the URL hash was last checked for changes, in real milliseconds. */
-  addressedAt: number;
-  /** The last hash that the store tried to write. */
-  address: string;
-}
+export type StoreInternals = ReturnType<typeof createStoreInternals>;
 
 /** A session that `undo` can restore. */
 export interface UndoRecord {
@@ -86,14 +43,9 @@ export interface UndoRecord {
   readonly onUndo?: () => void;
 }
 
-export function createStoreInternals(
-  environment: StoreEnvironment,
-  run: AnyRun,
-  onFrame: (elapsed: number) => void,
-): StoreInternals {
+export function createStoreInternals(environment: StoreEnvironment, run: AnyRun, onFrame: (elapsed: number) => void) {
   const trace = createTrace(run);
   const playhead: Playhead = { trace, time: 0, carry: 0, speed: 0, goal: null };
-  const never = Number.NEGATIVE_INFINITY;
   return {
     environment,
     state: createStore<AppState>(() => ({
@@ -140,21 +92,42 @@ export function createStoreInternals(
     playhead,
     publisher: createFramePublisher(playhead),
     clock: createAnimationClock(environment, onFrame),
-    past: [],
-    opened: {},
-    others: new Map(),
+    /** The undo stack, oldest first. */
+    past: [] as UndoRecord[],
+    /**
+     * An identity token that's new each time a run or a branch is opened, to distinguish its undo records from earlier
+     * ones.
+     */
+    opened: {} as object,
+    /** Traces of hidden groups by number, created on first use. */
+    others: new Map<number, { readonly whole: AnyRun; readonly trace: Trace }>(),
+    /** The link codec, or null until it has loaded. */
     links: environment.links,
-    monitors: new Map(),
-    playRequest: null,
+    /** The safety monitor factories that have loaded, by protocol. */
+    monitors: new Map<ProtocolKit, TraceObserverFactory>(),
+    /** Where playback is to stop, and how it gets there; see `playTo`. */
+    playRequest: null as PlayRequest | null,
     notices: 0,
     branches: 0,
+    /** Whether something has interrupted steady playback since the last frame, such as a seek or a pause. */
     hasJumped: false,
+    /** Whether an action on a paused run starts playback, up to the action's outcome. */
     showsOutcomes: false,
+    /** Finds where a breakpoint pauses playback. It's set along with the breakpoints. */
+    findHit: undefined as typeof firstBreakpointHit | undefined,
+    /** Whether playback was paused with `hold`, usually by the reader, in which case an action doesn't resume it. */
     isHeld: false,
-    interruptedAt: null,
+    /** The time at which selecting a message paused playback. Playback resumes once the reader acts on the message. */
+    interruptedAt: null as Microseconds | null,
+    /** Whether the current speed was set by a play request instead of by the reader. */
     hasRateOfPlayRequest: false,
+    /**
+     * How many more real milliseconds playback waits before advancing, such as to give the reader time to read a caption.
+     */
     startDelayMs: 0,
-    addressedAt: never,
+    /** When the URL hash was last checked for changes, in real milliseconds. */
+    addressedAt: Number.NEGATIVE_INFINITY,
+    /** The last hash that the store tried to write. */
     address: '',
   };
 }

@@ -1,6 +1,7 @@
 import { type ReactNode, useEffect, useId, useRef } from 'react';
 import { IconButton } from './Button';
 import { Icon } from './icons';
+import { PanelBody } from './SideSheet';
 import { usePanelMotion } from './usePanelMotion';
 
 interface DialogProps {
@@ -9,7 +10,7 @@ interface DialogProps {
   readonly onClose: () => void;
   readonly children: ReactNode;
   readonly shape?: 'usual' | 'wide' | 'top';
-  /** Hides the title visually and leaves out the close button. */
+  /** Hides the title visually, and leaves out the close button and the scrolling body. */
   readonly quiet?: boolean;
 }
 
@@ -54,7 +55,7 @@ export function Dialog({ title, closeLabel, onClose, children, shape = 'usual', 
         <h2 id={id}>{title}</h2>
         {quiet ? null : <IconButton label={closeLabel} tip="end" icon={<Icon name="close" />} onClick={onClose} />}
       </div>
-      {children}
+      {quiet ? children : <PanelBody label={title}>{children}</PanelBody>}
     </dialog>
   );
 }

@@ -9,7 +9,7 @@ export { IconMenuButton, MenuButton } from './MenuButton';
 export type { Rect } from './place-menu';
 export { ScrollRightButton } from './ScrollRightButton';
 export { SegmentedControl } from './SegmentedControl';
-export { PanelBody, SideSheet } from './SideSheet';
+export { SideSheet } from './SideSheet';
 export { scrollIntoViewRef } from './scroll-into-view-ref';
 export { onSingleClick } from './single-click';
 export { useFocusableScroll } from './useFocusableScroll';

@@ -4,7 +4,7 @@ import { decompressUserCode } from '../../engine/share/compress-text';
 import { NOTICE_TEXTS, USER_PROTOCOL_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
-import { Button, Dialog, PanelBody, useStoreSelector } from '../../ui';
+import { Button, Dialog, useStoreSelector } from '../../ui';
 import { protocolErrorSentence } from '../../user-code/protocols';
 import { createUserCodeWorker } from '../code-editor/user-code-worker';
 import { allowUserCode, isUserCodeAllowed, userProtocolStore } from './draft-and-consent';
@@ -41,19 +41,15 @@ export function UserProtocolRunner() {
   };
   return (
     <Dialog title={texts.brings} closeLabel={dismiss} onClose={read}>
-      <PanelBody label={texts.brings}>
-        <p>
-          {fault === null ? texts.allow : fault === 'lost' ? texts.lost : protocolErrorSentence(fault, texts.errors)}
-        </p>
-        <div className="wrap">
-          {fault === null ? (
-            <Button variant="primary" onClick={() => allowUserCode(decompressUserCode(code) ?? '')}>
-              {texts.run}
-            </Button>
-          ) : null}
-          <Button onClick={read}>{fault === null ? texts.read : texts.edit}</Button>
-        </div>
-      </PanelBody>
+      <p>{fault === null ? texts.allow : fault === 'lost' ? texts.lost : protocolErrorSentence(fault, texts.errors)}</p>
+      <div className="wrap">
+        {fault === null ? (
+          <Button variant="primary" onClick={() => allowUserCode(decompressUserCode(code) ?? '')}>
+            {texts.run}
+          </Button>
+        ) : null}
+        <Button onClick={read}>{fault === null ? texts.read : texts.edit}</Button>
+      </div>
     </Dialog>
   );
 }

@@ -1,13 +1,13 @@
 /** The levels of "Be a server", in order. Their timing is exact, so messages take as long as the level says. */
 import type { ServerId } from '../../engine/cluster-model';
-import { createRaftRun, type Run } from '../../engine/sim';
+import type { Run } from '../../engine/sim';
 import {
   FIGURE_8_TIMES,
   figure8Scenario,
   paperFigureConfig,
   randomTimeoutConfig,
+  scriptedRun,
   type TimedAction,
-  toRecordedActions,
 } from '../scenarios';
 import { act, ms } from '../vocabulary';
 import { type BeAServerLevel, USER_PLAYED_SERVER_ID } from './level-types';
@@ -17,7 +17,7 @@ function runWithTimers(seed: number, ...actions: readonly TimedAction[]): Run {
   const base = randomTimeoutConfig();
   const exact = { min: ms(10), max: ms(10) };
   const config = { ...base, network: { ...base.network, latency: exact }, disk: { min: ms(1), max: ms(1) } };
-  return { ...createRaftRun(seed, config), actions: toRecordedActions(...actions) };
+  return scriptedRun(seed, config, actions);
 }
 
 /**
@@ -27,7 +27,7 @@ function runWithTimers(seed: number, ...actions: readonly TimedAction[]): Run {
 function figureOf(voters: number, ...actions: readonly TimedAction[]): Run {
   const start = { currentTerm: 1, votedFor: null, log: [1] };
   const config = paperFigureConfig([start, start, start, start, start], ms(50), { noop: true });
-  return { ...createRaftRun(1, { ...config, voters }), actions: toRecordedActions(...actions) };
+  return scriptedRun(1, { ...config, voters }, actions);
 }
 
 const figure = (...actions: readonly TimedAction[]): Run => figureOf(0, ...actions);

@@ -4,7 +4,7 @@ import type { Lesson } from '../../engine/scenario-text';
 import { DOWNLOAD_TEXTS, PLAYBACK_TOOL_TEXTS, SEQUENCE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
-import { Button, Dialog, PanelBody } from '../../ui';
+import { Button, Dialog } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
 import { loadDownloadPlans } from './load-download-plans';
 import { PostDownloads } from './PostDownloads';
@@ -34,38 +34,36 @@ export function DownloadDialog({ address, stepId, hasOurNotes, isForPost, onClos
   const title = plans?.lecture.title ? texts.titleOf(plans.lecture.title) : texts.title;
   return (
     <Dialog title={title} closeLabel={app.close} shape={plans?.lesson ? 'wide' : 'usual'} onClose={onClose}>
-      <PanelBody label={title}>
-        {plans === undefined ? (
-          <div className="download">
-            <p role="status">{failed ? texts.notLoaded : app.missing.loading}</p>
-            {failed && <Button onClick={retry}>{texts.retry}</Button>}
-          </div>
-        ) : isForPost && plans.parts.length > 0 ? (
-          <PostDownloads parts={plans.parts} stepId={stepId} />
-        ) : (
-          <>
-            <SlideDownloads plan={plans.lecture} hasOurNotes={hasOurNotes || plans.isOurs} />
-            <section className="download">
-              <h3>{texts.paper}</h3>
-              <div className="wrap">
-                <PrivateLink className="button" href={handoutAddress(address)}>
-                  {texts.handout}
+      {plans === undefined ? (
+        <div className="download">
+          <p role="status">{failed ? texts.notLoaded : app.missing.loading}</p>
+          {failed && <Button onClick={retry}>{texts.retry}</Button>}
+        </div>
+      ) : isForPost && plans.parts.length > 0 ? (
+        <PostDownloads parts={plans.parts} stepId={stepId} />
+      ) : (
+        <>
+          <SlideDownloads plan={plans.lecture} hasOurNotes={hasOurNotes || plans.isOurs} />
+          <section className="download">
+            <h3>{texts.paper}</h3>
+            <div className="wrap">
+              <PrivateLink className="button" href={handoutAddress(address)}>
+                {texts.handout}
+              </PrivateLink>
+              <PrivateLink className="button" href={slidesAddress(address)}>
+                {texts.pdf}
+              </PrivateLink>
+              {plans.lecture.steps.some(({ teaching }) => teaching?.exercise) && (
+                <PrivateLink className="button" href={sheetAddress(address)}>
+                  {texts.sheet}
                 </PrivateLink>
-                <PrivateLink className="button" href={slidesAddress(address)}>
-                  {texts.pdf}
-                </PrivateLink>
-                {plans.lecture.steps.some(({ teaching }) => teaching?.exercise) && (
-                  <PrivateLink className="button" href={sheetAddress(address)}>
-                    {texts.sheet}
-                  </PrivateLink>
-                )}
-              </div>
-            </section>
-            {plans.parts.length > 0 && <PostDownloads parts={plans.parts} stepId={stepId} />}
-          </>
-        )}
-        {plans?.lesson && <SequenceDownloads lesson={plans.lesson} />}
-      </PanelBody>
+              )}
+            </div>
+          </section>
+          {plans.parts.length > 0 && <PostDownloads parts={plans.parts} stepId={stepId} />}
+        </>
+      )}
+      {plans?.lesson && <SequenceDownloads lesson={plans.lesson} />}
     </Dialog>
   );
 }

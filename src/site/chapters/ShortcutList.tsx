@@ -23,25 +23,23 @@ export function ShortcutList({ onClose }: ShortcutListProps) {
   const { app, keyName } = useTexts();
   return (
     <Dialog title={keys.title} closeLabel={app.close} onClose={onClose}>
-      <div className="panel-body">
-        <dl className="key-list">
-          {(Object.keys(KEYS) as (keyof typeof KEYS)[]).map((id) => (
-            <div key={id}>
-              <dt>
-                {KEYS[id].map((key) => (
-                  <Fragment key={key}>
-                    <kbd translate="no" className="key">
-                      {keyName(key)}
-                    </kbd>{' '}
-                  </Fragment>
-                ))}
-              </dt>
-              <dd>{keys[id]}</dd>
-            </div>
-          ))}
-        </dl>
-        <StatementLink />
-      </div>
+      <dl className="key-list">
+        {(Object.keys(KEYS) as (keyof typeof KEYS)[]).map((id) => (
+          <div key={id}>
+            <dt>
+              {KEYS[id].map((key) => (
+                <Fragment key={key}>
+                  <kbd translate="no" className="key">
+                    {keyName(key)}
+                  </kbd>{' '}
+                </Fragment>
+              ))}
+            </dt>
+            <dd>{keys[id]}</dd>
+          </div>
+        ))}
+      </dl>
+      <StatementLink />
     </Dialog>
   );
 }

@@ -23,7 +23,7 @@ import {
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import { getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
 import { navigate } from '../../store/address/url-writer';
-import { Button, Dialog, onSingleClick, PanelBody, TextField } from '../../ui';
+import { Button, Dialog, onSingleClick, TextField } from '../../ui';
 import { type SavedSlide, type SlideEdit, type SlideProblem, saveSlide } from './save-slide';
 import { slideRemoval } from './slide-removal';
 
@@ -141,78 +141,76 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
   const field = { rows: 3, maxLength: LECTURE_LIMITS.caption };
   return (
     <Dialog title={texts.title} closeLabel={app.close} onClose={() => (isChanged ? setLeaving(true) : onClose())}>
-      <PanelBody label={texts.title}>
-        <div ref={fields} className="sections">
-          {isolated ? (
-            <>
-              {isolated.lecture.steps[isolated.at].type === 'text' && (
-                <TextField
-                  maxLength={LECTURE_LIMITS.title}
-                  label={editor.heading}
-                  value={title ?? ''}
-                  onChange={setTitle}
-                />
-              )}
-              <TextField {...field} label={editor.caption} value={caption} onChange={setCaption} />
-              {hidesNotes ? (
-                <div>
-                  <Button onClick={() => setHidesNotes(false)}>{texts.showNotes}</Button>
-                </div>
-              ) : (
-                <TextField
-                  autoFocus={isProjected}
-                  rows={4}
-                  maxLength={LECTURE_LIMITS.notes}
-                  label={editor.notes}
-                  hint={isProjected ? texts.notesOnScreen : editor.notesHint}
-                  value={notes}
-                  onChange={setNotes}
-                />
-              )}
-              <TextField {...field} label={texts.addAfter} value={added} onChange={setAdded} />
-              {isAdding && (
-                <TextField
-                  maxLength={LECTURE_LIMITS.title}
-                  label={texts.addedTitle}
-                  value={addedTitle}
-                  onChange={setAddedTitle}
-                />
-              )}
-              <p className="quiet">{getSavedLectureStore().isSaved() ? texts.about(name) : editor.notKept}</p>
-            </>
-          ) : (
-            <p>{failed ? app.missing.text : texts.generated}</p>
-          )}
-          {problem && (
-            <p role="alert">
-              {problem.type === 'reworded'
-                ? [problem.caption && texts.reworded(problem.caption), problem.notes && texts.renoted(problem.notes)]
-                    .join(' ')
-                    .trim()
-                : { full: editor.faults.full(LECTURE_LIMITS.steps), gone: texts.gone, failed: app.missing.text }[
-                    problem.type
-                  ]}
-            </p>
-          )}
-          {isLeaving && isChanged && <p role="alert">{texts.unsaved}</p>}
-          <div className="wrap">
-            {isolated && (
-              <>
-                <Button variant="primary" onClick={save}>
-                  {texts.save}
-                </Button>
-                {isLeaving && isChanged && (
-                  <Button ref={scrollIntoView} onClick={onClose}>
-                    {texts.discard}
-                  </Button>
-                )}
-                {isolated.lecture.steps.length > 1 && <Button onClick={onSingleClick(remove)}>{texts.remove}</Button>}
-              </>
+      <div ref={fields} className="sections">
+        {isolated ? (
+          <>
+            {isolated.lecture.steps[isolated.at].type === 'text' && (
+              <TextField
+                maxLength={LECTURE_LIMITS.title}
+                label={editor.heading}
+                value={title ?? ''}
+                onChange={setTitle}
+              />
             )}
-            {original && <Button onClick={() => editWhole(original)}>{texts.whole}</Button>}
-          </div>
+            <TextField {...field} label={editor.caption} value={caption} onChange={setCaption} />
+            {hidesNotes ? (
+              <div>
+                <Button onClick={() => setHidesNotes(false)}>{texts.showNotes}</Button>
+              </div>
+            ) : (
+              <TextField
+                autoFocus={isProjected}
+                rows={4}
+                maxLength={LECTURE_LIMITS.notes}
+                label={editor.notes}
+                hint={isProjected ? texts.notesOnScreen : editor.notesHint}
+                value={notes}
+                onChange={setNotes}
+              />
+            )}
+            <TextField {...field} label={texts.addAfter} value={added} onChange={setAdded} />
+            {isAdding && (
+              <TextField
+                maxLength={LECTURE_LIMITS.title}
+                label={texts.addedTitle}
+                value={addedTitle}
+                onChange={setAddedTitle}
+              />
+            )}
+            <p className="quiet">{getSavedLectureStore().isSaved() ? texts.about(name) : editor.notKept}</p>
+          </>
+        ) : (
+          <p>{failed ? app.missing.text : texts.generated}</p>
+        )}
+        {problem && (
+          <p role="alert">
+            {problem.type === 'reworded'
+              ? [problem.caption && texts.reworded(problem.caption), problem.notes && texts.renoted(problem.notes)]
+                  .join(' ')
+                  .trim()
+              : { full: editor.faults.full(LECTURE_LIMITS.steps), gone: texts.gone, failed: app.missing.text }[
+                  problem.type
+                ]}
+          </p>
+        )}
+        {isLeaving && isChanged && <p role="alert">{texts.unsaved}</p>}
+        <div className="wrap">
+          {isolated && (
+            <>
+              <Button variant="primary" onClick={save}>
+                {texts.save}
+              </Button>
+              {isLeaving && isChanged && (
+                <Button ref={scrollIntoView} onClick={onClose}>
+                  {texts.discard}
+                </Button>
+              )}
+              {isolated.lecture.steps.length > 1 && <Button onClick={onSingleClick(remove)}>{texts.remove}</Button>}
+            </>
+          )}
+          {original && <Button onClick={() => editWhole(original)}>{texts.whole}</Button>}
         </div>
-      </PanelBody>
+      </div>
     </Dialog>
   );
 }

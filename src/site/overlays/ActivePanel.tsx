@@ -26,7 +26,7 @@ import { ScenariosPanel } from '../../tools/panels/ScenariosPanel';
 import { SettingsPanel } from '../../tools/panels/SettingsPanel';
 import { TimingPanel } from '../../tools/panels/TimingPanel';
 import { TraceFormatPanel } from '../../tools/recording/TraceFormatPanel';
-import { Dialog, PanelBody, SideSheet } from '../../ui';
+import { Dialog, SideSheet } from '../../ui';
 import { Inspector } from '../../views/inspector/Inspector';
 import type { AnswerPaneProps } from '../../views/why/AnswerPane';
 import { LazyExplanationPane } from '../../views/why/LazyExplanationPane';
@@ -62,7 +62,7 @@ export function ActivePanel({ onClose }: ActivePanelProps) {
   if (isModalPanel(panel)) {
     return (
       <Dialog {...frame} shape="wide">
-        <PanelBody label={title}>{body}</PanelBody>
+        {body}
       </Dialog>
     );
   }

@@ -8,7 +8,7 @@ import { canShowAlgorithm } from '../app-state';
 import { type AppStore, createAppStoreWithEnvironment } from '../app-store';
 import { compareWithLinkedBranch, openComparison } from '../comparison-actions';
 import type { ResolvedScenario, StoreEnvironment } from '../environment-types';
-import { pause, pauseAtScenarioClimax, playIntoClimax, seek } from '../playback/playback';
+import { pause, pauseAt, pauseAtScenarioClimax, playIntoClimax } from '../playback/playback';
 import { movePlayheadTo } from '../playback/playhead';
 import { showRaftGroup } from '../raft-groups';
 import { ALGORITHM_ADDRESS, SANDBOX_ADDRESS } from '../route';
@@ -124,8 +124,7 @@ function isOpen({ links, state }: StoreInternals, run: AnyRun): boolean {
 function returnTo(core: StoreInternals, time: Microseconds): void {
   core.playRequest = null;
   patchAppState(core, 'view', { comparison: null, notice: null });
-  pause(core);
-  seek(core, time);
+  pauseAt(core, time);
 }
 
 /** @param time the time to open at, or null for the scenario's key moment */

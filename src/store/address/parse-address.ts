@@ -17,7 +17,9 @@ import { ALGORITHM_ADDRESS } from '../route';
 
 type Target =
   /** The hash names no run, as on a first visit. */
-  | { readonly type: 'none' }
+  { readonly type: 'none' } | (Destination & { readonly fault: AddressFault | null });
+
+type Destination =
   | {
       readonly type: 'run';
       readonly run: AnyRun;
@@ -26,7 +28,6 @@ type Target =
       readonly group: number;
       /** The scenario ID in the URL, or null if there isn't one. */
       readonly scenario: string | null;
-      readonly fault: AddressFault | null;
     }
   | {
       readonly type: 'fresh';
@@ -34,15 +35,9 @@ type Target =
       readonly servers: number;
       readonly seed: number | null;
       readonly time: Microseconds;
-      readonly fault: AddressFault | null;
     }
-  | {
-      readonly type: 'scenario';
-      readonly id: string;
-      /** The time to open at, or null for the scenario's key moment. */
-      readonly time: Microseconds | null;
-      readonly fault: AddressFault | null;
-    };
+  /** With a null `time`, the scenario opens at its key moment. */
+  | { readonly type: 'scenario'; readonly id: string; readonly time: Microseconds | null };
 
 type Address = Target & {
   /** The rule that the link compares its run with. Without a time, the link plays the difference. */

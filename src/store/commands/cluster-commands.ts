@@ -4,7 +4,7 @@ import type { Action, AnyAction, HostStatus } from '../../engine/sim';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import type { PanelId } from '../app-state';
-import { availableInEmbeds, type UiCommand, type UiCommandContext, type UiCommandGroup } from './ui-command';
+import type { UiCommand, UiCommandContext, UiCommandGroup } from './ui-command';
 
 /** A command that runs a single action, with or without a target. It works in embeds, too, if the author allows it. */
 interface ActionEntry<Id extends string> {
@@ -106,6 +106,7 @@ const NUMBERS = Array.from({ length: 9 }, (_, i) => String(i + 1));
 
 const selectServer: UiCommand<'selectServer'> = {
   id: 'selectServer',
+  also: ['embed'],
   group: 'server',
   keys: NUMBERS,
   acts: [],
@@ -122,6 +123,7 @@ const selectServer: UiCommand<'selectServer'> = {
 /** Selects the next or previous message in flight, for keyboard users. */
 const selectMessage: UiCommand<'selectMessage'> = {
   id: 'selectMessage',
+  also: ['embed'],
   group: 'message',
   keys: ['.', ','],
   acts: [],
@@ -148,7 +150,7 @@ function hasSlowDisk(context: UiCommandContext): 0 | 1 {
 const hasServer = (context: UiCommandContext): boolean => commandTargetServer(context) !== null;
 
 export const serverUiCommands = [
-  availableInEmbeds(selectServer),
+  selectServer,
   server({ id: 'crash', keys: ['c'], ...opposites(['crash', 'restart'], (c) => hasStatus(c, 'crashed')) }),
   server({ id: 'freeze', keys: ['z'], ...opposites(['pause', 'resume'], (c) => hasStatus(c, 'paused')) }),
   server({
@@ -193,6 +195,7 @@ const returns = ({ store }: UiCommandContext): Action[] =>
 
 const restartAll: UiCommand<'restartAll'> = {
   id: 'restartAll',
+  also: ['embed'],
   group: 'network',
   keys: ['Shift+r'],
   acts: ['restart', 'resume'],
@@ -200,31 +203,22 @@ const restartAll: UiCommand<'restartAll'> = {
   run: (context) => context.store.actTogether(returns(context)),
 };
 
+/** Defines a command for an action that has no fields. */
+export const clusterCommand = <Type extends 'alignTimers' | 'spreadTimers' | 'heal' | 'addServer'>(
+  type: Type,
+  key: string,
+) => defineActionCommand('network', { id: type, keys: [key], acts: [type], action: () => ({ type }) as Action });
+
 export const networkUiCommands = [
-  defineActionCommand('network', {
-    id: 'alignTimers',
-    keys: ['Shift+v'],
-    acts: ['alignTimers'],
-    action: () => ({ type: 'alignTimers' }),
-  }),
-  defineActionCommand('network', {
-    id: 'spreadTimers',
-    keys: ['Shift+x'],
-    acts: ['spreadTimers'],
-    action: () => ({ type: 'spreadTimers' }),
-  }),
-  availableInEmbeds(restartAll),
+  clusterCommand('alignTimers', 'Shift+v'),
+  clusterCommand('spreadTimers', 'Shift+x'),
+  restartAll,
   definePanelCommand('network', 'partition', 'partition', ['partition'], ['p']),
-  defineActionCommand('network', {
-    id: 'heal',
-    keys: ['h'],
-    acts: ['heal'],
-    action: () => ({ type: 'heal' }),
-  }),
+  clusterCommand('heal', 'h'),
 ] as const;
 
 export const messageUiCommands = [
-  availableInEmbeds(selectMessage),
+  selectMessage,
   message({ id: 'drop', keys: ['x'], ...onMessage('drop') }),
   message({ id: 'deliver', keys: ['d'], ...onMessage('deliver') }),
   message({ id: 'duplicate', keys: ['r'], ...onMessage('duplicate') }),

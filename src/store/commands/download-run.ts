@@ -15,8 +15,6 @@ const MAX_SLICE_MS = 16;
 const PROGRESS_DELAY_MS = 1000;
 /** How often the progress updates, in real milliseconds. */
 const PROGRESS_INTERVAL_MS = 200;
-/** How many characters to collect before turning them into a Blob. */
-const BLOB_CHARS = 1 << 18;
 
 let isSaving = false;
 
@@ -49,8 +47,9 @@ export async function downloadTrace(store: AppStore): Promise<void> {
 async function writeTrace(store: AppStore): Promise<Blob | null> {
   const { trace } = store.getState().session;
   const until = trace.horizon;
-  const lines = new LineBuffer();
-  const write = createAnyTraceExporter(trace.run, (line) => lines.add(line));
+  const parts: Blob[] = [];
+  const lines: string[] = [];
+  const write = createAnyTraceExporter(trace.run, (line) => lines.push(`${line}\n`));
   const started = store.now();
   let reportedAt = Number.NEGATIVE_INFINITY;
   let time = 0;
@@ -60,38 +59,15 @@ async function writeTrace(store: AppStore): Promise<Blob | null> {
       time = Math.min(until, time + SLICE);
       write(time);
     } while (time < until && store.now() - pieceStarted < MAX_SLICE_MS);
-    if (time >= until) return lines.end();
+    // The browser may store a Blob outside the heap.
+    parts.push(new Blob(lines.splice(0)));
+    if (time >= until) return new Blob(parts, { type: 'application/jsonl' });
     await nextTurn();
     if (reportedAt > 0 && store.getState().view.saving === null) return null;
     const now = store.now();
     if (now - started < PROGRESS_DELAY_MS || now - reportedAt < PROGRESS_INTERVAL_MS) continue;
     reportedAt = now;
     store.setSaving(time / until);
-  }
-}
-
-/** Collects lines in Blobs, which the browser may store outside the heap. */
-class LineBuffer {
-  private readonly parts: Blob[] = [];
-  private lines: string[] = [];
-  private size = 0;
-
-  add(line: string): void {
-    this.lines.push(line);
-    this.size += line.length;
-    if (this.size > BLOB_CHARS) this.flush();
-  }
-
-  end(): Blob {
-    this.flush();
-    return new Blob(this.parts, { type: 'application/jsonl' });
-  }
-
-  private flush(): void {
-    if (this.lines.length === 0) return;
-    this.parts.push(new Blob([`${this.lines.join('\n')}\n`]));
-    this.lines = [];
-    this.size = 0;
   }
 }
 

@@ -6,76 +6,61 @@ import { putX, unusedValue } from '../../steps/requests-by-hand';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
 import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
 import { readByHand, sendByHand, valuesByHand } from './send-by-hand';
-import {
-  availableEverywhere,
-  availableInEmbeds,
-  availableInLectures,
-  type UiCommand,
-  type UiCommandContext,
-  type UiCommandGroup,
-} from './ui-command';
+import type { UiCommand, UiCommandContext, UiCommandGroup } from './ui-command';
 
-function plain<Id extends string>(
-  group: UiCommandGroup,
-  id: Id,
-  keys: readonly string[],
-  run: UiCommand['run'],
-  enabled: UiCommand['enabled'] = () => true,
-): UiCommand<Id> {
-  return { id, group, keys, acts: [], enabled, run };
-}
+const commandsOf =
+  (group: UiCommandGroup) =>
+  <Id extends string>(
+    id: Id,
+    keys: readonly string[],
+    also: UiCommand['also'],
+    run: UiCommand['run'],
+    enabled: UiCommand['enabled'] = () => true,
+  ): UiCommand<Id> => ({ id, group, keys, also, acts: [], enabled, run });
+
+const [transport, view, run] = [commandsOf('transport'), commandsOf('view'), commandsOf('run')];
+
+/** Where a command works besides the sandbox. */
+const [EMBED, LECTURE, BOTH] = [['embed'], ['lecture'], ['embed', 'lecture']] as const;
 
 const isPlaying = ({ store }: UiCommandContext): 0 | 1 => (store.getState().playback.playing ? 1 : 0);
 
 const isAfterStart = ({ store }: UiCommandContext): boolean => store.time() > 0;
 
 export const playbackUiCommands = [
-  availableEverywhere({ ...plain('transport', 'play', [' ', 'k'], ({ store }) => store.toggle()), state: isPlaying }),
-  availableInEmbeds(
-    plain('transport', 'eventBack', ['ArrowLeft'], ({ store }) => store.stepEvent(-1, true), isAfterStart),
-  ),
-  availableInEmbeds(plain('transport', 'eventForward', ['ArrowRight'], ({ store }) => store.stepEvent(1, true))),
-  plain('transport', 'singleBack', ['<'], ({ store }) => store.stepEvent(-1), isAfterStart),
-  plain('transport', 'singleForward', ['>'], ({ store }) => store.stepEvent(1)),
-  availableEverywhere(
-    plain('transport', 'markBack', ['Shift+ArrowLeft'], ({ store }) => store.stepMark(-1), isAfterStart),
-  ),
-  availableEverywhere(plain('transport', 'markForward', ['Shift+ArrowRight'], ({ store }) => store.stepMark(1))),
-  availableInLectures(
-    plain('transport', 'serverBack', ['Shift+ArrowUp'], ({ store }) => store.stepBy('server', -1), isAfterStart),
-  ),
-  availableInLectures(
-    plain('transport', 'serverForward', ['Shift+ArrowDown'], ({ store }) => store.stepBy('server', 1)),
-  ),
-  availableInLectures(plain('transport', 'roundBack', [';'], ({ store }) => store.stepBy('round', -1), isAfterStart)),
-  availableInLectures(plain('transport', 'roundForward', ["'"], ({ store }) => store.stepBy('round', 1))),
-  availableEverywhere(
-    plain('transport', 'secondBack', ['j'], ({ store }) => store.seek(store.time() - SECOND), isAfterStart),
-  ),
-  availableEverywhere(plain('transport', 'secondForward', ['l'], ({ store }) => store.seek(store.time() + SECOND))),
-  availableEverywhere(plain('transport', 'slower', ['['], ({ store }) => store.changeRate(-1))),
-  availableEverywhere(plain('transport', 'faster', [']'], ({ store }) => store.changeRate(1))),
-  availableInLectures(
-    plain('transport', 'autoSpeed', ['Shift+a'], ({ store }) => store.setAuto(!store.getState().playback.auto)),
-  ),
-  plain('transport', 'loopFrom', ['('], ({ store }) => store.markLoop('from')),
-  plain('transport', 'loopTo', [')'], ({ store }) => store.markLoop('to')),
-  plain(
-    'transport',
+  { ...transport('play', [' ', 'k'], BOTH, ({ store }) => store.toggle()), state: isPlaying },
+  transport('eventBack', ['ArrowLeft'], EMBED, ({ store }) => store.stepEvent(-1, true), isAfterStart),
+  transport('eventForward', ['ArrowRight'], EMBED, ({ store }) => store.stepEvent(1, true)),
+  transport('singleBack', ['<'], [], ({ store }) => store.stepEvent(-1), isAfterStart),
+  transport('singleForward', ['>'], [], ({ store }) => store.stepEvent(1)),
+  transport('markBack', ['Shift+ArrowLeft'], BOTH, ({ store }) => store.stepMark(-1), isAfterStart),
+  transport('markForward', ['Shift+ArrowRight'], BOTH, ({ store }) => store.stepMark(1)),
+  transport('serverBack', ['Shift+ArrowUp'], LECTURE, ({ store }) => store.stepBy('server', -1), isAfterStart),
+  transport('serverForward', ['Shift+ArrowDown'], LECTURE, ({ store }) => store.stepBy('server', 1)),
+  transport('roundBack', [';'], LECTURE, ({ store }) => store.stepBy('round', -1), isAfterStart),
+  transport('roundForward', ["'"], LECTURE, ({ store }) => store.stepBy('round', 1)),
+  transport('secondBack', ['j'], BOTH, ({ store }) => store.seek(store.time() - SECOND), isAfterStart),
+  transport('secondForward', ['l'], BOTH, ({ store }) => store.seek(store.time() + SECOND)),
+  transport('slower', ['['], BOTH, ({ store }) => store.changeRate(-1)),
+  transport('faster', [']'], BOTH, ({ store }) => store.changeRate(1)),
+  transport('autoSpeed', ['Shift+a'], LECTURE, ({ store }) => store.setAuto(!store.getState().playback.auto)),
+  transport('loopFrom', ['('], [], ({ store }) => store.markLoop('from')),
+  transport('loopTo', [')'], [], ({ store }) => store.markLoop('to')),
+  transport(
     'loopOff',
     ['*'],
+    [],
     ({ store }) => store.setLoop(null),
     ({ store }) => store.getState().playback.loop !== null,
   ),
   definePanelCommand('transport', 'stops', 'stops', [], ['Shift+p']),
-  availableInEmbeds(plain('transport', 'toStart', ['Home'], ({ store }) => store.seek(0), isAfterStart)),
-  availableInEmbeds(
-    plain('transport', 'toEnd', ['End'], ({ store }) => store.seek(store.getState().session.trace.horizon)),
-  ),
+  transport('toStart', ['Home'], EMBED, ({ store }) => store.seek(0), isAfterStart),
+  transport('toEnd', ['End'], EMBED, ({ store }) => store.seek(store.getState().session.trace.horizon)),
 ] as const;
 
 const write: UiCommand<'write'> = {
   id: 'write',
+  also: EMBED,
   group: 'client',
   keys: ['w'],
   acts: ['clientRequest'],
@@ -101,7 +86,7 @@ const read = <Id extends 'read' | 'readHere'>(id: Id): UiCommand<Id> => ({
 });
 
 export const clientUiCommands = [
-  availableInEmbeds(write),
+  write,
   read('read'),
   read('readHere'),
   defineActionCommand('client', {
@@ -152,48 +137,42 @@ export const viewUiCommands = [
   definePanelCommand('view', 'ask', 'ask', [], ['Shift+q']),
   definePanelCommand('view', 'inspector', 'inspector'),
   definePanelCommand('view', 'legend', 'legend', [], ['Shift+l']),
-  availableInEmbeds(plain('view', 'zoomIn', ['+', '='], (context) => zoom(context, 1))),
-  availableInEmbeds(plain('view', 'zoomOut', ['-', '−'], (context) => zoom(context, -1))),
-  availableInEmbeds(
-    plain('view', 'zoomReset', ['0'], ({ store }) => store.setSettings({ scale: DEFAULT_SETTINGS.scale })),
-  ),
-  plain('view', 'diagram', ['Shift+d'], ({ store }) =>
+  view('zoomIn', ['+', '='], EMBED, (context) => zoom(context, 1)),
+  view('zoomOut', ['-', '−'], EMBED, (context) => zoom(context, -1)),
+  view('zoomReset', ['0'], EMBED, ({ store }) => store.setSettings({ scale: DEFAULT_SETTINGS.scale })),
+  view('diagram', ['Shift+d'], [], ({ store }) =>
     store.showSideView(store.getState().view.sideView === 'diagram' ? null : 'diagram'),
   ),
-  availableInEmbeds(plain('view', 'theme', ['Shift+t'], nextTheme)),
-  plain(
-    'view',
+  view('theme', ['Shift+t'], EMBED, nextTheme),
+  view(
     'lecture',
     ['s'],
+    [],
     ({ openLecture }) => openLecture?.(),
     ({ openLecture }) => openLecture !== undefined,
   ),
-  availableInLectures(
-    plain(
-      'view',
-      'fullScreen',
-      ['f'],
-      (context) => context.toggleFullScreen?.(),
-      (context) => context.toggleFullScreen !== undefined,
-    ),
+  view(
+    'fullScreen',
+    ['f'],
+    LECTURE,
+    (context) => context.toggleFullScreen?.(),
+    (context) => context.toggleFullScreen !== undefined,
   ),
   definePanelCommand('view', 'settings', 'settings'),
   definePanelCommand('view', 'help', 'help', [], ['?']),
   definePanelCommand('view', 'palette', 'palette', [], ['Ctrl+k']),
-  availableEverywhere(plain('view', 'close', ['Escape'], close)),
+  view('close', ['Escape'], BOTH, close),
 ] as const;
 
 const isSimulated = ({ store }: UiCommandContext): boolean => !isImportedRecording(store.getState().session.trace);
 
 export const runUiCommands = [
-  availableEverywhere(
-    plain(
-      'run',
-      'undo',
-      ['Ctrl+z'],
-      ({ store, lecture }) => (lecture ?? store).undo(),
-      ({ store, lecture }) => lecture !== undefined || store.getState().session.undoable,
-    ),
+  run(
+    'undo',
+    ['Ctrl+z'],
+    BOTH,
+    ({ store, lecture }) => (lecture ?? store).undo(),
+    ({ store, lecture }) => lecture !== undefined || store.getState().session.undoable,
   ),
   definePanelCommand('run', 'newCluster', 'newCluster'),
   definePanelCommand(
@@ -203,17 +182,11 @@ export const runUiCommands = [
     ['setTiming', 'setNetwork', 'setClients', 'setLink', 'setRoundTrip', 'cut', 'repair', 'hold', 'release'],
     ['o'],
   ),
-  plain(
-    'run',
-    'branchHere',
-    ['y'],
-    ({ branchHere }) => branchHere?.(),
-    ({ store }) => !isImportedRecording(store.getState().session.trace),
-  ),
+  run('branchHere', ['y'], [], ({ branchHere }) => branchHere?.(), isSimulated),
   definePanelCommand('run', 'branches', 'branches', [], ['Shift+y']),
   definePanelCommand('run', 'share', 'share'),
-  plain('run', 'saveRun', [], ({ save }) => save('run'), isSimulated),
-  plain('run', 'saveTrace', [], ({ save }) => save('trace'), isSimulated),
+  run('saveRun', [], [], ({ save }) => save('run'), isSimulated),
+  run('saveTrace', [], [], ({ save }) => save('trace'), isSimulated),
   definePanelCommand('run', 'open', 'open', [], ['Shift+o']),
   definePanelCommand('run', 'goTo', 'goTo', [], ['g']),
   definePanelCommand('run', 'traceFormat', 'traceFormat'),

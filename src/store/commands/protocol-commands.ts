@@ -3,7 +3,7 @@ import { isMember, membersOf, type ServerId } from '../../engine/cluster-model';
 import { type Action, readersLastMove } from '../../engine/sim';
 import type { ServerView } from '../../engine/trace/frame-types';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
+import { clusterCommand, commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
 import type { UiCommandContext } from './ui-command';
 
 /**
@@ -103,15 +103,7 @@ export const membershipUiCommands = [
     state: membership,
     action: (context) => changeMembership(context, commandTargetServer(context)),
   }),
-  {
-    ...defineActionCommand('network', {
-      id: 'addServer',
-      keys: ['a'],
-      acts: ['addServer'],
-      action: () => ({ type: 'addServer' }),
-    }),
-    run: addMember,
-  },
+  { ...clusterCommand('addServer', 'a'), run: addMember },
   definePanelCommand('network', 'members', 'members', ['changeMembers', 'addServer'], ['Shift+m']),
 ] as const;
 

@@ -82,11 +82,3 @@ export interface UiCommand<Id extends string = string> {
   /** For a toggle, the index of the label in `states` that describes what the command would do now. */
   state?(context: UiCommandContext): 0 | 1;
 }
-
-const ALSO_IN_EMBED_AND_LECTURE: UiCommand['also'] = ['embed', 'lecture'];
-
-type WithPlaces = <Id extends string>(entry: UiCommand<Id>) => UiCommand<Id>;
-
-export const availableInEmbeds: WithPlaces = (entry) => ({ ...entry, also: ['embed'] });
-export const availableInLectures: WithPlaces = (entry) => ({ ...entry, also: ['lecture'] });
-export const availableEverywhere: WithPlaces = (entry) => ({ ...entry, also: ALSO_IN_EMBED_AND_LECTURE });

@@ -32,36 +32,7 @@ const ARRIVAL = 6_000;
 export type FrameListener = (frame: Frame) => void;
 export type TimeListener = (time: Microseconds) => void;
 
-export interface FramePublisher {
-  /** The frame at the play head. It's the same object until the run or the time changes. */
-  frame(): Frame;
-  /** The frame of the last tick. */
-  settledFrame(): Frame;
-  subscribeFrame(listener: FrameListener): () => void;
-  /** Whether anything has subscribed with `subscribeFrame` or `subscribeTime`. */
-  isWatched(): boolean;
-  /** Whether the device is struggling to keep up with playback. */
-  isSlow(): boolean;
-  /** Like `subscribeFrame` with the time only, which is cheaper. */
-  subscribeTime(listener: TimeListener): () => void;
-  /** Called after events, and a few times a second in between, for counters such as the clock. */
-  subscribeTick(listener: TimeListener): () => void;
-  /**
-   * During playback, called only on ticks that follow an event. While paused, called whenever the time or the run
-   * changes.
-   */
-  subscribeTransition(listener: FrameListener): () => void;
-  /**
-   * Notifies the subscribers that draw motion. It only builds a frame if one of them needs it.
-   *
-   * @param now real time in milliseconds
-   * @param playing whether playback is running steadily. If not, as after a jump, nothing is throttled.
-   * @returns whether a tick is due
-   */
-  move(now: number, playing: boolean): boolean;
-  /** Notifies the subscribers of discrete state. The React state should be updated at the same time. */
-  tick(now: number, playing: boolean): void;
-}
+export type FramePublisher = ReturnType<typeof createFramePublisher>;
 
 /** What a group of listeners received last. */
 interface PublishedFrame {
@@ -73,7 +44,7 @@ interface PublishedFrame {
   readonly at: number;
 }
 
-export function createFramePublisher(playhead: Playhead): FramePublisher {
+export function createFramePublisher(playhead: Playhead) {
   const onFrame = new Set<FrameListener>();
   const onTime = new Set<TimeListener>();
   const onTick = new Set<TimeListener>();
@@ -120,19 +91,36 @@ export function createFramePublisher(playhead: Playhead): FramePublisher {
   };
 
   return {
+    /** The frame at the play head. It's the same object until the run or the time changes. */
     frame: current,
+    /** The frame of the last tick. */
     settledFrame: () => {
       // After a change of run the old frame must not be used with the new trace.
       if (settled.trace !== playhead.trace) settle();
       return settled.frame;
     },
+    /** Whether anything has subscribed with `subscribeFrame` or `subscribeTime`. */
     isWatched: () => onFrame.size + onTime.size > 0,
+    /** Whether the device is struggling to keep up with playback. */
     isSlow: () => late > 1,
-    subscribeFrame: (listener) => add(onFrame, listener),
-    subscribeTime: (listener) => add(onTime, listener),
-    subscribeTick: (listener) => add(onTick, listener),
-    subscribeTransition: (listener) => add(onTransition, listener),
-    move: (at, playing) => {
+    subscribeFrame: (listener: FrameListener) => add(onFrame, listener),
+    /** Like `subscribeFrame` with the time only, which is cheaper. */
+    subscribeTime: (listener: TimeListener) => add(onTime, listener),
+    /** Called after events, and a few times a second in between, for counters such as the clock. */
+    subscribeTick: (listener: TimeListener) => add(onTick, listener),
+    /**
+     * During playback, called only on ticks that follow an event. While paused, called whenever the time or the run
+     * changes.
+     */
+    subscribeTransition: (listener: FrameListener) => add(onTransition, listener),
+    /**
+     * Notifies the subscribers that draw motion. It only builds a frame if one of them needs it.
+     *
+     * @param at real time in milliseconds
+     * @param playing whether playback is running steadily. If not, as after a jump, nothing is throttled.
+     * @returns whether a tick is due
+     */
+    move: (at: number, playing: boolean) => {
       const now = present(at);
       // A tick has been painted when the second frame after it begins.
       if (--unpainted === 0) {
@@ -147,7 +135,8 @@ export function createFramePublisher(playhead: Playhead): FramePublisher {
       notifyFrame(now, playing);
       return isNews(now, playing) || isDue(published.tick, now, playing);
     },
-    tick: (at, playing) => {
+    /** Notifies the subscribers of discrete state. The React state should be updated at the same time. */
+    tick: (at: number, playing: boolean) => {
       const now = present(at);
       const isLater = isOther(published.tick, now);
       published.tick = now;

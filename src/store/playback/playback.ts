@@ -143,8 +143,7 @@ export function finishPlayRequest(core: StoreInternals): void {
   const { playRequest } = core;
   if (playRequest === null) return;
   core.playRequest = null;
-  pause(core);
-  seek(core, playRequest.until);
+  pauseAt(core, playRequest.until);
   playRequest.onArrive?.();
 }
 
@@ -214,6 +213,11 @@ export function seek(core: StoreInternals, time: Microseconds): void {
   if (time !== core.playhead.time) leaveInstant(core);
   movePlayheadTo(core.playhead, time);
   syncAfterSeek(core);
+}
+
+export function pauseAt(core: StoreInternals, time: Microseconds): void {
+  pause(core);
+  seek(core, time);
 }
 
 /** The time of the scenario's own key moment, or null if there's none or the reader has changed the run before it. */

@@ -46,10 +46,7 @@ function BookmarkFlagList({ bookmarks, axis, layout }: BookmarkFlagsProps) {
               aria-current={at === time ? 'true' : undefined}
               title={label}
               onPointerDown={(event) => event.stopPropagation()}
-              onClick={() => {
-                store.pause();
-                store.seek(at);
-              }}
+              onClick={() => store.pauseAt(at)}
             >
               <svg width="24" height="24" viewBox="0 0 24 24" aria-hidden="true">
                 <path d={FLAG} />

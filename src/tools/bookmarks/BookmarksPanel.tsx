@@ -1,4 +1,4 @@
-import { type Ref, useLayoutEffect, useRef, useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { Bookmark } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -61,6 +61,72 @@ export function BookmarksPanel() {
     typed.current = step === null ? null : { step, session: store.getState().session };
   };
   const add = uiCommandById('bookmark');
+
+  const row = (bookmark: Bookmark, i: number) => {
+    const name = words.name(bookmark.name, i + 1);
+    const go = () => {
+      store.playIntoClimax(bookmark.at);
+      setOpen(i);
+    };
+    const mover = (by: -1 | 1) => ({
+      'aria-disabled': all[i + by] === undefined,
+      onClick: () => {
+        if (all[i + by] === undefined) return;
+        set(moveBookmark(all, i, by));
+        setOpen(open === i ? i + by : open === i + by ? i : open);
+      },
+    });
+    const remove = onSingleClick(() => {
+      set(removeBookmark(all, i));
+      setOpen(-1);
+    });
+    return (
+      <div className="bookmark">
+        <button
+          type="button"
+          className="bookmark__go"
+          aria-current={i === here ? 'true' : undefined}
+          aria-label={words.go(name, bookmark.at)}
+          onClick={go}
+        >
+          <span className="bookmark__place">{i + 1}</span>
+          <span className="bookmark__name">{name}</span>
+          <span className="bookmark__time">{words.instant(bookmark.at)}</span>
+        </button>
+        <IconButton label={words.earlier(name)} icon={<Arrow up />} tip="end" {...mover(-1)} />
+        <IconButton label={words.later(name)} icon={<Arrow />} tip="end" {...mover(1)} />
+        <IconButton
+          label={words.edit(name)}
+          icon={<Icon name="pen" />}
+          aria-expanded={i === open}
+          onClick={() => edit(i === open ? -1 : i)}
+          tip="end"
+        />
+        <IconButton label={words.remove(name)} icon={<Icon name="close" />} onClick={remove} tip="end" />
+      </div>
+    );
+  };
+
+  const fields = (bookmark: Bookmark, i: number) => {
+    const text = (name: 'name' | 'caption' | 'notes', maxLength: number) => ({
+      maxLength,
+      value: bookmark[name],
+      onChange: (value: string) => set(updateBookmark(all, i, { [name]: value }), `${i} ${name}`),
+    });
+    return (
+      <div className="bookmark__fields">
+        <TextField label={words.nameLabel} ref={field} {...text('name', RUN_LIMITS.bookmarkName)} />
+        <TextField
+          label={words.caption}
+          hint={words.captionHint}
+          rows={3}
+          {...text('caption', RUN_LIMITS.bookmarkCaption)}
+        />
+        <TextField label={words.notes} hint={words.notesHint} rows={3} {...text('notes', RUN_LIMITS.bookmarkNotes)} />
+      </div>
+    );
+  };
+
   return (
     <div className="panel-stack">
       <p>{words.intro}</p>
@@ -97,94 +163,11 @@ export function BookmarksPanel() {
       <ol className="bookmarks" aria-label={words.list}>
         {all.map((bookmark, i) => (
           <li key={`${bookmark.at} ${all.slice(0, i).filter(({ at }) => at === bookmark.at).length}`}>
-            <Row
-              bookmark={bookmark}
-              place={i}
-              count={all.length}
-              isCurrent={i === here}
-              isOpen={i === open}
-              onGo={() => {
-                store.pause();
-                store.playIntoClimax(bookmark.at);
-                setOpen(i);
-              }}
-              onOpen={() => edit(i === open ? -1 : i)}
-              onMove={(by) => {
-                set(moveBookmark(all, i, by));
-                setOpen(open === i ? i + by : open === i + by ? i : open);
-              }}
-              onRemove={() => {
-                set(removeBookmark(all, i));
-                setOpen(-1);
-              }}
-            />
-            {i === open ? (
-              <Fields
-                bookmark={bookmark}
-                field={field}
-                onChange={(fields) => set(updateBookmark(all, i, fields), `${i} ${Object.keys(fields)}`)}
-              />
-            ) : null}
+            {row(bookmark, i)}
+            {i === open && fields(bookmark, i)}
           </li>
         ))}
       </ol>
-    </div>
-  );
-}
-
-interface RowProps {
-  readonly bookmark: Bookmark;
-  /** The bookmark's index in the list. */
-  readonly place: number;
-  readonly count: number;
-  readonly isCurrent: boolean;
-  readonly isOpen: boolean;
-  readonly onGo: () => void;
-  readonly onOpen: () => void;
-  readonly onMove: (by: -1 | 1) => void;
-  readonly onRemove: () => void;
-}
-
-function Row({ bookmark, place, count, isCurrent, isOpen, onGo, onOpen, onMove, onRemove }: RowProps) {
-  const words = useTexts(BOOKMARK_TEXTS);
-  const name = words.name(bookmark.name, place + 1);
-  return (
-    <div className="bookmark">
-      <button
-        type="button"
-        className="bookmark__go"
-        aria-current={isCurrent ? 'true' : undefined}
-        aria-label={words.go(name, bookmark.at)}
-        onClick={onGo}
-      >
-        <span className="bookmark__place">{place + 1}</span>
-        <span className="bookmark__name">{name}</span>
-        <span className="bookmark__time">{words.instant(bookmark.at)}</span>
-      </button>
-      <IconButton
-        label={words.earlier(name)}
-        icon={<Arrow up />}
-        variant="plain"
-        aria-disabled={place === 0}
-        onClick={() => place > 0 && onMove(-1)}
-        tip="end"
-      />
-      <IconButton
-        label={words.later(name)}
-        icon={<Arrow />}
-        variant="plain"
-        aria-disabled={place + 1 === count}
-        onClick={() => place + 1 < count && onMove(1)}
-        tip="end"
-      />
-      <IconButton
-        label={words.edit(name)}
-        icon={<Icon name="pen" />}
-        aria-expanded={isOpen}
-        onClick={onOpen}
-        tip="end"
-      />
-      <IconButton label={words.remove(name)} icon={<Icon name="close" />} onClick={onSingleClick(onRemove)} tip="end" />
     </div>
   );
 }
@@ -194,46 +177,5 @@ function Arrow({ up = false }: { readonly up?: boolean }) {
     <span className={up ? 'bookmark__up' : undefined}>
       <Icon name="chevron" />
     </span>
-  );
-}
-
-interface FieldsProps {
-  readonly bookmark: Bookmark;
-  readonly field: Ref<HTMLInputElement>;
-  readonly onChange: (fields: Partial<Bookmark>) => void;
-}
-
-function Fields({ bookmark, field, onChange }: FieldsProps) {
-  const words = useTexts(BOOKMARK_TEXTS);
-  return (
-    <div className="bookmark__fields">
-      <label className="field">
-        <span className="field__label">{words.nameLabel}</span>
-        <input
-          ref={field}
-          className="input"
-          autoComplete="off"
-          maxLength={RUN_LIMITS.bookmarkName}
-          value={bookmark.name}
-          onChange={({ target }) => onChange({ name: target.value })}
-        />
-      </label>
-      <TextField
-        label={words.caption}
-        hint={words.captionHint}
-        rows={3}
-        maxLength={RUN_LIMITS.bookmarkCaption}
-        value={bookmark.caption}
-        onChange={(text) => onChange({ caption: text })}
-      />
-      <TextField
-        label={words.notes}
-        hint={words.notesHint}
-        rows={3}
-        maxLength={RUN_LIMITS.bookmarkNotes}
-        value={bookmark.notes}
-        onChange={(text) => onChange({ notes: text })}
-      />
-    </div>
   );
 }

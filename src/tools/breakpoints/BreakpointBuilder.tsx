@@ -21,7 +21,7 @@ const RANGE = { min: 0, max: MAX_BREAKPOINT_VALUE, factor: 1 };
 
 /** The choices in the menus, some of which apply only to certain conditions. */
 interface RuleDraft {
-  readonly subject: string;
+  readonly subject: number;
   readonly what: ConditionKind;
   readonly role: (typeof BREAKPOINT_ROLES)[number];
   readonly comparison: (typeof BREAKPOINT_COMPARISONS)[number];
@@ -30,7 +30,7 @@ interface RuleDraft {
 }
 
 const FIRST: RuleDraft = {
-  subject: '0',
+  subject: 0,
   what: 'role',
   role: 'leader',
   comparison: 'atLeast',
@@ -38,8 +38,7 @@ const FIRST: RuleDraft = {
   outcome: 'ok',
 };
 
-function ruleOf({ subject, what, role, comparison, message, outcome }: RuleDraft, value: number): Breakpoint {
-  const id = Number(subject);
+function ruleOf({ subject: id, what, role, comparison, message, outcome }: RuleDraft, value: number): Breakpoint {
   switch (what) {
     case 'role':
       return { type: 'role', server: id, role };
@@ -67,7 +66,8 @@ export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
   const { faults } = useTexts(DIALOG_TEXTS).app;
   const words = useTexts(NOTICE_TEXTS).stops;
   const { names } = words;
-  const { numbers, roles } = useAppState(({ session }) => session.trace.kit);
+  const { servers, clients } = useAppStore().frame();
+  const { numbers, roles, messages } = useAppState(({ session }) => session.trace.kit);
   const kinds = CONDITION_KINDS.filter((kind) => !isNumeric(kind) || numbers.includes(kind));
   const [draft, setDraft] = useState({ ...FIRST, role: roles.at(-1) ?? FIRST.role });
   const [text, setText] = useState('5');
@@ -81,7 +81,27 @@ export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
   const rule = isFaulty ? null : ruleOf(draft, value.fault === null ? value.value : 0);
   const change = (fields: Partial<RuleDraft>) => {
     const isOther = fields.what !== undefined && (fields.what === 'client') !== (draft.what === 'client');
-    setDraft({ ...draft, ...fields, ...(isOther ? { subject: '0' } : {}) });
+    setDraft({ ...draft, ...fields, ...(isOther ? { subject: 0 } : {}) });
+  };
+  const select = <Name extends keyof RuleDraft>(
+    name: Name,
+    values: readonly RuleDraft[Name][],
+    label: (value: RuleDraft[Name]) => string,
+  ) => (
+    <SelectField
+      label={texts.stops[name]}
+      value={draft[name]}
+      choices={values.map((value) => ({ value, label: label(value) }))}
+      onChange={(value) => change({ [name]: value })}
+    />
+  );
+  const isClient = draft.what === 'client';
+  const subjects = [0, ...(isClient ? clients : servers).map(({ id }) => id)];
+  const detail = () => {
+    if (draft.what === 'role') return select('role', roles, (role) => names.roles[role]);
+    if (isClient) return select('outcome', BREAKPOINT_OUTCOMES, (outcome) => words.outcomes[outcome]);
+    if (isNumber) return select('comparison', BREAKPOINT_COMPARISONS, (sign) => words.signs[sign]);
+    return select('message', ['any', ...messages], words.message);
   };
   return (
     <form
@@ -93,17 +113,9 @@ export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
       }}
     >
       <FieldGroup label={texts.stops.own}>
-        <SubjectSelect draft={draft} onChange={change} />
-        <SelectField
-          label={texts.stops.what}
-          value={draft.what}
-          choices={kinds.map((what) => ({
-            value: what,
-            label: labelOf(what),
-          }))}
-          onChange={(what) => change({ what })}
-        />
-        <ConditionFields draft={draft} onChange={change} />
+        {select('subject', subjects, isClient ? words.anyClient : words.anyServer)}
+        {select('what', kinds, labelOf)}
+        {detail()}
         {isNumber ? <NumberField label={texts.stops.value} text={text} fault={value.fault} onChange={setText} /> : null}
       </FieldGroup>
       <p className="rule-maker__words" aria-live="polite">
@@ -117,78 +129,4 @@ export function BreakpointBuilder({ onAdd, onCancel }: RuleMakerProps) {
       </div>
     </form>
   );
-}
-
-interface PartProps {
-  readonly draft: RuleDraft;
-  readonly onChange: (fields: Partial<RuleDraft>) => void;
-}
-
-/** Chooses one of the servers or clients, or any. */
-function SubjectSelect({ draft, onChange }: PartProps) {
-  const store = useAppStore();
-  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
-  const words = useTexts(NOTICE_TEXTS).stops;
-  const { servers, clients } = store.frame();
-  const isClient = draft.what === 'client';
-  const count = isClient ? clients.length : servers.length;
-  const name = isClient ? words.anyClient : words.anyServer;
-  return (
-    <SelectField
-      label={texts.subject}
-      value={draft.subject}
-      choices={Array.from({ length: count + 1 }, (_, id) => ({ value: String(id), label: name(id) }))}
-      onChange={(subject) => onChange({ subject })}
-    />
-  );
-}
-
-/** The fields for the chosen kind of condition, such as the role, the message, or the comparison. */
-function ConditionFields({ draft, onChange }: PartProps) {
-  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
-  const words = useTexts(NOTICE_TEXTS).stops;
-  const { messages, roles } = useAppState(({ session }) => session.trace.kit);
-  switch (draft.what) {
-    case 'role':
-      return (
-        <SelectField
-          label={texts.role}
-          value={draft.role}
-          choices={roles.map((value) => ({ value, label: words.names.roles[value] }))}
-          onChange={(next) => onChange({ role: next })}
-        />
-      );
-    case 'term':
-    case 'commitIndex':
-    case 'logLength':
-      return (
-        <SelectField
-          label={texts.comparison}
-          value={draft.comparison}
-          choices={BREAKPOINT_COMPARISONS.map((value) => ({ value, label: words.signs[value] }))}
-          onChange={(comparison) => onChange({ comparison })}
-        />
-      );
-    case 'client':
-      return (
-        <SelectField
-          label={texts.outcome}
-          value={draft.outcome}
-          choices={BREAKPOINT_OUTCOMES.map((value) => ({ value, label: words.outcomes[value] }))}
-          onChange={(outcome) => onChange({ outcome })}
-        />
-      );
-    default:
-      return (
-        <SelectField
-          label={texts.message}
-          value={draft.message}
-          choices={['any', ...messages].map((value) => ({
-            value,
-            label: words.message(value),
-          }))}
-          onChange={(message) => onChange({ message })}
-        />
-      );
-  }
 }

@@ -24,6 +24,7 @@ export function BreakpointList() {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const words = useTexts(NOTICE_TEXTS).stops;
   const breakpoints = useAppState((state) => state.playback.breakpoints);
+  const [isBuilding, setBuilding] = useState(false);
   const { names } = words;
   const kit = useAppState(({ session }) => session.trace.kit);
   const own = breakpoints.filter(
@@ -40,7 +41,11 @@ export function BreakpointList() {
     ({ playback, session }) =>
       playback.climax?.hasTriedSuggestion === false && session.run.config.options.off.length > 0,
   );
-  const isFull = breakpoints.length >= MAX_BREAKPOINTS;
+  const add = (rule: Breakpoint) => {
+    const isKnown = breakpoints.some((other) => JSON.stringify(other) === JSON.stringify(rule));
+    if (!isKnown) setBreakpoints(store, [...breakpoints, rule]);
+    setBuilding(false);
+  };
   return (
     <section key={kit.id} className="time-tools stack">
       <h3>{texts.title}</h3>
@@ -69,13 +74,17 @@ export function BreakpointList() {
           ))}
         </ul>
       )}
-      {isFull ? <p className="hint">{texts.full}</p> : <CustomBreakpoint breakpoints={breakpoints} />}
+      {breakpoints.length >= MAX_BREAKPOINTS ? (
+        <p className="hint">{texts.full}</p>
+      ) : isBuilding ? (
+        <BreakpointBuilder onAdd={add} onCancel={() => setBuilding(false)} />
+      ) : (
+        <div className="wrap">
+          <Button onClick={() => setBuilding(true)}>{texts.own}</Button>
+        </div>
+      )}
     </section>
   );
-}
-
-interface RulesProps {
-  readonly breakpoints: readonly Breakpoint[];
 }
 
 const RANGE = { min: 0, max: MAX_BREAKPOINT_VALUE, factor: 1 };
@@ -83,15 +92,13 @@ const RANGE = { min: 0, max: MAX_BREAKPOINT_VALUE, factor: 1 };
 const highestOf = ({ servers }: Frame): number => Math.max(...servers.map(({ term }) => term));
 
 /** A checkbox and a number field for the breakpoint that stops at the first term above that number. */
-function TermRule({ breakpoints }: RulesProps) {
+function TermRule({ breakpoints }: { readonly breakpoints: readonly Breakpoint[] }) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
   const { number } = useTexts(NOTICE_TEXTS).stops.names;
   const { common } = useTexts();
   const { faults } = useTexts(DIALOG_TEXTS).app;
-  const rule = breakpoints.find(({ type }) => type === 'termAbove') as
-    | Extract<Breakpoint, { readonly type: 'termAbove' }>
-    | undefined;
+  const rule = breakpoints.find((one) => one.type === 'termAbove');
   const highest = useFrameSelector(highestOf);
   const isPassed = useAppState(
     ({ session, playback }) => rule !== undefined && isBreakpointPassed(rule, session.trace, playback.time),
@@ -123,24 +130,4 @@ function TermRule({ breakpoints }: RulesProps) {
       {isPassed ? <p className="hint">{texts.passed}</p> : null}
     </>
   );
-}
-
-/** Lets the reader add a breakpoint with a custom condition. */
-function CustomBreakpoint({ breakpoints }: RulesProps) {
-  const store = useAppStore();
-  const texts = useTexts(PLAYBACK_TOOL_TEXTS).stops;
-  const [open, setOpen] = useState(false);
-  if (!open) {
-    return (
-      <div className="wrap">
-        <Button onClick={() => setOpen(true)}>{texts.own}</Button>
-      </div>
-    );
-  }
-  const add = (rule: Breakpoint) => {
-    const isKnown = breakpoints.some((other) => JSON.stringify(other) === JSON.stringify(rule));
-    if (!isKnown) setBreakpoints(store, [...breakpoints, rule]);
-    setOpen(false);
-  };
-  return <BreakpointBuilder onAdd={add} onCancel={() => setOpen(false)} />;
 }

@@ -10,89 +10,60 @@ import { BreakpointList } from './BreakpointList';
 
 /** Stepping, breakpoints, automatic speed and the loop. */
 export function BreakpointsPanel() {
+  const store = useAppStore();
+  const { speed } = useTexts(PLAYBACK_TOOL_TEXTS);
+  const auto = useAppState((state) => state.playback.auto);
   return (
     <div className="panel-stack">
       <Steps />
       <BreakpointList />
-      <AutoSpeed />
+      <section className="time-tools stack">
+        <h3>{speed.title}</h3>
+        <Checkbox label={speed.auto} checked={auto} onChange={store.setAuto}>
+          {speed.autoHint}
+        </Checkbox>
+      </section>
       <LoopFields />
     </div>
   );
 }
 
-interface StepKind {
-  readonly label: string;
-  readonly back: UiCommandId;
-  readonly forward: UiCommandId;
-  readonly disabled?: boolean;
-}
-
 function Steps() {
+  const store = useAppStore();
+  const { keyName } = useTexts();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).steps;
   const server = useAppState(({ view }) => (view.selection?.type === 'server' ? view.selection.id : 0));
-  const stepKinds: readonly StepKind[] = [
-    { label: texts.event, back: 'singleBack', forward: 'singleForward' },
-    { label: texts.mark, back: 'markBack', forward: 'markForward' },
-    { label: texts.server(server), back: 'serverBack', forward: 'serverForward', disabled: server === 0 },
-    { label: texts.round, back: 'roundBack', forward: 'roundForward' },
-  ];
+  const key = (id: UiCommandId) => (
+    <kbd translate="no" className="key">
+      {keyName(uiCommandById(id).keys[0])}
+    </kbd>
+  );
+  const row = (by: 'single' | 'mark' | 'server' | 'round', label: string) => {
+    const button = (id: UiCommandId) => ({
+      variant: 'outline' as const,
+      disabled: by === 'server' && server === 0,
+      onClick: () => uiCommandById(id).run(uiCommandContextOf(store)),
+    });
+    return (
+      <li>
+        <span>{label}</span>
+        {key(`${by}Back`)}
+        <IconButton {...button(`${by}Back`)} label={texts.back(label)} icon={<Icon name="back" />} />
+        <IconButton {...button(`${by}Forward`)} tip="end" label={texts.forward(label)} icon={<Icon name="forward" />} />
+        {key(`${by}Forward`)}
+      </li>
+    );
+  };
   return (
     <section className="time-tools stack">
       <h3>{texts.title}</h3>
       <ul className="step-ways">
-        {stepKinds.map((way) => (
-          <Steppers key={way.back} {...way} />
-        ))}
+        {row('single', texts.event)}
+        {row('mark', texts.mark)}
+        {row('server', texts.server(server))}
+        {row('round', texts.round)}
       </ul>
       {server === 0 ? <p className="hint">{texts.noServer}</p> : null}
-    </section>
-  );
-}
-
-function Steppers({ label, back, forward, disabled = false }: StepKind) {
-  const store = useAppStore();
-  const words = useTexts();
-  const texts = useTexts(PLAYBACK_TOOL_TEXTS).steps;
-  const run = (id: UiCommandId) => () => uiCommandById(id).run(uiCommandContextOf(store));
-  const keyOf = (id: UiCommandId) => words.keyName(uiCommandById(id).keys[0] ?? '');
-  return (
-    <li>
-      <span>{label}</span>
-      <kbd translate="no" className="key">
-        {keyOf(back)}
-      </kbd>
-      <IconButton
-        variant="outline"
-        label={texts.back(label)}
-        icon={<Icon name="back" />}
-        disabled={disabled}
-        onClick={run(back)}
-      />
-      <IconButton
-        variant="outline"
-        tip="end"
-        label={texts.forward(label)}
-        icon={<Icon name="forward" />}
-        disabled={disabled}
-        onClick={run(forward)}
-      />
-      <kbd translate="no" className="key">
-        {keyOf(forward)}
-      </kbd>
-    </li>
-  );
-}
-
-function AutoSpeed() {
-  const store = useAppStore();
-  const texts = useTexts(PLAYBACK_TOOL_TEXTS).speed;
-  const auto = useAppState((state) => state.playback.auto);
-  return (
-    <section className="time-tools stack">
-      <h3>{texts.title}</h3>
-      <Checkbox label={texts.auto} checked={auto} onChange={(on) => store.setAuto(on)}>
-        {texts.autoHint}
-      </Checkbox>
     </section>
   );
 }

@@ -1,6 +1,6 @@
-import { useRef, useState } from 'react';
+import { useRef } from 'react';
 import { PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
-import { Button, Icon } from '../../ui';
+import { CopyText } from '../../views/CopyLink';
 
 interface CopyableTextProps {
   readonly label: string;
@@ -11,16 +11,8 @@ interface CopyableTextProps {
 export function CopyableText({ label, text, rows }: CopyableTextProps) {
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const field = useRef<HTMLTextAreaElement>(null);
-  const [copied, setCopied] = useState<string | null>(null);
-  const copy = async () => {
-    try {
-      await navigator.clipboard.writeText(text);
-      setCopied(text);
-    } catch {
-      // Without access to the clipboard, select the text so that the reader can copy it.
-      field.current?.focus();
-    }
-  };
+  // Without access to the clipboard, select the text so that the reader can copy it.
+  const select = () => field.current?.focus();
   return (
     <>
       <textarea
@@ -34,12 +26,14 @@ export function CopyableText({ label, text, rows }: CopyableTextProps) {
         onFocus={(event) => event.target.select()}
       />
       <div className="wrap">
-        <Button icon={<Icon name={copied === text ? 'check' : 'share'} />} onClick={copy}>
-          {copied === text ? texts.copied : texts.copy}
-        </Button>
-        <span className="unseen" role="status">
-          {copied === text ? texts.copied : ''}
-        </span>
+        <CopyText
+          key={text}
+          icon="share"
+          text={texts.copy}
+          copied={texts.copied}
+          content={() => text}
+          onRefused={select}
+        />
       </div>
     </>
   );

@@ -195,7 +195,7 @@ function Pictures() {
   );
 }
 
-const SequenceDialog = lazyComponent<{ readonly onClose: () => void }>(
+const SequenceDialog = lazyComponent(
   async () => (await import('../sequence/SequenceExportDialog')).SequenceExportDialog,
 );
 

@@ -17,7 +17,7 @@ export function SequenceExport({ sequence }: { readonly sequence: Sequence }) {
   const trace = useAppState(({ session }) => session.trace);
   const warning = useRulesOffText()(trace, times[last]);
   const choices = rows.map((row, i) => ({
-    value: `${i}`,
+    value: i,
     label: `${timeLabel(row, times[i], sequence)} · ${describeRow(row, sequence)}`,
   }));
   return (
@@ -25,15 +25,15 @@ export function SequenceExport({ sequence }: { readonly sequence: Sequence }) {
       <div className="share-range">
         <SelectField
           label={texts.from}
-          value={`${first}`}
+          value={first}
           choices={choices}
-          onChange={(row) => setRange([Number(row), Math.max(Number(row), last)])}
+          onChange={(row) => setRange([row, Math.max(row, last)])}
         />
         <SelectField
           label={texts.to}
-          value={`${last}`}
+          value={last}
           choices={choices}
-          onChange={(row) => setRange([Math.min(first, Number(row)), Number(row)])}
+          onChange={(row) => setRange([Math.min(first, row), row])}
         />
       </div>
       <SequenceFormats sequence={range} warning={warning} />

@@ -2,7 +2,7 @@ import { useCallback } from 'react';
 import { useTexts } from '../../i18n';
 import { timelineOf } from '../../picture/timeline/timeline-controller';
 import { SHAPE_FONT, type Shape } from '../../picture/timeline/timeline-drawing';
-import { Dialog, PanelBody } from '../../ui';
+import { Dialog } from '../../ui';
 import { drawingOfElement } from './element-drawing';
 import { ImageExport, type PageLook } from './ImageExport';
 import { createSvgElement } from './svg-file';
@@ -51,11 +51,9 @@ export function TimelineExport({ timeline, onClose }: TimelineExportProps) {
     // biome-ignore lint/a11y/noStaticElementInteractions: Esc should close only the dialog, not what's behind it.
     <div onKeyDown={(event) => event.stopPropagation()}>
       <Dialog title={title} closeLabel={app.close} shape="wide" onClose={onClose}>
-        <PanelBody label={title}>
-          <div className="share-part">
-            <ImageExport draw={draw} name="timeline" />
-          </div>
-        </PanelBody>
+        <div className="share-part">
+          <ImageExport draw={draw} name="timeline" />
+        </div>
       </Dialog>
     </div>
   );

@@ -11,7 +11,8 @@ import {
 } from '../../diagnose/logs';
 import { formatLogTimestamp, LOG_REPORT_TEXTS, type LogReportTexts, useTexts } from '../../i18n';
 import { type OpenedLogReport, useAppStore } from '../../store';
-import { Button, Dialog, Icon, PanelBody, SelectField } from '../../ui';
+import { Button, Dialog, SelectField } from '../../ui';
+import { CopyText } from '../../views/CopyLink';
 import { bugOfMistake } from '../../views/why/bug-of-mistake';
 import { exampleScenarioFor } from '../../views/why/example-scenarios';
 import { groupSummary, reportToMarkdown } from './markdown';
@@ -24,7 +25,6 @@ export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }
   const words = useTexts(LOG_REPORT_TEXTS);
   const { report } = opened;
   const [chosen, setChosen] = useState(0);
-  const [copied, setCopied] = useState(false);
   const group = report.groups.at(chosen) ?? report.groups.at(0);
   const leaderships = group?.leaderships ?? [];
   const caveats = reportCaveats(report);
@@ -32,51 +32,46 @@ export function LogReportDialog({ opened }: { readonly opened: OpenedLogReport }
   const { notable, warnings } = groupFindingsByHeading(
     mergeWarningsByMessage(report.findings).filter((one) => isOne || one.group === null || one.group === group?.name),
   );
-  const copy = () =>
-    navigator.clipboard?.writeText(reportToMarkdown(report, group, words)).then(
-      () => setCopied(true),
-      () => undefined,
-    );
   const close = () => store.showReport({ ...opened, isOpen: false });
   return (
     <Dialog title={words.page.title} closeLabel={words.page.close} onClose={close} shape="wide">
-      <PanelBody label={words.page.title}>
-        <div className="report">
-          {group && <p>{groupSummary(report, group, words)}</p>}
-          <p className="quiet">{words.page.here}</p>
-          <div className="report__tools">
-            {isOne ? null : (
-              <SelectField
-                label={words.page.group}
-                value={String(chosen)}
-                choices={report.groups.map(({ name, program }, i) => ({ value: String(i), label: name ?? program }))}
-                onChange={(value) => setChosen(Number(value))}
-              />
-            )}
-            <Button icon={<Icon name={copied ? 'check' : 'copy'} />} onClick={copy}>
-              {copied ? words.page.copied : words.page.copy}
-            </Button>
-          </div>
-          {notable.length === 0 ? null : <h3>{words.page.findings}</h3>}
-          <Rows opened={opened} group={group} words={words} findings={notable} />
-          {leaderships.length === 0 ? null : <h3>{words.page.leaders}</h3>}
-          <Rows
-            opened={opened}
-            group={group}
-            words={words}
-            findings={leaderships.map(leadershipAsFinding)}
-            times={leaderships.map(({ at }) => at)}
+      <div className="report">
+        {group && <p>{groupSummary(report, group, words)}</p>}
+        <p className="quiet">{words.page.here}</p>
+        <div className="report__tools">
+          {isOne ? null : (
+            <SelectField
+              label={words.page.group}
+              value={chosen}
+              choices={report.groups.map(({ name, program }, i) => ({ value: i, label: name ?? program }))}
+              onChange={setChosen}
+            />
+          )}
+          <CopyText
+            text={words.page.copy}
+            copied={words.page.copied}
+            content={() => reportToMarkdown(report, group, words)}
           />
-          {warnings.length === 0 ? null : <h3>{words.page.warnings}</h3>}
-          <Rows opened={opened} group={group} words={words} findings={warnings} />
-          {caveats.length === 0 ? null : <h3>{words.page.open}</h3>}
-          <ul>
-            {caveats.map((remark) => (
-              <li key={words.open(remark)}>{words.open(remark)}</li>
-            ))}
-          </ul>
         </div>
-      </PanelBody>
+        {notable.length === 0 ? null : <h3>{words.page.findings}</h3>}
+        <Rows opened={opened} group={group} words={words} findings={notable} />
+        {leaderships.length === 0 ? null : <h3>{words.page.leaders}</h3>}
+        <Rows
+          opened={opened}
+          group={group}
+          words={words}
+          findings={leaderships.map(leadershipAsFinding)}
+          times={leaderships.map(({ at }) => at)}
+        />
+        {warnings.length === 0 ? null : <h3>{words.page.warnings}</h3>}
+        <Rows opened={opened} group={group} words={words} findings={warnings} />
+        {caveats.length === 0 ? null : <h3>{words.page.open}</h3>}
+        <ul>
+          {caveats.map((remark) => (
+            <li key={words.open(remark)}>{words.open(remark)}</li>
+          ))}
+        </ul>
+      </div>
     </Dialog>
   );
 }

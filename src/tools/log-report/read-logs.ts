@@ -16,7 +16,7 @@ import { traceOfRecording } from '../../diagnose/recordings';
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
 import { extendTrace } from '../../engine/trace/trace-operations';
 import type { AppStore } from '../../store';
-import { ImportProgressReporter } from '../files/import-recording';
+import { paceImport } from '../files/import-recording';
 
 /** How many bytes to read at once. Processing them takes a few milliseconds. */
 const CHUNK_BYTES = 1 << 17;
@@ -24,7 +24,7 @@ const CHUNK_BYTES = 1 << 17;
 /** Reads the files into a report, or returns null if the user canceled. */
 export async function readLogFiles(store: AppStore, files: readonly File[]): Promise<LogReport | null> {
   const reader = new LogFileReader();
-  const pace = new ImportProgressReporter(store, files[0]?.name || null);
+  const rest = paceImport(store, files[0]?.name || null);
   const size = files.reduce((sum, file) => sum + file.size, 1);
   let done = 0;
   try {
@@ -32,7 +32,7 @@ export async function readLogFiles(store: AppStore, files: readonly File[]): Pro
       const unpacker = createArchiveUnpacker(file.name, reader);
       for (let at = 0; at < file.size; at += CHUNK_BYTES) {
         unpacker.push(new Uint8Array(await file.slice(at, at + CHUNK_BYTES).arrayBuffer()), false);
-        if (!(await pace.rest((done + at) / size))) return null;
+        if (!(await rest((done + at) / size))) return null;
       }
       unpacker.push(new Uint8Array(0), true);
       done += file.size;

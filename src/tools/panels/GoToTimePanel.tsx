@@ -20,8 +20,7 @@ export function GoToTimePanel({ onClose }: { readonly onClose: () => void }) {
       onSubmit={(event) => {
         event.preventDefault();
         if (time.fault !== null) return;
-        store.pause();
-        store.seek(time.value);
+        store.pauseAt(time.value);
         onClose();
       }}
     >

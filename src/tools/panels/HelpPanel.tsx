@@ -19,6 +19,18 @@ export function HelpPanel() {
   const { hints } = useTexts(INSPECTOR_TEXTS);
   const lecture = useTexts(LECTURE_TEXTS);
   const kit = useAppState(({ session }) => session.trace.kit);
+  const sections = [
+    ...UI_COMMAND_GROUPS.map((group) => ({
+      title: texts.groups[group],
+      commands: uiCommandsInGroup(group)
+        .filter((entry) => entry.keys.length > 0 && commandSuitsProtocol(entry, kit))
+        .map(({ id, keys }) => ({ id, keys, label: texts.actions[id].label, hint: hints[id] })),
+    })),
+    {
+      title: lecture.keyHelp,
+      commands: LECTURE_COMMANDS.map(({ id, keys }) => ({ id, keys, ...lecture.actions[id] })),
+    },
+  ].filter(({ commands }) => commands.length > 0);
   return (
     <div className="panel-stack">
       <p>{words.intro}</p>
@@ -35,59 +47,33 @@ export function HelpPanel() {
       <h3>{words.keys}</h3>
       {useAppState((state) => state.settings.shortcuts) ? null : <p>{words.keysOff}</p>}
       <div className="help-keys">
-        {UI_COMMAND_GROUPS.map((group) => {
-          const entries = uiCommandsInGroup(group).filter(
-            (entry) => entry.keys.length > 0 && commandSuitsProtocol(entry, kit),
-          );
-          if (entries.length === 0) return null;
-          return (
-            <section key={group}>
-              <h4>{texts.groups[group]}</h4>
-              <dl>
-                {entries.map(({ id, keys }) => (
-                  <div key={id}>
-                    <dt>
-                      {id === 'selectServer' ? (
-                        <kbd translate="no" className="key">
-                          1 – 9
-                        </kbd>
-                      ) : (
-                        <Keys keys={keys} />
-                      )}
-                    </dt>
-                    <dd title={hints[id]}>{texts.actions[id].label}</dd>
-                  </div>
-                ))}
-              </dl>
-            </section>
-          );
-        })}
-        <section>
-          <h4>{lecture.keyHelp}</h4>
-          <dl>
-            {LECTURE_COMMANDS.map(({ id, keys }) => (
-              <div key={id}>
-                <dt>
-                  <Keys keys={keys} />
-                </dt>
-                <dd title={lecture.actions[id].hint}>{lecture.actions[id].label}</dd>
-              </div>
-            ))}
-          </dl>
-        </section>
+        {sections.map(({ title, commands }) => (
+          <section key={title}>
+            <h4>{title}</h4>
+            <dl>
+              {commands.map(({ id, keys, label, hint }) => (
+                <div key={id}>
+                  <dt>
+                    <Keys names={id === 'selectServer' ? ['1 – 9'] : keys.map((key) => texts.keyName(key))} />
+                  </dt>
+                  <dd title={hint}>{label}</dd>
+                </div>
+              ))}
+            </dl>
+          </section>
+        ))}
       </div>
     </div>
   );
 }
 
-function Keys({ keys }: { readonly keys: readonly string[] }) {
-  const { keyName } = useTexts();
+function Keys({ names }: { readonly names: readonly string[] }) {
   const { or } = useTexts(DIALOG_TEXTS).app.help;
-  return keys.slice(0, 2).map((key, i) => (
-    <Fragment key={key}>
+  return names.slice(0, 2).map((name, i) => (
+    <Fragment key={name}>
       {i === 0 ? null : <span> {or} </span>}
       <kbd translate="no" className="key">
-        {keyName(key)}
+        {name}
       </kbd>
     </Fragment>
   ));

@@ -1,4 +1,4 @@
-import { useCallback, useState } from 'react';
+import { useState } from 'react';
 import { directedLinkIndex, isLinkCut } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
@@ -21,8 +21,8 @@ export function NetworkLinkMatrix() {
   const texts = useTexts();
   const words = useTexts(DIALOG_TEXTS).app.network;
   const [mode, setMode] = useState<LinkMode>('cut');
-  const network = useFrameSelector(useCallback(linksOf, []), shallowEqual);
-  const { count, cuts, holds } = network;
+  const network = useFrameSelector(linksOf, shallowEqual);
+  const { count } = network;
   const ids = Array.from({ length: count }, (_, i) => i + 1);
   const { server } = texts.common;
   return (
@@ -54,18 +54,7 @@ export function NetworkLinkMatrix() {
             <tr key={from}>
               <th scope="row">{server(from)}</th>
               {ids.map((to) => (
-                <td key={to}>
-                  {from === to ? null : (
-                    <Direction
-                      from={from}
-                      to={to}
-                      mode={mode}
-                      cut={cuts[directedLinkIndex(from, to)] === true}
-                      held={holds[directedLinkIndex(from, to)] === true}
-                      apart={isLinkCut(network, from, to)}
-                    />
-                  )}
-                </td>
+                <td key={to}>{from !== to && <Direction from={from} to={to} mode={mode} network={network} />}</td>
               ))}
             </tr>
           ))}
@@ -79,16 +68,16 @@ interface DirectionProps {
   readonly from: number;
   readonly to: number;
   readonly mode: LinkMode;
-  readonly cut: boolean;
-  readonly held: boolean;
-  /** Whether the direction is blocked by a cut, a partition or an isolated server. */
-  readonly apart: boolean;
+  readonly network: ReturnType<typeof linksOf>;
 }
 
-function Direction({ from, to, mode, cut, held, apart }: DirectionProps) {
+function Direction({ from, to, mode, network }: DirectionProps) {
   const store = useAppStore();
   const words = useTexts(DIALOG_TEXTS).app.network;
   const { common } = useTexts();
+  const [cut, held] = [network.cuts, network.holds].map((links) => links[directedLinkIndex(from, to)] === true);
+  // A partition or an isolated server also blocks a direction.
+  const apart = isLinkCut(network, from, to);
   const pressed = mode === 'cut' ? cut : held;
   const type = mode === 'cut' ? (cut ? 'repair' : 'cut') : held ? 'release' : 'hold';
   const state = cut ? (held ? 'both' : 'cut') : apart ? 'apart' : held ? 'held' : 'open';

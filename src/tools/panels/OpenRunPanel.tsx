@@ -1,7 +1,7 @@
-import { useRef, useState } from 'react';
+import { useState } from 'react';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
-import { Button, Icon } from '../../ui';
+import { Button, FileButton, Icon } from '../../ui';
 import { openFiles, openPastedText } from '../files/open-file';
 
 /** Opens a run from a file or pasted text. Invalid text stays in the field so that it can be corrected. */
@@ -10,13 +10,9 @@ export function OpenRunPanel({ onClose }: { readonly onClose: () => void }) {
   const { actions } = useTexts();
   const texts = useTexts(DIALOG_TEXTS).app.open;
   const report = useAppState((state) => state.view.report);
-  const chooser = useRef<HTMLInputElement>(null);
   const [text, setText] = useState('');
   const closeIf = (opened: boolean) => {
     if (opened) onClose();
-  };
-  const onChosen = ({ files }: HTMLInputElement) => {
-    void openFiles(store, [...(files ?? [])]).then(closeIf);
   };
   return (
     <form
@@ -27,21 +23,15 @@ export function OpenRunPanel({ onClose }: { readonly onClose: () => void }) {
       }}
     >
       <p>{texts.intro}</p>
-      <input
-        ref={chooser}
-        type="file"
-        hidden
+      <FileButton
+        variant="primary"
+        icon={<Icon name="open" />}
         multiple
         accept=".raft,.json,.jsonl,.ndjson,.log,.txt,.csv,.gz,.tgz,.tar,.zip,application/json,text/plain"
-        onChange={(event) => {
-          onChosen(event.currentTarget);
-          // Allows the same file to be chosen again after it was corrected.
-          event.currentTarget.value = '';
-        }}
-      />
-      <Button variant="primary" icon={<Icon name="open" />} onClick={() => chooser.current?.click()}>
+        onFile={(...files) => void openFiles(store, files).then(closeIf)}
+      >
         {texts.choose}
-      </Button>
+      </FileButton>
       {report && (
         <Button
           onClick={() => {

@@ -1,7 +1,7 @@
-import { useCallback, useState } from 'react';
-import { type Configuration, isQuorum } from '../../engine/cluster-model';
+import { useState } from 'react';
+import { isQuorum } from '../../engine/cluster-model';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { type PartitionVoterCount, partitionVoterCountsOf } from '../../picture/stage/layout/sides';
+import { partitionVoterCountsOf } from '../../picture/stage/layout/sides';
 import { useAppStore, useFrameSelector } from '../../store';
 import { useUiCommand } from '../../store/commands/command-hooks';
 import { shallowEqual } from '../../store/shallow-equal';
@@ -17,7 +17,7 @@ export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
   const texts = useTexts();
   const words = useTexts(DIALOG_TEXTS).app.partition;
   const heal = useUiCommand('heal');
-  const state = useFrameSelector(useCallback(membersPanelStateOf, []), shallowEqual);
+  const state = useFrameSelector(membersPanelStateOf, shallowEqual);
   const [edited, setSides] = useState<readonly Side[] | null>(null);
   const current = useFrameSelector(({ network }) => network.groups);
   const chosen = edited ?? sidesOf(current);
@@ -25,6 +25,11 @@ export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
   const sides = Array.from({ length: state.count }, (_, i) => chosen[i] ?? 'A');
   const groups = SIDES.map((side) => sides.flatMap((other, i) => (other === side ? [i + 1] : [])));
   const used = groups.filter((group) => group.length > 0);
+  const verdict = () => {
+    if (used.length < 2) return words.whole;
+    const at = groups.findIndex((group) => isQuorum(state, group));
+    return at < 0 ? words.noMajority : words.majority(SIDES[at], partitionVoterCountsOf(state, groups[at]));
+  };
   return (
     <div className="panel-stack">
       <p>{words.intro}</p>
@@ -42,7 +47,7 @@ export function PartitionPanel({ onClose }: { readonly onClose: () => void }) {
           </li>
         ))}
       </ul>
-      <p aria-live="polite">{verdict(groups, { voters: state.voters, next: state.next }, words)}</p>
+      <p aria-live="polite">{verdict()}</p>
       <div className="wrap">
         <Button
           variant="primary"
@@ -70,17 +75,4 @@ function sidesOf(groups: readonly number[]): Side[] {
   const distinct = [...new Set(groups)];
   if (distinct.length < 2) return groups.map((_, i) => (i < Math.floor(groups.length / 2) ? 'A' : 'B'));
   return groups.map((group) => SIDES[Math.min(2, distinct.indexOf(group))]);
-}
-
-interface VerdictWords {
-  readonly whole: string;
-  readonly noMajority: string;
-  readonly majority: (side: string, shares: readonly PartitionVoterCount[]) => string;
-}
-
-function verdict(groups: readonly (readonly number[])[], members: Configuration, words: VerdictWords): string {
-  if (groups.filter((group) => group.length > 0).length < 2) return words.whole;
-  const at = groups.findIndex((group) => isQuorum(members, group));
-  if (at < 0) return words.noMajority;
-  return words.majority(SIDES[at], partitionVoterCountsOf(members, groups[at]));
 }

@@ -114,10 +114,7 @@ function Proof({ violation }: { readonly violation: SafetyStatus['violations'][n
               type="button"
               className="step"
               aria-current={at === now ? 'step' : undefined}
-              onClick={() => {
-                store.pause();
-                store.seek(at);
-              }}
+              onClick={() => store.pauseAt(at)}
             >
               <span className="proof__number">{i + 1}</span>
               <span className="step__time">{formatInstant(at)}</span>

@@ -10,46 +10,29 @@ export function SettingsPanel() {
   const { header } = useTexts().app;
   const words = useTexts(DIALOG_TEXTS).app.settings;
   const settings = useAppState((state) => state.settings);
-  const set = (change: Partial<UserSettings>) => store.setSettings(change);
-  const choices = <Value extends string>(values: readonly Value[], labels: Readonly<Record<Value, string>>) =>
-    values.map((value) => ({ value, label: labels[value] }));
+  const field = <Name extends 'theme' | 'language' | 'motion' | 'scale'>(name: Name) => ({
+    label: words[name],
+    value: settings[name],
+    onChange: (value: UserSettings[Name]) => store.setSettings({ [name]: value }),
+  });
+  const toggle = (name: 'shortcuts' | 'sound', states: readonly ('on' | 'off')[]) => (
+    <SelectField
+      label={words[name]}
+      value={settings[name] ? 'on' : 'off'}
+      choices={states.map((value) => ({ value, label: words[value] }))}
+      onChange={(value) => store.setSettings({ [name]: value === 'on' })}
+    />
+  );
   return (
     <div className="panel-stack">
+      <SelectField {...field('theme')} choices={THEMES.map((value) => ({ value, label: header.themes[value] }))} />
+      <SelectField {...field('language')} choices={languageChoices(words.systemLanguage)} />
+      <SelectField {...field('motion')} choices={MOTIONS.map((value) => ({ value, label: words.motions[value] }))} />
+      {toggle('shortcuts', ['on', 'off'])}
+      {toggle('sound', ['off', 'on'])}
       <SelectField
-        label={words.theme}
-        value={settings.theme}
-        choices={choices(THEMES, header.themes)}
-        onChange={(theme) => set({ theme })}
-      />
-      <SelectField
-        label={words.language}
-        value={settings.language}
-        choices={languageChoices(words.systemLanguage)}
-        onChange={(language) => set({ language })}
-      />
-      <SelectField
-        label={words.motion}
-        value={settings.motion}
-        choices={choices(MOTIONS, words.motions)}
-        onChange={(motion) => set({ motion })}
-      />
-      <SelectField
-        label={words.shortcuts}
-        value={settings.shortcuts ? 'on' : 'off'}
-        choices={choices(['on', 'off'] as const, words)}
-        onChange={(value) => set({ shortcuts: value === 'on' })}
-      />
-      <SelectField
-        label={words.sound}
-        value={settings.sound ? 'on' : 'off'}
-        choices={choices(['off', 'on'] as const, words)}
-        onChange={(value) => set({ sound: value === 'on' })}
-      />
-      <SelectField
-        label={words.scale}
-        value={String(settings.scale)}
-        choices={UI_SCALES.map((value) => ({ value: String(value), label: words.scaleValue(value) }))}
-        onChange={(value) => set({ scale: Number(value) })}
+        {...field('scale')}
+        choices={UI_SCALES.map((value) => ({ value, label: words.scaleValue(value) }))}
       />
     </div>
   );

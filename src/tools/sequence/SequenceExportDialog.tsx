@@ -1,13 +1,10 @@
 import { useEffect, useState } from 'react';
-import type { Sequence } from '../../picture/sequence/sequence-types';
 import { useAppState } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { Button, Dialog, PanelBody } from '../../ui';
+import { Button, Dialog } from '../../ui';
 import { useSequence } from './useSequence';
 
-const Export = lazyComponent<{ readonly sequence: Sequence }>(
-  async () => (await import('../export/SequenceExport')).SequenceExport,
-);
+const Export = lazyComponent(async () => (await import('../export/SequenceExport')).SequenceExport);
 
 /** Exports the page's run, whether or not the diagram is open. */
 export function SequenceExportDialog({ onClose }: { readonly onClose: () => void }) {
@@ -22,14 +19,12 @@ export function SequenceExportDialog({ onClose }: { readonly onClose: () => void
     // biome-ignore lint/a11y/noStaticElementInteractions: Esc should close only the dialog, not what's behind it.
     <div onKeyDown={(event) => event.stopPropagation()}>
       <Dialog title={texts.export.title} closeLabel={texts.close} shape="wide" onClose={onClose}>
-        <PanelBody label={texts.export.title}>
-          {since > 0 && (
-            <Button variant="plain" onClick={readEarlier}>
-              {texts.earlier(since)}
-            </Button>
-          )}
-          {rows.length === 0 ? <p>{texts.empty}</p> : <Export key={rows.length} sequence={sequence} />}
-        </PanelBody>
+        {since > 0 && (
+          <Button variant="plain" onClick={readEarlier}>
+            {texts.earlier(since)}
+          </Button>
+        )}
+        {rows.length === 0 ? <p>{texts.empty}</p> : <Export key={rows.length} sequence={sequence} />}
       </Dialog>
     </div>
   );

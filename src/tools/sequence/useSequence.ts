@@ -92,8 +92,7 @@ export function useSequence() {
     save({ ...choices, picked: null, seen: seen(), since: sequence.since, history: history + 4 * HISTORY });
   const goTo = (row: SequenceRow, changes?: Partial<SequenceChoices>) => {
     save({ ...choices, picked: row, seen: seen(), since: sequence.since, ...changes });
-    store.pause();
-    store.seek(row.to);
+    store.pauseAt(row.to);
   };
   const select = (row: SequenceRow) => goTo({ ...row, to: times[sequence.rows.indexOf(row)] });
   return {
@@ -113,8 +112,7 @@ export function useSequence() {
     readEarlier,
     showEarlier: () => {
       readEarlier();
-      store.pause();
-      store.seek(sequence.since);
+      store.pauseAt(sequence.since);
     },
   };
 }
