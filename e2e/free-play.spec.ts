@@ -177,7 +177,7 @@ test('an entry, a no-op and the crown explain themselves', async ({ page }) => {
   await expect(sentenceOf(page)).toContainText(
     en.mark.entry(facts({ index: 2, holders: 2, all: 5, state: 'minority' })),
   );
-  await page.locator('[data-cell]', { hasText: '–' }).first().hover({ force: true });
+  await page.locator('[data-cell]', { hasText: '∅' }).first().hover({ force: true });
   await expect(sentenceOf(page)).toContainText(en.mark.noop(facts({})));
   await page.locator('[data-server="1"] .server__crown').hover({ force: true });
   await expect(sentenceOf(page)).toContainText(en.mark.crown(facts({ id: 1, isWon: true })));

@@ -9,7 +9,7 @@ import type { StageLayout } from '../stage/layout/stage-layout';
 import type { StageInstant } from '../stage/scene/stage-instant';
 
 /** What a no-op shows in place of a command. Pointing at it explains it. */
-export const NOOP_SIGN = '–';
+export const NOOP_SIGN = '∅';
 /** The height of a cell with its term above its command, in ems. */
 export const STACKED = { least: 2.3, roomy: 3 };
 /** The least width at which a truncated command is still understandable, in ems. */

@@ -13,6 +13,7 @@ import {
 } from '../../engine/sim';
 import { becameLeader, startedElection, truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import { isHealthy } from '../../engine/trace/reach';
+import { EFFECT } from '../../picture/stage/scene/effects';
 import { wordWrittenByAction } from './home-page-run';
 import type { PacedNarrationEvent } from './narration-pacer';
 
@@ -132,7 +133,8 @@ export function createHomeNarrator(run: Run, from: Microseconds): HomeNarrator {
     // A caption normally appears just before its event. One that gives a count must wait until the picture shows it.
     const at = transition.at + Number(['kept', 'vote', 'elected'].includes(saying.type));
     const duration = saying.type === 'asks' && saying.isFirst ? FIRST_ELECTION_MS : SCENE_DURATION_MS[saying.type];
-    narrated.push({ at, event: { ...saying, ...strengthOf(after) }, ...duration });
+    const seenAt = saying.type === 'kept' ? at + EFFECT : undefined;
+    narrated.push({ at, seenAt, event: { ...saying, ...strengthOf(after) }, ...duration });
   };
   // Stop just before `from`, because an action taken before the first frame happens at exactly `from`.
   advanceCluster(cluster, run, from - 1, note);

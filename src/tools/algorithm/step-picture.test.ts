@@ -38,7 +38,10 @@ test('a vote that depends on the logs shows both last entries, however old', () 
   const { layout, entries } = pictureAt(`S1: 1 3 3\nS2: ${LONG}\nS3: ${LONG}\nS1 times out`, 'upToDate');
   expect(layout.arrangement).toBe('rows');
   for (const cell of ['1 3', '2 25'])
-    expect(entries.find((mark) => mark.cell === cell)).toMatchObject({ count: 1, ownTerm: { text: expect.stringContaining('3') } });
+    expect(entries.find((mark) => mark.cell === cell)).toMatchObject({
+      count: 1,
+      ownTerm: { text: expect.stringContaining('3') },
+    });
 });
 
 test.each([3, 5])('a deleted entry stays in the picture among %i servers', (count) => {

@@ -136,7 +136,7 @@ export const moveTexts = {
     ({
       send: `${server(from)}, the leader in term ${term}, sends its log to ${server(to)}`,
       stand: `${server(from)} starts term ${term} and asks ${server(to)} for its vote`,
-      ask: `${server(from)} also asks ${server(to)} for its vote in term ${term}`,
+      ask: `${server(from)} asks ${server(to)} for its vote in term ${term}`,
     })[kind],
   /** Prompts for a target once the player has chosen the sender. */
   whom: {

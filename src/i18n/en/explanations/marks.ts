@@ -21,7 +21,7 @@ export const markTexts: MarkTexts = {
     isWon
       ? `The crown means ${server(id)} won an election. It acts as the leader until it sees a higher term.`
       : `A hollow crown means ${server(id)} is a candidate and still needs a majority of the votes.`,
-  noop: () => 'A no-op is an empty entry. When a new leader commits it, every earlier entry commits too.',
+  noop: () => 'This is a no-op, an empty entry. When a new leader commits it, every earlier entry commits too.',
   timer: ({ id, milliseconds }) =>
     `${server(id)} will start an election in ${milliseconds} ms unless this timer is reset.`,
   entry: ({ id, index, holders, all, state }) => {

@@ -131,7 +131,7 @@ export const moveTexts: typeof english = {
     ({
       send: `${server(from)} 以任期 ${term} 的领导者身份，把日志发给 ${server(to)}`,
       stand: `${server(from)} 发起任期 ${term} 的选举，向 ${server(to)} 拉票`,
-      ask: `${server(from)} 在任期 ${term} 再向 ${server(to)} 拉票`,
+      ask: `${server(from)} 在任期 ${term} 向 ${server(to)} 拉票`,
     })[kind],
   whom: {
     send: (from, term) => `${server(from)} 是任期 ${term} 的领导者。把日志发给谁？`,

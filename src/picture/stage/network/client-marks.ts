@@ -71,7 +71,8 @@ export function clientMarks(scene: StageScene): Mark[] {
     // down or isn't a leader.
     const isInVain = ({ once, target }: Pending) => {
       const { role, status } = frame.servers[target - 1];
-      return scene.view.expectsClient && once && (role !== 'leader' || status === 'crashed');
+      const isLive = scene.view.expectsClient || scene.look.offersDetails;
+      return isLive && once && (role !== 'leader' || status === 'crashed');
     };
     const waits = (one: Pending) => (isInVain(one) ? words.clientResult('unknown', null) : words.clientWaits);
     // If a step ends with the reply in flight, "waiting" would seem to contradict the reply's "done."

@@ -10,7 +10,7 @@ import { clamp } from '../../../engine/utils';
 import type { Hold } from '../stage-view';
 
 /** How long an effect takes in virtual time, which is a quarter of a second at 1/50 speed. */
-const EFFECT: Microseconds = 5 * MILLISECOND;
+export const EFFECT: Microseconds = 5 * MILLISECOND;
 /** How long the explanation of a decision stays visible. Other durations, such as a lost message's, are based on it. */
 export const LINGER: Microseconds = 15 * MILLISECOND;
 /** How long a new value is highlighted, and how long an overwritten entry stays visible in the sandbox. */
