@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { ask } from '../ask';
-import { createMultiRunRecordingReader } from '../diagnose/recordings';
+import { MultiRunRecordingReader } from '../diagnose/recordings';
 import { createAnyTraceExporter } from '../engine/protocols/serialize-any-run';
 import { beginsAsScenario } from '../engine/scenario-text';
 import { lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
@@ -41,7 +41,7 @@ test('a recording with color codes is read without them', () => {
   const lines: string[] = [];
   createAnyTraceExporter(createRaftRun(1), (line) => lines.push(line))(400_000);
   const [plain, tinted] = [lines.join('\n'), colored(lines.join('\n'))].map((text) => {
-    const reader = createMultiRunRecordingReader();
+    const reader = new MultiRunRecordingReader();
     reader.feed(text);
     return reader.end();
   });

@@ -1,22 +1,16 @@
 /** Mistakes in what followers commit, in what servers apply, and in their snapshots (§5.3, §7). */
 import { entryAt, type LogIndex, type ServerId } from '../../engine/cluster-model';
 import type { Microseconds, ServerSummary, SimulatedCluster, Transition } from '../../engine/sim';
-import type { FoundMistake, MistakeDetector, MistakeDetectorContext } from './mistake-types';
+import { type FoundMistake, MistakeDetector } from './mistake-types';
 
 /** A follower may commit only up to leaderCommit, and only entries that its leader has too. */
-export class FollowerCommitMistakeDetector implements MistakeDetector {
-  private readonly notes: MistakeDetectorContext;
+export class FollowerCommitMistakeDetector extends MistakeDetector {
   /** The highest leaderCommit or snapshot index sent to each server. Null if the recording is missing some sends. */
-  private readonly leaderCommits: Map<ServerId, LogIndex> | null;
+  private readonly leaderCommits = this.notes.hasCaveat('receivedUnsent') ? null : new Map<ServerId, LogIndex>();
 
   /** The index of the highest entry that has been sent to each server. */
   private readonly offered = new Map<ServerId, LogIndex>();
   private readonly pendingMistakes: FoundMistake[] = [];
-
-  constructor(notes: MistakeDetectorContext, startsEarly: boolean) {
-    this.notes = notes;
-    this.leaderCommits = startsEarly ? new Map() : null;
-  }
 
   see({ server, before, after, at, action }: Transition, cluster: SimulatedCluster): void {
     for (const packet of this.notes.sent) {
@@ -88,7 +82,7 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
     this.notes.reportMistake(at, { type: 'appendedAlone', server: this.notes.name(server), index, entryTerm });
   }
 
-  end(): void {
+  override end(): void {
     // Not every recording includes leaderCommit.
     if ((this.leaderCommits?.size ?? 0) > 0)
       for (const one of this.pendingMistakes) this.notes.reportMistake(one.at, one);
@@ -96,10 +90,7 @@ export class FollowerCommitMistakeDetector implements MistakeDetector {
 }
 
 /** Checks the order in which entries are applied, and that snapshots hold only applied ones. */
-export class ApplyOrderMistakeDetector implements MistakeDetector {
-  private readonly notes: MistakeDetectorContext;
-  /** Returns the indexes of the entries that a transition applied one by one, given its sequence number. */
-  private readonly appliedIn: (seq: number) => readonly LogIndex[];
+export class ApplyOrderMistakeDetector extends MistakeDetector {
   private readonly last = new Map<ServerId, LogIndex>();
   /** The next index that each server would have applied when it crashed. Its old process may still apply it. */
   private readonly late = new Map<ServerId, LogIndex>();
@@ -111,11 +102,6 @@ export class ApplyOrderMistakeDetector implements MistakeDetector {
   /** The last included index of every snapshot that each server took or was sent. */
   private readonly bases = new Map<ServerId, Set<LogIndex>>();
 
-  constructor(notes: MistakeDetectorContext, appliedIn: (seq: number) => readonly LogIndex[]) {
-    this.notes = notes;
-    this.appliedIn = appliedIn;
-  }
-
   see({ server, before, after, action, seq, at }: Transition): void {
     for (const packet of this.notes.sent)
       if (packet.type === 'InstallSnapshot') this.basesOf(packet.to).add(packet.lastIncludedIndex);
@@ -126,7 +112,8 @@ export class ApplyOrderMistakeDetector implements MistakeDetector {
       this.last.delete(server);
     }
     const bases = this.basesOf(server);
-    const indexes = this.appliedIn(seq);
+    const { items } = this.notes.recording.steps[seq - 1];
+    const indexes = items.flatMap((item) => (item.type === 'apply' ? [item.entry.index] : []));
     const base = after.snapshot?.last.index ?? 0;
     const applied = Math.max(this.last.get(server) ?? base, after.lastApplied, ...indexes);
     if (action === null && after.snapshot !== before?.snapshot && base > applied && !bases.has(base)) {
@@ -153,7 +140,7 @@ export class ApplyOrderMistakeDetector implements MistakeDetector {
     }
   }
 
-  end(): void {
+  override end(): void {
     for (const skipped of this.skipped.values()) if (skipped !== null) this.notes.reportMistake(skipped.at, skipped);
   }
 

@@ -2,7 +2,7 @@
 import { entryAt, isQuorum, type LogIndex, type ServerId, type Term } from '../../engine/cluster-model';
 import type { AppendEntries } from '../../engine/raft';
 import type { Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
-import type { MistakeDetectorContext } from './mistake-types';
+import { MistakeDetector } from './mistake-types';
 
 interface Refusal {
   readonly leader: ServerId;
@@ -20,9 +20,7 @@ interface PendingCommit {
 /** It counts as a mistake if a leader keeps sending a request that has been rejected this many times. */
 const MIN_REPEATED_REJECTIONS = 5;
 
-export class IgnoredAckDetector {
-  private readonly notes: MistakeDetectorContext;
-  private readonly patience: Microseconds;
+export class IgnoredAckDetector extends MistakeDetector {
   /** The highest index that each follower has acknowledged, by leader and term. */
   private matches = new Map<string, Map<ServerId, LogIndex>>();
   private readonly refusals = new Map<string, Refusal>();
@@ -31,11 +29,6 @@ export class IgnoredAckDetector {
   private readonly unapplied = new Map<ServerId, PendingCommit>();
   /** Servers whose applied entries are recorded. */
   private readonly applying = new Set<ServerId>();
-
-  constructor(notes: MistakeDetectorContext, patience: Microseconds) {
-    this.notes = notes;
-    this.patience = patience;
-  }
 
   /** Reports any stall that has already lasted too long, and starts measuring again. */
   clear(at: Microseconds): void {
@@ -84,7 +77,7 @@ export class IgnoredAckDetector {
     const all = type === 'neverCommits' ? this.uncommitted : this.unapplied;
     const known = all.get(server);
     if (known?.index === index) return;
-    if (known !== undefined && at - known.since >= this.patience) {
+    if (known !== undefined && at - known.since >= this.notes.patience) {
       const lasted = (at - known.since) / 1000;
       this.notes.reportMistake(known.since, { type, server: this.notes.name(server), index: known.index, lasted });
     }

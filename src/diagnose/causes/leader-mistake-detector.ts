@@ -11,13 +11,12 @@ import {
 } from '../../engine/cluster-model';
 import type { AppendEntriesResponse } from '../../engine/raft';
 import type { Microseconds, ServerSummary, SimulatedCluster, Transition } from '../../engine/sim';
-import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
+import { MistakeDetector } from './mistake-types';
 
 /** A leader must react to a newer term within this time. */
 const MAX_STEP_DOWN_DELAY: Microseconds = 1_000_000;
 
-export class LeaderMistakeDetector implements MistakeDetector {
-  private readonly notes: MistakeDetectorContext;
+export class LeaderMistakeDetector extends MistakeDetector {
   /** The servers that voted for each candidate, by candidate and term. */
   private readonly voters = new Map<string, Set<ServerId>>();
   /** The term of a stale vote that a candidate received, by candidate and its current term. */
@@ -38,10 +37,6 @@ export class LeaderMistakeDetector implements MistakeDetector {
   private readonly confirmed = new Map<string, Map<ServerId, LogIndex>>();
   /** Servers with recorded events. The logs of the others are unknown. */
   private readonly seen = new Set<ServerId>();
-
-  constructor(notes: MistakeDetectorContext) {
-    this.notes = notes;
-  }
 
   see(transition: Transition, cluster: SimulatedCluster): void {
     const { server, before, after, flight, kind, action, at } = transition;

@@ -1,7 +1,9 @@
 /** Detects a leader that never appends an entry. */
+
 import type { ServerId, Term } from '../../engine/cluster-model';
 import type { Microseconds, Transition } from '../../engine/sim';
-import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
+import { isMitLabRecording } from '../recordings';
+import { MistakeDetector } from './mistake-types';
 
 /**
  * The tests of MIT's Raft course wait ten seconds for a command. Its election tests, which send none, never keep one
@@ -9,22 +11,9 @@ import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
  */
 const MIN_EMPTY_LEADERSHIP: Microseconds = 7_000_000;
 
-export class LeaderNeverAppendsDetector implements MistakeDetector {
-  private readonly notes: MistakeDetectorContext;
-  private readonly patience: Microseconds;
-  private readonly isLab: boolean;
+export class LeaderNeverAppendsDetector extends MistakeDetector {
   private hasEntries = false;
   private leader: { server: ServerId; term: Term; since: Microseconds; askedAt: Microseconds | null } | null = null;
-
-  /**
-   * @param isLab whether the tracer for MIT's Raft lab made the recording. It cannot see clients' commands (calls of
-   * `Start`).
-   */
-  constructor(notes: MistakeDetectorContext, patience: Microseconds, isLab: boolean) {
-    this.notes = notes;
-    this.patience = patience;
-    this.isLab = isLab;
-  }
 
   see({ server, after, action, kind, flight, at }: Transition): void {
     const sendsEntries = this.notes.sent.some(
@@ -40,12 +29,13 @@ export class LeaderNeverAppendsDetector implements MistakeDetector {
     if (kind === 'deliver' && flight === null) this.leader.askedAt ??= at;
   }
 
-  end(at: Microseconds): void {
+  override end(at: Microseconds): void {
     const { leader, notes } = this;
     if (leader === null || this.hasEntries || !notes.coverage.sends(leader.server, 'AppendEntries')) return;
     const { server, term, since, askedAt } = leader;
-    const isAsked = askedAt !== null && at - askedAt >= this.patience && notes.coverage.has(server, 'log');
-    if (!isAsked && !(this.isLab && at - since >= MIN_EMPTY_LEADERSHIP)) return;
+    const isAsked = askedAt !== null && at - askedAt >= this.notes.patience && notes.coverage.has(server, 'log');
+    // The tracer for MIT's Raft lab cannot see clients' commands (calls of `Start`).
+    if (!isAsked && !(isMitLabRecording(notes.recording) && at - since >= MIN_EMPTY_LEADERSHIP)) return;
     notes.reportMistake(since, {
       type: 'neverAppends',
       server: notes.name(server),

@@ -2,7 +2,7 @@
 import { type Entry, entryAt, type Log, type LogIndex, type ServerId, type Term } from '../../engine/cluster-model';
 import type { AppendEntries, Message } from '../../engine/raft';
 import { isServerToServerPacket, type ServerSummary, type SimulatedCluster, type Transition } from '../../engine/sim';
-import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
+import { MistakeDetector } from './mistake-types';
 
 interface Vote {
   readonly candidate: ServerId;
@@ -17,9 +17,7 @@ interface CrashSnapshot {
   readonly messages: readonly Message[];
 }
 
-export class LostStateDetector implements MistakeDetector {
-  private readonly notes: MistakeDetectorContext;
-  private readonly hasDisk: boolean;
+export class LostStateDetector extends MistakeDetector {
   /** The first vote that each server cast in each term, by voter and term. */
   private readonly votes = new Map<string, Vote>();
   private readonly restartCounts = new Map<ServerId, number>();
@@ -30,12 +28,6 @@ export class LostStateDetector implements MistakeDetector {
   private readonly confirmed = new Map<ServerId, Entry>();
   private readonly sent = new Map<ServerId, Entry>();
 
-  /** @param hasDisk whether the recording includes the contents of disks */
-  constructor(notes: MistakeDetectorContext, hasDisk: boolean) {
-    this.notes = notes;
-    this.hasDisk = hasDisk;
-  }
-
   see(transition: Transition, cluster: SimulatedCluster): void {
     const { server, before, after, action, flight } = transition;
     if (server === null || before === null || after === null) return;
@@ -45,7 +37,7 @@ export class LostStateDetector implements MistakeDetector {
       isServerToServerPacket(packet) && packet.to === server ? [packet] : [],
     );
     if (action?.type === 'crash' && before.status !== 'crashed') {
-      const saved = this.hasDisk ? cluster.hosts[server - 1].durable.log : null;
+      const saved = this.notes.hasCaveat('noDisk') ? null : cluster.hosts[server - 1].durable.log;
       this.ends.set(server, { state: before, saved, messages });
     } else if (action?.type === 'restart') {
       this.restartCounts.set(server, (this.restartCounts.get(server) ?? 0) + 1);

@@ -1,8 +1,10 @@
 /** Describes a server's mistake, or the reason that progress stopped. Servers are named as in the recording. */
+
 import type { LogIndex, ServerId, Term } from '../../engine/cluster-model';
 import type { Message, MessageType } from '../../engine/raft';
 import { isServerToServerPacket, type Microseconds, type SimulatedCluster, type Transition } from '../../engine/sim';
-import type { RecordingCoverage } from '../recordings';
+import type { RecordingCaveatType } from '../../engine/trace/trace-types';
+import type { Recording, RecordingCoverage } from '../recordings';
 
 type MistakeOf<Type extends string, Facts> = { readonly type: Type; readonly server: string } & Readonly<Facts>;
 type StallOf<Type extends string, Facts> = { readonly type: Type; readonly lasted: number } & Readonly<Facts>;
@@ -98,11 +100,22 @@ type Stall =
 export type FoundMistake = ImplementationMistake & { readonly at: Microseconds };
 
 /** Detects one family of mistakes. Receives the transitions of a recording in order. */
-export interface MistakeDetector {
-  see(transition: Transition, cluster: SimulatedCluster): void;
+export abstract class MistakeDetector {
+  protected readonly notes: MistakeDetectorContext;
+
+  constructor(notes: MistakeDetectorContext) {
+    this.notes = notes;
+  }
+
+  abstract see(transition: Transition, cluster: SimulatedCluster): void;
+
   /** Called at the end of the recording. */
   end?(at: Microseconds, cluster: SimulatedCluster): void;
 }
+
+/** A lack of progress counts as a stall after this time or this many election timeouts, whichever is longer. */
+const MIN_STALL_TIME: Microseconds = 3_000_000;
+const MIN_STALL_TIMEOUTS = 8;
 
 /** The message types that may make a server start an election. */
 const ELECTION_TRIGGERS: ReadonlySet<string> = new Set(['PreVoteResponse', 'TimeoutNow']);
@@ -126,12 +139,21 @@ export class MistakeDetectorContext {
   readonly name: (server: ServerId) => string;
   /** Which kinds of events the recording includes. */
   readonly coverage: RecordingCoverage;
+  readonly recording: Recording;
+  /** How long a lack of progress may last before it's a stall. */
+  readonly patience: Microseconds;
   private readonly leaders = new Map<Term, ServerId>();
   private readonly known = new Set<string>();
 
-  constructor(name: (server: ServerId) => string, coverage: RecordingCoverage) {
+  constructor(name: (server: ServerId) => string, recording: Recording) {
     this.name = name;
-    this.coverage = coverage;
+    this.recording = recording;
+    this.coverage = recording.coverage;
+    this.patience = Math.max(MIN_STALL_TIME, MIN_STALL_TIMEOUTS * (recording.electionTimeout?.max ?? 0));
+  }
+
+  hasCaveat(type: RecordingCaveatType): boolean {
+    return this.recording.remarks.some((remark) => remark.type === type);
   }
 
   /** Records a mistake, but only the first of its kind for each server. */

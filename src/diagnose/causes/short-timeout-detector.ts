@@ -1,7 +1,7 @@
 import type { ServerId, Term } from '../../engine/cluster-model';
 import type { Message } from '../../engine/raft';
 import type { Microseconds, SimulatedCluster, Transition } from '../../engine/sim';
-import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
+import { MistakeDetector } from './mistake-types';
 
 /** Assume that a server responds to a message within this time. */
 const MAX_HANDLER_TIME: Microseconds = 100_000;
@@ -19,8 +19,7 @@ interface Wait {
 }
 
 /** Compares how long servers wait for their leader with how often leaders send heartbeats (§5.2). */
-export class ShortTimeoutDetector implements MistakeDetector {
-  private readonly notes: MistakeDetectorContext;
+export class ShortTimeoutDetector extends MistakeDetector {
   /** When each server last accepted a message from its leader. */
   private readonly lastLeaderContact = new Map<
     ServerId,
@@ -35,10 +34,6 @@ export class ShortTimeoutDetector implements MistakeDetector {
   >();
   private readonly intervals: Microseconds[] = [];
   private readonly waits: Wait[] = [];
-
-  constructor(notes: MistakeDetectorContext) {
-    this.notes = notes;
-  }
 
   see({ server, kind, flight, before, after, at }: Transition, { hosts }: SimulatedCluster): void {
     if (server !== null && kind === 'deliver' && flight?.packet.type === 'AppendEntries') {
@@ -91,7 +86,7 @@ export class ShortTimeoutDetector implements MistakeDetector {
     this.notes.reportMistake(since, { type: 'ignoredLeader', server: name(server), leader: name(leader), term });
   }
 
-  end(): void {
+  override end(): void {
     const interval = this.intervals.sort((a, b) => a - b)[this.intervals.length >> 1] ?? 0;
     const short = this.waits.filter(({ waited }) => waited < interval * 0.8);
     const barely = this.waits.filter(({ waited }) => waited < interval);

@@ -3,7 +3,7 @@ import { isQuorum, type ServerId, type Term } from '../../engine/cluster-model';
 import type { RequestVoteResponse } from '../../engine/raft';
 import { isLinkCut, type Microseconds, type SimulatedCluster, type Transition } from '../../engine/sim';
 import { IgnoredAckDetector } from './ignored-ack-detector';
-import type { MistakeDetector, MistakeDetectorContext } from './mistake-types';
+import { MistakeDetector } from './mistake-types';
 import { applicableVoteRules } from './wrong-response-detector';
 
 interface Candidacy {
@@ -40,10 +40,8 @@ const MAX_VOTE_LATENCY: Microseconds = 100_000;
 /** A server may deny votes for this long after it has heard from a leader (§6). */
 const MAX_STICKY_LEADER_TIME: Microseconds = 1_000_000;
 
-export class StallDetector implements MistakeDetector {
-  private readonly notes: MistakeDetectorContext;
-  private readonly patience: Microseconds;
-  private readonly confirmations: IgnoredAckDetector;
+export class StallDetector extends MistakeDetector {
+  private readonly confirmations = new IgnoredAckDetector(this.notes);
   private gap: LeaderlessPeriod | null = null;
   /** When a candidate received the votes of a majority. */
   private readonly victories = new Map<ServerId, { readonly term: Term; readonly at: Microseconds }>();
@@ -51,13 +49,6 @@ export class StallDetector implements MistakeDetector {
   /** For each server that hasn't reacted to a request yet, when the first such request was sent. */
   private readonly waiting = new Map<ServerId, Microseconds>();
   private readonly alive = new Set<ServerId>();
-
-  /** @param patience how long a lack of progress may last before it is a stall */
-  constructor(notes: MistakeDetectorContext, patience: Microseconds) {
-    this.notes = notes;
-    this.patience = patience;
-    this.confirmations = new IgnoredAckDetector(notes, patience);
-  }
 
   see(transition: Transition, cluster: SimulatedCluster): void {
     const { server, action, at, after, before } = transition;
@@ -92,7 +83,7 @@ export class StallDetector implements MistakeDetector {
     this.elections(this.gap, transition, cluster);
   }
 
-  end(at: Microseconds, cluster: SimulatedCluster): void {
+  override end(at: Microseconds, cluster: SimulatedCluster): void {
     this.close(at, cluster);
     this.confirmations.clear(at);
     const silent = [...this.waiting].filter(([server, since]) => this.isStuck(server, since, at, cluster));
@@ -139,13 +130,13 @@ export class StallDetector implements MistakeDetector {
     if (!isBehind) return;
     const streak = [...(streaks.get(from) ?? []), at];
     streaks.set(from, streak);
-    if (streak.length >= MIN_FAILED_ELECTIONS && at - streak[0] >= this.patience / 2) heldBack.add(from);
+    if (streak.length >= MIN_FAILED_ELECTIONS && at - streak[0] >= this.notes.patience / 2) heldBack.add(from);
   }
 
   /** Reports why there was no leader, if the period without one lasted too long. */
   private close(at: Microseconds, cluster: SimulatedCluster): void {
     const { gap, notes } = this;
-    if (gap === null || at - gap.since < this.patience) return;
+    if (gap === null || at - gap.since < this.notes.patience) return;
     const { since, candidacies, refusals, heldBack, isDisturbed } = gap;
     const lasted = (at - since) / 1000;
     const namesOf = (servers: readonly ServerId[]) => [...new Set(servers)].sort((a, b) => a - b).map(notes.name);
@@ -188,7 +179,7 @@ export class StallDetector implements MistakeDetector {
     const victory = this.victories.get(server);
     if (after.role !== 'candidate' || (victory !== undefined && victory.term !== after.currentTerm)) {
       this.victories.delete(server);
-    } else if (victory !== undefined && at - victory.at > this.patience / 2) {
+    } else if (victory !== undefined && at - victory.at > this.notes.patience / 2) {
       const lasted = (at - victory.at) / 1000;
       const { name } = this.notes;
       this.notes.reportMistake(victory.at, {
@@ -235,7 +226,7 @@ export class StallDetector implements MistakeDetector {
   private isStuck(server: ServerId, since: Microseconds, at: Microseconds, { hosts }: SimulatedCluster): boolean {
     const { coverage } = this.notes;
     const reacts = coverage.receives(server, 'AppendEntries') || coverage.sends(server, 'AppendEntriesResponse');
-    return reacts && at - since > this.patience && hosts[server - 1]?.status === 'up' && this.alive.has(server);
+    return reacts && at - since > this.notes.patience && hosts[server - 1]?.status === 'up' && this.alive.has(server);
   }
 
   private reportSilentServers(silent: readonly (readonly [ServerId, Microseconds])[], at: Microseconds): void {

@@ -9,7 +9,7 @@ import {
   stepServer,
 } from '../../engine/raft';
 import type { Microseconds, ServerHost, ServerSummary, SimulatedCluster, Transition } from '../../engine/sim';
-import type { ImplementationMistake, MistakeDetector, MistakeDetectorContext } from './mistake-types';
+import { type ImplementationMistake, MistakeDetector } from './mistake-types';
 
 /** The rules that would decide a vote request in a recorded state, ignoring any vote that was already cast. */
 export function applicableVoteRules(
@@ -26,8 +26,7 @@ export function applicableVoteRules(
 /** Trust a recorded log once it's been unchanged for this long. A recorder may lag while it waits for a lock. */
 const SETTLED: Microseconds = 100_000;
 
-export class WrongResponseDetector implements MistakeDetector {
-  private readonly notes: MistakeDetectorContext;
+export class WrongResponseDetector extends MistakeDetector {
   /** Each server's suspicious response, held back until the recording of its log is known to be up to date. */
   private readonly doubts = new Map<number, { readonly at: Microseconds; readonly mistake: ImplementationMistake }>();
   /**
@@ -40,10 +39,6 @@ export class WrongResponseDetector implements MistakeDetector {
     readonly votedFor: ServerId;
     readonly mistake: ImplementationMistake;
   }[] = [];
-
-  constructor(notes: MistakeDetectorContext) {
-    this.notes = notes;
-  }
 
   see(transition: Transition, { hosts }: SimulatedCluster): void {
     const { server, before, after, at } = transition;
@@ -60,7 +55,7 @@ export class WrongResponseDetector implements MistakeDetector {
     }
   }
 
-  end(at: Microseconds): void {
+  override end(at: Microseconds): void {
     for (const doubt of this.doubts.values())
       if (at - doubt.at > SETTLED) this.notes.reportMistake(doubt.at, doubt.mistake);
     for (const { at: refusedAt, term, votedFor, mistake } of this.refusals)

@@ -1,6 +1,6 @@
 export { createRecordingDecoder, decodeRecording, type RecordingDecodeResult, type RecordingDecoder } from './decoder';
 export { FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from './detect-file-type';
-export { createMultiRunRecordingReader, type MultiRunRecordingReader, type RecordedRuns } from './multi-run-reader';
+export { MultiRunRecordingReader, type RecordedRuns } from './multi-run-reader';
 export { type ExpectedFieldValue, formatRecordingParseError, type RecordingParseError } from './parse-error';
 export type { ServerStatePatch } from './recorded-step';
 export { isMitLabRecording, MAX_RECORDING_BYTES, type Recording } from './recording';

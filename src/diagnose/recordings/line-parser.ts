@@ -90,7 +90,9 @@ export class RecordingLineParser {
         return;
       case 'crash':
         state.crashed = true;
-        this.begun(steps.begin(t, this.doing(t, node, { type: 'crash', server: node })), { type: 'crash' });
+        steps
+          .begin(t, { kind: 'action', server: node, action: { type: 'crash', server: node } })
+          .items.push({ type: 'crash' });
         return;
       case 'restart':
         this.restart(line, t, node);
@@ -98,13 +100,6 @@ export class RecordingLineParser {
       default:
         this.continueHandler(kind, line, t, node);
     }
-  }
-
-  private readonly doing = (_: Microseconds, server: ServerId | null, action: Action) =>
-    ({ kind: 'action', server, action }) as const;
-
-  private begun(step: UnfinishedRecordedStep, item: RecordedStepItem): void {
-    step.items.push(item);
   }
 
   private state(step: UnfinishedRecordedStep, line: JsonObject, node: ServerId, kind = ''): void {
@@ -154,8 +149,8 @@ export class RecordingLineParser {
   private restart(line: JsonObject, t: Microseconds, node: ServerId): void {
     const { states, steps } = this.parts;
     states.of(node).crashed = false;
-    const step = steps.begin(t, this.doing(t, node, { type: 'restart', server: node }));
-    this.begun(step, { type: 'restart', patch: this.patchOf(line, node, '') });
+    const step = steps.begin(t, { kind: 'action', server: node, action: { type: 'restart', server: node } });
+    step.items.push({ type: 'restart', patch: this.patchOf(line, node, '') });
   }
 
   private nodeAdded(line: JsonObject, t: Microseconds): void {
@@ -166,8 +161,8 @@ export class RecordingLineParser {
       return;
     }
     const node = names.add(name);
-    const step = steps.begin(t, this.doing(t, null, { type: 'addServer' }));
-    this.begun(step, { type: 'added', patch: this.patchOf(line, node, '') });
+    const step = steps.begin(t, { kind: 'action', action: { type: 'addServer' } });
+    step.items.push({ type: 'added', patch: this.patchOf(line, node, '') });
   }
 
   /** Parses a line that continues the server's handling of its last input. */
@@ -179,7 +174,7 @@ export class RecordingLineParser {
     switch (kind) {
       case 'persist':
         this.seen.disk = true;
-        this.begun(step, { type: 'persist', durable: this.durable(line, node) });
+        step.items.push({ type: 'persist', durable: this.durable(line, node) });
         return;
       case 'send':
         this.send(step, line, node);
@@ -189,7 +184,7 @@ export class RecordingLineParser {
         return;
       case 'snapshot':
       case 'installSnapshot':
-        this.begun(step, {
+        step.items.push({
           type: 'snapshot',
           patch: this.patchOf(line, node, ''),
           restores: kind === 'installSnapshot',
@@ -224,7 +219,7 @@ export class RecordingLineParser {
       reader.refuse('msg.from', { type: 'own', node: names.nodes[node - 1] }, (line.msg as JsonObject)?.from);
     if (reader.problem !== null) return;
     if (message.term > 0 && !('re' in message) && !this.parts.states.of(node).hasTerm) this.startsLate = true;
-    this.begun(step, { type: 'send', flight: traffic.send(message, step.at, steps.sequence) });
+    step.items.push({ type: 'send', flight: traffic.send(message, step.at, steps.sequence) });
     this.state(step, line, node);
   }
 
@@ -234,7 +229,7 @@ export class RecordingLineParser {
     const index = reader.integer(line.index, 'index', 1);
     const value = line.result === undefined ? null : commands.value(scalar(line.result), 'result');
     const entry = this.applied(line, index, node);
-    this.begun(step, { type: 'apply', entry, value });
+    step.items.push({ type: 'apply', entry, value });
     this.state(step, line, node);
   }
 
@@ -283,7 +278,7 @@ export class RecordingLineParser {
     const isNetwork = ({ items, action: done }: UnfinishedRecordedStep) =>
       done !== null && items.every(({ type }) => type === 'partition' || type === 'link' || type === 'heal');
     const open = steps.open(t, isNetwork);
-    const step = open ?? steps.begin(t, this.doing(t, null, action));
+    const step = open ?? steps.begin(t, { kind: 'action', action });
     step.action = action;
     step.items.push(item);
   }
@@ -293,14 +288,10 @@ export class RecordingLineParser {
     const [from, to] = [names.server(line.from, 'from'), names.server(line.to, 'to')];
     const oneWay = line.oneWay === undefined ? false : reader.boolean(line.oneWay, 'oneWay');
     if (reader.problem !== null) return;
-    for (const [a, b] of oneWay
-      ? [[from, to]]
-      : [
-          [from, to],
-          [to, from],
-        ]) {
-      this.network(t, { type: cut ? 'cut' : 'repair', from: a, to: b }, { type: 'link', from: a, to: b, cut });
-    }
+    const link = (ends: { from: ServerId; to: ServerId }) =>
+      this.network(t, { type: cut ? 'cut' : 'repair', ...ends }, { type: 'link', ...ends, cut });
+    link({ from, to });
+    if (!oneWay) link({ from: to, to: from });
   }
 
   private copyLine(kind: 'drop' | 'duplicate', line: JsonObject, t: Microseconds): void {

@@ -1,14 +1,6 @@
 /** Converts raft-trace/1 messages to the engine's messages. Missing optional fields get default values. */
 
-import {
-  appendToLog,
-  EMPTY_LOG,
-  type Entry,
-  entryAt,
-  type Log,
-  type ServerId,
-  type Term,
-} from '../../engine/cluster-model';
+import { appendToLog, EMPTY_LOG, type Entry, entryAt, type Log, type Term } from '../../engine/cluster-model';
 import { MESSAGE_TYPES, type Message } from '../../engine/raft';
 import { isRecord } from '../../engine/utils';
 import type { RecordedCommandParser } from './command-parser';
@@ -18,12 +10,7 @@ import type { NodeIdRegistry } from './node-id-registry';
 import type { RecordedStateParser } from './state-parser';
 
 /** The fields that all messages share. */
-interface Envelope {
-  readonly id: number;
-  readonly from: ServerId;
-  readonly to: ServerId;
-  readonly term: Term;
-}
+type Envelope = Pick<Message, 'id' | 'from' | 'to' | 'term'>;
 
 interface Parts {
   readonly reader: JsonFieldReader;

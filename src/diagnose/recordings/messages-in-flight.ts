@@ -123,7 +123,7 @@ export class RecordedMessagesInFlight {
    * @returns the number of messages dropped
    */
   settle(steps: readonly UnfinishedRecordedStep[], end: Microseconds): number {
-    const latency = median(this.latencies) ?? DEFAULT_LATENCY;
+    const latency = this.latencies.toSorted((a, b) => a - b)[this.latencies.length >> 1] ?? DEFAULT_LATENCY;
     let lost = 0;
     let next = 0;
     for (const { flight, state } of this.all) {
@@ -151,9 +151,4 @@ export class RecordedMessagesInFlight {
     if (isKept) this.all.push(copy);
     return copy;
   }
-}
-
-function median(values: readonly number[]): number | null {
-  if (values.length === 0) return null;
-  return values.toSorted((a, b) => a - b)[values.length >> 1];
 }

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { createMultiRunRecordingReader, formatRecordingParseError, MAX_RECORDING_BYTES } from '.';
+import { formatRecordingParseError, MAX_RECORDING_BYTES, MultiRunRecordingReader } from '.';
 
 const HEADER = '{"v":"raft-trace/1","kind":"header","nodes":["a","b","c"]}\n';
 const LINE = `{"t":1,"node":"a","kind":"timeout","note":"${'x'.repeat(1000)}"}\n`;
 
 function problemsOf(bytes: number): string[] {
-  const reader = createMultiRunRecordingReader();
+  const reader = new MultiRunRecordingReader();
   reader.feed(`${HEADER}{"kind":\n`);
   const piece = LINE.repeat(1000);
   for (let size = 0; size < bytes; size += piece.length) reader.feed(piece);

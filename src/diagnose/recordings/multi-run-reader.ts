@@ -14,16 +14,6 @@ export interface RecordedRuns {
   readonly skipped: number;
 }
 
-export interface MultiRunRecordingReader {
-  feed(text: string): void;
-  end(): RecordedRuns;
-}
-
-/** @param before how many lines of the file precede the text */
-export function createMultiRunRecordingReader(before = 0): MultiRunRecordingReader {
-  return new Reader(before);
-}
-
 const HEADER = /"v"\s*:\s*"raft-trace\//;
 
 const TOO_LARGE: RecordingDecodeResult = {
@@ -31,7 +21,7 @@ const TOO_LARGE: RecordingDecodeResult = {
   problem: { line: 0, field: null, expected: { type: 'smaller', megabytes: MAX_RECORDING_MEGABYTES }, found: '' },
 };
 
-class Reader implements MultiRunRecordingReader {
+export class MultiRunRecordingReader {
   private readonly runs: RecordingDecodeResult[] = [];
   private decoder: RecordingDecoder | null = null;
   private skipped = 0;
@@ -40,7 +30,8 @@ class Reader implements MultiRunRecordingReader {
   /** Characters in the lines of all runs. Other output does not count. */
   private size = 0;
 
-  constructor(before: number) {
+  /** @param before how many lines of the file precede the text */
+  constructor(before = 0) {
     this.line = before;
   }
 

@@ -3,7 +3,7 @@
  * the same time.
  */
 import type { ServerId } from '../../engine/cluster-model';
-import type { Action, Flight, Microseconds, TransitionKind, TransitionNumber } from '../../engine/sim';
+import type { Microseconds, TransitionNumber } from '../../engine/sim';
 import type { RecordedStep, RecordedStepItem } from './recorded-step';
 
 /** A step that may still get more lines. */
@@ -11,14 +11,7 @@ export type UnfinishedRecordedStep = { -readonly [Name in keyof RecordedStep]: R
   items: RecordedStepItem[];
 };
 
-interface StepHeader {
-  readonly kind: TransitionKind;
-  readonly server?: ServerId | null;
-  readonly client?: number | null;
-  readonly cause?: TransitionNumber;
-  readonly flight?: Flight | null;
-  readonly action?: Action | null;
-}
+type StepHeader = Pick<RecordedStep, 'kind'> & Partial<Omit<RecordedStep, 'at' | 'line' | 'items'>>;
 
 export class RecordedStepBuilder {
   readonly all: UnfinishedRecordedStep[] = [];
@@ -40,18 +33,9 @@ export class RecordedStepBuilder {
     return this.all.length;
   }
 
-  begin(time: Microseconds, { kind, server, client, cause, flight, action }: StepHeader): UnfinishedRecordedStep {
-    const step: UnfinishedRecordedStep = {
-      at: this.timeOf(time),
-      line: this.line,
-      kind,
-      server: server ?? null,
-      client: client ?? null,
-      cause: cause ?? 0,
-      flight: flight ?? null,
-      action: action ?? null,
-      items: [],
-    };
+  begin(time: Microseconds, header: StepHeader): UnfinishedRecordedStep {
+    const unknown = { server: null, client: null, cause: 0, flight: null, action: null };
+    const step: UnfinishedRecordedStep = { ...unknown, ...header, at: this.timeOf(time), line: this.line, items: [] };
     this.time = time;
     this.all.push(step);
     if (step.server !== null) this.latest.set(step.server, this.all.length);

@@ -1,7 +1,7 @@
 /** Reads logs in chunks and keeps only the facts about Raft, so files can be larger than the available memory. */
 
 import { isJsonTooDeep } from '../../../engine/utils';
-import { createMultiRunRecordingReader, type MultiRunRecordingReader, type RecordedRuns } from '../../recordings';
+import { MultiRunRecordingReader, type RecordedRuns } from '../../recordings';
 import { SERVER_LOG_FORMATS } from '../formats';
 import { isNotice, type LinePatternMeaning, parseLogLine } from '../formats/log-format';
 import { LogFactCollector, type LogFactKind } from './log-facts';
@@ -160,7 +160,7 @@ export class LogFileReader implements UnpackedTextSink {
       const end = text.indexOf('\n', found);
       const raw = text.slice(begin, end);
       if (raw.includes(RECORDING)) {
-        this.runs = createMultiRunRecordingReader(file.lines);
+        this.runs = new MultiRunRecordingReader(file.lines);
         this.runs.feed(text.slice(begin) + this.rest);
         this.rest = '';
         return;
