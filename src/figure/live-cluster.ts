@@ -83,6 +83,6 @@ export function figureMovesAt(
 }
 
 /** The moves that crash or restart each site. */
-export function siteCrashesAt({ run: { config } }: Trace, frame: Frame): ClusterMove[] {
-  return config.sites?.map((site, _, sites) => siteMovesAt(frame, site, sites)[0]) ?? [];
+export function siteCrashesAt(frame: Frame): ClusterMove[] {
+  return frame.network.sites?.map((_, i) => siteMovesAt(frame, i)[0]) ?? [];
 }

@@ -23,7 +23,7 @@ export function narrate(
   const situation = situationWithoutEventsAt(trace, frame, jumps);
   const inWords = view.without?.includes('keys') === true;
   const usual = () =>
-    situationSentence(texts.situations, namingSites(trace, frame, inWords ? withWord(situation) : situation), true);
+    situationSentence(texts.situations, namingSites(frame, inWords ? withWord(situation) : situation), true);
   // The tally can show either leader's count, so a sentence about only one write could seem to contradict it.
   const isOutcome = ['twoLeaders', 'recovered', 'committed', 'stuck'].includes(situation.type);
   const contrast = isOutcome ? contrastOfWrites(frame, texts, inWords) : null;

@@ -69,7 +69,7 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   };
   const commands = { server: SERVER_COMMANDS.filter(allows), message: [] };
   const show = (next: LogTable) => {
-    const compiled = compileScenario(textOfEdit(next, store.frame(), store.getState().session.run.config.sites));
+    const compiled = compileScenario(textOfEdit(next, store.frame()));
     if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);
   };
   // Only the logs are editable here, because a click on a server selects it, as in every lecture.

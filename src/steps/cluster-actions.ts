@@ -1,6 +1,6 @@
 /** Decides what a reader can do to a cluster right now. Every page draws its buttons, menus, and keys from here. */
 import type { ServerId } from '../engine/cluster-model';
-import { type Action, groupsWithout, groupsWithSiteApart, linksBetween, type Site } from '../engine/sim';
+import { type Action, groupsWithout, groupsWithSiteApart, linksBetween } from '../engine/sim';
 import { directedLinkIndex } from '../engine/sim/cluster-state';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
 import type { Frame } from '../engine/trace/frame-types';
@@ -97,9 +97,10 @@ export function serverMovesAt(frame: Frame, id: ServerId): ClusterMove[] {
   ];
 }
 
-/** The moves on a site. The first one crashes what's left of it, or restarts it if all of its servers are down. */
-export function siteMovesAt({ servers, network }: Frame, site: Site, sites: readonly Site[]): ClusterMove[] {
-  const { groups, cuts } = network;
+/** The moves on the site at this position. The first one crashes what's left of it, or restarts it if all of its servers are down. */
+export function siteMovesAt({ servers, network }: Frame, at: number): ClusterMove[] {
+  const { groups, cuts, sites = [] } = network;
+  const site = sites[at];
   const running = site.servers.filter((id) => servers[id - 1].status !== 'crashed');
   const [type, affected] = running.length > 0 ? (['crash', running] as const) : (['restart', site.servers] as const);
   const side = groups[site.servers[0] - 1];

@@ -227,7 +227,6 @@ export function refusalReasonAtPlayhead(
 ): ActionRefusalReason | null {
   const { trace } = core.playhead;
   if (isImportedRecording(trace)) return 'recorded';
-  if (action.type === 'addServer' && trace.run.config.sites) return 'fixedSites';
   return actionRefusalReason(trace.kit, clusterAfter(core, preparations), action, core.links);
 }
 

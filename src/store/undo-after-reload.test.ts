@@ -50,8 +50,7 @@ function makeMove(store: AppStore, move: typeof moveArbitrary extends fc.Arbitra
   const { sites = [{ name: 'Some', servers: [1, 2] }], groups = 1 } = run.config;
   if ('action' in move) store.act(move.action);
   else if ('together' in move) store.actTogether(move.together);
-  else if ('site' in move)
-    store.actTogether(siteMovesAt(store.frame(), sites[move.site % sites.length], sites)[0].actions);
+  else if ('site' in move) store.actTogether(siteMovesAt(store.frame(), move.site % sites.length)[0].actions);
   else if ('roundTrip' in move)
     store.act({ type: 'setRoundTrip', one: 0, other: 1, time: exactly(move.roundTrip * MILLISECOND) } as AnyAction);
   else if (!('protocol' in run) && groups === 1) {

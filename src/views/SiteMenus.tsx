@@ -10,7 +10,8 @@ import { commandOfMove, makeMove } from '../store/commands/cluster-moves';
 import { Menu, type MenuItem, type Rect } from '../ui';
 
 export interface OpenSite {
-  readonly site: Site;
+  /** The site's position in the list. */
+  readonly site: number;
   readonly anchor: Rect;
 }
 
@@ -25,7 +26,7 @@ export function SiteButtons({ sites, marks, onOpen }: SiteButtonsProps) {
     const name = marks.find(({ key }) => key === `site ${i}`);
     const box = name && boxOfMark(name);
     if (!box) return null;
-    const show = (button: Element) => onOpen({ site, anchor: button.getBoundingClientRect() });
+    const show = (button: Element) => onOpen({ site: i, anchor: button.getBoundingClientRect() });
     return (
       <g key={site.name} className="site-button" transform={`translate(${box.x} ${box.y + box.height / 2})`}>
         <path d={`M${box.width * 1.06 + 4} -2l4 4l4 -4`} opacity={name.opacity} />
@@ -66,11 +67,11 @@ export interface SiteMenuProps extends OpenSite {
 export function SiteMenu({ site, sites, anchor, allows, onClose }: SiteMenuProps) {
   const store = useAppStore();
   const texts = useTexts().stage.moves;
-  const items = siteMovesAt(store.frame(), site, sites)
+  const items = siteMovesAt(store.frame(), site)
     .filter((move) => allows(commandOfMove(move)))
     .map((move): MenuItem => {
       const { label } = wordsOfMove(move, texts);
       return { type: 'item', id: label, label, onSelect: () => makeMove(store, move) };
     });
-  return <Menu label={site.name} titled items={items} anchor={anchor} onClose={onClose} />;
+  return <Menu label={sites[site].name} titled items={items} anchor={anchor} onClose={onClose} />;
 }

@@ -236,8 +236,8 @@ export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(
   roundTrips: listCodec(roundTrip, smallNumberCodec(3), RUN_LIMITS.sites ** 2),
 });
 
-/** The flag `local` is written as a type of its own. */
-const spreadTimers: BitCodec<object> = recordCodec({});
+/** For an action whose optional field makes it a type of its own; see `FLAGGED`. */
+const noFields: BitCodec<object> = recordCodec({});
 
 const yesOrNo = recordCodec({ answer: booleanCodec });
 const upTo = recordCodec({ answer: naturalNumberCodec(3) });
@@ -273,31 +273,33 @@ type Request = Extract<Action, { type: 'clientRequest' }>;
 type Flagged =
   | (Omit<Request, 'type'> & { readonly type: 'clientRequestOnce' })
   | { readonly type: 'setClientsSteady'; readonly interval: number }
-  | { readonly type: 'spreadTimersLocal' };
+  | { readonly type: 'spreadTimersLocal' }
+  | { readonly type: 'addServerToSite'; readonly site: number };
 
-/** A released entry can't get a new field, so an action with a newer flag is written as a type of its own. */
+/** A released entry can't get a new field, so an action with a newer flag or field is written as a type of its own. */
 const FLAGGED = [
   { type: 'clientRequest', flag: 'once', written: 'clientRequestOnce' },
   { type: 'setClients', flag: 'steady', written: 'setClientsSteady' },
   { type: 'spreadTimers', flag: 'local', written: 'spreadTimersLocal' },
+  { type: 'addServer', flag: 'site', written: 'addServerToSite' },
 ];
 
 function withFlags<A extends Action>(table: BitCodec<A | Flagged>): BitCodec<A> {
   return {
     write(out, action) {
-      const found = FLAGGED.find(({ flag }) => Reflect.get(action, flag));
+      const found = FLAGGED.find(({ flag }) => Reflect.get(action, flag) !== undefined);
       table.write(out, found ? { ...action, type: found.written } : action);
     },
     read(from) {
       const entry = table.read(from);
       const found = FLAGGED.find(({ written }) => written === entry.type);
-      return (found ? { ...entry, type: found.type, [found.flag]: true } : entry) as A;
+      return (found ? { [found.flag]: true, ...entry, type: found.type } : entry) as A;
     },
   };
 }
 
 /** The actions on one of several Raft groups. They have their own table, so that `inGroup` can't be nested. */
-const singleGroupActions = unionCodec<SingleGroupAction | Flagged>(
+const singleGroupActions = unionCodec<SingleGroupAction | Exclude<Flagged, { site: number }>>(
   {
     expireTimer: toServer,
     clientRequest: request,
@@ -311,7 +313,7 @@ const singleGroupActions = unionCodec<SingleGroupAction | Flagged>(
     transfer: recordCodec({ server, to: server }),
     compact: toServer,
     alignTimers: recordCodec({}),
-    spreadTimers,
+    spreadTimers: noFields,
     decide: recordCodec({ server, decision }),
     clientRequestOnce: request,
     setClientsSteady: recordCodec({ interval: durationCodec }),
@@ -349,7 +351,7 @@ const actions = unionCodec<Action | Flagged>(
     setClients: recordCodec({ interval: durationCodec }),
     setTiming: recordCodec({ timing }),
     setOptions: recordCodec({ options }),
-    addServer: recordCodec({}),
+    addServer: noFields,
     changeMembers: recordCodec({ server, voters: numberSetCodec, joint: booleanCodec }),
     transfer: recordCodec({ server, to: server }),
     compact: toServer,
@@ -360,7 +362,7 @@ const actions = unionCodec<Action | Flagged>(
       action: withFlags<SingleGroupAction>(singleGroupActions),
     }),
     alignTimers: recordCodec({}),
-    spreadTimers,
+    spreadTimers: noFields,
     decide: recordCodec({ server, decision }),
     setElectionTimeout: recordCodec({ server, timeout: span }),
     retryRequest: recordCodec({ client: offsetCodec(1, smallNumberCodec(2)), to: server }),
@@ -379,6 +381,7 @@ const actions = unionCodec<Action | Flagged>(
     submit,
     letRun: recordCodec({}),
     lead: toServer,
+    addServerToSite: recordCodec({ site: smallNumberCodec(2) }),
   },
   3,
 );

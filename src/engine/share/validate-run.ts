@@ -45,10 +45,8 @@ type Checks<T> = { readonly [K in keyof T]-?: Validator };
  */
 export function validateRun(value: unknown): Result<Run> {
   const servers = countServers(value);
-  const problem = runCheck(servers, Math.min(RUN_LIMITS.serversMost, servers + countAdded(value)))(
-    value,
-    ROOT_FIELD_NAME,
-  );
+  const check = runCheck(servers, Math.min(RUN_LIMITS.serversMost, servers + countAdded(value)));
+  const problem = check(value, ROOT_FIELD_NAME) ?? unknownSiteIn(value as Run);
   return problem === null ? okResult(value as Run) : errorResult(problem);
 }
 
@@ -304,7 +302,7 @@ function actionFields(servers: number): {
     alignTimers: {},
     spreadTimers: { local: flag },
     setOptions: { options },
-    addServer: {},
+    addServer: { site: optionalValidator(site) },
     changeMembers: { ...one, voters: voters(servers), joint: booleanValidator },
     transfer: { ...one, to: server(servers) },
     compact: one,
@@ -358,6 +356,13 @@ const decision: Validator = typed({
   storeLog: yesOrNo,
   takeSnapshot: upTo,
 } satisfies { readonly [T in DecisionAnswer['type']]: Checks<Omit<Extract<DecisionAnswer, { type: T }>, 'type'>> });
+
+function unknownSiteIn({ config, actions }: Run): string | null {
+  const at = actions.findIndex(
+    ({ action }) => 'site' in action && action.site !== undefined && !config.sites?.[action.site],
+  );
+  return at < 0 ? null : `action ${at + 1}: site must be the position of one of the run's sites`;
+}
 
 function inOrder(actions: readonly RecordedAction[]): string | null {
   const late = actions.findIndex(({ at }, i) => i > 0 && at <= actions[i - 1].at);

@@ -174,7 +174,7 @@ export interface Flight<P extends ProtocolTypes = RaftTypes> {
 export interface NetworkState {
   /** What links are like in general. For a particular link, ask `qualityOfLink`. */
   quality: LinkQuality;
-  /** Absent without sites. Like `roundTrips`, it's replaced as a whole. */
+  /** The sites with the servers that they have now, or absent without sites. Like `roundTrips`, it's replaced as a whole. */
   sites?: readonly Site[];
   roundTrips?: readonly RoundTrip[];
   /** Links with their own quality, keyed by `directedLinkIndex`. Replaced as a whole. */

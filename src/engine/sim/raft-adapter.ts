@@ -61,6 +61,7 @@ import type { RaftTypes, ServerSummary } from './raft-types';
 import type { Microseconds, RaftAction, RaftGroupAction, Run } from './run';
 import { invokeOperation, retryLatestOperation } from './simulated-clients';
 import { SimulatedWorld, type TransitionObserver } from './simulated-world';
+import { joinSite } from './sites';
 
 type RaftHost = ServerHost<RaftTypes>;
 
@@ -236,7 +237,7 @@ class RaftProtocol implements Protocol<RaftTypes>, EffectSink {
         retryLatestOperation(this.world, action.client, action.to);
         return;
       case 'addServer':
-        addServer(this.world);
+        addServer(this.world, action.site);
         return;
       case 'changeMembers':
         if (action.voters.some((id) => cluster.hosts[id - 1] === undefined)) return;
@@ -438,14 +439,14 @@ const PUTS: readonly Operation[] = KEYS.flatMap((key) =>
   Array.from({ length: 10 }, (_, value): Operation => ({ type: 'put', key, value: String(value) })),
 );
 
-/** Adds a host. Its links have the network's default quality. */
-function addServer({ cluster, run, now }: WorldContext<RaftTypes>): void {
+function addServer({ cluster, run, now }: WorldContext<RaftTypes>, site?: number): void {
   const { hosts, timing, options } = cluster;
   const id = hosts.length + 1;
   if (id >= DIRECTED_LINK_INDEX_STRIDE) return;
   const host = createRaftHost(id, EMPTY_DISK, EMPTY_CONFIGURATION, options, run.config.disk, timing.electionMin);
   host.server.clock = hostClockTime(host, now);
   connectNewHost(cluster, host);
+  if (site !== undefined) joinSite(cluster.network, site, id);
 }
 
 /** Connects a new host, which must have the next number, on the latest leader's side of any partition. */

@@ -59,7 +59,7 @@ export interface RunConfig {
   readonly firstIndex?: LogIndex;
   /** The periods in which timers are stopped, in order of time; see timer-stops.ts. */
   readonly timerStops?: readonly TimerStop[];
-  /** The sites that the servers are in. With sites, the latency in `network` applies only within a site. */
+  /** The sites that the first servers are in. With sites, the latency in `network` applies only within a site. */
   readonly sites?: readonly Site[];
   readonly roundTrips?: readonly RoundTrip[];
 }
@@ -341,7 +341,11 @@ export type RaftAction =
   | { readonly type: 'setOptions'; readonly options: RaftOptions }
   // Members (§6), snapshots (§7) and leadership (D§3.10).
   /** Adds a host with the next number, whose server waits to be added to the configuration. */
-  | { readonly type: 'addServer' }
+  | {
+      readonly type: 'addServer';
+      /** The site that it starts in, by its position in `sites`. */
+      readonly site?: number;
+    }
   /** Asks the server to change the voters to these, which must be in ascending order. Only a leader acts on it. */
   | {
       readonly type: 'changeMembers';

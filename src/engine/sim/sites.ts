@@ -1,6 +1,7 @@
 /** Sites, such as data centers, and how long each link takes. */
 import type { ServerId } from '../cluster-model';
 import { DIRECTED_LINK_INDEX_STRIDE, directedLinkIndex, type NetworkState } from './cluster-state';
+import type { AnyRun } from './protocol-interface';
 import { type DurationRange, type LinkQuality, MILLISECOND, type Microseconds, type RoundTrip, type Site } from './run';
 
 /** The round trip within a site. Clients count as being in the site of the server that they ask. */
@@ -10,6 +11,39 @@ type Links = Pick<NetworkState, 'links' | 'quality' | 'sites' | 'roundTrips'>;
 
 export const siteOf = (sites: readonly Site[] | undefined, id: ServerId): Site | undefined =>
   sites?.find(({ servers }) => servers.includes(id));
+
+const withServer = (sites: readonly Site[], at: number | undefined, id: ServerId): readonly Site[] =>
+  sites.map((site, i) => (i === at ? { ...site, servers: [...site.servers, id] } : site));
+
+/** The sites with every server that the run ever adds. For the sites at a given time, see `network.sites`. */
+export const sitesAtEnd = ({ config, actions }: AnyRun): readonly Site[] | undefined =>
+  config.sites &&
+  actions
+    .flatMap(({ action }) => (action.type === 'addServer' ? action : []))
+    .reduce((sites, { site }, i) => withServer(sites, site, config.servers + i + 1), config.sites);
+
+/**
+ * Puts a new server in a site. It gets whatever all of the site's servers have in common: their side of a partition,
+ * and the cuts and settings of their links to other sites.
+ */
+export function joinSite(network: NetworkState, at: number, id: ServerId): void {
+  const { sites = [], groups } = network;
+  const { servers } = sites[at];
+  const shared = <T>(of: (server: ServerId) => T): T | undefined =>
+    new Set(servers.map((server) => JSON.stringify(of(server)))).size === 1 ? of(servers[0]) : undefined;
+  network.sites = withServer(sites, at, id);
+  network.groups = groups.with(id - 1, shared((server) => groups[server - 1]) ?? groups[id - 1]);
+  for (const other of sites.flatMap((site, i) => (i === at ? [] : site.servers))) {
+    for (const link of [
+      (one: ServerId) => directedLinkIndex(one, other),
+      (one: ServerId) => directedLinkIndex(other, one),
+    ]) {
+      network.cuts = network.cuts.with(link(id), shared((server) => network.cuts[link(server)]) ?? false);
+      const quality = shared((server) => network.links[link(server)]);
+      if (quality) network.links = { ...network.links, [link(id)]: quality };
+    }
+  }
+}
 
 /** The latency of each direction of a round trip. */
 export const halfOf = ({ min, max }: DurationRange): DurationRange => ({

@@ -37,7 +37,7 @@ export const ACTION_REFUSAL_REASONS = [
   'leadsAlready',
   'nothingToCompact',
   'tooManyServers',
-  'fixedSites',
+  'noSite',
   'clientCrashed',
   'clientRuns',
   /** The protocol only supports setting a value. */

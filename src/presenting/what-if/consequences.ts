@@ -63,16 +63,16 @@ export function consequencesOf(run: Run, move: Move, slide: ChangedSlide): reado
   }
   end += Math.ceil(start.timing.heartbeat / 2);
   return [
-    { at, says: describeMove(move, run, frameAt(trace, move.at - 1), start) },
+    { at, says: describeMove(move, frameAt(trace, move.at - 1), start) },
     ...changes,
     { at: end, says: endingOf(trace, slide, frameAt(trace, end)) },
   ];
 }
 
-function describeMove({ actions }: Move, { config }: Run, before: Frame, after: Frame): Moment['says'] {
+function describeMove({ actions }: Move, before: Frame, after: Frame): Moment['says'] {
   const action = actions[0].action as Action;
   if (actions.length > 1 && (action.type === 'crash' || action.type === 'restart')) {
-    const site = siteOf(config.sites, action.server)?.name;
+    const site = siteOf(before.network.sites, action.server)?.name;
     if (site !== undefined) return [{ type: `${action.type}Site`, site }];
   }
   switch (action.type) {

@@ -33,11 +33,7 @@ test('a scenario that was taken over at its end still has its steps', () => {
 });
 
 test('a what-if keeps the round trips, and names the site that crashes', () => {
-  const run = withMove(
-    slide.run as Run,
-    slide.time + 1,
-    siteMovesAt(frameOf(slide.run, slide.time), sites[0], sites)[0].actions,
-  );
+  const run = withMove(slide.run as Run, slide.time + 1, siteMovesAt(frameOf(slide.run, slide.time), 0)[0].actions);
   const [first] = momentsOf(run, slide, story.steps);
   expect(first.says).toEqual([{ type: 'crashSite', site: 'Virginia' }]);
   expect(roundTripsIn(nextConsequence(run, slide, story.steps, first.at)!.run)).toEqual([12, 70, 50]);
@@ -45,7 +41,7 @@ test('a what-if keeps the round trips, and names the site that crashes', () => {
 
 test('editing a log keeps the sites', () => {
   const { table } = lessonOrThrow('S1: 1\nS2:\nS3:\nS4:\nS5:').scenes[0];
-  const edited = compileScenario(textOfEdit(table, frameOf(slide.run, slide.time), sites));
+  const edited = compileScenario(textOfEdit(table, frameOf(slide.run, slide.time)));
   if (!edited.ok) throw new Error(edited.error.type);
   expect([edited.value.run.config.sites, roundTripsIn(edited.value.run)]).toEqual([sites, [12, 70, 50]]);
   expect(frameOf(edited.value.run, edited.value.tableAt).servers[0].log.index).toBe(1);

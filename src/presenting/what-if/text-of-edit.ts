@@ -1,9 +1,10 @@
 import { type LogTable, printTable } from '../../engine/scenario-text';
-import { linksBetween, MILLISECOND, roundTripBetween, type Site } from '../../engine/sim';
+import { linksBetween, MILLISECOND, roundTripBetween } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 
 /** The scenario for a slide whose logs have been edited. It keeps the sites, with the round trips that they have now. */
-export function textOfEdit(table: LogTable, { network }: Frame, sites: readonly Site[] = []): string {
+export function textOfEdit(table: LogTable, { network }: Frame): string {
+  const { sites = [] } = network;
   const lines = sites.map(
     ({ name, servers }) => `site ${name}: ${servers.map((id) => table.rows[id - 1].name).join(', ')}`,
   );

@@ -4,7 +4,7 @@ import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import { canExchange, isLinkCut, linksBetween, type Microseconds, roundTripBetween, siteOf } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { clusterAt } from '../../engine/trace/trace-operations';
-import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
+import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { CommitAcrossSites, Situation } from '../../i18n/situation-text-params';
 
 /** A commit that took this much longer than its round trip also waited for something else, such as an earlier request. */
@@ -18,10 +18,11 @@ export function commitAcrossSites(
   appendedAt: Microseconds,
   { at, by }: { readonly at: Microseconds; readonly by?: ServerId | null },
 ): CommitAcrossSites | null {
-  const { sites = [] } = trace.run.config;
+  if (trace.run.config.sites === undefined) return null;
+  const cluster = clusterAt(trace, at);
+  const { sites = [] } = cluster.network;
   const [home, last] = [siteOf(sites, leader), siteOf(sites, by ?? 0)];
   if (home === undefined || last === undefined) return null;
-  const cluster = clusterAt(trace, at);
   const { configuration, matchIndex } = cluster.hosts[leader - 1].server;
   if (configuration.next !== null) return null;
   const { voters } = configuration;
@@ -52,8 +53,8 @@ export function commitAcrossSites(
 }
 
 /** Names the site instead of one of its servers, if the same has happened to all of them. */
-export function namingSites(trace: Trace, { servers, network }: Frame, situation: Situation): Situation {
-  const { sites } = trace.run.config;
+export function namingSites({ servers, network }: Frame, situation: Situation): Situation {
+  const { sites } = network;
   const downWith = (id: ServerId | null) => {
     const site = siteOf(sites, id ?? 0);
     return site?.servers.every((one) => servers[one - 1].status === 'crashed') ? site.name : undefined;

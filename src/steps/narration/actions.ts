@@ -81,7 +81,7 @@ export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOf
         .map((group) => frame.servers.map(({ id }) => id).filter((id) => groups[id - 1] === group))
         .sort((a, b) => a.length - b.length);
       // Isolating a site adds it as the last group, and it isn't always the smallest side.
-      const site = trace.run.config.sites?.find(({ servers }) => String(servers) === String(action.groups.at(-1)));
+      const site = frame.network.sites?.find(({ servers }) => String(servers) === String(action.groups.at(-1)));
       return sides.length > 1
         ? { type: 'cutOff', servers: site?.servers.toSorted() ?? sides[0], sides: sides.length }
         : null;

@@ -9,7 +9,7 @@ import { createLookaheadTrace } from '../../engine/trace/find-transitions';
 import type { Trace } from '../../engine/trace/trace-types';
 import { type Drawing, drawStills } from '../../figure/draw-stills';
 import { formatInstant, formatPercent, NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useScenarioName, useTexts } from '../../i18n';
-import { isComparing, latestViolationOf, useAppState, useAppStore } from '../../store';
+import { isComparing, latestViolationOf, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { publicPageUrl } from '../../store/address/public-url';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { scenarioAddress } from '../../store/route';
@@ -64,7 +64,7 @@ function useTitle(): (time: number) => string {
   const { at } = useTexts(PLAYBACK_TOOL_TEXTS).share;
   const name = useScenarioName(useAppState((state) => state.session.scenario));
   const seed = useAppState((state) => state.session.run.seed);
-  const sites = useAppState((state) => state.session.run.config.sites);
+  const sites = useFrameSelector(({ network }) => network.sites);
   const layout = sites?.map((site) => `${site.name} (${site.servers.length})`).join(' + ');
   const isChanged = useIsScenarioModified();
   const run =

@@ -1,7 +1,8 @@
 /** The ticks on the slider, which has one for each move. */
 import { groups } from 'd3';
-import { type AnyAction, type Move, movesOf, SECOND, siteOf } from '../../engine/sim';
+import { type AnyAction, type Move, movesOf, SECOND, siteOf, sitesAtEnd } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
+import { actionsOfType } from '../../engine/trace/actions-of-type';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Texts } from '../../i18n';
@@ -48,8 +49,11 @@ export function nameOfMove(trace: Trace, move: Move, { common, ticks }: TickText
   const [first, ...rest] = actions.map(({ action }) => (action.type === 'inGroup' ? action.action : action));
   const { type } = first;
   const server = serverOf(first);
-  const site = siteOf(trace.run.config.sites, server);
-  const isWholeSite = 'server' in first && rest.length > 0 && actions.length === site?.servers.length;
+  const added = actionsOfType(trace.run, 'addServer').filter((one) => one.at <= at);
+  const count = trace.run.config.servers + added.length;
+  const site = siteOf(sitesAtEnd(trace.run), server);
+  const isWholeSite =
+    'server' in first && rest.length > 0 && actions.length === site?.servers.filter((id) => id <= count).length;
   const who = isWholeSite ? site.name : common.server(server);
   const to = 'to' in first && first.to !== null ? common.server(first.to) : '';
   const others = isWholeSite ? 0 : rest.filter((one) => one.type === type && 'server' in one).length;

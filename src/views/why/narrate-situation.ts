@@ -57,7 +57,7 @@ export function narrateSituation(trace: Trace, frame: Frame, options: NarrationO
     decidedAt: hasCause(situation.transition) ? situation.transition.at : undefined,
   });
   const textOf = (situation: Situation, one = frame) =>
-    situationText(texts.situations, namingSites(trace, one, inWords ? withWord(situation) : situation), isOwn);
+    situationText(texts.situations, namingSites(one, inWords ? withWord(situation) : situation), isOwn);
   const tell = (one: Frame, situation = troubleOrSituationAt(trace, one, jumps)): NarratedSituation => {
     if (situation.type === 'event') return ofEvent(situation);
     const { says, button, link } =

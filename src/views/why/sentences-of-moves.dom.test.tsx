@@ -39,7 +39,7 @@ async function open(language: Language = 'en', reduced = false) {
             <SandboxHeadline remedyBox={document.body} />
             {site !== undefined && (
               <SiteMenu
-                site={sites[site]}
+                site={site}
                 sites={sites}
                 anchor={host.getBoundingClientRect()}
                 allows={() => true}

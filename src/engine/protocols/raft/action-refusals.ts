@@ -18,7 +18,10 @@ export function raftActionRefusalReason(
 ): ActionRefusalReason | null {
   switch (action.type) {
     case 'addServer':
-      return cluster.hosts.length < RUN_LIMITS.serversMost ? null : 'tooManyServers';
+      if (cluster.hosts.length >= RUN_LIMITS.serversMost) return 'tooManyServers';
+      return (action.site ?? cluster.network.sites) === undefined || cluster.network.sites?.[action.site ?? -1]
+        ? null
+        : 'noSite';
     case 'setOptions':
       return refuseUnlessChanged(cluster.options, action.options);
     case 'alignTimers':

@@ -44,8 +44,8 @@ function labelPointOf(way: QuadraticCurve, share: number, minX: number): Point {
 }
 
 /** Whether a link is one of many between two sites that are all cut. Only the shortest is drawn, to stand for them. */
-function isCutWithSite({ trace, network, layout }: StageScene, from: ServerId, to: ServerId): boolean {
-  const [here, there] = [from, to].sort((a, b) => a - b).map((id) => siteOf(trace.run.config.sites, id));
+function isCutWithSite({ network, layout }: StageScene, from: ServerId, to: ServerId): boolean {
+  const [here, there] = [from, to].sort((a, b) => a - b).map((id) => siteOf(network.sites, id));
   if (here === undefined || there === undefined || here === there) return false;
   const all = linksBetween(here, there);
   if (!all.every((link) => network.cuts[directedLinkIndex(link.from, link.to)])) return false;
@@ -57,7 +57,7 @@ function isCutWithSite({ trace, network, layout }: StageScene, from: ServerId, t
 
 export function networkMarks(scene: StageScene): Mark[] {
   const { layout, network, cuts, servers, subject, texts, view, viewBox } = scene;
-  const { sites } = scene.trace.run.config;
+  const { sites } = scene.network;
   const taken = sites && layout.arrangement === 'ring' ? fixturesOf(scene) : [];
   const ground = sites ? siteMarks(scene, taken) : [];
   const labels = ground.flatMap((mark) => boxOfMark(mark) ?? []);

@@ -29,7 +29,7 @@ const MIN_FONT_FOR_RTT = 14;
 
 /** @param taken the boxes that labels must avoid, to which the sites' labels are added */
 export function siteMarks(scene: StageScene, taken: Box[]): Mark[] {
-  const all = scene.trace.run.config.sites ?? [];
+  const all = scene.network.sites ?? [];
   const sites = all.filter(({ servers }) => servers.some((id) => scene.isSeated(id)));
   const draw = scene.layout.arrangement === 'ring' ? aroundRing : aboveRows;
   return [...sites.flatMap((site) => shapesOf(scene, site)), ...(sites.length > 0 ? draw(scene, sites, taken) : [])];
@@ -64,7 +64,7 @@ const tripText = ({ network, texts }: StageScene, one: Site, other: Site): strin
   texts.sites.roundTrip(roundTripBetween(network, one, other));
 
 function nameMark(scene: StageScene, site: Site, { x, y }: Point, anchor: 'start' | 'middle'): Mark {
-  const all = scene.trace.run.config.sites ?? [];
+  const all = scene.network.sites ?? [];
   const trips = all
     .filter((other) => other !== site)
     .map((other) => [other.name, tripText(scene, site, other)] as const);
