@@ -122,6 +122,8 @@ export const startupTexts = {
       time: 'Time',
       describe: 'Text description of the cluster',
     },
+    /** A paused embed shows its leader's + button from the first picture on. */
+    byHand: { write: (id: number) => `Append an entry to ${server(id)}’s log` },
     /** The default caption before the first leader is elected. */
     quiet: 'There’s no leader yet. Each ring is a timer counting down to an election.',
     /** The loading and error messages for parts of the page that load on demand. */

@@ -88,6 +88,7 @@ export const startupTexts: typeof en = {
       time: '时间',
       describe: '集群的文字说明',
     },
+    byHand: { write: (id) => `在 ${server(id)} 的日志末尾追加条目` },
     quiet: '还没有领导者。外圈是定时器，谁的先走完，谁就参选。',
     notText: '这个文件不是 UTF-8 文本。请用 UTF-8 编码保存后重试。',
     missing: {
