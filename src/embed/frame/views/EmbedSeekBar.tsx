@@ -1,9 +1,9 @@
 import { type KeyboardEvent, type PointerEvent, useEffect, useLayoutEffect, useMemo, useRef, useState } from 'react';
+import { movesOf } from '../../../engine/sim';
 import { hasAvailability } from '../../../engine/trace/service-record';
-import type { AvailabilityPeriod, KeyMoment, Trace } from '../../../engine/trace/trace-types';
+import type { AvailabilityPeriod, Trace } from '../../../engine/trace/trace-types';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
 import { preventTouchScroll } from '../../../picture/gestures/prevent-touch-scroll';
-import { ServerBadge } from '../../../picture/marks/badges';
 import { AvailabilityTrack } from '../../../picture/timeline/AvailabilityTrack';
 import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-axis';
 import type { Step } from '../../../steps/step';
@@ -11,19 +11,19 @@ import { useAppState, useAppStore, useFrameSelector } from '../../../store';
 import { useSize } from '../../../ui';
 import type { EmbedContent } from '../content/embed-content-types';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
-import { nonOverlappingKeyMoments, seekBarEndTime, simulateAhead } from './seek-bar-range';
+import { seekBarEndTime, simulateAhead } from './seek-bar-range';
 
 const SIDE = 12;
 const MIDDLE = 23;
 
-/** A slider for the play head, with the key moments of the run. */
+/** A slider for the play head, in the terms' colors and with a tick for each move. */
 export function EmbedSeekBar() {
   const store = useAppStore();
   const texts = useTexts(EMBED_TEXTS);
   const box = useRef<HTMLDivElement>(null);
   const width = useSize(box)?.width ?? 0;
   useEffect(() => preventTouchScroll(box.current), []);
-  const { marks, periods, end, axis } = useAxis(width);
+  const { ticks, periods, end, axis } = useAxis(width);
   const time = useAppState((state) => state.playback.time);
   // A screen reader speaks every change of a focused slider, so its value holds still during playback.
   const [isFocused, setFocused] = useState(false);
@@ -68,7 +68,7 @@ export function EmbedSeekBar() {
         if (event.currentTarget.hasPointerCapture(event.pointerId)) seek(event);
       }}
     >
-      {width === 0 ? null : <Bar axis={axis} marks={marks} periods={periods} />}
+      {width === 0 ? null : <Bar axis={axis} ticks={ticks} periods={periods} />}
     </div>
   );
 }
@@ -90,13 +90,15 @@ function useAxis(width: number) {
   useEffect(() => simulateAhead(trace, end, (later) => setAhead({ trace, later })), [trace, end]);
   const known = ahead?.trace === trace && ahead.later.horizon > trace.horizon ? ahead.later : trace;
   useFrameSelector(useMemo(() => () => trace.leadership.at(-1), [trace]));
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the trace grows in place, up to its horizon.
-  const marks = useMemo(() => [...known.marks], [known, horizon]);
   const axis = useMemo(
     (): TimeAxis => ({ from, to: end, left: SIDE, right: Math.max(SIDE + 1, width - SIDE) }),
     [from, end, width],
   );
-  return { marks, periods: hasAvailability(trace) ? known.leadership : null, end, axis };
+  const periods = hasAvailability(trace) ? known.leadership : null;
+  // A track that has no colors for the terms also gets a tick for each new leader.
+  const leaders = periods ? [] : known.marks.filter(({ type }) => type === 'leader');
+  const ticks = [...movesOf(run), ...leaders].flatMap(({ at }) => (from <= at && at <= end ? at : []));
+  return { ticks, periods, end, axis };
 }
 
 /**
@@ -114,16 +116,15 @@ function grown(horizon: number): number {
 
 interface BarProps {
   readonly axis: TimeAxis;
-  readonly marks: readonly KeyMoment[];
+  readonly ticks: readonly number[];
   /** Null if the track can't show availability. */
   readonly periods: readonly AvailabilityPeriod[] | null;
 }
 
-function Bar({ axis, marks, periods }: BarProps) {
+function Bar({ axis, ticks, periods }: BarProps) {
   const store = useAppStore();
   const seen = useRef<SVGSVGElement>(null);
   const head = useRef<SVGCircleElement>(null);
-  const placed = useMemo(() => nonOverlappingKeyMoments(marks, axis, 19), [marks, axis]);
   useLayoutEffect(() => {
     const place = (time: number) => {
       const x = Math.round(Math.min(axis.right, Math.max(axis.left, timeToX(axis, time))) * 10) / 10;
@@ -144,21 +145,11 @@ function Bar({ axis, marks, periods }: BarProps) {
       <svg ref={seen} width={0} aria-hidden="true">
         {track}
       </svg>
-      {placed.map(({ mark, x }) => (
-        <MarkGlyph key={`${mark.seq} ${mark.type}`} mark={mark} x={x} />
-      ))}
+      <path
+        className="embed__ticks"
+        d={ticks.map((at) => `M${Math.round(timeToX(axis, at))} ${MIDDLE - 6}v-7`).join('')}
+      />
       <circle ref={head} className="embed__head" cx={axis.left} cy={MIDDLE} r={8.5} />
     </svg>
   );
-}
-
-function MarkGlyph({ mark: { type, term }, x }: { readonly mark: KeyMoment; readonly x: number }) {
-  if (type === 'leader' || type === 'election') {
-    const role = type === 'leader' ? 'leader' : 'candidate';
-    return <ServerBadge look={role} term={term ?? 0} x={x} y={MIDDLE} />;
-  }
-  if (type === 'crash') {
-    return <path className="embed__crash" d={`M${x - 5} ${MIDDLE - 5}l10 10M${x + 5} ${MIDDLE - 5}l-10 10`} />;
-  }
-  return <path className={`embed__tick is-${type}`} d={`M${x} ${MIDDLE - 7}v14`} />;
 }

@@ -1,8 +1,7 @@
 /** The time range of the embed's slider, and the moments on it. */
 import { type AnyRun, MILLISECOND, type Microseconds, PREVIEW_EVENTS, SECOND, SLICE_EVENTS } from '../../../engine/sim';
 import { extendTrace, forkTrace } from '../../../engine/trace/trace-operations';
-import type { KeyMoment, KeyMomentType, Trace } from '../../../engine/trace/trace-types';
-import { type TimeAxis, timeToX } from '../../../picture/timeline/time-axis';
+import type { KeyMoment, Trace } from '../../../engine/trace/trace-types';
 
 /** How much of an endless run to show after its last action. */
 const AFTER: Microseconds = 600 * MILLISECOND;
@@ -54,32 +53,3 @@ export function simulateAhead(trace: Trace, end: Microseconds, onFound: (ahead: 
 }
 
 const isAhead = ({ horizon }: Trace, end: Microseconds) => horizon < end && end - horizon <= AHEAD_MOST;
-
-/** The types of key moment that get a marker, most important first. */
-const MARKED_MOMENT_TYPES: readonly KeyMomentType[] = [
-  'leader',
-  'crash',
-  'election',
-  'cut',
-  'restart',
-  'heal',
-  'members',
-  'snapshot',
-];
-
-/** Non-overlapping markers, in order of time. Of two that would overlap, the more important one stays. */
-export function nonOverlappingKeyMoments(
-  marks: readonly KeyMoment[],
-  axis: TimeAxis,
-  apart: number,
-): readonly { mark: KeyMoment; x: number }[] {
-  const placed: { mark: KeyMoment; x: number }[] = [];
-  for (const type of MARKED_MOMENT_TYPES) {
-    for (const mark of marks) {
-      if (mark.type !== type || mark.at < axis.from || mark.at > axis.to) continue;
-      const x = timeToX(axis, mark.at);
-      if (placed.every((other) => Math.abs(other.x - x) >= apart)) placed.push({ mark, x });
-    }
-  }
-  return placed.sort((a, b) => a.x - b.x);
-}
