@@ -36,7 +36,7 @@ export function StageLegend({ texts, examples = [] }: StageLegendProps) {
         </Group>
       ))}
       <Group title={texts.legend.lanes}>
-        <LaneItems legend={texts.legend} />
+        <Lanes legend={texts.legend} />
       </Group>
     </div>
   );
@@ -69,33 +69,6 @@ function Item({ text, height, children }: { text: string; height: number; childr
       </svg>
       <span>{text}</span>
     </li>
-  );
-}
-
-function LaneItems({ legend }: Pick<LegendTexts, 'legend'>) {
-  return (
-    <>
-      <Lanes legend={legend} />
-      <Item text={legend.laneCut} height={32}>
-        <path className="legend-gate legend-gate--cut" d="M-52 0H52" />
-        <GateName text="→S3 ×" className="legend-gate-name legend-gate-name--cut" />
-      </Item>
-      <Item text={legend.laneHold} height={32}>
-        <path className="legend-gate" d="M-52 0H52" />
-        <GateName text="S3→ ‖" className="legend-gate-name" />
-      </Item>
-    </>
-  );
-}
-
-function GateName({ text, className }: { text: string; className: string }) {
-  return (
-    <>
-      <rect className="legend-gate-ground" x="-46" y="-8" width="50" height="16" />
-      <text className={className} x="-21" y="4.5" textAnchor="middle">
-        {text}
-      </text>
-    </>
   );
 }
 

@@ -56,8 +56,6 @@ export const legendTexts = {
   laneLeader: 'Leader',
   laneCrashed: 'Crashed',
   lanePaused: 'Paused',
-  laneCut: 'On the timeline: messages from S2 to S3 are lost',
-  laneHold: 'On the timeline: messages from S3 to S2 are held',
   network: 'Network faults',
   networkCut: 'Partition: messages between servers can’t cross it',
   cut: 'A link that’s cut in one direction',

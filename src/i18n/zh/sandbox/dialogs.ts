@@ -51,8 +51,6 @@ const legend: typeof en = {
   laneLeader: '领导者',
   laneCrashed: '已宕机',
   lanePaused: '已暂停',
-  laneCut: '时间线上：S2 发给 S3 的消息丢失',
-  laneHold: '时间线上：S3 发给 S2 的消息等待放行',
   network: '网络故障',
   networkCut: '红线：节点之间的消息过不去',
   cut: '链路的一个方向被切断',
