@@ -1,7 +1,7 @@
 /** Small marks for a server and a term, used in tables, timelines, and headings. */
 import { estimateTextWidth } from '../primitives/geometry';
 import { MarkView } from './MarkView';
-import type { Mark, PillMark, ServerMark } from './mark-types';
+import type { Mark, ServerMark } from './mark-types';
 import { BADGE, MIN_FONT } from './sizes';
 import '../primitives/symbols.css';
 import './marks.css';
@@ -39,11 +39,19 @@ export function ServerBadge({ look, status = 'up', term, x = 0, y = 0 }: ServerB
   return <MarkView mark={mark} />;
 }
 
-export function termChipMark(term: number, text: string, x: number, y: number): PillMark {
-  const width = estimateTextWidth(text, MIN_FONT) + 11;
-  return { ...ALONE, type: 'pill', look: 'ask', x, y, width, height: 17, term, lines: [text], font: MIN_FONT };
-}
-
 export function TermChip({ term, text = String(term), x = 0, y = 0 }: BadgeProps & { readonly text?: string }) {
-  return <MarkView mark={termChipMark(term, text, x, y)} />;
+  const width = estimateTextWidth(text, MIN_FONT) + 11;
+  const mark: Mark = {
+    ...ALONE,
+    type: 'pill',
+    look: 'ask',
+    x,
+    y,
+    width,
+    height: 17,
+    term,
+    lines: [text],
+    font: MIN_FONT,
+  };
+  return <MarkView mark={mark} />;
 }

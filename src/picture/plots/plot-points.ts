@@ -1,4 +1,6 @@
 /** Finds the point of a plot that the reader selects, and places its tooltip. */
+import { minIndex } from 'd3';
+import { distance } from '../primitives/geometry';
 import type { PlotBox } from './plot-axis';
 
 export type PlotPoint = readonly [x: number, y: number];
@@ -26,13 +28,6 @@ export function nearestPlotPointIndex(
   y: number,
   reach: number,
 ): number {
-  let best = -1;
-  let least = reach * reach;
-  for (const [i, spot] of spots.entries()) {
-    const distance = (spot.x - x) ** 2 + (spot.y - y) ** 2;
-    if (distance > least) continue;
-    least = distance;
-    best = i;
-  }
-  return best;
+  const index = minIndex(spots, (spot) => distance(spot, { x, y }));
+  return index >= 0 && distance(spots[index], { x, y }) <= reach ? index : -1;
 }

@@ -1,5 +1,6 @@
 /** How a measurement depends on a parameter: a line for each variant, with the spread of its trials. */
 
+import { mix } from '../primitives/geometry';
 import { polylinePath } from '../primitives/polyline';
 import {
   linearAxis,
@@ -73,13 +74,10 @@ function xAxis(xs: readonly number[], box: PlotBox, places: boolean): PlotAxis {
   const range = [box.left + 34, box.right - 34] as const;
   if (!places && needsLogarithmicAxis(xs))
     return onValues(logarithmicAxis(Math.min(...xs), Math.max(...xs), range), xs);
-  if (!places) {
-    const [low, high] = [Math.min(...xs), Math.max(...xs)];
-    const of = (value: number) => range[0] + ((value - low) / (high - low || 1)) * (range[1] - range[0]);
-    return onValues({ log: false, ticks: [], of }, xs);
-  }
-  const step = (range[1] - range[0]) / Math.max(1, xs.length - 1);
-  return onValues({ log: false, ticks: [], of: (value) => range[0] + xs.indexOf(value) * step }, xs);
+  const [low, high] = [Math.min(...xs), Math.max(...xs)];
+  const shareOf = (value: number) =>
+    places ? xs.indexOf(value) / Math.max(1, xs.length - 1) : (value - low) / (high - low || 1);
+  return onValues({ log: false, ticks: [], of: (value) => mix(...range, shareOf(value)) }, xs);
 }
 
 /** Puts ticks at the given values, leaving out labels that would touch. */

@@ -1,12 +1,7 @@
 /** SVG paths for lines and small symbols. */
 import { angleOnCurve, type Point, pointOnCurve, polarPoint, type QuadraticCurve, roundToTenth, TAU } from './geometry';
 
-/** Formats a number for a path, rounded to a tenth. */
-function formatSvgNumber(value: number): string {
-  return String(roundToTenth(value));
-}
-
-export const formatSvgPoint = ({ x, y }: Point): string => `${formatSvgNumber(x)} ${formatSvgNumber(y)}`;
+export const formatSvgPoint = ({ x, y }: Point): string => `${roundToTenth(x)} ${roundToTenth(y)}`;
 
 export function curvePath({ a, control, b }: QuadraticCurve): string {
   return `M${formatSvgPoint(a)}Q${formatSvgPoint(control)} ${formatSvgPoint(b)}`;
@@ -16,7 +11,7 @@ const ORIGIN: Point = { x: 0, y: 0 };
 
 /** Two strokes that cross, `size` pixels to each side. */
 export function crossPath(size: number, { x, y } = ORIGIN): string {
-  const [across, back] = [2 * size, -2 * size].map(formatSvgNumber);
+  const [across, back] = [2 * size, -2 * size].map(roundToTenth);
   return `M${formatSvgPoint({ x: x - size, y: y - size })}l${across} ${across}m0 ${back}l${back} ${across}`;
 }
 

@@ -85,7 +85,7 @@ export function clientMessageLabel(
   return remarks.length === 0 ? label : aside(label, parts(remarks));
 }
 
-export function answerLabel(
+function answerLabel(
   { answer }: ClientResponse,
   operation: Operation | undefined,
   { texts, nameOf }: SequenceWording,

@@ -1,4 +1,5 @@
 /** Texts that sum up a row or a whole sequence diagram. */
+import { rollup } from 'd3';
 import type { Microseconds } from '../../engine/sim';
 import { formatInstant } from '../../i18n/format-numbers';
 import { arrowsSentIn, endsIn } from './arrange-rows';
@@ -97,20 +98,18 @@ export function unansweredNote(sequence: Sequence): SequenceNote | null {
 /** Where each server's log ends and what its snapshot covers, with equal servers named together. */
 function logSentences(sequence: Sequence): string[] {
   const { start, columns, texts, nameOf } = sequence;
-  const groupsBy = (labelOf: (life: Lifeline) => string | null) => {
-    const groups = new Map<string, string[]>();
-    for (const id of columns) {
-      const life = start.lifelines[id];
-      const label = life ? labelOf(life) : null;
-      if (label !== null) groups.set(label, [...(groups.get(label) ?? []), nameOf(id)]);
-    }
-    return groups;
-  };
+  const groupsBy = (labelOf: (life: Lifeline) => string) =>
+    rollup(
+      columns.filter((id) => start.lifelines[id]),
+      (ids) => ids.map(nameOf),
+      (id) => labelOf(start.lifelines[id]!),
+    );
   const ends = groupsBy(({ log }) =>
     log?.index ? texts.aside(entriesLabel([log], sequence), texts.message.term(log.term)) : '',
   );
   if ([...ends.keys()].every((end) => end === '')) return [];
-  const snapshots = groupsBy(({ snapshot }) => (snapshot ? `#${snapshot.last.index}` : null));
+  const snapshots = groupsBy(({ snapshot }) => (snapshot ? `#${snapshot.last.index}` : ''));
+  snapshots.delete('');
   const isEveryServer = (names: readonly string[]) => names.length > 2 && names.length === start.links.sides.length;
   return [
     ...[...ends].map(([end, names]) =>

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useMemo, useRef, useState } from 'react';
+import { type KeyboardEvent, useMemo, useState } from 'react';
 import { NOTICE_TEXTS, useTexts } from '../../i18n';
 import {
   type ClientOperationBar,
@@ -6,6 +6,7 @@ import {
   clientHistoryLayout,
   OPERATION_ROW_HEIGHT_PX,
 } from './client-history-layout';
+import { itemAfterKey } from './roving-focus';
 import { type TimeAxis, timeToX } from './time-axis';
 import './History.css';
 
@@ -33,7 +34,6 @@ export function OperationHistory({ intervals, clients, axis, now, onSeek }: Hist
     () => clientHistoryLayout(intervals, clients, axis, now),
     [intervals, clients, axis, now],
   );
-  const root = useRef<HTMLDivElement>(null);
   const [chosen, setChosen] = useState<string | null>(null);
   const order = bars.toSorted((a, b) => a.interval.from - b.interval.from);
   const current = Math.max(
@@ -41,22 +41,14 @@ export function OperationHistory({ intervals, clients, axis, now, onSeek }: Hist
     chosen === null ? order.length - 1 : order.findIndex(({ interval }) => interval.key === chosen),
   );
   const onKeyDown = (event: KeyboardEvent) => {
-    const next = nextOf(event.key, current, order.length);
+    const next = itemAfterKey(event.key, current, order.length);
     if (next === null) return;
     event.preventDefault();
     event.stopPropagation();
-    setChosen(order[next].interval.key);
-    root.current?.querySelector<HTMLElement>(`[data-key="${order[next].interval.key}"]`)?.focus();
+    event.currentTarget.querySelectorAll('button')[next].focus();
   };
   return (
-    <div
-      ref={root}
-      className="history"
-      role="toolbar"
-      aria-label={texts.title}
-      style={{ height }}
-      onKeyDown={onKeyDown}
-    >
+    <div className="history" role="toolbar" aria-label={texts.title} style={{ height }} onKeyDown={onKeyDown}>
       {lanes.map(({ client, top, height: tall, y }) => (
         <div key={client} className="history__lane" style={{ top, height: tall }}>
           <span style={{ top: y - top }} title={texts.laneName(client)}>
@@ -86,7 +78,6 @@ function Bar({ bar, isReachable, onSeek, onFocus }: BarProps) {
     <button
       type="button"
       className={style}
-      data-key={interval.key}
       style={{ left: x, width, top: y - OPERATION_ROW_HEIGHT_PX / 2 + 2, height: OPERATION_ROW_HEIGHT_PX - 4 }}
       tabIndex={isReachable ? 0 : -1}
       aria-label={interval.name}
@@ -102,12 +93,4 @@ function Bar({ bar, isReachable, onSeek, onFocus }: BarProps) {
       {tick === null ? null : <i className="history__tick" style={{ left: tick - x }} />}
     </button>
   );
-}
-
-function nextOf(key: string, current: number, count: number): number | null {
-  if (count === 0) return null;
-  if (key === 'ArrowLeft' || key === 'ArrowUp') return Math.max(0, current - 1);
-  if (key === 'ArrowRight' || key === 'ArrowDown') return Math.min(count - 1, current + 1);
-  if (key === 'Home') return 0;
-  return key === 'End' ? count - 1 : null;
 }

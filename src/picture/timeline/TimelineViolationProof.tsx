@@ -34,12 +34,8 @@ export function TimelineViolationProof({ parts, axis, layout }: TimelineViolatio
       )}
     >
       <path className="timeline-proof__path" d={path} />
-      {marks.map(({ part, others, tag, x, y, isLast }) => (
-        <g
-          key={tag}
-          className={isLast ? 'timeline-proof-mark timeline-proof-mark--last' : 'timeline-proof-mark'}
-          transform={`translate(${x} ${y})`}
-        >
+      {marks.map(({ part, others, tag, x, y }) => (
+        <g key={tag} className="timeline-proof-mark" transform={`translate(${x} ${y})`}>
           <title>{join([part, ...others].map(({ text }) => text))}</title>
           <circle r={radius} />
           <g transform={`translate(${radius} ${radius - 1})`}>

@@ -44,12 +44,6 @@ interface HistoryLane {
   readonly height: number;
 }
 
-interface HistoryScene<Interval extends ClientOperationInterval> {
-  readonly height: number;
-  readonly lanes: readonly HistoryLane[];
-  readonly bars: readonly ClientOperationBar<Interval>[];
-}
-
 /** The height of a row of bars, and the extra height of a lane, in pixels. */
 export const OPERATION_ROW_HEIGHT_PX = 26;
 const LANE_PAD = 6;
@@ -70,7 +64,7 @@ export function clientHistoryLayout<Interval extends ClientOperationInterval>(
   clients: readonly number[],
   axis: TimeAxis,
   now: number,
-): HistoryScene<Interval> {
+) {
   const lanes: HistoryLane[] = [];
   const bars: ClientOperationBar<Interval>[] = [];
   let top = 0;

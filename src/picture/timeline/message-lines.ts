@@ -1,9 +1,9 @@
 /** Converts transitions into the slanted lines that show messages. Times are in microseconds of virtual time. */
 
+import { bisector } from 'd3';
 import type { ServerId } from '../../engine/cluster-model';
 import { isServerToServerPacket } from '../../engine/sim';
 import { flightAppearance, type ServerMessageKind } from '../../engine/trace/message-kinds';
-import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { KeyMomentType, Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
@@ -55,17 +55,23 @@ export function trackMessageLines(
   ended: (line: MessageLine) => void,
 ): void {
   const { flight, kind, at } = transition;
-  const done = (line: MessageLine) =>
-    ended(
-      line.fate === 'lost'
-        ? { ...line, rail: laneWherePartitionStopsMessage(trace.run, at, line.from, line.to) }
-        : line,
-    );
-  if (flight !== null && (kind === 'deliver' || kind === 'wait')) finish(trace, tracker, flight, at, 'arrived', done);
-  if (flight !== null && kind === 'lose') finish(trace, tracker, flight, at, 'lost', done);
+  const finish = (ending: Flight, fate: 'arrived' | 'lost') => {
+    // If a message was queued at its destination, its line already ended on arrival. If it was sent before tracking
+    // began, create its line now.
+    const line = tracker.flying.get(ending.key) ?? (at > ending.arrivesAt ? null : lineOf(trace, tracker, ending));
+    tracker.flying.delete(ending.key);
+    if (line === null) return;
+    const reach = clamp((at - ending.sentAt) / Math.max(1, ending.arrivesAt - ending.sentAt));
+    // A message delivered early by the reader ends now.
+    if (fate === 'arrived') ended({ ...line, end: at, fate });
+    else if (trace.source.origin?.format === 'logs') ended({ ...line, reach, fate: 'unknown' });
+    else ended({ ...line, reach, fate, rail: laneWherePartitionStopsMessage(trace.run, at, line.from, line.to) });
+  };
+  if (flight !== null && (kind === 'deliver' || kind === 'wait')) finish(flight, 'arrived');
+  if (flight !== null && kind === 'lose') finish(flight, 'lost');
   for (const event of transition.events) {
     if (event.type === 'send' || event.type === 'duplicate') start(trace, tracker, event.flight);
-    else if (event.type === 'lose') finish(trace, tracker, event.flight, at, 'lost', done);
+    else if (event.type === 'lose') finish(event.flight, 'lost');
   }
 }
 
@@ -74,28 +80,6 @@ function start(trace: Trace, tracker: MessageLineTracker, flight: Flight): void 
   if (line === null) return;
   if (line.kind === 'heartbeat' && !line.response) tracker.heartbeats.add(flight.packet.id);
   tracker.flying.set(line.key, line);
-}
-
-function finish(
-  trace: Trace,
-  tracker: MessageLineTracker,
-  flight: Flight,
-  at: number,
-  fate: 'arrived' | 'lost',
-  done: (line: MessageLine) => void,
-): void {
-  // If a message was queued at its destination, its line already ended on arrival. If it was sent before tracking
-  // began, create its line now.
-  const known = tracker.flying.get(flight.key);
-  if (known === undefined && at > flight.arrivesAt) return;
-  tracker.flying.delete(flight.key);
-  const line = known ?? lineOf(trace, tracker, flight);
-  if (line === null) return;
-  const whole = Math.max(1, flight.arrivesAt - flight.sentAt);
-  const reach = Math.min(1, Math.max(0, (at - flight.sentAt) / whole));
-  // A message delivered early by the reader ends now.
-  if (fate === 'arrived') done({ ...line, end: at, reach: 1, fate });
-  else done({ ...line, reach, fate: trace.source.origin?.format === 'logs' ? 'unknown' : fate });
 }
 
 function lineOf(trace: Trace, tracker: MessageLineTracker, flight: Flight): MessageLine | null {
@@ -117,11 +101,6 @@ function lineOf(trace: Trace, tracker: MessageLineTracker, flight: Flight): Mess
     rail: 0,
     fate: 'flying',
   };
-}
-
-/** The transitions after `after`, up to and including `upTo`. */
-export function transitionsForMessageLines(trace: Trace, after: number, upTo: number): readonly Transition[] {
-  return transitionsBetween(trace, after, upTo);
 }
 
 /** A line as drawn, from lane to lane. */
@@ -207,13 +186,7 @@ export function transitionDensity(trace: Trace, shown: TimeWindow): (TimeWindow 
 
 function transitionsBefore({ keyframes, head }: Trace, time: number): number {
   if (time >= head.time) return head.transitions;
-  let low = 0;
-  let high = keyframes.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (keyframes[middle].time <= time) low = middle;
-    else high = middle - 1;
-  }
+  const low = Math.max(0, bisector((keyframe: Trace['head']) => keyframe.time).right(keyframes, time) - 1);
   const a = keyframes[low];
   const b = keyframes[low + 1] ?? head;
   if (b.time <= a.time || time <= a.time) return a.transitions;

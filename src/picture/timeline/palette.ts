@@ -4,7 +4,6 @@ const NAMES = {
   ink: '--ink',
   soft: '--ink-2',
   rule: '--rule',
-  track: '--track',
   surface: '--surface',
   fault: '--fault',
   edge: '--edge',

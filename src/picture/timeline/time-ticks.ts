@@ -1,5 +1,7 @@
 /** Labels along a time axis. */
+
 import { range, ticks } from 'd3';
+import { MILLISECOND, SECOND } from '../../engine/sim';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
 
 interface Tick {
@@ -15,8 +17,6 @@ export interface TimeTickLayout {
   readonly ticks: readonly Tick[];
 }
 
-const MILLISECOND = 1000;
-const SECOND = 1_000_000;
 const MINUTE = 60 * SECOND;
 
 /** The approximate distance between two labels, in pixels. */
@@ -47,7 +47,8 @@ function unitOf(last: number, step: number): TimeTickLayout['unit'] {
 }
 
 function digits(time: number, unit: TimeTickLayout['unit'], step: number): string {
-  if (unit === 'ms') return grouped((time / MILLISECOND).toFixed(decimals(step, MILLISECOND)));
+  if (unit === 'ms')
+    return (time / MILLISECOND).toFixed(decimals(step, MILLISECOND)).replace(/^(\d+)(\d{3})\b/, '$1,$2');
   if (unit === 's') return (time / SECOND).toFixed(decimals(step, SECOND));
   const hours = Math.floor(time / (60 * MINUTE));
   const minutes = Math.floor(time / MINUTE) % 60;
@@ -61,10 +62,4 @@ function decimals(step: number, unit: number): number {
   let places = 0;
   for (let size = unit; size > step && places < 6; size /= 10) places++;
   return places;
-}
-
-function grouped(text: string): string {
-  const [whole, rest] = text.split('.');
-  const parts = whole.replace(/\B(?=(\d{3})+$)/g, ',');
-  return rest === undefined ? parts : `${parts}.${rest}`;
 }

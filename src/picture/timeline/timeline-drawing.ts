@@ -4,7 +4,7 @@ import type { ServerRolePeriod } from '../../engine/trace/trace-types';
 import { BADGE } from '../marks/sizes';
 import type { Point } from '../primitives/geometry';
 import { circlePath, crossPath, crownPath, pausePath } from '../primitives/svg-paths';
-import { type MessageLine, messageLineSegment, transitionDensity } from './message-lines';
+import { faultTimes, type MessageLine, messageLineSegment, transitionDensity } from './message-lines';
 import { type CanvasPalette, termColors } from './palette';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
 import {
@@ -93,6 +93,25 @@ export function laneShapes(view: TimelineView, upTo: number, isDense: boolean): 
       ...chipShapes(palette, label, y, layout.chip),
     ]);
   return [...tint, ...rails, ...roles, ...labels];
+}
+
+/** The overview strip, which shows the whole run's leaders by term, its gaps without a leader, and its failures. */
+export function overviewShapes({ palette, layout, trace }: TimelineView, axis: TimeAxis, upTo: number): Shape[] {
+  const height = layout.overviewHeight;
+  const terms = trace.leadership.flatMap(({ from, leader, term }, i): Shape | [] => {
+    const { fill, line } = termColors(palette, term);
+    const x = timeToX(axis, from);
+    const width = Math.max(1, timeToX(axis, trace.leadership[i + 1]?.from ?? upTo) - x);
+    const d = `M${x + 0.5} 0.5h${width - 1}V${height - 0.5}H${x + 0.5}Z`;
+    return leader === null ? [] : { d, fill, stroke: width > 3 ? line : fill };
+  });
+  const faults = faultTimes(trace, upTo).map((time) => `M${timeToX(axis, time)} 0V${height}`);
+  return [
+    ...lineAlong(axis, { from: 0, to: upTo }, height / 2, { stroke: palette.soft }),
+    ...lineAlong(axis, { from: upTo, to: axis.to }, height / 2, { stroke: palette.rule, width: 1.5 }),
+    ...terms,
+    { d: faults.join(''), stroke: palette.fault, width: 1.5 },
+  ];
 }
 
 /** The equivalent of `ServerBadge`. */

@@ -29,8 +29,6 @@ interface WindowProps {
   readonly source: FrameSource;
   readonly trace: Trace;
   readonly rate: number;
-  readonly window?: TimeWindow;
-  readonly onWindow?: (window: TimeWindow) => void;
 }
 
 /**
@@ -38,22 +36,17 @@ interface WindowProps {
  * signaled by `setWindow(window, true)`.
  */
 export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWindow, chosen?: boolean) => void] {
-  const { source, trace, rate, onWindow } = props;
+  const { source, trace, rate } = props;
   const subscribe = useCallback((listener: () => void) => throttledFrameSourceOf(source).subscribe(listener), [source]);
   const span = useSyncExternalStore(subscribe, () =>
     Math.min(timeWindowSpanForRate(rate), timeWindowSpanForRun(trace.horizon)),
   );
-  const [own, setOwn] = useState(() => initialTimeWindow(source.current().time, span));
+  const [window, setOwn] = useState(() => initialTimeWindow(source.current().time, span));
   const chosen = useRef(false);
-  const window = props.window ?? own;
-  const setWindow = useCallback(
-    (next: TimeWindow, byReader = false) => {
-      chosen.current ||= byReader;
-      setOwn(next);
-      onWindow?.(next);
-    },
-    [onWindow],
-  );
+  const setWindow = useCallback((next: TimeWindow, byReader = false) => {
+    chosen.current ||= byReader;
+    setOwn(next);
+  }, []);
   // This also depends on the window, because following the play head may have just restored the old duration.
   useEffect(() => {
     if (!chosen.current && window.to - window.from !== span)

@@ -2,15 +2,14 @@
  * Collects the messages in a time window as they happen, for drawing them and for finding the one under the pointer.
  */
 
+import { transitionsBetween } from '../../engine/trace/trace-operations';
 import {
   createMessageLineTracker,
   estimateTransitionCount,
   MAX_MESSAGE_LINES,
   type MessageLine,
-  type MessageLineTracker,
   nearestMessageLine,
   trackMessageLines,
-  transitionsForMessageLines,
 } from './message-lines';
 import { timeToX } from './time-axis';
 import { type TimelineMarker, timelineCommitMarker, timelineMarkersWithin } from './timeline-lanes';
@@ -27,60 +26,51 @@ const MAX_LINES_PER_PIXEL = 0.7;
 const MIN_TRANSITIONS_FOR_ESTIMATE = 500;
 
 export class TimelineMessageLines {
+  readonly view: TimelineView;
   /** Whether the window has too many messages to draw. */
-  dense = false;
+  dense: boolean;
   /** Whether the window has too many transitions to read. */
-  private isUnread = false;
-  /** Transitions read in the window, and the lines they produced. */
+  private isUnread: boolean;
+  /** Transitions read in the window. */
   private count = 0;
-  private lines = 0;
   /** Lines per transition, from the last count. */
-  private share = 0;
-  private view: TimelineView | null = null;
-  private tracker: MessageLineTracker = createMessageLineTracker();
-  private readUpTo = 0;
-  /** Messages that ended in the window. */
-  private ended: MessageLine[] = [];
-  private commits: TimelineMarker[] = [];
+  private share: number;
+  private readonly tracker = createMessageLineTracker();
+  private readUpTo: number;
+  /** The visible messages that ended in the window. */
+  private readonly ended: MessageLine[] = [];
+  private readonly commits: TimelineMarker[] = [];
 
-  /** Changes the window. Call `read` to fill it. */
-  show(view: TimelineView): void {
+  /** @param before the messages of the previous window, which tell how dense this one will be */
+  constructor(view: TimelineView, before: TimelineMessageLines | null) {
     this.view = view;
-    this.forget();
+    this.share = before?.share ?? 0;
     this.readUpTo = Math.max(0, view.axis.from - LOOKBACK);
     const expected = expectedTransitions(view);
     this.isUnread = expected > MAX_MESSAGE_LINES;
     this.dense = this.isUnread || expected * this.share > MAX_LINES_PER_PIXEL * (view.axis.right - view.axis.left);
   }
 
-  /** Reads up to the given time, in microseconds. Calls `done` for each visible message that ends. */
-  read(upTo: number, done: (line: MessageLine) => void = () => {}): void {
-    const { view } = this;
-    if (view === null || this.isUnread) return;
-    const { trace, axis } = view;
+  /** Reads up to the given time, in microseconds. Returns the messages to draw that have ended since the last call. */
+  read(upTo: number): MessageLine[] {
+    const { trace, axis } = this.view;
     const end = Math.min(upTo, axis.to);
-    if (estimateTransitionCount(trace, { from: axis.from, to: end }) > 1.5 * MAX_MESSAGE_LINES) {
-      this.isUnread = true;
-      this.dense = true;
-      this.forget();
-      return;
-    }
-    if (end <= this.readUpTo) return;
-    for (const transition of transitionsForMessageLines(trace, this.readUpTo, end)) {
+    this.isUnread ||= estimateTransitionCount(trace, { from: axis.from, to: end }) > 1.5 * MAX_MESSAGE_LINES;
+    this.dense ||= this.isUnread;
+    if (this.isUnread || end <= this.readUpTo) return [];
+    const known = this.ended.length;
+    for (const transition of transitionsBetween(trace, this.readUpTo, end)) {
       this.count++;
-      trackMessageLines(this.tracker, trace, transition, (line) => {
-        this.ended.push(line);
-        if (!this.shows(line)) return;
-        this.lines++;
-        if (!this.dense) done(line);
-      });
+      trackMessageLines(this.tracker, trace, transition, (line) => this.shows(line) && this.ended.push(line));
       const commit = timelineCommitMarker(transition);
       if (commit !== null && commit.at >= axis.from) this.commits.push(commit);
     }
     this.readUpTo = end;
-    if (this.count < MIN_TRANSITIONS_FOR_ESTIMATE) return;
-    this.share = this.lines / this.count;
-    this.dense ||= this.lines > MAX_LINES_PER_PIXEL * (timeToX(axis, end) - axis.left);
+    if (this.count >= MIN_TRANSITIONS_FOR_ESTIMATE) {
+      this.share = this.ended.length / this.count;
+      this.dense ||= this.ended.length > MAX_LINES_PER_PIXEL * (timeToX(axis, end) - axis.left);
+    }
+    return this.dense ? [] : this.ended.slice(known);
   }
 
   /** The visible messages in transit. */
@@ -90,36 +80,27 @@ export class TimelineMessageLines {
 
   /** Every visible message in the window. */
   all(): MessageLine[] {
-    return this.dense ? [] : [...this.ended.filter((line) => this.shows(line)), ...this.flying()];
+    return this.dense ? [] : [...this.ended, ...this.flying()];
   }
 
   /** The key moments and commits in the window, unsorted. */
   marks(upTo: number): TimelineMarker[] {
-    if (this.view === null) return [];
     const { trace, axis } = this.view;
-    return [...timelineMarkersWithin(trace, { from: axis.from, to: Math.min(axis.to, upTo) }), ...this.commits];
+    const commits = this.isUnread ? [] : this.commits;
+    return [...timelineMarkersWithin(trace, { from: axis.from, to: Math.min(axis.to, upTo) }), ...commits];
   }
 
   /** The message whose line passes near a point, or null. */
   lineAt(point: { x: number; y: number }): MessageLine | null {
-    return this.view && nearestMessageLine(this.all(), this.view.axis, this.view.layout.lanes, point);
+    return nearestMessageLine(this.all(), this.view.axis, this.view.layout.lanes, point);
   }
 
   private shows(line: MessageLine): boolean {
-    const { view } = this;
-    if (view === null || view.layout.lanes.length === 0) return false;
+    const { axis, layout } = this.view;
+    if (layout.lanes.length === 0) return false;
     if (line.kind !== 'heartbeat' || line.positive === false) return true;
-    const { axis } = view;
     const scale = ((axis.right - axis.left) * 1000) / (axis.to - axis.from);
     return scale >= (line.response ? MIN_SCALE_FOR_HEARTBEAT_RESPONSES : MIN_SCALE_FOR_HEARTBEATS);
-  }
-
-  private forget(): void {
-    this.tracker = createMessageLineTracker();
-    this.ended = [];
-    this.commits = [];
-    this.count = 0;
-    this.lines = 0;
   }
 }
 

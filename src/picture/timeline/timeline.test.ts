@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
+import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { ServerRolePeriod, Trace } from '../../engine/trace/trace-types';
 import { expectGolden } from '../../testing/golden';
 import { ms, quietTestRun, testRun } from '../../testing/runs/simulator-test-helpers';
@@ -13,7 +13,6 @@ import {
   nearestMessageLine,
   trackMessageLines,
   transitionDensity,
-  transitionsForMessageLines,
 } from './message-lines';
 import { type TimeAxis, timeToX } from './time-axis';
 import {
@@ -49,7 +48,7 @@ function traceOf(run: Trace['run'], until: number): Trace {
 function linesOf(trace: Trace, upTo: number, from = 0): { ended: MessageLine[]; flying: MessageLine[] } {
   const tracker = createMessageLineTracker();
   const ended: MessageLine[] = [];
-  for (const transition of transitionsForMessageLines(trace, from, upTo))
+  for (const transition of transitionsBetween(trace, from, upTo))
     trackMessageLines(tracker, trace, transition, (line) => ended.push(line));
   return { ended, flying: [...tracker.flying.values()] };
 }
@@ -114,7 +113,7 @@ describe('message lines', () => {
         const ended: MessageLine[] = [];
         let from = 0;
         for (const to of [...cuts.sort((a, b) => a - b), ms(1300)]) {
-          for (const transition of transitionsForMessageLines(trace, from, to))
+          for (const transition of transitionsBetween(trace, from, to))
             trackMessageLines(tracker, trace, transition, (l) => ended.push(l));
           from = to;
         }
@@ -277,7 +276,7 @@ describe('the overview strip', () => {
   test('estimates transitions without simulating', () => {
     const trace = traceOf(testRun({ clients: { count: 3, interval: ms(20) } }), 8000);
     expect(trace.keyframes.length).toBeGreaterThan(2);
-    const exact = transitionsForMessageLines(trace, ms(2000), ms(6000)).length;
+    const exact = transitionsBetween(trace, ms(2000), ms(6000)).length;
     expect(estimateTransitionCount(trace, { from: ms(2000), to: ms(6000) }) / exact).toBeCloseTo(1, 1);
     const dense = transitionDensity(trace, { from: ms(2000), to: ms(6000) });
     expect(dense.length).toBeGreaterThan(1);
@@ -443,7 +442,7 @@ test('golden: two leaders', () => {
       ({ after, from, to }) => `  S${after}|S${after + 1} ${at(from)} to ${at(to)}`,
     ),
   );
-  const commits = transitionsForMessageLines(trace, 0, ms(1300))
+  const commits = transitionsBetween(trace, 0, ms(1300))
     .map(timelineCommitMarker)
     .filter((mark) => mark !== null);
   const marks = placeTimelineMarkers([...timelineMarkersWithin(trace, axis), ...commits], axis);

@@ -23,16 +23,6 @@ interface ProofMark<Part extends ViolationProofEvent> {
   readonly y: number;
   /** Other parts at about the same position, merged into this one. */
   readonly others: readonly Part[];
-  /** Whether this mark includes the proof's last part, which violates the property. */
-  readonly isLast: boolean;
-}
-
-/** Marks connected by a path, to show that they belong together. */
-interface ProofScene<Part extends ViolationProofEvent> {
-  readonly marks: readonly ProofMark<Part>[];
-  readonly radius: number;
-  /** A path through the marks, in order of time. */
-  readonly path: string;
 }
 
 /**
@@ -42,27 +32,26 @@ interface ProofScene<Part extends ViolationProofEvent> {
 const MERGE_DISTANCE_PX = 18;
 const NUMBER_WIDTH_PX = 14;
 
-/** Lays out the marks in the window. A server's mark goes on its lane, and a client's goes below the lanes. */
+/** Lays out the marks in the window, and a path through them. A server's mark goes on its lane, and a client's goes below the lanes. */
 export function violationProofLayout<Part extends ViolationProofEvent>(
   parts: readonly Part[],
   axis: TimeAxis,
   layout: Pick<TimelineLayout, 'lanes' | 'badge' | 'marks'>,
-): ProofScene<Part> {
+) {
   const marks: ProofMark<Part>[] = [];
   parts.forEach((part, i) => {
     if (part.at < axis.from || part.at > axis.to) return;
     const x = timeToX(axis, part.at);
     const y = part.server === null ? layout.marks : (layout.lanes[part.server - 1] ?? 0);
-    const isLast = i === parts.length - 1;
     const near = marks.findIndex(
       (mark) => mark.y === y && Math.abs(mark.x - x) < MERGE_DISTANCE_PX + NUMBER_WIDTH_PX * mark.others.length,
     );
     if (near < 0) {
-      marks.push({ part, tag: String(i + 1), x, y, others: [], isLast });
+      marks.push({ part, tag: String(i + 1), x, y, others: [] });
       return;
     }
     const { tag, others, ...mark } = marks[near];
-    marks[near] = { ...mark, tag: `${tag}, ${i + 1}`, others: [...others, part], isLast: mark.isLast || isLast };
+    marks[near] = { ...mark, tag: `${tag}, ${i + 1}`, others: [...others, part] };
   });
   const path = polylinePath(marks.map(({ x, y }) => [x, y]));
   return { marks, radius: layout.badge / 2 + 2, path: marks.length > 1 ? path : '' };
