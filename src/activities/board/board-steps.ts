@@ -35,7 +35,7 @@ export function pictureOfPuzzle({ lesson, task, goal, start }: Puzzle): StepPict
   const usual: StepPicture = {
     arrangement: isElectionOnly ? 'ring' : 'rows',
     without,
-    look: 'board',
+    look: 'voteExercise',
     pointers: isElectionOnly ? undefined : decisivePointer(start),
   };
   return stepsOfLesson(lesson, { usual: () => usual }).find(({ line }) => line === task.line)?.picture ?? usual;

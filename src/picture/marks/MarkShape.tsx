@@ -132,8 +132,7 @@ function Server({ mark }: Of<ServerMark>) {
   // The usual outline would fill a candidate's tiny crown, which would then look like a leader's.
   const outline = look !== 'leader' && crown < BADGE.crown ? 0.7 : 1.5;
   return (
-    // biome-ignore lint/a11y/noAriaHiddenOnFocusable: nothing in it can have the focus.
-    <g aria-hidden="true">
+    <>
       <circle className="server__disc" r={r} />
       <text className="server__name" {...nameAt}>
         {fitName(name, Math.max(r, MIN_RADIUS_FOR_NAME) * 1.9, nameAt.fontSize)}
@@ -159,7 +158,7 @@ function Server({ mark }: Of<ServerMark>) {
           d={status === 'crashed' ? crossPath(sign) : pausePath(sign)}
         />
       )}
-    </g>
+    </>
   );
 }
 

@@ -200,3 +200,17 @@ export type Mark =
   | TextMark
   | BoxMark
   | PathMark;
+
+/** Unless `own` says otherwise, a path is in the stage's coordinates and behind the servers. */
+export function pathMark(key: string, look: PathMark['look'], d: string, own?: Partial<PathMark>): PathMark {
+  return { type: 'path', key, look, d, layer: LAYER.ways, x: 0, y: 0, opacity: 1, ...own };
+}
+
+/** Unless `own` says otherwise, a box is behind everything else. */
+export function boxMark(
+  key: string,
+  look: BoxMark['look'],
+  own: Point & Size & { r: number } & Partial<BoxMark>,
+): BoxMark {
+  return { type: 'box', key, look, layer: LAYER.ground, opacity: 1, ...own };
+}

@@ -77,11 +77,9 @@ export function angleOnCurve({ a, control, b }: QuadraticCurve, t: number): numb
 /** The part of the curve between two positions. If `from` is larger than `to`, it is reversed. */
 export function subCurve(curve: QuadraticCurve, from: number, to: number): QuadraticCurve {
   const { a, control, b } = curve;
-  const s = 1 - from;
   // The new control point is the curve's blossom (polar form) at (from, to).
-  const x = s * (1 - to) * a.x + (s * to + from * (1 - to)) * control.x + from * to * b.x;
-  const y = s * (1 - to) * a.y + (s * to + from * (1 - to)) * control.y + from * to * b.y;
-  return { a: pointOnCurve(curve, from), control: { x, y }, b: pointOnCurve(curve, to) };
+  const middle = interpolatePoint(interpolatePoint(a, control, from), interpolatePoint(control, b, from), to);
+  return { a: pointOnCurve(curve, from), control: middle, b: pointOnCurve(curve, to) };
 }
 
 /** The side of the line through `a` and `b` that the point is on: positive to the right when going from a to b. */
@@ -90,14 +88,7 @@ export function sideOfLine(a: Point, b: Point, point: Point): number {
 }
 
 /** Whether two boxes overlap when each is grown by `gap / 2`. */
-export function boxesOverlap(one: Box, other: Box, gap = 0): boolean {
-  return (
-    one.x < other.x + other.width + gap &&
-    other.x < one.x + one.width + gap &&
-    one.y < other.y + other.height + gap &&
-    other.y < one.y + one.height + gap
-  );
-}
+export const boxesOverlap = (one: Box, other: Box, gap = 0): boolean => overlapDepth(one, other) > -gap;
 
 /** How far two boxes reach into each other; negative if they are apart. */
 export const overlapDepth = (a: Box, b: Box): number =>

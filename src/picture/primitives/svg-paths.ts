@@ -71,6 +71,8 @@ export function arrowHeadPath(curve: QuadraticCurve, size = 7): string {
   return `M${formatSvgPoint(left)}L${formatSvgPoint(curve.b)}L${formatSvgPoint(right)}`;
 }
 
+export const arrowPath = (curve: QuadraticCurve): string => curvePath(curve) + arrowHeadPath(curve);
+
 /** An arrow that leaves `from` to the right, runs up or down at `x`, and turns left to reach `to`. */
 export function bracketArrowPath(from: Point, x: number, to: Point): string {
   const r = Math.min(12, Math.abs(to.y - from.y) / 2, (x - Math.max(from.x, to.x)) / 2);

@@ -1,6 +1,6 @@
 /** The boxes and arrows of the state diagram. The arrow that a server has just taken lights up, with its cause. */
 import { labelMarks, textMark } from '../marks/label';
-import { LAYER, type Mark } from '../marks/mark-types';
+import { boxMark, LAYER, type Mark, pathMark } from '../marks/mark-types';
 import { arrowHeadPath, formatSvgPoint } from '../primitives/svg-paths';
 import { SAME_EVENT } from '../stage/scene/labeled-changes';
 import type { StageScene } from '../stage/scene/stage-scene';
@@ -11,7 +11,7 @@ import { type ArrowName, ROLES, type RolesDiagram } from './roles-diagram';
 /** The role changes to highlight, each with its opacity. During a step, each stays lit until the next one. */
 function litChanges(scene: StageScene) {
   const { view, trace, frame } = scene;
-  const isStep = scene.look.keepsChanges;
+  const isStep = scene.look.comesToRest;
   const changes = isStep
     ? roleChangesBetween(trace, view.playedFrom ?? frame.time, frame.time)
     : recentChangesOf(scene);
@@ -39,7 +39,6 @@ function arrowMarks(
   const usual = name !== 'restarts' || servers.some(({ status }) => status === 'crashed') ? 1 : 0;
   const path = `M${formatSvgPoint(a)}C${[b, c, d].map(formatSvgPoint).join(' ')}`;
   const head = arrowHeadPath({ a, control: c, b: d }, layout.sizes.sign * 1.2);
-  const line = { type: 'path', layer: LAYER.ways, x: 0, y: 0, d: path + head } as const;
   const { causes } = texts.verdicts;
   const text = causes[taken.at(-1)?.cause ?? name];
   const { spoken } = texts.verdicts;
@@ -55,8 +54,8 @@ function arrowMarks(
       : ({ key, text: causes[name], says: '', look: 'quiet' } as const);
   const sizes = { ...layout.sizes, note: layout.sizes.cause };
   return [
-    { ...line, key: `arrow ${name}`, look: 'rule', opacity: usual },
-    { ...line, key: `arrow ${name} taken`, look: 'taken', opacity: light },
+    pathMark(`arrow ${name}`, 'rule', path + head, { opacity: usual }),
+    pathMark(`arrow ${name} taken`, 'taken', path + head, { opacity: light }),
     ...labelMarks(label, [{ parts: [words], opacity: Math.max(usual, light) }], sizes),
   ];
 }
@@ -67,31 +66,14 @@ export function roleMarks(scene: StageScene, diagram: RolesDiagram): Mark[] {
   const boxes = ROLES.flatMap((role): Mark[] => {
     const { x, y, width, height } = diagram.boxes[role];
     const [middle, key] = [x + width / 2, `role ${role}`];
-    const box = { x: middle, y: y + height / 2, width, height, r: diagram.title / 2 };
+    const name = { key: `${key} name`, text: texts.role[role], look: 'strong' } as const;
     return [
-      { ...box, type: 'box', key, layer: LAYER.ground, look: 'ground', opacity: 1 },
-      {
-        ...textMark(
-          { key: `${key} name`, text: texts.role[role], look: 'strong' },
-          middle,
-          y + diagram.title * 0.58,
-          layout.sizes.word,
-        ),
-        // Use a low layer, so that moving servers pass over the text.
-        layer: LAYER.ways,
-      },
+      boxMark(key, 'ground', { x: middle, y: y + height / 2, width, height, r: diagram.title / 2 }),
+      // Use a low layer, so that moving servers pass over the text.
+      { ...textMark(name, middle, y + diagram.title * 0.58, layout.sizes.word), layer: LAYER.ways },
     ];
   });
   const names = Object.keys(diagram.arrows) as ArrowName[];
-  return [
-    ...boxes,
-    ...names.flatMap((name) =>
-      arrowMarks(
-        scene,
-        diagram,
-        name,
-        lit.filter(({ arrows }) => arrows.includes(name)),
-      ),
-    ),
-  ];
+  const takersOf = (name: ArrowName) => lit.filter(({ arrows }) => arrows.includes(name));
+  return [...boxes, ...names.flatMap((name) => arrowMarks(scene, diagram, name, takersOf(name)))];
 }

@@ -1,7 +1,9 @@
 /** Draws several Raft groups side by side, with a column for each group and a row for each machine. */
+
 import type { ServerId } from '../../engine/cluster-model';
 import { textMark } from '../marks/label';
-import { LAYER, type Mark } from '../marks/mark-types';
+import { boxMark, type Mark } from '../marks/mark-types';
+import { lookOf } from './looks';
 import { recentHistory } from './scene/recent-history';
 import type { StageOptions } from './scene/stage-instant';
 import type { StagePicture, StageScene } from './scene/stage-scene';
@@ -78,7 +80,9 @@ export function groupColumns(
 }
 
 /** Adapts a view to a column, mostly by leaving out what doesn't fit or only belongs to the active group. */
-function viewInColumn({ subject, without = [], ...view }: StageView, { isActive, width }: Column): StageView {
+function viewInColumn(view: StageView, { isActive, width }: Column): StageView {
+  const { subject, without = [] } = view;
+  const { explainsMessages } = lookOf(view);
   return {
     ...view,
     entries: without.includes('indexes') ? view.entries : view.entries && Math.max(3, view.entries),
@@ -91,9 +95,9 @@ function viewInColumn({ subject, without = [], ...view }: StageView, { isActive,
       ...without,
       'client',
       'verdicts',
-      ...(isActive || subject === undefined ? [] : (['messages'] as const)),
+      ...(isActive || !explainsMessages ? [] : (['messages'] as const)),
       // A lesson's step with several groups is about their leaders, so tallies would distract from it.
-      ...(isActive && subject === undefined ? [] : (['tallies'] as const)),
+      ...(isActive && !explainsMessages ? [] : (['tallies'] as const)),
       ...(width < MIN_WIDTH_FOR_VALUES ? (['values', 'indexes', 'tallies'] as const) : []),
     ],
   };
@@ -119,15 +123,12 @@ const movedInto = ({ group, isActive, left }: Column, marks: readonly Mark[]): M
 
 /** A band behind each row shows that the row is one machine, which crashes for all groups at once. */
 const machineMarks = ({ seats, size, r }: StagePicture['layout'], margin: number): Mark[] =>
-  seats.map(({ y }, i) => ({
-    type: 'box',
-    key: `machine ${i}`,
-    layer: LAYER.ground,
-    look: 'ground',
-    x: size.width / 2,
-    y,
-    r: 10,
-    width: size.width - 2 * margin - 2,
-    height: 2 * r + 8,
-    opacity: 1,
-  }));
+  seats.map(({ y }, i) =>
+    boxMark(`machine ${i}`, 'ground', {
+      x: size.width / 2,
+      y,
+      r: 10,
+      width: size.width - 2 * margin - 2,
+      height: 2 * r + 8,
+    }),
+  );

@@ -1,5 +1,3 @@
-/** Every way in which the stage differs from one page to another. Drawing code reads `scene.look`. */
-import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import type { StepSubject } from '../../engine/trace/step-subject';
 
 const PLAIN = {
@@ -9,18 +7,12 @@ const PLAIN = {
   stressesTallies: false,
   /** Whether the main tally goes in the ring's hub, and commits get a label. */
   hasMainTally: false,
-  /** Whether the tally of a leader that has been replaced is left out. */
-  hidesOldLeadersTally: false,
-  /** Whether the picture plays to a known end, where messages come to rest. If not, they're at their true positions. */
+  /** Whether the picture plays to a known end, where messages come to rest and changes since `playedFrom` stay labeled. */
   comesToRest: false,
-  /** Whether changes stay labeled from `playedFrom` on, instead of fading. */
-  keepsChanges: false,
   /** Whether the layout has room for the whole scene from the start, and zooms in on it. */
   fitsScene: false,
   /** Whether messages spell out what they are. If not, they lose their labels and shrink as they crowd each other. */
   explainsMessages: false,
-  /** How long the cross of a randomly lost message may stay. With no caption, that's what makes a network look lossy. */
-  lossLingers: (75 * MILLISECOND) as Microseconds | null,
   /** Whether a deleted entry stays long enough to read a sentence about it. */
   deletionsLinger: false,
   /** Whether servers offer details that no caption asked for, such as their votes and the variables that just changed. */
@@ -47,17 +39,15 @@ const PLAIN = {
   hasTermsInCells: false,
   /** Whether the ring gets most of a wider stage too, as it must when the text is very large. */
   isCompact: false,
-  /** Whether a leader has a tally of acknowledgments, besides the one of its votes. */
-  countsAcks: true,
-  /** Whether every copy of an entry in flight has a label, and other messages have none, so that copies look alike. */
-  drawsCopiesAlike: false,
-  /** Whether a small disc shows its term as a bare number, which a newcomer wouldn't recognize. */
-  hasBareTerms: true,
+  /**
+   * Whether the picture is a newcomer's first. It labels every copy of an entry in flight and no other message, and has
+   * no tally of acknowledgments and no bare term numbers.
+   */
+  isFirstSight: false,
 };
 
 export type Look = Readonly<typeof PLAIN>;
 
-const LIVE = { hasMainTally: true, hidesOldLeadersTally: true };
 const NARRATED = {
   hasVerdicts: false,
   deletionsLinger: true,
@@ -74,16 +64,8 @@ const LOOKS = {
   chapter: { isQuiet: true },
   exercise: { hidesIdleLinks: true },
   voteExercise: { hidesIdleLinks: true, showsVotes: true },
-  board: { showsVotes: true },
-  home: {
-    ...LIVE,
-    hasVerdicts: false,
-    favorsRing: true,
-    countsAcks: false,
-    drawsCopiesAlike: true,
-    hasBareTerms: false,
-  },
-  figure: LIVE,
+  home: { hasMainTally: true, hasVerdicts: false, favorsRing: true, isFirstSight: true },
+  figure: { hasMainTally: true },
   /** A cluster that the reader can act on, without narration. */
   pane: { showsSettings: true },
   /** A picture beside a text that says what happens, as in a comparison. */
@@ -91,7 +73,7 @@ const LOOKS = {
   sandbox: SANDBOX,
   projector: { ...SANDBOX, isCompact: true },
   /** The sandbox after the reader takes over from a step, which keeps that step's look so that nothing moves. */
-  takenLesson: { ...LIVE, ...IN_SANDBOX },
+  takenLesson: { hasMainTally: true, ...IN_SANDBOX },
   takenChapter: { isQuiet: true, ...IN_SANDBOX },
 } satisfies Record<string, Partial<Look>>;
 
@@ -102,12 +84,9 @@ const CAPTIONED: Partial<Look> = {
   labelSize: 'cause',
   stressesTallies: true,
   hasMainTally: true,
-  hidesOldLeadersTally: false,
   comesToRest: true,
-  keepsChanges: true,
   fitsScene: true,
   explainsMessages: true,
-  lossLingers: null,
   offersDetails: false,
 };
 
@@ -127,6 +106,6 @@ export function lookOf({ look = 'plain', subject, isQuestion }: LookChoice, isSp
     // Lessons explain retries themselves, but a page's narration doesn't.
     ...(subject && { ...CAPTIONED, namesRetries: !own.hasVerdicts }),
     ...(isQuestion && { hidesAnswers: true, namesRetries: false }),
-    ...(isSpoken && { hasVerdicts: true, hasTermsInCells: false, hasBareTerms: true }),
+    ...(isSpoken && { hasVerdicts: true, hasTermsInCells: false }),
   };
 }

@@ -20,10 +20,9 @@ import { groupColumns, hasGroupColumns } from './group-columns';
 import { blendBoxes } from './layout/framing';
 import { partitionGroups } from './layout/sides';
 import { lookOf } from './looks';
-import { clientMarks } from './network/client-marks';
+import { clientMarks, replyMarks } from './network/client-marks';
 import { messageMarks } from './network/message-marks';
 import { networkMarks } from './network/network-marks';
-import { replyMarks } from './network/reply-marks';
 import { changeMarks } from './notes/change-marks';
 import { endsWithNote, noteMarks } from './notes/note-marks';
 import { runningMarks } from './notes/running-marks';
@@ -183,7 +182,7 @@ function marksOf(scene: StageScene): Mark[] {
   // A step is composed so that its messages stay readable, but in a narrated run, such as the sandbox's, they can pass
   // over servers' names.
   const names = scene.look.favorsRing ? bodies.flatMap(boxOfServerName) : [];
-  const shown = scene.look.drawsCopiesAlike ? messages : withoutCoveredWords([...others, ...running], names, scene);
+  const shown = scene.look.isFirstSight ? messages : withoutCoveredWords([...others, ...running], names, scene);
   return [...givingWay(standing, [...standing, ...shown]), ...shown];
 }
 

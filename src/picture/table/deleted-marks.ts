@@ -47,7 +47,7 @@ export function deletedMarks(scene: StageScene): Mark[] {
     // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows. So is an entry
     // that's deleted from a server that a chapter's step is about.
     const hasHarm = entries.some((entry) => isHarm(scene, server, entry, at));
-    const isLoss = scene.look.keepsChanges && hasHarm;
+    const isLoss = scene.look.comesToRest && hasHarm;
     const isSubject = scene.look.isQuiet && scene.subject.servers?.includes(server.id);
     const place = placeBesideRow(
       scene,

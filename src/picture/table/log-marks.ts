@@ -9,7 +9,7 @@ import { entryAtIndex } from '../logs/log-lookup';
 import { firstThatFits, fitName, fitText } from '../marks/fit-text';
 import { textMark } from '../marks/label';
 import { tabWidth } from '../marks/MarkShape';
-import { type BoxMark, type EntryMark, LAYER, type Mark } from '../marks/mark-types';
+import { type BoxMark, boxMark, type EntryMark, LAYER, type Mark, pathMark } from '../marks/mark-types';
 import { cornerOfCell, MIN_FONT, outsetOfCell } from '../marks/sizes';
 import { estimateTextWidth, mix } from '../primitives/geometry';
 import { isTerse } from '../stage/layout/layout-needs';
@@ -78,12 +78,8 @@ function piecesOf(scene: StageScene, server: ServerView, height: number): Piece[
   const pieceAt = (i: number): Piece | null => {
     const entry = scene.entryIn(log, starts[i]);
     if (entry === null || entry.previous === null) return null;
-    const mark = entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term}`, {
-      x: 0,
-      y: 0,
-      width: 0,
-      height,
-    });
+    const unplaced = { x: 0, y: 0, width: 0, height };
+    const mark = entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term}`, unplaced);
     return { entry, mark, from: starts[i], to: (starts[i + 1] ?? last + 1) - 1 };
   };
   // In a correct Raft log, terms and commit status only change in one direction, so the search for the end of a run can
@@ -321,16 +317,11 @@ function snapshotMarks(scene: StageScene, server: ServerView, logs: LogsLayout):
     'end',
   );
   const d = `M0 ${-cellHeight / 8}v${cellHeight / 4}M0 0H${Math.round(span - box.width)}`;
-  const line: Mark = {
-    type: 'path',
-    key: `${key} span`,
-    layer: LAYER.ways,
-    look: 'rule',
-    d,
+  const line = pathMark(`${key} span`, 'rule', d, {
     x: box.x + box.width / 2 - span,
     y: box.y,
     opacity: span > box.width + 4 ? done : 0,
-  };
+  });
   const first = done < 1 && made?.type === 'compact' ? made.from : base + 1;
   const replaced = columns.shown.flatMap((index): Mark | [] => {
     const entry = first <= index && index <= base ? entryAtIndex(log, index) : null;
@@ -356,18 +347,7 @@ function rowMarks(
 ): Mark[] {
   const { sizes, seats } = scene.layout;
   const { x: left, y } = seats[id - 1].log;
-  const ground: BoxMark = {
-    type: 'box',
-    key: `row ${id}`,
-    layer: LAYER.ground,
-    look: 'ground',
-    x: left + width / 2,
-    y,
-    width,
-    height: cellHeight,
-    r: 6,
-    opacity: 1,
-  };
+  const ground = boxMark(`row ${id}`, 'ground', { x: left + width / 2, y, width, height: cellHeight, r: 6 });
   const font = Math.max(MIN_FONT, Math.min(sizes.note + 1, cellHeight - 2));
   const room = 2 * (left - x) - 8;
   const text = fitName(scene.nameOf(id), room, font);
@@ -479,17 +459,7 @@ export function outlineMarks(
   const width = snapshot === null ? scene.columns.width(from, end) : right - snapshot.x + snapshot.width / 2;
   const outset = Math.min(outsetOfCell(logs.cellHeight), (logs.table?.gap ?? Infinity) / 2);
   const size = { width: width + 2 * outset, height: logs.cellHeight + 2 * outset };
-  return [
-    {
-      ...size,
-      x: right - width / 2,
-      y,
-      type: 'box',
-      key: `${key} ${server} ${from} ${index}${snapshot ? ' @snapshot' : ''}`,
-      layer: LAYER.notes,
-      look,
-      r: cornerOfCell(size) + outset,
-      opacity: isNamed ? clamp(length + 1 - from) ** 4 : 1,
-    },
-  ];
+  const name = `${key} ${server} ${from} ${index}${snapshot ? ' @snapshot' : ''}`;
+  const place = { x: right - width / 2, y, r: cornerOfCell(size) + outset, layer: LAYER.notes };
+  return [boxMark(name, look, { ...size, ...place, opacity: isNamed ? clamp(length + 1 - from) ** 4 : 1 })];
 }

@@ -6,7 +6,7 @@ import { clamp } from '../../engine/utils';
 import { entryAtIndex } from '../logs/log-lookup';
 import { firstThatFits } from '../marks/fit-text';
 import { textMark, type Words } from '../marks/label';
-import { LAYER, type Mark } from '../marks/mark-types';
+import { LAYER, type Mark, pathMark } from '../marks/mark-types';
 import { estimateTextWidth, leaderWhoseIndexesAreShown, type Point } from '../primitives/geometry';
 import { crossPath, POINTER_PATH } from '../primitives/svg-paths';
 import { rejectedAppendCells } from '../stage/scene/decision-to-show';
@@ -42,25 +42,10 @@ function below(scene: StageScene, id: ServerId, index: number): Point {
 /** A small pointer, which fits between tightly packed rows without covering an entry's text. */
 const SMALL_POINTER_PATH = 'M0 -2l4.5 5.5h-9z';
 
-const pointer = (
-  scene: StageScene,
-  key: string,
-  at: Point,
-  look: 'pointer' | 'filled-pointer',
-  term: number,
-): Mark => ({
-  ...at,
-  type: 'path',
-  key,
-  layer: LAYER.notes,
-  d:
-    typeof scene.view.pointers === 'number' && (scene.layout.logs?.table?.gap ?? 0) < 10
-      ? SMALL_POINTER_PATH
-      : POINTER_PATH,
-  look,
-  term,
-  opacity: 1,
-});
+function pointer(scene: StageScene, key: string, at: Point, look: 'pointer' | 'filled-pointer', term: number): Mark {
+  const isSmall = typeof scene.view.pointers === 'number' && (scene.layout.logs?.table?.gap ?? 0) < 10;
+  return pathMark(key, look, isSmall ? SMALL_POINTER_PATH : POINTER_PATH, { ...at, layer: LAYER.notes, term });
+}
 
 /**
  * Draws a label right of the pointers, or left of them at the table's edge. Omits it if the rows are too close.
@@ -110,15 +95,11 @@ function refusalMarks(scene: StageScene): Mark[] {
     const inset = height >= 36 ? height / 4.5 : 3;
     const place = isEmpty ? { x, y } : { x: scene.endOf(server, index).x - inset, y: y - height / 2 + inset };
     const d = crossPath(isEmpty ? Math.min(6, scene.columns.width(index) / 4) : 4);
-    return {
+    return pathMark(`refused ${server} ${index}`, 'refused', d, {
       ...place,
-      type: 'path',
-      key: `refused ${server} ${index}`,
       layer: LAYER.notes,
-      d,
-      look: 'refused',
       opacity: scene.effect(at),
-    };
+    });
   });
 }
 
@@ -230,7 +211,7 @@ const BAR_CLEARANCE = 4;
  * servers detect duplicates, the same write under a new serial number counts as applied twice.
  */
 function skippedMarks(scene: StageScene, { id, log, lastApplied }: ServerView): Mark[] {
-  const isHarmful = scene.look.keepsChanges && scene.frame.options.off.includes('noDedup');
+  const isHarmful = scene.look.comesToRest && scene.frame.options.off.includes('noDedup');
   if (!scene.subject.serials && !isHarmful) return [];
   const { sizes, logs, seating } = scene.layout;
   const isTight = (logs?.table?.gap ?? Infinity) < sizes.note + 2 * OUTLINE_CLEARANCE;

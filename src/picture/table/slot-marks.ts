@@ -1,7 +1,7 @@
 /** In rows, faint slots fill the space that later steps will use, so that the table doesn't look lopsided. */
 import { range } from 'd3';
 import { clamp } from '../../engine/utils';
-import { LAYER, type Mark } from '../marks/mark-types';
+import { boxMark, type Mark } from '../marks/mark-types';
 import { cornerOfCell } from '../marks/sizes';
 import type { LogsLayout } from '../stage/layout/stage-layout';
 import type { StageScene } from '../stage/scene/stage-scene';
@@ -19,8 +19,7 @@ export function slotMarks(scene: StageScene, { cellHeight }: LogsLayout): Mark[]
     const { y, ...seat } = seats[id - 1];
     const add = (name: string | number, x: number, width: number, height = width, r = height / 2, opacity = 1) => {
       const key = `row ${id} slot ${name}`;
-      if (width >= MIN_SLOT_WIDTH)
-        marks.push({ type: 'box', key, layer: LAYER.ground, look: 'ground', x, y, width, height, r, opacity });
+      if (width >= MIN_SLOT_WIDTH) marks.push(boxMark(key, 'ground', { x, y, width, height, r, opacity }));
     };
     if (!server) add('server', seat.x, 2 * r);
     const length = server ? scene.lengthOf(server) : 0;

@@ -1,4 +1,5 @@
 import type { StagePart } from '../../engine/trace/step-subject';
+import { voteTallyRowsOf } from '../stage/servers/membership-status';
 import type { StageServerState } from '../stage/servers/server-state';
 import type { StageTexts } from '../stage/stage-types';
 
@@ -13,7 +14,9 @@ export function specialStandingText(
 }
 
 /** Describes a server's tally in each configuration, which counts votes or, for a leader, replicas. */
-function tally({ ballots, role, half }: StageServerState, texts: StageTexts): string | null {
+function tally(server: StageServerState, texts: StageTexts): string | null {
+  const { role, half } = server;
+  const ballots = voteTallyRowsOf(server);
   // Leave out a leader's tally, except in a joint configuration.
   if (ballots === null || (role === 'leader' && half === null)) return null;
   const counts = ballots.map(({ votes }) => ({

@@ -6,7 +6,7 @@ import { clamp } from '../../../engine/utils';
 import { faded } from '../../marks/blend-marks';
 import { textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
-import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
+import { boxMark, LAYER, type Mark, type StripMark } from '../../marks/mark-types';
 import { boxAround, boxesOverlap } from '../../primitives/geometry';
 import { MAX_SERVERS_AROUND_COUNT } from '../layout/layout-needs';
 import { messageMarks } from '../network/message-marks';
@@ -150,20 +150,8 @@ export function overlapMarks(scene: StageScene, counts: readonly Count[], shared
     const size = { width: ids.length * pitch, height: 2 * r };
     return inHalfOfHub(scene, { ...stripOf(count, 0), ...size, x: 0, y: 0, r, seats }, count.title, i === 0);
   });
-  const frames = shared.map(
-    (id): Mark => ({
-      type: 'box',
-      key: `shared column ${id}`,
-      layer: LAYER.bodies,
-      look: 'shared',
-      x: hub.x + offsetOf(id),
-      y: hub.y,
-      width: pitch,
-      height: pitch + 4 * r * HALF_OFFSET,
-      r: r / 2,
-      opacity: 1,
-    }),
-  );
+  const frame = { layer: LAYER.bodies, y: hub.y, width: pitch, height: pitch + 4 * r * HALF_OFFSET, r: r / 2 };
+  const frames = shared.map((id) => boxMark(`shared column ${id}`, 'shared', { ...frame, x: hub.x + offsetOf(id) }));
   return [...strips, ...frames];
 }
 

@@ -6,7 +6,7 @@ import type { ServerView } from '../../../engine/trace/frame-types';
 import { faded } from '../../marks/blend-marks';
 import { firstThatFits } from '../../marks/fit-text';
 import { labelMarks, type Statement, type Words } from '../../marks/label';
-import { LAYER, type Mark, type StripMark } from '../../marks/mark-types';
+import { boxMark, LAYER, type Mark, type StripMark } from '../../marks/mark-types';
 import { MIN_FONT } from '../../marks/sizes';
 import type { StageScene } from '../scene/stage-scene';
 import { spokenCountMark } from './spoken-count';
@@ -165,17 +165,12 @@ export function sharedRowMarks(scene: StageScene, ids: readonly ServerId[], stri
     .filter((id) => scene.isSeated(id))
     .map((id) => {
       const { x: left, y } = seats[id - 1];
-      return {
-        type: 'box',
-        key: `shared row ${id}`,
-        layer: LAYER.ground,
-        look: 'shared',
+      return boxMark(`shared row ${id}`, 'shared', {
         x: (left + right) / 2,
         y,
         width: right - left,
         height,
         r: height / 4,
-        opacity: 1,
-      };
+      });
     });
 }

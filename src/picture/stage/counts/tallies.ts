@@ -55,7 +55,7 @@ function isSideshow(scene: StageScene, { id, role, term }: ServerView): boolean 
   if (role !== 'leader' || successor === undefined) return false;
   if (running !== undefined) return running.server !== id && running.from !== id;
   const appendedAt = (server: ServerId) => scene.events('append', server).at(-1)?.at ?? -1;
-  return scene.look.hidesOldLeadersTally && appendedAt(id) <= appendedAt(successor.id);
+  return scene.look.hasMainTally && !scene.look.stressesTallies && appendedAt(id) <= appendedAt(successor.id);
 }
 
 export function talliesOf(scene: StageScene): Count[] {
@@ -186,7 +186,7 @@ function raftCount(
   const isSettled =
     !scene.look.stressesTallies && entry !== null && entry.term < term && commitmentOf(scene, server, entry) === 1;
   const isDrawn = scene.shows('logs') && entry !== null && index > 0 && scene.columnOf(entry) !== null;
-  const countsCopies = scene.look.countsAcks && isDrawn && !isAboutPointers(scene.view) && !isSettled;
+  const countsCopies = !scene.look.isFirstSight && isDrawn && !isAboutPointers(scene.view) && !isSettled;
   const won = roles.findLast(({ to }) => to === 'leader');
   const commits = counts.filter(({ question }) => question.type === 'commit');
   // Hide the votes once this leader has changed the configuration, because the old members cast them.

@@ -1,9 +1,11 @@
 /** Draws the clients, each with its latest request and the result. */
+
 import { groups } from 'd3';
 import { entriesBetween, type Operation } from '../../../engine/cluster-model';
 import type { Frame } from '../../../engine/trace/frame-types';
 import { labelMarks, type Statement, type Words } from '../../marks/label';
-import { LAYER, type Mark } from '../../marks/mark-types';
+import { LAYER, type Mark, pathMark } from '../../marks/mark-types';
+import { arrowPath } from '../../primitives/svg-paths';
 import { isReading } from '../scene/stage-instant';
 import type { StageScene } from '../scene/stage-scene';
 
@@ -43,7 +45,7 @@ function isLost({ servers }: Frame, client: number, { serial }: Finished): boole
 }
 
 /** Whether the step is about a client, and this result arrived during the step or is the event that it opens on. */
-export const isResultOfStep = ({ view: { subject, playedFrom } }: StageScene, { finishedAt }: Finished): boolean =>
+const isResultOfStep = ({ view: { subject, playedFrom } }: StageScene, { finishedAt }: Finished): boolean =>
   subject?.client === true && (finishedAt > (playedFrom ?? Infinity) || finishedAt === subject.since);
 
 const isReplyInFlight = ({ history }: StageScene, client: number): boolean =>
@@ -169,5 +171,19 @@ export function clientMarks(scene: StageScene): Mark[] {
       },
       ...labelMarks(label, statements, layout.sizes),
     ];
+  });
+}
+
+/** In a ring without logs, a reply's path stays visible until the step ends, to show which server answered. */
+export function replyMarks(scene: StageScene): Mark[] {
+  const { layout, frame } = scene;
+  if (layout.arrangement !== 'ring' || scene.shows('logs') || !scene.shows('roles')) return [];
+  return scene.clients.flatMap((id, i): Mark | [] => {
+    const { recent, pending } = frame.clients[id - 1];
+    const done = pending.length === 0 ? recent.at(-1) : undefined;
+    if (done?.status !== 'ok' || !isResultOfStep(scene, done) || !scene.isSeated(done.target)) return [];
+    const d = arrowPath(layout.wayOfClient(layout.clients[i], done.target, false));
+    const term = scene.hueOf(frame.servers[done.target - 1].term);
+    return pathMark(`reply ${id} from ${done.target}`, 'way', d, { term });
   });
 }

@@ -1,4 +1,5 @@
 /** Draws the messages in flight. */
+
 import type { ServerId } from '../../../engine/cluster-model';
 import {
   type AnyProtocolTypes,
@@ -8,12 +9,13 @@ import {
   MILLISECOND,
 } from '../../../engine/sim';
 import { boxOfMark } from '../../marks/mark-box';
-import { LAYER, type Mark } from '../../marks/mark-types';
+import { type Mark, pathMark } from '../../marks/mark-types';
 import { MIN_RADIUS_FOR_TERM } from '../../marks/sizes';
 import { distance, estimateTextWidth, type QuadraticCurve, type Size } from '../../primitives/geometry';
-import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
+import { arrowPath } from '../../primitives/svg-paths';
 import { boxOfSnapshot, outlineMarks } from '../../table/log-marks';
 import { hasCloseRows, wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
+import { messageText } from '../../texts/message-text';
 import type { LogCellPosition } from '../scene/decision-to-show';
 import type { Journey } from '../scene/recent-history';
 import { remember } from '../scene/remember';
@@ -69,19 +71,8 @@ function linkMarks(scene: StageScene): Mark[] {
     const sender = frame.servers[packet.from - 1];
     if (links.has(key) || sender?.role !== 'leader' || sender.status !== 'up') continue;
     if (!scene.isSeated(packet.from) || !scene.isSeated(packet.to)) continue;
-    const way = layout.wayBetween(packet.from, packet.to);
-    const d = curvePath(way) + arrowHeadPath(way);
-    links.set(key, {
-      type: 'path',
-      key,
-      layer: LAYER.ways,
-      look: 'way',
-      term: scene.hueOf(sender.term),
-      x: 0,
-      y: 0,
-      d,
-      opacity: 1,
-    });
+    const d = arrowPath(layout.wayBetween(packet.from, packet.to));
+    links.set(key, pathMark(key, 'way', d, { term: scene.hueOf(sender.term) }));
   }
   return [...links.values()].sort((a, b) => a.key.localeCompare(b.key));
 }
@@ -126,15 +117,7 @@ function serverMessageMarks(scene: StageScene, journey: Journey, message: Messag
   const draw = () => (isSmall ? smallParcel : parcelOf)(scene, journey, message);
   // At reduced detail, cache the drawing. It changes only on a simulator transition, which creates a new `journey`.
   const parcel = scene.detail === 'all' ? draw() : remember(journey, `${scene.selects(flight.key)} ${scene.id}`, draw);
-  const { mark, terms } = kit.appearanceOf(message);
-  const term = 'term' in message ? Number(message.term) : 0;
-  const description = texts.describeMessage({
-    kind: mark,
-    term,
-    entries: terms.length,
-    isDoomed: flight.dropReason === 'cut',
-    message,
-  });
+  const description = messageText(texts, message, kit.appearanceOf(message), flight.dropReason === 'cut');
   const [first, ...rest] = parcel.parts;
   const parts = end === undefined ? [{ ...first, message: { key: flight.key, description } }, ...rest] : parcel.parts;
   const isFaint = parcel.isFaint || (first.type === 'pill' && first.look === 'echo');

@@ -15,7 +15,7 @@ import { type MessageLabel, messageLabel, type RequestSummary } from '../../../e
 import { clamp } from '../../../engine/utils';
 import { entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
 import { firstThatFits, fitText } from '../../marks/fit-text';
-import { type EntryMark, LAYER, type Mark, type PillMark } from '../../marks/mark-types';
+import { boxMark, type EntryMark, LAYER, type Mark, type PillMark } from '../../marks/mark-types';
 import type { Sizes } from '../../marks/sizes';
 import { estimateTextWidth } from '../../primitives/geometry';
 import { commandIn, commitmentOf, entryMark, labelOfEntry } from '../../table/entry-marks';
@@ -71,7 +71,7 @@ export function pillMark(
 
 /** Whether a message shows its label. Usually only one message in a broadcast does. A lost message keeps its label. */
 const speaks = ({ emphasis, look }: StageScene, journey: Journey): boolean =>
-  !look.drawsCopiesAlike &&
+  !look.isFirstSight &&
   emphasis.message({ ...journey, end: undefined }) === 1 &&
   emphasis.hasWords(journey) &&
   emphasis.speaksFor(journey) > 0;
@@ -208,19 +208,15 @@ export function partsInColumns(
   const margin = clamp(((layout.logs?.table?.gap ?? 0) - last.height) / 2 - 2, 0, CHIP_MARGIN + 1);
   const [left, right] = [first.x - first.width / 2 - 2 * margin, last.x + last.width / 2 + 2 * margin];
   const height = last.height + 2 * margin;
-  const envelope: Mark = {
-    type: 'box',
-    key: `envelope ${key}`,
+  const envelope = boxMark(`envelope ${key}`, 'envelope', {
     layer: LAYER.messages,
-    look: 'envelope',
     term: scene.hueOf(scene.history.termAt(packet.from, journey.flight.sentAt)),
     x: (left + right) / 2,
     y: 0,
     width: right - left,
     height,
     r: Math.min(height / 2, 3.5 * margin),
-    opacity: 1,
-  };
+  });
   return [envelope, ...parts];
 }
 
@@ -260,6 +256,8 @@ function inLine(parts: readonly (EntryMark | PillMark)[]): Mark[] {
   });
 }
 
+const UNPLACED = { x: 0, y: 0, width: 0, height: 0 };
+
 /** Shrinks an in-flight entry to a chip that's sized for its label. */
 function asChip(mark: EntryMark, word: string, sizes: Sizes): EntryMark {
   const { note: font, sign } = sizes;
@@ -287,7 +285,7 @@ export function entriesInLine(
   const { sizes } = scene.layout;
   const sender = scene.frame.servers[message.from - 1];
   // In a small ring, a label on every copy would hide the servers.
-  const hasWords = scene.look.drawsCopiesAlike
+  const hasWords = scene.look.isFirstSight
     ? scene.layout.r > 3.5 * sizes.sign
     : speaks(scene, journey) && !isFutile(scene, journey);
   if (entries.length === 0) {
@@ -298,12 +296,7 @@ export function entriesInLine(
   }
   return inLine(
     entries.slice(-MAX_CELLS).map((entry, i, { length }) => {
-      const mark = entryMark(scene, sender, entry, `carried ${key} ${entry.index}`, {
-        x: 0,
-        y: 0,
-        width: 0,
-        height: 0,
-      });
+      const mark = entryMark(scene, sender, entry, `carried ${key} ${entry.index}`, UNPLACED);
       return asChip(
         mark,
         hasWords && i === length - 1 ? scene.labelOf(entry) || scene.headOf(sender, entry).termNumber : '',
@@ -338,21 +331,19 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
     );
     const isNeutral = !scene.shows('commit');
     const solid = isNeutral ? 0 : Number(look !== 'open') || (held ? commitmentOf(scene, sender, held) : 0);
-    const cell = {
-      type: 'entry',
+    const term = scene.hueOf(Number.parseInt(note, 10) || 0);
+    const own = {
       key: `carried ${key} ${i}`,
       layer: 0,
-      x: 0,
-      y: 0,
-      width: 0,
-      height: 0,
       opacity: 1,
       label: '',
       font: pill.font,
-    } as const;
-    const term = scene.hueOf(Number.parseInt(note, 10) || 0);
+      term,
+      solid,
+      isNeutral,
+    };
     return asChip(
-      { ...cell, look: 'traveling', term, solid, isNeutral },
+      { ...UNPLACED, ...own, type: 'entry', look: 'traveling' },
       text || scene.texts.verdicts.noop,
       layout.sizes,
     );

@@ -6,7 +6,7 @@ import { isLinkCut, linksBetween, roundTripBetween, siteOf } from '../../../engi
 import { directedLinkIndex } from '../../../engine/sim/cluster-state';
 import { textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
-import { LAYER, type Mark } from '../../marks/mark-types';
+import { LAYER, type Mark, type PathMark, pathMark } from '../../marks/mark-types';
 import { placeLabel } from '../../marks/place-label';
 import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../../primitives/geometry';
 import { arrowHeadPath, barPath, curvePath } from '../../primitives/svg-paths';
@@ -61,17 +61,7 @@ export function networkMarks(scene: StageScene): Mark[] {
   const taken = sites && layout.arrangement === 'ring' ? fixturesOf(scene) : [];
   const ground = sites ? siteMarks(scene, taken) : [];
   const labels = ground.flatMap((mark) => boxOfMark(mark) ?? []);
-  const line = (key: string, look: 'cut' | 'broken-link' | 'fault', d: string, says?: string): Mark => ({
-    type: 'path',
-    key,
-    says,
-    layer: LAYER.ways,
-    look,
-    d,
-    x: 0,
-    y: 0,
-    opacity: 1,
-  });
+  const line = (key: string, look: PathMark['look'], d: string, says?: string) => pathMark(key, look, d, { says });
   const ids = servers.map(({ id }) => id);
   const sides = sidesAmong(ids, network);
   const linked = servers.flatMap(({ id, status }) => (scene.look.hidesIdleLinks && status === 'crashed' ? [] : id));
@@ -120,17 +110,11 @@ export function networkMarks(scene: StageScene): Mark[] {
       const text = texts.poorLink[fault];
       const centers = [0.5, 0.35, 0.65].map((share) => labelPointOf(way, share, viewBox.x + 1.5 * LABEL_FONT));
       const place = placeLabel({ text, font: LABEL_FONT }, centers, labels, viewBox);
+      const label = place && textMark({ key: `${key} label`, text, look: 'fault' }, place.x, place.y, LABEL_FONT);
       return [
         line(key, 'broken-link', curvePath(way), texts.link(fault, from, to)),
         ...(isMutual ? [] : [line(`${key} head`, 'fault', arrowHeadPath(way))]),
-        ...(place === null
-          ? []
-          : [
-              {
-                ...textMark({ key: `${key} label`, text, look: 'fault' }, place.x, place.y, LABEL_FONT),
-                layer: LAYER.ways,
-              },
-            ]),
+        ...(label ? [{ ...label, layer: LAYER.ways }] : []),
       ];
     },
   );

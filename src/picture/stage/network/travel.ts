@@ -4,9 +4,9 @@ import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from
 import { isLinkCut } from '../../../engine/sim/cluster-state';
 import { clamp } from '../../../engine/utils';
 import { boxOfMark } from '../../marks/mark-box';
-import { LAYER, type Mark } from '../../marks/mark-types';
+import { LAYER, type Mark, pathMark } from '../../marks/mark-types';
 import { mix, pointOnCurve, type QuadraticCurve, type Size, subCurve } from '../../primitives/geometry';
-import { arrowHeadPath, crossPath, curvePath } from '../../primitives/svg-paths';
+import { arrowPath, crossPath, curvePath } from '../../primitives/svg-paths';
 import { LINGER } from '../scene/effects';
 import type { Journey } from '../scene/recent-history';
 import { remember } from '../scene/remember';
@@ -53,10 +53,12 @@ const EMERGES = 0.1;
 
 /** How long a lost or rejected message stays visible. */
 const STAYS = LINGER * 0.7;
+/** With no caption, the crosses of randomly lost messages stay longer, which is what makes a network look lossy. */
+const LOSS_STAYS = LINGER * 5;
 
 /** How long to keep drawing a lost or rejected message. */
 export const staysOf = ({ look, frame }: StageScene, { flight }: Journey): Microseconds =>
-  look.lossLingers && flight.dropReason === 'loss' ? Math.min(frame.timing.heartbeat, look.lossLingers) : STAYS;
+  !look.explainsMessages && flight.dropReason === 'loss' ? Math.min(frame.timing.heartbeat, LOSS_STAYS) : STAYS;
 
 /** Whether a message is an append request, with or without entries, that its receiver rejected. */
 export const wasRefused = ({ end }: Journey): boolean =>
@@ -134,18 +136,11 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
       opacity: part.opacity * opacity,
     }),
   );
-  const line = { layer: LAYER.ways, x: 0, y: 0, term: parts[0].term };
   if (!isFaint && !isFast) {
-    const d =
-      reach === null ? (way.line ?? curvePath(curve) + arrowHeadPath(curve)) : curvePath(subCurve(curve, 0, reach));
-    marks.push({
-      ...line,
-      type: 'path',
-      key: `way ${flight.key}`,
-      look: 'way',
-      d,
-      opacity: light * emerged * (1 - ended),
-    });
+    const d = reach === null ? (way.line ?? arrowPath(curve)) : curvePath(subCurve(curve, 0, reach));
+    marks.push(
+      pathMark(`way ${flight.key}`, 'way', d, { term: parts[0].term, opacity: light * emerged * (1 - ended) }),
+    );
   }
   if (end?.isLost) {
     // Put the cross on the message's corner, so that its text stays visible.
@@ -153,15 +148,10 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
     const hasWords = box.height > 2.2 * scene.layout.sizes.sign;
     const corner = hasWords ? { x: x + box.x + box.width, y: point.y + box.y } : { x, y: point.y };
     const shown = Math.min(1, light * 1.5) * scene.during(end.at, end.at + staysOf(scene, journey));
-    marks.push({
-      ...corner,
-      type: 'path',
-      key: `lost ${flight.key}${hasWords ? ' @corner' : ''}`,
-      layer: LAYER.messages,
-      look: 'fault',
-      d: crossPath(light < 1 ? 4 : 6),
-      opacity: shown,
-    });
+    const key = `lost ${flight.key}${hasWords ? ' @corner' : ''}`;
+    marks.push(
+      pathMark(key, 'fault', crossPath(light < 1 ? 4 : 6), { ...corner, layer: LAYER.messages, opacity: shown }),
+    );
   }
   return marks;
 }

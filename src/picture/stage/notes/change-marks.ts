@@ -55,7 +55,7 @@ function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
     return scene.during(at, Math.min(end, at + EVENT_LABEL_DURATION, scene.endOfRefusal(server, at)));
   return scene.during(
     at,
-    Math.min(end, scene.look.keepsChanges || scene.view.deletedAt ? Infinity : at + EVENT_LABEL_DURATION),
+    Math.min(end, scene.look.comesToRest || scene.view.deletedAt ? Infinity : at + EVENT_LABEL_DURATION),
   );
 }
 

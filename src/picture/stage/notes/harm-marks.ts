@@ -8,7 +8,7 @@ import type { ServerView } from '../../../engine/trace/frame-types';
 import { faded } from '../../marks/blend-marks';
 import { labelMarks } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
-import { LAYER, type Mark } from '../../marks/mark-types';
+import { boxMark, LAYER, type Mark, pathMark } from '../../marks/mark-types';
 import type { StageScene } from '../scene/stage-scene';
 
 function stallOf({ frame: { servers, clients }, texts }: StageScene): string | null {
@@ -35,25 +35,13 @@ export function stallMarks(scene: StageScene): Mark[] {
   const box = marks.length === 1 ? boxOfMark(marks[0]) : null;
   if (box === null) return marks;
   const d = `M0 0h${Math.round(box.width * progress.settle)}`;
-  return [
-    ...marks,
-    {
-      type: 'path',
-      key: 'harm grows',
-      layer: LAYER.notes,
-      look: 'fault',
-      x: box.x,
-      y: box.y + box.height + 3,
-      d,
-      opacity,
-    },
-  ];
+  const place = { layer: LAYER.notes, x: box.x, y: box.y + box.height + 3, opacity };
+  return [...marks, pathMark('harm grows', 'fault', d, place)];
 }
 
 export function redCircle({ layout }: StageScene, id: ServerId): Mark {
   const [{ x, y }, r] = [layout.seats[id - 1], layout.r + 2];
-  const box = { x, y, r, width: 2 * r, height: 2 * r };
-  return { ...box, type: 'box', key: `harm value ${id}`, layer: LAYER.notes, look: 'broken', opacity: 1 };
+  return boxMark(`harm value ${id}`, 'broken', { x, y, r, width: 2 * r, height: 2 * r, layer: LAYER.notes });
 }
 
 /**
@@ -63,14 +51,8 @@ export function redCircle({ layout }: StageScene, id: ServerId): Mark {
 export function disagreementMarks(scene: StageScene): readonly Mark[] {
   const { layout, progress, texts } = scene;
   const areCopies = scene.shows('values') && !scene.shows('logs') && !scene.shows('roles') && !scene.shows('messages');
-  if (
-    !areCopies ||
-    !scene.look.comesToRest ||
-    scene.look.hidesAnswers ||
-    scene.isVeiled ||
-    scene.time !== progress.until
-  )
-    return [];
+  const isOver = scene.look.comesToRest && scene.time === progress.until;
+  if (!areCopies || !isOver || scene.look.hidesAnswers || scene.isVeiled) return [];
   const heldBy = ({ values }: ServerView) => [...values].join();
   const running = scene.servers.filter(({ status, values }) => status === 'up' && values.size > 0);
   const usual = running[mode(running, (one) => running.findIndex((other) => heldBy(other) === heldBy(one)))];

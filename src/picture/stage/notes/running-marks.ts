@@ -1,7 +1,7 @@
 /** Outlines the server whose code is shown, and draws any message that it's handling on an arrow from the sender. */
-import { LAYER, type Mark } from '../../marks/mark-types';
+import { boxMark, LAYER, type Mark, pathMark } from '../../marks/mark-types';
 import { distance, pointOnCurve, type QuadraticCurve } from '../../primitives/geometry';
-import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
+import { arrowPath } from '../../primitives/svg-paths';
 import type { StageScene } from '../scene/stage-scene';
 import type { RunningServer } from '../stage-view';
 
@@ -23,39 +23,25 @@ export function runningMarks(scene: StageScene): Mark[] {
   const { x, y, r = layout.r } = layout.seats[running.server - 1];
   // Use a square, because a circle would look like another timer.
   const side = 2 * r + 6;
-  const shown = { layer: LAYER.ways, opacity: 1 };
-  const frame: Mark = {
-    ...shown,
-    type: 'box',
-    key: 'running',
-    look: 'named',
-    x,
-    y,
-    width: side,
-    height: side,
-    r: r / 3,
-  };
+  const frame = boxMark('running', 'named', { x, y, width: side, height: side, r: r / 3, layer: LAYER.ways });
   const way = layout.roles ? undefined : wayOf(scene, running);
   if (way === undefined) return [frame];
   const size = 2.6 * layout.sizes.sign;
-  const d = curvePath(way) + arrowHeadPath(way);
   // The message is drawn as the letter "m", or "c" if a client sent it. Keep it near the receiver, without covering the
   // arrowhead.
   const at = pointOnCurve(way, Math.max(0.45, 1 - (size + 14) / distance(way.a, way.b)));
   const lines = [running.from === undefined ? 'c' : 'm'];
-  const letter = { lines, font: layout.sizes.word, width: size, height: size };
+  const letter = {
+    lines,
+    font: layout.sizes.word,
+    width: size,
+    height: size,
+    x: Math.max(at.x, size / 2 + 1),
+    y: at.y,
+  };
   return [
     frame,
-    { ...shown, type: 'path', key: 'running way', look: 'taken', x: 0, y: 0, d },
-    {
-      ...at,
-      x: Math.max(at.x, size / 2 + 1),
-      ...letter,
-      type: 'pill',
-      key: 'running message',
-      look: 'handled',
-      layer: LAYER.messages,
-      opacity: 1,
-    },
+    pathMark('running way', 'taken', arrowPath(way)),
+    { ...letter, type: 'pill', key: 'running message', look: 'handled', layer: LAYER.messages, opacity: 1 },
   ];
 }

@@ -3,7 +3,7 @@ import { range } from 'd3';
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { firstThatFits } from '../../marks/fit-text';
 import { textMark } from '../../marks/label';
-import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
+import { boxMark, type Mark, type ServerMark } from '../../marks/mark-types';
 import type { StageScene } from '../scene/stage-scene';
 import { isInBlindSpot, isSilent, UNKNOWN_TERM } from '../scene/veil';
 
@@ -86,7 +86,7 @@ function band(scene: StageScene, key: string, id: number, from: number, to: numb
   const font = layout.sizes.note;
   const text = firstThatFits([texts.verdicts.veil.unknown, '?'], size.width - font, font);
   return [
-    { ...size, type: 'box', key, layer: LAYER.ground, look: 'veil', x, y, r: 6, opacity: 1 },
+    boxMark(key, 'veil', { ...size, x, y, r: 6 }),
     textMark({ key: `${key} words`, text, look: 'quiet' }, x, y, font),
   ];
 }

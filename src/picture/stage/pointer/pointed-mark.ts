@@ -1,9 +1,12 @@
 /** Finds what's under the pointer, using each mark's key to tell what it represents. */
+
 import { least, range } from 'd3';
 import type { LogIndex, ServerId } from '../../../engine/cluster-model';
+import { clamp } from '../../../engine/utils';
+import { boxOfMark } from '../../marks/mark-box';
 import type { Mark, ServerMark } from '../../marks/mark-types';
 import { crownHeight } from '../../marks/sizes';
-import { distance, estimateTextWidth, type Point, pointOnCurve } from '../../primitives/geometry';
+import { distance, type Point, pointOnCurve } from '../../primitives/geometry';
 import type { StageSelectionTarget } from '../stage-types';
 
 export type PointedMark =
@@ -53,20 +56,16 @@ function meaningOf(mark: Mark): PointedMark | null {
 /** The distance from a point to a mark's edge, or 0 if the point is inside the mark. */
 function gapTo(mark: Mark, point: Point): number {
   const [x, y] = [point.x - mark.x, point.y - mark.y];
-  const toBox = (width: number, height: number, shift = 0) =>
-    Math.hypot(Math.max(0, Math.abs(x - shift) - width / 2), Math.max(0, Math.abs(y) - height / 2));
   if (mark.type === 'rim') return Math.max(0, Math.abs(Math.hypot(x, y) - mark.r) - mark.thickness);
-  if (mark.type === 'text') {
-    const width = estimateTextWidth(mark.text, mark.font);
-    return toBox(width, mark.font, { start: width / 2, middle: 0, end: -width / 2 }[mark.anchor]);
-  }
   if (mark.type === 'path') {
     const numbers = mark.d.match(/-?[\d.]+/g)?.map(Number) ?? [];
     const [a, control, b] = [0, 2, 4].map((i) => ({ x: numbers[i], y: numbers[i + 1] }));
     const steps = range(CURVE_SAMPLES + 1).map((i) => pointOnCurve({ a, control, b }, i / CURVE_SAMPLES));
     return Math.min(...steps.map((step) => distance(step, { x, y })));
   }
-  return 'width' in mark ? toBox(mark.width, mark.height) : Math.max(0, Math.hypot(x, y) - mark.r);
+  if (mark.type === 'server' || mark.type === 'client') return Math.max(0, Math.hypot(x, y) - mark.r);
+  const box = boxOfMark(mark)!;
+  return distance(point, { x: clamp(point.x, box.x, box.x + box.width), y: clamp(point.y, box.y, box.y + box.height) });
 }
 
 function isOnCrown({ look, x, y, r }: ServerMark, point: Point): boolean {

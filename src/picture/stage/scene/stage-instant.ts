@@ -96,7 +96,7 @@ export class StageInstant {
     this.isFromLogFiles = trace.source.origin?.format === 'logs';
     const history = recentHistory(trace, time);
     this.look = lookOf(view, options.isSpoken);
-    this.playedFrom = this.look.keepsChanges ? view.playedFrom : undefined;
+    this.playedFrom = this.look.comesToRest ? view.playedFrom : undefined;
     // Once the reader takes control of a question's cluster, nothing is hidden.
     this.isVeiled = view.isVeiled === true && !this.look.offersDetails;
     this.history = this.isVeiled ? historyKnownTo(history, view.you) : history;

@@ -139,7 +139,7 @@ export class StageScene extends StageInstant {
 }
 
 function labeledChangesOf({ trace, view, look, time, frame, progress }: StageInstant): readonly LabeledChange[] {
-  if (look.keepsChanges)
+  if (look.comesToRest)
     return view.playedFrom === undefined
       ? []
       : labeledChangesBetween(trace, view.playedFrom, progress.until ?? time, view);

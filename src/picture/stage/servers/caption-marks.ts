@@ -19,7 +19,6 @@ import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { isSilent } from '../scene/veil';
 import { countsDown, gaugeOf, showsChangedTimeouts } from './gauges';
-import { currentLeader } from './membership-status';
 import { showsRole } from './server-marks';
 import { stageServerStateOf } from './server-state';
 import { hasElectionTimer } from './timer-marks';
@@ -129,7 +128,7 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
     say('note', view.notes?.[id - 1] ?? '', 'plain', RANK.own),
   ];
   if (!scene.shows('roles')) return own;
-  const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
+  const state = stageServerStateOf(server, frame);
   // Where logs are shown, a server's vote is named only until it has heard from a leader, unless `showsVotes` is set.
   const isOpen =
     leader === null &&

@@ -2,14 +2,15 @@
  * Labels what a server is waiting for, such as a lease that's running out or a slow disk with messages queued behind
  * it.
  */
+
 import type { Operation } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
 import { actionsOfType } from '../../../engine/trace/actions-of-type';
 import type { ServerClocks } from '../../../engine/trace/frame-at';
 import { talksTo } from '../../../engine/trace/reach';
 import type { Words } from '../../marks/label';
+import { leaderWhoseIndexesAreShown } from '../../primitives/geometry';
 import type { StageInstant } from '../scene/stage-instant';
-import { currentLeader } from './membership-status';
 
 interface Gauge {
   readonly words: readonly (Omit<Words, 'key'> & { readonly isLoud?: boolean; readonly brief?: string })[];
@@ -79,7 +80,9 @@ export function gaugeOf(scene: StageInstant, { server, timer, writing, diskTime,
       ],
     };
   }
-  const catchUp = scene.subject.catchUp ? currentLeader(scene.frame.servers)?.leaderActivity?.catchUp : null;
+  const catchUp = scene.subject.catchUp
+    ? leaderWhoseIndexesAreShown(scene.frame.servers, null)?.leaderActivity?.catchUp
+    : null;
   if (catchUp?.newcomers.includes(server.id)) {
     return { words: [{ text: verdicts.round(catchUp.round), look: 'strong' }] };
   }

@@ -6,9 +6,9 @@ import { clamp } from '../../../engine/utils';
 import { entryAtIndex } from '../../logs/log-lookup';
 import { firstThatFits } from '../../marks/fit-text';
 import { labelMarks, textMark } from '../../marks/label';
-import { type BoxMark, LAYER, type Mark } from '../../marks/mark-types';
+import { boxMark, LAYER, type Mark, pathMark } from '../../marks/mark-types';
 import { mix } from '../../primitives/geometry';
-import { arrowHeadPath, curvePath } from '../../primitives/svg-paths';
+import { arrowPath } from '../../primitives/svg-paths';
 import { commandIn, entryMark } from '../../table/entry-marks';
 import type { StageLayout } from '../layout/stage-layout';
 import { CHANGE_STAYS } from '../scene/effects';
@@ -56,7 +56,7 @@ function applyingAt(scene: StageScene, server: ServerView) {
   if (revealed < 1)
     return { word, before: '', entry, done: revealed, light: entry ? clamp(8 * Math.min(revealed, 1 - revealed)) : 0 };
   const done = applied === undefined ? 1 : scene.effect(applied.at);
-  const fading = applied === undefined || scene.look.keepsChanges ? 1 : scene.effect(applied.at + CHANGE_STAYS);
+  const fading = applied === undefined || scene.look.comesToRest ? 1 : scene.effect(applied.at + CHANGE_STAYS);
   return { word, before: earlier ?? '', entry, done, light: entry ? clamp(8 * done) * (isOfStep ? 1 : 1 - fading) : 0 };
 }
 
@@ -68,18 +68,16 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
   const height = logs?.cellHeight ?? sizes.line;
   const x = start + width / 2;
   const { word, before, entry, done, light } = applyingAt(scene, server);
-  const box: BoxMark = {
-    type: 'box',
-    key: `value ${id} box`,
+  const opacity = server.status === 'crashed' ? 0.35 : 1;
+  const box = boxMark(`value ${id} box`, 'machine', {
     layer: LAYER.bodies,
-    look: 'machine',
     x,
     y,
     width,
     height,
     r: height / 2,
-    opacity: server.status === 'crashed' ? 0.35 : 1,
-  };
+    opacity,
+  });
   const said = (text: string, opacity: number): Mark[] => {
     const fitted = commandIn([text], { width: Math.max(width, 5 * sizes.note), height }, sizes);
     const words = {
@@ -91,15 +89,14 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
   };
   const arrived = clamp((done - ARRIVED) / (1 - ARRIVED));
   const [a, b] = [left + sizes.arrow * 0.1, start - sizes.arrow * 0.1].map((end) => ({ x: end, y }));
-  const way = { a, control: a, b };
-  const arrow = { type: 'path', layer: LAYER.ways, x: 0, y: 0, d: curvePath(way) + arrowHeadPath(way) } as const;
+  const arrow = arrowPath({ a, control: a, b });
   const verb = firstThatFits([texts.verdicts.applies], sizes.arrow, sizes.cause);
   const says = texts.verdicts.spoken.changes.applied(scene.nameOf(id), word);
   const marks: Mark[] = [
     box,
     ...(isWrong ? [{ ...box, key: `harm machine ${id}`, look: 'broken' } as const] : []),
-    { ...arrow, key: `apply ${id}`, look: 'rule', opacity: 1 },
-    { ...arrow, key: `apply ${id} taken ${word}`, look: 'taken', opacity: light },
+    pathMark(`apply ${id}`, 'rule', arrow),
+    pathMark(`apply ${id} taken ${word}`, 'taken', arrow, { opacity: light }),
     {
       ...textMark(
         { key: `change applies ${id} ${word}`, text: verb, says, look: 'strong' },
@@ -118,8 +115,8 @@ function marksOfRow(scene: StageScene, server: ServerView, { left, start, width 
   const column = scene.columnOf(entry) ?? 0;
   const size = { width: Math.min(scene.columns.width(column), width) * 0.8, height: height * 0.62 };
   const copy = entryMark(scene, server, entry, `applied ${id}`, { ...size, x: mix(scene.slot(id, column).x, x, t), y });
-  const opacity = Math.min(clamp(8 * done), 1 - arrived);
-  return [...marks, { ...copy, ...commandIn([word], size, sizes), layer: LAYER.signs, opacity }];
+  const shown = Math.min(clamp(8 * done), 1 - arrived);
+  return [...marks, { ...copy, ...commandIn([word], size, sizes), layer: LAYER.signs, opacity: shown }];
 }
 
 /** The heading above the state machines. When indexes are hidden, the logs get a heading too. */
@@ -139,18 +136,10 @@ function headingMarks(scene: StageScene, { left, start, width }: Column): Mark[]
       sizes,
     );
   const first = seats[servers[0].id - 1].log.x;
+  const { stateMachine, state, logHeading } = texts.verdicts;
   return [
-    ...heading(
-      'state machine',
-      texts.verdicts.stateMachine,
-      left,
-      start + width + 2,
-      start + width / 2,
-      texts.verdicts.state,
-    ),
-    ...(hasIndexes || !scene.shows('logs')
-      ? []
-      : heading('log', texts.verdicts.logHeading, first, left, (first + left) / 2)),
+    ...heading('state machine', stateMachine, left, start + width + 2, start + width / 2, state),
+    ...(hasIndexes || !scene.shows('logs') ? [] : heading('log', logHeading, first, left, (first + left) / 2)),
   ];
 }
 

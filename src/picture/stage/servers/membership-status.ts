@@ -1,10 +1,8 @@
 /** Works out a server's membership status and the votes that it has received. */
-import type { ServerId } from '../../../engine/cluster-model';
+import type { Configuration, ServerId } from '../../../engine/cluster-model';
 import { type VoteTallyRow, voteTalliesPerVoterSet } from '../../../engine/trace/decision-evidence';
 import type { Frame, ServerView } from '../../../engine/trace/frame-types';
 import { configurationBefore, entryAtIndex } from '../../logs/log-lookup';
-
-export type ShownConfiguration = ServerView['configuration'];
 
 /**
  * - voter: is in its own configuration, and no leader's configuration is known to have removed it
@@ -15,17 +13,7 @@ export type ShownConfiguration = ServerView['configuration'];
  */
 export type MembershipStatus = 'voter' | 'learner' | 'spare' | 'leaving' | 'removed';
 
-/** The leader with the highest term, or null if there's none. Crashed servers don't count, but paused ones do. */
-export function currentLeader(servers: readonly ServerView[]): ServerView | null {
-  let found: ServerView | null = null;
-  for (const server of servers) {
-    if (server.role !== 'leader' || server.status === 'crashed') continue;
-    if (found === null || server.term > found.term) found = server;
-  }
-  return found;
-}
-
-function isIn({ voters, next }: ShownConfiguration, id: ServerId): boolean {
+function isIn({ voters, next }: Configuration, id: ServerId): boolean {
   return voters.includes(id) || next?.includes(id) === true;
 }
 
@@ -87,34 +75,18 @@ export function membershipStatusOf(view: ServerView, leader: ServerView | null, 
  */
 export type JointConfigurationHalf = 'old' | 'new' | 'both' | null;
 
-export function jointConfigurationHalfOf({ voters, next }: ShownConfiguration, id: ServerId): JointConfigurationHalf {
+export function jointConfigurationHalfOf({ voters, next }: Configuration, id: ServerId): JointConfigurationHalf {
   if (next === null) return null;
   const isNew = next.includes(id);
   if (voters.includes(id)) return isNew ? 'both' : 'old';
   return isNew ? 'new' : null;
 }
 
-/** How long a new leader still shows the votes that elected it, in virtual time. */
-const WINNING_VOTES_SHOWN_US = 20_000;
-
-/** A server's vote tally. For a leader in joint consensus, it counts the replicas of the joint configuration entry. */
-export function voteTallyRowsOf(view: ServerView, { servers, eventHighlights }: Frame): readonly VoteTallyRow[] | null {
-  const { id, votes, configuration, status, role, term } = view;
+/** A candidate's votes. For a leader in joint consensus, the replicas of the joint configuration entry. */
+export function voteTallyRowsOf(view: Omit<ServerView, 'membership'>): readonly VoteTallyRow[] | null {
+  const { votes, configuration, status, role, matchIndex, configurationIndex } = view;
   // In protocols other than Raft, a leader may have no votes to show.
-  if (status === 'crashed' || votes === null) return null;
-  if (role === 'leader') {
-    if (configuration.next !== null) {
-      const { matchIndex, configurationIndex } = view;
-      return voteTalliesPerVoterSet(configuration, (other) =>
-        (matchIndex?.[other] ?? 0) >= configurationIndex ? 'granted' : 'unknown',
-      );
-    }
-    const isNew = eventHighlights.some(
-      (echo) => echo.type === 'role' && echo.server === id && echo.to === role && echo.age < WINNING_VOTES_SHOWN_US,
-    );
-    // Two leaders of one term keep showing their votes, which explain the violation.
-    const hasRival = servers.some((other) => other.id !== id && other.role === role && other.term === term);
-    if (!isNew && !hasRival) return null;
-  }
-  return voteTalliesPerVoterSet(configuration, (other) => votes[other - 1] ?? 'unknown');
+  if (status === 'crashed' || votes === null || (role === 'leader' && configuration.next === null)) return null;
+  const copyOf = (id: ServerId) => ((matchIndex?.[id] ?? 0) >= configurationIndex ? 'granted' : 'unknown');
+  return voteTalliesPerVoterSet(configuration, role === 'leader' ? copyOf : (id) => votes[id - 1] ?? 'unknown');
 }

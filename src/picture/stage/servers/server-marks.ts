@@ -1,12 +1,11 @@
 /** Draws each server as a disc. */
 
 import type { ServerView } from '../../../engine/trace/frame-types';
-import { LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
+import { boxMark, LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
 import { isTerse } from '../layout/layout-needs';
 import { isDecisive } from '../scene/labeled-changes';
 import type { StageScene } from '../scene/stage-scene';
 import { accessibleNameOf, sentencesAbout } from './describe-server';
-import { currentLeader } from './membership-status';
 import { stageServerStateOf } from './server-state';
 
 export function serverMarks(scene: StageScene): Mark[] {
@@ -21,8 +20,7 @@ export function serverMarks(scene: StageScene): Mark[] {
   const r = layout.r + 1;
   const edges = lit.map(({ id }): Mark => {
     const { x, y } = layout.seats[id - 1];
-    const size = { r, width: 2 * r, height: 2 * r };
-    return { ...size, type: 'box', key: `named ${id}`, layer: LAYER.ways, look: 'named', x, y, opacity: 1 };
+    return boxMark(`named ${id}`, 'named', { x, y, r, width: 2 * r, height: 2 * r, layer: LAYER.ways });
   });
   return [...edges, ...servers.map((server) => discOf(scene, server))];
 }
@@ -36,7 +34,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
   const { id, role, status } = server;
   // A Zab leader has no term until it has synced its followers, but it has accepted their epoch too.
   const term = server.term || (server.promisedNumber ?? 0);
-  const state = stageServerStateOf(server, currentLeader(frame.servers), frame);
+  const state = stageServerStateOf(server, frame);
   const { x, y, r = layout.r, isMoving } = layout.seats[id - 1];
   // In other protocols, a pre-candidate is a server that must wait for others, such as one in doubt or recovering.
   const hasLeft = state.membership === 'removed' && server.membership === 'spare' && role === 'follower';
@@ -61,7 +59,7 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     description: accessibleNameOf(scene, server, state),
     ...(scene.options.isSpoken && sentencesAbout(scene, server, state)),
     termText: isTerse(scene) && role !== 'leader' ? '' : termText,
-    termNumber: termText === '' || !scene.look.hasBareTerms ? '' : String(term),
+    termNumber: termText === '' || (scene.look.isFirstSight && !scene.options.isSpoken) ? '' : String(term),
     value: held && scene.valueLabel(...held),
   };
 }
