@@ -2,7 +2,6 @@
 import { extent, sum } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { grantedVotersIn } from '../../../engine/trace/decision-evidence';
-import type { ServerView } from '../../../engine/trace/frame-types';
 import { faded } from '../../marks/blend-marks';
 import { firstThatFits } from '../../marks/fit-text';
 import { labelMarks, type Statement, type Words } from '../../marks/label';
@@ -29,15 +28,6 @@ interface Placed {
   readonly strip: StripMark;
   readonly above: number;
   readonly below: number;
-}
-
-/**
- * How much of a former candidate's tally space remains, from 1 to 0. The tally disappears at once, but its space closes
- * gradually.
- */
-function roomLeftBy(scene: StageScene, { id, role }: ServerView): number {
-  const change = role === 'follower' ? scene.events('role', id).at(-1) : undefined;
-  return change === undefined || change.from === 'leader' || change.from === role ? 0 : 1 - scene.effect(change.at);
 }
 
 function stripOnRows(scene: StageScene, count: Count, half: number, { x, width, top, bottom }: Column): Placed {
@@ -136,13 +126,12 @@ export function stripsBesideRows(scene: StageScene, counts: readonly Count[]): M
   // is laid out from the left on its own.
   const kin = (count: Count) => counts.filter(({ owner }) => (owner === undefined) === (count.owner === undefined));
   const presence = ({ opacity, rows }: Count) => Math.min(1, opacity * 3) * rows.length;
-  const vacated = (last: ServerId) => sum(scene.servers, (one) => (one.id <= last ? roomLeftBy(scene, one) : 0));
   return counts.flatMap((count) => {
     const others = kin(count);
     const { owner: id = 0 } = count;
-    const taken = sum(others, presence) + (id === 0 ? 0 : vacated(Infinity));
+    const taken = sum(others, presence);
     const width = Math.min(sizes.strip, place.width / Math.max(1, taken));
-    const before = sum(others.slice(0, others.indexOf(count)), presence) + vacated(id);
+    const before = sum(others.slice(0, others.indexOf(count)), presence);
     const hasRivals = others.length > 1 && id > 0;
     // The key changes with the number of tallies, so that a tally fades to its new position instead of jumping.
     const keyed = { ...count, key: hasRivals ? `${count.key} @${others.length}` : count.key };

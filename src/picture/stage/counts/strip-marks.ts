@@ -91,13 +91,13 @@ export function stripInLine(scene: StageScene, count: Count, half: number, r: nu
 }
 
 /** A count as statements for a label, either next to its server in a ring or below the picture. */
-export function countStatements(scene: StageScene, count: Count, rank = 0, r = scene.layout.sizes.seat): Statement[] {
+export function countStatements(scene: StageScene, count: Count, rank = 0): Statement[] {
   const { verdicts } = scene.texts;
   const { rows, basis, opacity, owner } = count;
   const title = basis === undefined ? count.title : `${count.title} ${basis}`;
   const statements = rows.map((row, half): Statement => {
     const { voters } = row;
-    const strip = stripInLine(scene, count, half, r);
+    const strip = stripInLine(scene, count, half, scene.layout.sizes.seat);
     const share = shareOf(scene, count, row);
     const text = verdicts.withReason(rows.length > 1 ? verdicts.halves[half] : title, share);
     const words: Words = { key: `${strip.key} words`, text, look: isMajority(row) ? 'strong' : 'plain' };

@@ -11,7 +11,6 @@ import { crownHeight } from '../../marks/sizes';
 import { variablesOf } from '../../table/variable-columns';
 import { variableStatements } from '../../table/variable-marks';
 import { serverStateText, specialStandingText } from '../../texts/server-labels';
-import { talliesAtEnd } from '../counts/ring-count';
 import { type Count, countStatements } from '../counts/strip-marks';
 import { groupsLedBy } from '../group-columns';
 import { changeStatement } from '../notes/change-marks';
@@ -30,27 +29,24 @@ const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, change: 5 };
 export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
   if (!scene.shows('captions')) return [];
   const { layout, frame } = scene;
+  const { sizes } = layout;
   const first = Math.min(...clocks.filter(hasElectionTimer).map(({ timer }) => timer?.remaining ?? 0));
   const captions = clocks.flatMap((clock) => {
     const { server } = clock;
     const seat = layout.seats[server.id - 1];
     if (isSilent(scene.trace, server, scene.time)) {
       const text = scene.texts.verdicts.veil.silent(server.role === 'leader');
-      return labelMarks(
-        seat.label,
-        [{ parts: [{ key: `silent ${server.id}`, text, look: 'quiet' }], rank: RANK.own }],
-        layout.sizes,
-      );
+      return labelMarks(seat.label, [{ parts: [{ key: `silent ${server.id}`, text, look: 'quiet' }] }], sizes);
     }
     const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
     const change = changeStatement(scene, server.id, RANK.change);
-    const { place, sizes } = sizeOfLabel(scene, server.id, tally);
+    const place = seat.label;
     const hasCrown = server.role !== 'follower' && showsRole(scene, server);
     const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
     const moving = [
       ...waitingStatements(scene, clock, first, drop > 0),
       ...variableStatements(scene, server, RANK.own),
-      ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count, sizes.seat)),
+      ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count)),
     ];
     const values = layout.machines || variablesOf(scene).length > 0 ? [] : valueStatements(scene, server, RANK.value);
     // In a ring, a new candidate keeps its role label next to the event label, because the role just changed too.
@@ -66,7 +62,7 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     };
     return remember(
       frame,
-      `caption ${server.id} ${JSON.stringify([change, moving, values, scene.slack, sizes.note])} ${scene.id}`,
+      `caption ${server.id} ${JSON.stringify([change, moving, values, scene.slack])} ${scene.id}`,
       draw,
     );
   });
@@ -84,24 +80,6 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
 const isYouAtLeft = (scene: StageScene, id: ServerId): boolean =>
   scene.layout.arrangement === 'rows' &&
   (scene.layout.seats[id - 1].label?.grows !== 'down' || changeStatement(scene.atEnd(), id, 0) !== null);
-
-/** The scale for a server's label when the step is about its tally, and the number of lines that must still fit. */
-const MAGNIFIED = { factor: 1.4, lines: 2 };
-
-/** Enlarges a server's label if it shows a tally that the step ends with and there's enough room. */
-function sizeOfLabel(scene: StageScene, id: ServerId, tally: Count | undefined) {
-  const { sizes, seats } = scene.layout;
-  const { label } = seats[id - 1];
-  const { factor } = MAGNIFIED;
-  const last = tally === undefined ? [] : talliesAtEnd(scene);
-  const lines = Math.floor((label?.lines ?? 0) / factor);
-  const isLarge = last.some(({ owner }) => owner === id) && lines >= MAGNIFIED.lines;
-  if (label === null || !isLarge || label.right - label.left < 2 * sizes.label * factor * 0.9)
-    return { place: label, sizes };
-  const [note, line, seat] = [sizes.note, sizes.line, sizes.seat].map((size) => size * factor);
-  const y = label.y + ((line - sizes.line) / 2) * (label.grows === 'up' ? -1 : 1);
-  return { place: { ...label, y, lines }, sizes: { ...sizes, note, line, seat } };
-}
 
 const moved = (place: LabelPlace, dx: number, dy: number): LabelPlace => ({
   ...place,
