@@ -4,6 +4,7 @@ import type { LegendMessageExample } from '../../i18n/protocol-text-params';
 import { ServerBadge, TermChip } from '../marks/badges';
 import { MarkView } from '../marks/MarkView';
 import type { StageTexts } from '../stage/stage-types';
+import { LANE_STYLES } from '../timeline/timeline-drawing';
 import { legendGroups } from './legend-marks';
 import '../primitives/symbols.css';
 import '../marks/marks.css';
@@ -83,7 +84,12 @@ function Lanes({ legend }: Pick<LegendTexts, 'legend'>) {
   ] as const;
   return lanes.map(([look, text]) => (
     <Item key={look} text={text} height={32}>
-      <path className={`server-lane term-2 is-${look}`} d="M-52 0H52" />
+      <path
+        d="M-52 0H52"
+        style={{ stroke: look === 'crashed' || look === 'paused' ? 'var(--edge)' : 'var(--term-2-line)' }}
+        strokeWidth={LANE_STYLES[look].width}
+        strokeDasharray={LANE_STYLES[look].dash?.join(' ')}
+      />
       {look === 'crashed' || look === 'paused' ? (
         <ServerBadge look="follower" status={look} term={2} x={-50} />
       ) : (

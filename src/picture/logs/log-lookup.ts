@@ -1,10 +1,17 @@
 /** Log lookups for the pictures. */
-import type { Configuration, Entry, Log, LogIndex, ServerId } from '../../engine/cluster-model';
+import {
+  type Configuration,
+  type Entry,
+  entryAt,
+  type Log,
+  type LogIndex,
+  type ServerId,
+} from '../../engine/cluster-model';
 import type { ServerView, StoredStateView } from '../../engine/trace/frame-types';
 
-/** The entry at an index; null if the log does not have it. */
+/** The entry at an index; null if the log does not have it. In some protocols, a log can have gaps. */
 export function entryAtIndex(log: Log, index: LogIndex): Entry | null {
-  const entry = lastUpTo(log, index);
+  const entry = entryAt(log, index);
   return entry?.index === index ? entry : null;
 }
 
@@ -63,13 +70,4 @@ export function lastMatchingIndex(one: Log, other: Log): LogIndex {
     else high = middle - 1;
   }
   return low;
-}
-
-/** The last entry at or before `index`, found through the log's skip links. In some protocols, a log can have gaps. */
-export function lastUpTo(log: Entry | null, index: LogIndex): Entry | null {
-  let entry = log;
-  while (entry !== null && entry.index > index) {
-    entry = entry.jump !== null && entry.jump.index >= index ? entry.jump : entry.previous;
-  }
-  return entry;
 }

@@ -13,7 +13,8 @@ import { firstThatFits } from '../marks/fit-text';
 import { textMark } from '../marks/label';
 import { type EntryMark, LAYER, type Mark } from '../marks/mark-types';
 import { crownHeight, MIN_FONT } from '../marks/sizes';
-import { boxAround, boxesOverlap, estimateTextWidth, mix } from '../primitives/geometry';
+import { boxAround, boxesOverlap, estimateTextWidth } from '../primitives/geometry';
+import { blendBoxes } from '../stage/layout/framing';
 import type { LogsLayout } from '../stage/layout/stage-layout';
 import { SAME_EVENT } from '../stage/scene/labeled-changes';
 import type { Deletion } from '../stage/scene/stage-instant';
@@ -49,15 +50,8 @@ export function deletedMarks(scene: StageScene): Mark[] {
     const hasHarm = entries.some((entry) => isHarm(scene, server, entry, at));
     const isLoss = scene.look.comesToRest && hasHarm;
     const isSubject = scene.look.isQuiet && scene.subject.servers?.includes(server.id);
-    const place = placeBesideRow(
-      scene,
-      server.id,
-      deletion,
-      logs,
-      taken,
-      scene.view.isHarm || isLoss || isSubject ? MIN_HEIGHT : 0,
-      hasHarm,
-    );
+    const leastHeight = scene.view.isHarm || isLoss || isSubject ? MIN_HEIGHT : 0;
+    const place = placeBesideRow(scene, server.id, deletion, logs, taken, leastHeight, hasHarm);
     if (place.height >= MIN_HEIGHT) taken.push(place.y);
     // If several servers lose the same committed entry at once, one label is enough.
     const isRepeated =
@@ -101,14 +95,14 @@ function marksOf(
     const from = { ...scene.slot(id, column), width: scene.columns.width(column), height: logs.cellHeight };
     const aside = afterLog.find((place) => place.entry === entry);
     const to = aside ?? { x: from.x, y, width: from.width * FALLEN.width, height: Math.max(height, MIN_HEIGHT) };
-    const box = {
-      x: mix(from.x, to.x, pushed),
-      y: mix(from.y, to.y, pushed),
-      width: mix(from.width, to.width, pushed),
-      height: mix(from.height, to.height, pushed),
-    };
     return {
-      ...entryMark(scene, server, entry, `cell ${id} ${entry.index} ${entry.term} deleted`, box),
+      ...entryMark(
+        scene,
+        server,
+        entry,
+        `cell ${id} ${entry.index} ${entry.term} deleted`,
+        blendBoxes(from, to, pushed),
+      ),
       ...labelOfEntry(scene, server, entry, to),
       ...(aside && { label: aside.label }),
       look: isFault(entry) ? 'lost' : 'deleted',

@@ -70,22 +70,17 @@ export function trackMessageLines(
   if (flight !== null && (kind === 'deliver' || kind === 'wait')) finish(flight, 'arrived');
   if (flight !== null && kind === 'lose') finish(flight, 'lost');
   for (const event of transition.events) {
-    if (event.type === 'send' || event.type === 'duplicate') start(trace, tracker, event.flight);
-    else if (event.type === 'lose') finish(event.flight, 'lost');
+    if (event.type === 'lose') finish(event.flight, 'lost');
+    const line = event.type === 'send' || event.type === 'duplicate' ? lineOf(trace, tracker, event.flight) : null;
+    if (line !== null) tracker.flying.set(line.key, line);
   }
-}
-
-function start(trace: Trace, tracker: MessageLineTracker, flight: Flight): void {
-  const line = lineOf(trace, tracker, flight);
-  if (line === null) return;
-  if (line.kind === 'heartbeat' && !line.response) tracker.heartbeats.add(flight.packet.id);
-  tracker.flying.set(line.key, line);
 }
 
 function lineOf(trace: Trace, tracker: MessageLineTracker, flight: Flight): MessageLine | null {
   const { packet } = flight;
   if (!isServerToServerPacket(packet)) return null;
   const { kind, positive, entries } = flightAppearance(trace.kit, packet, tracker.heartbeats);
+  if (kind === 'heartbeat' && positive === null) tracker.heartbeats.add(packet.id);
   return {
     key: flight.key,
     from: packet.from,

@@ -36,7 +36,7 @@ export interface Shape {
 export const SHAPE_FONT = '650 12px';
 
 /** A lane's weight and dashes show the server's role. */
-const LANE_STYLES: Record<LaneRole, Pick<Shape, 'width' | 'dash'>> = {
+export const LANE_STYLES: Record<LaneRole, Pick<Shape, 'width' | 'dash'>> = {
   follower: { width: 1.8 },
   precandidate: { width: 2.6, dash: [2.6, 3.4] },
   candidate: { width: 5, dash: [6, 2.5] },

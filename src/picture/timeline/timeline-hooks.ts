@@ -1,7 +1,8 @@
-import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { type RefObject, useCallback, useEffect, useLayoutEffect, useRef, useState } from 'react';
 import type { Trace } from '../../engine/trace/trace-types';
-import { type FrameSource, throttledFrameSourceOf } from '../stage/stage-types';
+import type { FrameSource } from '../stage/stage-types';
 import { type CanvasPalette, readCanvasPalette } from './palette';
+import { useGrowing } from './TimelineService';
 import type { TimeWindow } from './time-axis';
 import { initialTimeWindow, timeWindowSpanForRate, timeWindowSpanForRun, withTimeWindowSpan } from './timeline-lanes';
 
@@ -37,10 +38,7 @@ interface WindowProps {
  */
 export function useTimeWindow(props: WindowProps): [TimeWindow, (window: TimeWindow, chosen?: boolean) => void] {
   const { source, trace, rate } = props;
-  const subscribe = useCallback((listener: () => void) => throttledFrameSourceOf(source).subscribe(listener), [source]);
-  const span = useSyncExternalStore(subscribe, () =>
-    Math.min(timeWindowSpanForRate(rate), timeWindowSpanForRun(trace.horizon)),
-  );
+  const span = useGrowing(source, () => Math.min(timeWindowSpanForRate(rate), timeWindowSpanForRun(trace.horizon)));
   const [window, setOwn] = useState(() => initialTimeWindow(source.current().time, span));
   const chosen = useRef(false);
   const setWindow = useCallback((next: TimeWindow, byReader = false) => {

@@ -1,10 +1,10 @@
 /** Reduces a cluster to what one of its servers, or its first client, knows about it. */
 import { min } from 'd3';
-import type { ServerId } from '../../../engine/cluster-model';
+import { entryAt, type ServerId } from '../../../engine/cluster-model';
 import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND } from '../../../engine/sim';
 import type { Frame, ServerView } from '../../../engine/trace/frame-types';
 import type { BlindSpot, Trace } from '../../../engine/trace/trace-types';
-import { lastMatchingIndex, lastUpTo } from '../../logs/log-lookup';
+import { lastMatchingIndex } from '../../logs/log-lookup';
 import type { Journey, RecentHistory } from './recent-history';
 import { remember } from './remember';
 
@@ -65,7 +65,7 @@ function knownOf(server: ServerView, you: ServerView | undefined, arriving: read
     .find((packet) => isServerToServerPacket<AnyProtocolTypes>(packet) && packet.from === server.id);
   const told = (field: string) => Number((message && Reflect.get(message, field)) ?? 0);
   const confirmed = Math.max(you?.matchIndex?.[server.id] ?? 0, told('matchIndex'));
-  const log = lastUpTo(server.log, you ? Math.min(confirmed, lastMatchingIndex(server.log, you.log)) : 0);
+  const log = entryAt(server.log, you ? Math.min(confirmed, lastMatchingIndex(server.log, you.log)) : 0);
   return {
     ...server,
     role: ROLE_OF_SENDER[message?.type ?? ''] ?? 'follower',
