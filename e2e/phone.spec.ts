@@ -272,8 +272,8 @@ test('two fingers zoom the timeline, and time stays where it is', async ({ page,
   await openAt(page, quietRun(3, 5, 100), 1500);
   const box = await page.getByRole('group', { name: en.tables.timeline.title }).boundingBox();
   if (box === null) throw new Error('There is no timeline.');
-  const ticks = page.locator('.timeline-ticks', { hasText: /\d/ });
-  const before = await ticks.textContent();
+  const track = page.locator('.timeline .availability');
+  const before = await track.innerHTML();
   const touch = await context.newCDPSession(page);
   const tell = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...xs: number[]) => {
     const touchPoints = xs.map((x, id) => ({ id, x: box.x + box.width * x, y: box.y + 30 }));
@@ -286,7 +286,7 @@ test('two fingers zoom the timeline, and time stays where it is', async ({ page,
   await tell('touchMove', 0.3);
   await tell('touchEnd');
   await waitForPaint(page);
-  expect(await ticks.textContent()).not.toBe(before);
+  expect(await track.innerHTML()).not.toBe(before);
   expect(timeInAddress(page)).toBe(1500);
 });
 
