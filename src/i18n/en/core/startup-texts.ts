@@ -122,8 +122,21 @@ export const startupTexts = {
       time: 'Time',
       describe: 'Text description of the cluster',
     },
-    /** A paused embed shows its leader's + button from the first picture on. */
-    byHand: { write: (id: number) => `Append an entry to ${server(id)}’s log` },
+    /** Directing a cluster by hand, which an embed allows from its first picture on. */
+    byHand: {
+      write: (id: number) => `Append an entry to ${server(id)}’s log`,
+      hint: 'Drag from one server to another to send a message yourself.',
+      menu: 'Messages and links',
+      send: (to: number) => `Send entries to ${server(to)}`,
+      ask: (to: number) => `Ask ${server(to)} for its vote`,
+      stand: (to: number, term: number) => `Start term ${term} and ask ${server(to)} for its vote`,
+      read: (id: number) => `Read from ${server(id)}`,
+      /** Why a drag does nothing. */
+      down: (id: number) => `${server(id)} isn’t running`,
+      notVoter: (id: number) => `${server(id)} isn’t a voter`,
+      recorded: 'A recording can’t be changed',
+      unsupported: 'Only Raft can be directed by hand',
+    },
     /** The default caption before the first leader is elected. */
     quiet: 'There’s no leader yet. Each ring is a timer counting down to an election.',
     /** The loading and error messages for parts of the page that load on demand. */
