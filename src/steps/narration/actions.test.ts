@@ -22,7 +22,7 @@ function isAbout(action: AnyAction, told: NarratedSituation['situation']): boole
     case 'crash':
     case 'pause':
       if (told.type === 'leaderless') return told.fallen === action.server;
-      return told.type === 'tooFewUp' || (['stopped', 'away'].includes(told.type) && names(action.server));
+      return told.type === 'tooFewUp' || (['stopped', 'away', 'unsaved'].includes(told.type) && names(action.server));
     case 'restart':
       return told.type === 'back' && names(action.server);
     case 'partition':
