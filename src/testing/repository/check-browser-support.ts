@@ -105,6 +105,7 @@ const FEATURE_DETECTED = new Set([
   'timeRemaining',
   'scheduling',
   'isInputPending',
+  'wheel',
   'mousewheel',
   'touchcancel',
   'touchend',
