@@ -12,6 +12,7 @@ export const SCENARIO_LIMITS = {
   term: 9999,
   firstIndex: 1_000_000,
   name: RUN_LIMITS.name,
+  siteName: RUN_LIMITS.siteName,
   /** Characters in a key, a value or free text. */
   command: RUN_LIMITS.text,
   /** Seconds in any one duration, such as that of a `wait`. */

@@ -138,6 +138,41 @@ test.each([
   expect(compileScenario(text)).toMatchObject({ ok: false, error });
 });
 
+const actionsIn = (text: string) => compiled(text).run.actions;
+
+test.each([
+  ['australia-southeast1'],
+  ['East US 2'],
+  ['US East (Ohio)'],
+  ["Xi'an", 'Xi’an'],
+  ['呼和浩特'],
+  ['和田'],
+  ['मुंबई'],
+  ['Zu\u0308rich', 'Zürich'],
+  ['2'],
+  ['2', 'Site 2'],
+  ['2', '机房2'],
+])('a site can be named %s', (name, called = name) => {
+  const sceneWith = (declared: string, site: string) => `servers 5
+site East US: S1 S2 S3
+site ${declared}: S4 S5
+round trip between ${site} and East US 20 ms
+往返 East US和${site}之间 30 毫秒
+elect S1
+isolate ${site}
+rejoin ${site}
+切断${site}和East US之间
+repair between East US and ${site}
+扣住 ${site} 到 S1 的消息
+delay S1 to ${site} 5 ms
+${site} 宕机
+restart ${site}`;
+  const { run, notes } = compiled(sceneWith(name, called));
+  expect([run.actions, notes]).toEqual([actionsIn(sceneWith('Far', 'Far')), []]);
+  expect(run.config.sites?.[1].name).toBe(name.normalize());
+  expect(decodeRun(encodeRun(run))).toEqual({ ok: true, value: run });
+});
+
 test('servers that are named like sites are still rows', () => {
   const { run } = compiled('site 1: 1 1\nsite 2: 1\nsite 3: 1');
   expect([run.config.sites, run.config.servers]).toEqual([undefined, 3]);

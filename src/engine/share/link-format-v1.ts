@@ -229,7 +229,7 @@ export const runConfigBitCodec = changedFieldsCodec<Omit<RunConfig, 'servers'>>(
     RUN_LIMITS.timerStops,
   ),
   sites: listCodec(
-    recordCodec<Site>({ name: textCodec(RUN_LIMITS.name), servers: numberSetCodec }),
+    recordCodec<Site>({ name: textCodec(RUN_LIMITS.siteName), servers: numberSetCodec }),
     smallNumberCodec(3),
     RUN_LIMITS.sites,
   ),

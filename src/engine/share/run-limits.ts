@@ -11,8 +11,9 @@ export const RUN_LIMITS = {
   text: 64,
   /** UTF-8 bytes in a scenario's source. A link stores its compressed length in two bytes. */
   scenario: 60_000,
-  /** Characters in the name of a server or site. */
+  /** Characters in the name of a server. */
   name: 16,
+  siteName: 32,
   /** The highest version of the scenario compiler that a run can name. */
   compiler: 255,
   sites: 5,

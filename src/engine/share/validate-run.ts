@@ -152,9 +152,8 @@ const voters = (servers: number): Validator =>
     return ids.every((id, i) => i === 0 || id > ids[i - 1]) ? null : 'must be in ascending order, each server once';
   });
 
-const serverName = refineValidator<string>(textValidator(RUN_LIMITS.name), (name) =>
-  name.trim() === '' ? 'must not be empty' : null,
-);
+const nameUpTo = (most: number): Validator =>
+  refineValidator<string>(textValidator(most), (name) => (name.trim() === '' ? 'must not be empty' : null));
 
 const instant = integerValidator(0, RUN_LIMITS.time);
 
@@ -167,7 +166,7 @@ const timerStops = refineValidator<TimerStop[]>(
 const sites = (servers: number): Validator =>
   refineValidator<Site[]>(
     listValidator(
-      objectValidator({ name: serverName, servers: voters(servers) } satisfies Checks<Site>),
+      objectValidator({ name: nameUpTo(RUN_LIMITS.siteName), servers: voters(servers) } satisfies Checks<Site>),
       RUN_LIMITS.sites,
     ),
     (all) => {
@@ -207,7 +206,7 @@ function configChecks(servers: number, most: number): Checks<RunConfig> {
         all.length === servers ? null : `must have one item for each of the ${servers} servers`,
       ),
     ),
-    names: optionalValidator(refineValidator<string[]>(listValidator(serverName, most), unique)),
+    names: optionalValidator(refineValidator<string[]>(listValidator(nameUpTo(RUN_LIMITS.name), most), unique)),
     firstIndex: optionalValidator(integerValidator(1, RUN_LIMITS.index)),
     timerStops: optionalValidator(timerStops),
     sites: optionalValidator(sites(servers)),

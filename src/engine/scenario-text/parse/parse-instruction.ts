@@ -34,8 +34,8 @@ export const isInstruction = (text: string): boolean =>
 
 const CLAUSE_START = /(?:, ?| )(?=only to |until |from client \d|(?:replies|reply|answers?) (?:are |is )?lost)/i;
 
-const plain = (line: string): string =>
-  splitOutsideQuotes(inEnglish(line), /\t+/)
+const plain = (line: string, names: ServerNames): string =>
+  splitOutsideQuotes(inEnglish(line, names), /\t+/)
     .join(' ')
     .replace(/[.。]$/, '');
 
@@ -67,7 +67,7 @@ function isOrdinaryWord(word: string, line: string, names: readonly string[]): b
 
 /** Returns `names` plus any new servers that the line adds. The line must be normalized. */
 export function namesAfter(line: string, names: readonly string[]): readonly string[] {
-  const list = /^add (.+)$/i.exec(splitOutsideQuotes(plain(line), CLAUSE_START)[0])?.[1];
+  const list = /^add (.+)$/i.exec(splitOutsideQuotes(plain(line, names), CLAUSE_START)[0])?.[1];
   const all = [...names];
   const listed = list === undefined ? [] : namesIn(names, list);
   for (const name of listed) {
@@ -81,7 +81,7 @@ export function namesAfter(line: string, names: readonly string[]): readonly str
 
 /** Parses a normalized line in either language. */
 export function parseInstruction(line: string, names: readonly string[]): Instruction {
-  const text = plain(line);
+  const text = plain(line, names);
   if (text.length > 2 * LONGEST_INSTRUCTION) refuseLine(line);
   const time = isTimingLine(text) ? null : TIME_IN_LINE.exec(text);
   if (time && !/^wait/i.test(text)) refuseLine(line, { type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });

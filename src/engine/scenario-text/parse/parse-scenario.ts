@@ -19,7 +19,7 @@ import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
 import { normalize, optionOf } from '../syntax/typography';
 import { beginsWithVerb, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
-import { mapOutsideQuotes, QUOTED, splitOutsideQuotes, unquote, withSites } from '../syntax/words';
+import { mapOutsideQuotes, QUOTED, type ServerNames, splitOutsideQuotes, unquote, withSites } from '../syntax/words';
 import { leadersInNameOnly, withNamedLeader } from '../tables/named-leader';
 import { nameWithRoleIn } from '../tables/parse-row';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
@@ -189,7 +189,7 @@ export class SceneReader {
       this.figure = withFigureOptions(this.figure, figure[1]);
     } else if (isTimingLine(text) && !this.hasBegun && this.steps.length === 0) {
       this.timing.push({ line, text: typed });
-    } else if (isInstruction(text) || (this.step !== this.steps.at(-1) && RULE_OFF.test(text))) {
+    } else if (this.isAction(text) || (this.step !== this.steps.at(-1) && RULE_OFF.test(text))) {
       this.hasBegun = true;
       // What happens after a question or a goal is the next step, even without a sentence.
       const last = this.steps.at(-1);
@@ -206,6 +206,11 @@ export class SceneReader {
         atLine(above.line, () => refuse({ type: 'aboveTable', text: excerpt(above.text) }));
       if (this.hasBegun) refuse({ type: 'lateSetup' });
     }
+  }
+
+  /** `wipe 2` could be a row, but not once there are sites, which may have numbers for names. */
+  private isAction(text: string): boolean {
+    return isInstruction(text) || (this.siteLines.length > 0 && isInstruction(text.replace(/(?<=^\w+ )\d/, 'S$&')));
   }
 
   /** A server may be named “site A” too, and its row is followed by a log instead of servers. */
@@ -284,7 +289,7 @@ export class SceneReader {
         const instruction = rule
           ? { type: 'without' as const, rule: knownRule(rule) }
           : parseInstruction(text, known());
-        if (instruction.type === 'link' && instruction.isBothWays && text.split(/ and |[和与]/i).length > 2) {
+        if (instruction.type === 'link' && instruction.isBothWays && hasSeveralAnds(text, known())) {
           const [from, to] = [instruction.from, instruction.to].map((side) =>
             side.map((ref) => (ref === 'leader' ? ref : names[ref - 1])).join(' '),
           );
@@ -362,6 +367,9 @@ export class SceneReader {
     return this.isSecondCase ? { ...scene, isSecondCase: true } : scene;
   }
 }
+
+const hasSeveralAnds = (text: string, { sites = [] }: ServerNames): boolean =>
+  sites.reduce((rest, { name }) => rest.replaceAll(name, 'S'), text).split(/ and |[和与]/i).length > 2;
 
 const draftStep = (line: number, sentence: string, options: DraftStep['options']): DraftStep => ({
   line,

@@ -3,22 +3,24 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import { exactly, halfOf, linksBetween, type Site } from '../../sim';
 import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { NumberedInstruction, TimingInstruction } from '../scenario-types';
-import { findServer, meansAll, namesIn, type ServerNames, serverNamed, siteNamed } from '../syntax/words';
+import { findServer, meansAll, namesIn, type ServerNames, serverNamed, siteKey, siteNamed } from '../syntax/words';
 import type { SourceLine } from '../tables/table-layout';
 
 export const SITE_LINE = /^site ([^:]+?) ?: ?(.*)$/i;
 
-/** A name has one or two words, like a server's. */
-const SITE_NAME = /^[\p{L}\p{N}][\p{L}\p{N}_.-]*(?: [\p{L}\p{N}_.-]+)?$/u;
+const SITE_NAME = /^[\p{L}\p{N}](?:[\p{L}\p{M}\p{N} _.'’·()-]|\p{Join_Control})*$/u;
+/** Matches a name that would be misread in other lines. */
+const KEYWORD = /^(?:leader|client|to|and|领导者|客户端)$| (?:and|to|at|by|until) /i;
 
 export function parseSites(lines: readonly SourceLine[], names: readonly string[]): readonly Site[] | undefined {
   if (lines.length === 0) return undefined;
   const sites: Site[] = [];
   for (const { line, text } of lines) {
     atLine(line, () => {
-      const [, name, list] = SITE_LINE.exec(text) ?? [];
-      withinLimit('name', name.length);
-      if (!SITE_NAME.test(name) || meansAll([], name) || /^(?:leader|client|to|and|领导者|客户端)$/i.test(name))
+      const [, typed, list] = SITE_LINE.exec(text) ?? [];
+      const name = typed.normalize();
+      withinLimit('siteName', name.length);
+      if (!SITE_NAME.test(name) || meansAll([], name) || KEYWORD.test(name))
         refuse({ type: 'siteName', site: excerpt(name) });
       if (findServer(names, name) !== null) refuse({ type: 'siteIsServer', site: name });
       if (siteNamed(sites, name)) refuse({ type: 'siteTwice', site: name });
@@ -54,12 +56,14 @@ export function refuseMissingRoundTrips(sites: readonly Site[], timing: readonly
 
 /** @param who one site's name or two, which in Chinese may have no space between them */
 export function roundTripOf(who: string, roundTrip: number, { sites = [] }: ServerNames): TimingInstruction {
-  const squeezed = (text: string) => text.toLowerCase().replace(/[\s,]/g, '');
-  const typed = squeezed(who);
+  const squeezed = (text: string) => siteKey(text).replace(/[\s,]|\bsite |机房|站点/g, '');
+  const typed = [who, who.replace(/^(?:between |from |从)|之间$/gi, '')].map(squeezed);
   for (const one of sites) {
     for (const other of sites) {
-      const ways = ['', 'to', 'and', '到', '和', '与'].map((word) => one.name + word + other.name);
-      if (![...ways, ...(one === other ? [one.name] : [])].some((way) => squeezed(way) === typed)) continue;
+      const ways = ['', 'to', 'and', '-', '–', '↔', '到', '和', '与'].map(
+        (word) => `${one.name} ${word} ${other.name}`,
+      );
+      if (![...ways, ...(one === other ? [one.name] : [])].some((way) => typed.includes(squeezed(way)))) continue;
       const links = linksBetween(one, other).map(({ from, to }) => [from, to] as const);
       const pair = one !== other && { sites: { one: sites.indexOf(one), other: sites.indexOf(other) } };
       return { type: 'delay', links, duration: halfOf(exactly(roundTrip)), ...pair };

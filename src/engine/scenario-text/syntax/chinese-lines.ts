@@ -1,6 +1,7 @@
 /** Rewrites Chinese instructions and settings to their English form, so that there's only one grammar to parse. */
+import type { Site } from '../../sim';
 import { inUsualSpelling } from './other-spellings';
-import { QUOTED } from './words';
+import { QUOTED, type ServerNames } from './words';
 
 type Rewrite = readonly [pattern: RegExp, english: string];
 
@@ -181,13 +182,17 @@ export const LONGEST_INSTRUCTION = 300;
  * Rewrites a normalized line to its standard English form. A line that's too long or matches no pattern is returned
  * unchanged.
  */
-export const inEnglish = (line: string): string =>
-  line.length > 2 * LONGEST_INSTRUCTION ? line : inUsualSpelling(translated(line));
+export const inEnglish = (line: string, { sites = [] }: ServerNames = []): string =>
+  line.length > 2 * LONGEST_INSTRUCTION ? line : inUsualSpelling(translated(line, sites));
 
-function translated(line: string): string {
+function translated(line: string, sites: readonly Site[]): string {
   if (!/\p{sc=Han}/u.test(line)) return line;
   const quotes: string[] = [];
-  const masked = line.replace(new RegExp(QUOTED, 'g'), (quoted) => `"${quotes.push(quoted) - 1}"`);
+  const mask = (text: string) => `"${quotes.push(text) - 1}"`;
+  // The patterns would split a name such as 呼和浩特 at 和.
+  const masked = sites
+    .filter(({ name }) => /[和与到]/.test(name) && name.length > 1)
+    .reduce((text, { name }) => text.replaceAll(name, mask), line.replace(new RegExp(QUOTED, 'g'), mask));
   if (masked.length > LONGEST_INSTRUCTION) return line;
   const [head, ...clauses] = masked.replace(/[.。]$/, '').split(CLAUSE_START);
   const english = [headInEnglish(head), ...clauses.map(clauseInEnglish)].join(', ');

@@ -79,8 +79,16 @@ export type ServerNames = readonly string[] & { readonly sites?: readonly Site[]
 export const withSites = (names: readonly string[], sites: readonly Site[] | undefined): ServerNames =>
   Object.assign([...names], { sites });
 
+/** What the spellings of a site's name have in common. The line `site 1: S1` names a site “1”, but people say “site 1”. */
+export const siteKey = (name: string): string =>
+  name
+    .normalize()
+    .toLowerCase()
+    .replaceAll('’', "'")
+    .replace(/^(?:site |(?:机房|站点) ?)(?=.)/, '');
+
 export const siteNamed = (sites: readonly Site[] | undefined, name: string): Site | undefined =>
-  sites?.find((site) => site.name.toLowerCase() === name.toLowerCase());
+  sites?.find((site) => siteKey(site.name) === siteKey(name));
 
 /** The server with this name, ignoring case, or null if there's none. */
 export function findServer(names: readonly string[], name: string): ServerId | null {
@@ -106,25 +114,26 @@ export function serverRef(names: readonly string[], name: string): ServerRef {
   return findServer(names, bare) ?? (/^(?:leader|领导者|领导人)$/i.test(bare) ? 'leader' : serverNamed(names, bare));
 }
 
-/**
- * Splits a list into names. A name may have two words, like "Server 1", and Chinese names may have no space between
- * them.
- */
+/** Splits a list into names. A name may have several words or contain 和, and Chinese names may have no space between them. */
 export function namesIn(names: ServerNames, list: string): string[] {
   const isKnown = (name: string) => findServer(names, name) !== null || siteNamed(names.sites, name) !== undefined;
-  const words = list
-    .split(/[\s,]+/)
-    .flatMap((word) => (isKnown(word) ? word : word.split(/[和与]/)))
-    .flatMap((word) => (!isKnown(word) && /^\p{sc=Han}+$/u.test(word) && [...word].every(isKnown) ? [...word] : word))
-    .filter((word) => !/^(?:and|the|)$/i.test(word) || isKnown(word));
+  const parts = list.split(/([\s,]+|[和与])/);
   const found: string[] = [];
-  for (let i = 0; i < words.length; i++) {
-    const two = `${words[i]} ${words[i + 1]}`;
-    const isOfTwo = isKnown(two) || (!isKnown(words[i]) && /^(?:server|node|节点) \d$/i.test(two));
+  for (let i = 0; i < parts.length; i += 2) {
+    const upTo = (last: number) =>
+      parts
+        .slice(i, i + last + 1)
+        .join('')
+        .replace(/[\s,]+/g, ' ');
+    const last = [12, 10, 8, 6, 4, 2, 0].find((one) => i + one < parts.length && isKnown(upTo(one)));
+    const [word, two] = [parts[i], upTo(2)];
+    if (last !== undefined || /^(?:server|node|节点) \d$/i.test(two)) {
+      found.push(upTo(last ?? 2));
+      i += last ?? 2;
+    } else if (/^\p{sc=Han}+$/u.test(word) && [...word].every(isKnown)) found.push(...word);
     // "server S4" is S4.
-    if (!isOfTwo && !isKnown(words[i]) && /^(?:servers?|nodes?|节点|服务器) \p{L}+\d$/iu.test(two)) continue;
-    found.push(isOfTwo ? two : words[i]);
-    if (isOfTwo) i++;
+    else if (!/^(?:and|the|)$/i.test(word) && !/^(?:servers?|nodes?|节点|服务器) \p{L}+\d$/iu.test(two))
+      found.push(word);
   }
   return found.length > 0 ? found : [list.trim()];
 }

@@ -21,6 +21,7 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: string) => string>> = {
   term: (most) => `A term can be at most ${most}.`,
   firstIndex: (most) => `The first index can be at most ${most}.`,
   name: (most) => `A name can have at most ${most} characters.`,
+  siteName: (most) => `A site’s name can have at most ${most} characters.`,
   command: (most) => `A key, value, or command can have at most ${most} characters.`,
   wait: (most) => `A time can be at most ${most} seconds.`,
   priority: (most) => `A priority can be at most ${most}.`,
@@ -235,7 +236,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'siteCount':
       return `A cluster can have at most ${problem.count} sites.`;
     case 'siteName':
-      return `“${problem.site}” can’t be a site’s name. Use one or two words that don’t mean anything else in a scenario.`;
+      return `“${problem.site}” can’t be a site’s name. Use letters, digits, and spaces, and no word that means anything else in a scenario.`;
     case 'siteIsServer':
       return `${problem.site} is already the name of a server. Give the site another name.`;
     case 'siteTwice':

@@ -13,6 +13,7 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: number) => string>> = {
   term: (most) => `任期最大是 ${most}。`,
   firstIndex: (most) => `起始索引最大是 ${most}。`,
   name: (most) => `名字最多 ${most} 个字符。`,
+  siteName: (most) => `机房名最多 ${most} 个字符。`,
   command: (most) => `键、值和命令各自最多 ${most} 个字符。`,
   wait: (most) => `时间最长是 ${most} 秒。`,
   priority: (most) => `优先级最大是 ${most}。`,
@@ -221,7 +222,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'siteCount':
       return `一个集群最多有 ${problem.count} 个机房。`;
     case 'siteName':
-      return `“${problem.site}”不能用作机房名。请用一两个在场景里没有其他含义的词。`;
+      return `“${problem.site}”不能用作机房名。请用文字、数字和空格，并避开在场景里另有含义的词。`;
     case 'siteIsServer':
       return `${problem.site} 已经是节点的名字了，请给机房换个名字。`;
     case 'siteTwice':
