@@ -155,7 +155,11 @@ function progressMarks(scene: StageScene): Mark[] {
         : [];
     if (own.length === 2 && own[0].x > marks[0].x) return [...marks, ...own];
     const words = { key: `progress ${key} ${next} @${match}`, look: 'term', term } as const;
-    return [...marks, ...(isWorded ? wordsBeside(scene, id, words, wordings, marks) : [])];
+    // Between close rows, a long label on the left would touch the next row's term, so a short one on the right wins.
+    const right = scene.viewBox.x + scene.viewBox.width - marks[0].x - 12;
+    const brief =
+      pointers === 'named' && match === 0 && hasCloseRows(scene) && firstThatFits(wordings, right, layout.sizes.note);
+    return [...marks, ...(isWorded ? wordsBeside(scene, id, words, brief ? [brief] : wordings, marks) : [])];
   });
 }
 

@@ -14,7 +14,7 @@ import { MIN_RADIUS_FOR_TERM } from '../../marks/sizes';
 import { distance, estimateTextWidth, type QuadraticCurve, type Size } from '../../primitives/geometry';
 import { arrowPath } from '../../primitives/svg-paths';
 import { boxOfSnapshot, outlineMarks } from '../../table/log-marks';
-import { wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
+import { hasCloseRows, wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
 import { messageText } from '../../texts/message-text';
 import type { LogCellPosition } from '../scene/decision-to-show';
 import type { Journey } from '../scene/recent-history';
@@ -42,7 +42,9 @@ export function messageMarks(scene: StageScene): Mark[] {
   if (scene.detail === 'states') return linkMarks(scene);
   return scene.history.journeys.flatMap((journey) => {
     const { end, flight } = journey;
-    const stays = end?.isLost || wasRefused(journey) ? staysOf(scene, journey) : 0;
+    // A rejected request doesn't linger where it would hide the label of nextIndex.
+    const lingers = wasRefused(journey) && !(scene.view.pointers === 'named' && hasCloseRows(scene));
+    const stays = end?.isLost || lingers ? staysOf(scene, journey) : 0;
     if (end !== undefined && scene.effect(end.at + stays) === 1) return [];
     const { packet } = flight;
     const crowding = isServerToServerPacket<AnyProtocolTypes>(packet) ? crowdingOf(scene, journey) : 0;
