@@ -79,6 +79,19 @@ test('a bookmark’s notes', async ({ page, context }) => {
   await expectPrivateLecture(page);
 });
 
+test('the links to a saved lesson', async ({ page }) => {
+  await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), NOTED_LESSON);
+  for (const hash of ['#embed', '#teach']) {
+    await page.goto(`./${hash}`);
+    await expect(page.locator('a[href^="#example&text="]')).toHaveCount(1);
+    const links = await page.locator('a[href]').evaluateAll((all) => all.map((a) => a.getAttribute('href')).join(' '));
+    expect(withLinksOpened(links)).not.toContain(SECRET);
+  }
+  await page.locator('a[href^="#example&text="]').click();
+  await expect(page.locator('.cm-content')).toContainText(SECRET);
+  await expectCleanUrl(page);
+});
+
 test('a lesson’s notes and marking guide', async ({ page }) => {
   await page.goto(`./${exampleAddress(NOTED_LESSON)}`);
   await expect(page).toHaveURL(/run=/);

@@ -2,6 +2,7 @@ import { useMemo } from 'react';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { PrivateLink } from '../../views/PrivateLink';
 import { PageShell } from '../shell/PageShell';
 import { EmbedBuilder } from './EmbedBuilder';
 import { FigureBuilder } from './FigureBuilder';
@@ -29,7 +30,8 @@ export function EmbedBuilderPage({ link }: { readonly link: string | null }) {
           <PageHeading>{isFigure ? texts.title : texts.frameTitle}</PageHeading>
           {!isFigure && (
             <p>
-              {texts.about} <a href={given === null ? '#embed' : `#embed&figure&run=${run}`}>{texts.toFigure}</a>
+              {texts.about}{' '}
+              <PrivateLink href={given === null ? '#embed' : `#embed&figure&run=${run}`}>{texts.toFigure}</PrivateLink>
             </p>
           )}
         </div>

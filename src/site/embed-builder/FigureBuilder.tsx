@@ -8,6 +8,7 @@ import { useExampleText } from '../../activities/example/useExampleText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
+import { withoutNoteLines } from '../../engine/share/note-lines';
 import { LIVE_CLUSTER, threeSites } from '../../figure/live-cluster';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
@@ -15,6 +16,7 @@ import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { updateHistoryState } from '../../store/address/url-writer';
 import { chapterLectureAddress, exampleAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
+import { PrivateLink } from '../../views/PrivateLink';
 import { BLOG_TOOLS } from './blog-tools';
 import { DownloadButton } from './DownloadButton';
 import { FigureOptionFields } from './FigureOptionFields';
@@ -108,10 +110,10 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const shown = useDeferredValue(text);
   const [cursorLine, setCursorLine] = useState(0);
   const lesson = useMemo(() => compileLesson(shown), [shown]);
-  const run = useMemo(
-    () => (lesson.ok && source === 'own' ? encodeAnyRun(lesson.value.scenes[0].run) : undefined),
-    [lesson, source],
-  );
+  const [run, runForAudience] = useMemo(() => {
+    const own = lesson.ok && source === 'own' ? lesson.value.scenes[0].run : undefined;
+    return own ? [own, forAudience(own)].map((one) => encodeAnyRun(one)) : [];
+  }, [lesson, source]);
   const parsed = useMemo(() => parseScenario(text), [text]);
   const options = parsed.ok ? parsed.value.figure : null;
 
@@ -158,9 +160,13 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
                 setCursorLine(value.slice(0, selectionStart).split('\n').length)
               }
             />
-            <a href={exampleAddress(text)} onClick={handToEditor}>
+            <PrivateLink
+              href={exampleAddress(text)}
+              bare={exampleAddress(withoutNoteLines(text, true))}
+              onClick={handToEditor}
+            >
               {texts.edit}
-            </a>
+            </PrivateLink>
           </>
         )}
         {source === 'own' && lesson.ok ? (
@@ -229,7 +235,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
             disabled={!lesson.ok}
           />
         </div>
-        <a href={iframeBuilderAddress(part, run)}>{texts.toIframe}</a>
+        <a href={iframeBuilderAddress(part, runForAudience)}>{texts.toIframe}</a>
       </div>
     </section>
   );

@@ -53,7 +53,8 @@ export function LectureList() {
     setRemoval({ undo });
     tools.say(texts.removed(name));
   };
-  const names = numbered(all.map(({ lecture }) => lecture.name));
+  // New lectures come first, so numbering from the end keeps an older one's name as it was.
+  const names = numbered(all.map(({ lecture }) => lecture.name).reverse()).reverse();
 
   const open = async (chosen: File) => {
     setRemoval(null);

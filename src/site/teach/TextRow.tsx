@@ -1,11 +1,13 @@
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
+import { withoutNoteLines } from '../../engine/share/note-lines';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import { exampleAddress } from '../../store/route';
 import { menuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
+import { PrivateLink } from '../../views/PrivateLink';
 import { LectureOutlets } from './LectureOutlets';
 
 /** A saved lesson in the list of the instructor's lectures. */
@@ -26,9 +28,13 @@ export function TextRow({ text, title, onRemove }: { text: string; title: string
   const more = [menuItem(texts.save, save), menuItem(texts.remove, onRemove)];
   return (
     <div className="lectures__row">
-      <a href={exampleAddress(text)} aria-label={texts.editOf(title)}>
+      <PrivateLink
+        href={exampleAddress(text)}
+        bare={exampleAddress(withoutNoteLines(text, true))}
+        aria-label={texts.editOf(title)}
+      >
         {title}
-      </a>
+      </PrivateLink>
       <span>{texts.text}</span>
       <LectureOutlets name={title} more={more} open={open} onInvalid={showError} file={{ text, ending: 'raft' }} />
     </div>

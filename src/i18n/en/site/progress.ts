@@ -157,8 +157,7 @@ export const progressTexts = {
       'This browser can’t store your progress. To keep it, use “Save backup” at the bottom of this page before you leave.',
     save: 'Save backup',
     open: 'Open backup',
-    opened:
-      'The work in this backup has been added to yours. If a lecture or scenario differed, you now have both versions.',
+    opened: 'Everything in this backup is here now. If a lecture or scenario differed, you now have both versions.',
     partly: 'Some lectures or branches in this backup are damaged or need a newer version. The rest has been added.',
     notBackup: 'This isn’t a Raftarium backup. If it’s a lecture, choose “Open a file” on the Teach page.',
     newer: 'This file was saved by a newer version of Raftarium. Reload the page and try again.',
