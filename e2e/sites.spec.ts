@@ -2,7 +2,7 @@ import { threeSites } from '../src/figure/live-cluster.ts';
 import { lessonOrThrow } from '../src/testing/runs/scenario-helpers.ts';
 import { en } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
-import { expect, linkTo, openPage, runPaletteCommand, test } from './helpers.ts';
+import { expect, linkTo, openPage, playAtRealSpeed, runPaletteCommand, serverLocator, test } from './helpers.ts';
 
 const [, ohio] = en.stage.sites.examples;
 
@@ -29,6 +29,36 @@ test('a site goes down with one action, one mark, and one Undo', async ({ page }
   await page.getByRole('button', { name: en.commands.undo.label }).click();
   await expect(page.locator('[data-server].is-crashed')).toHaveCount(0);
   await expect(page.locator('.stage-line.is-site')).toHaveCount(3);
+});
+
+test('an engineer builds their own sites, adds a server, and moves the leader to it', async ({ page }) => {
+  const { newCluster: words, sliders } = en.panels;
+  const names = ['Dublin', 'London', 'Stockholm'];
+  await openPage(page, '#play');
+  await runPaletteCommand(page, en.commands.newCluster.label);
+  await page.getByRole('radio', { name: '1+1+1' }).click();
+  for (const [i, name] of names.entries()) await page.getByRole('textbox', { name: words.site(i + 1) }).fill(name);
+  await page.getByLabel(words.serversIn(names[0])).selectOption('2');
+  const trip = page.getByLabel(sliders.roundTrip(names[0], names[2]));
+  await trip.fill('');
+  await expect(page.getByRole('button', { name: words.create })).toBeDisabled();
+  await trip.fill('３８');
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await page.getByRole('button', { name: words.create }).click();
+  await expect(page.locator('[data-server]')).toHaveCount(4);
+  await expect(page.locator('.stage')).toContainText('38');
+  await playAtRealSpeed(page);
+  await expect(page.locator('[data-server].is-leader')).toHaveCount(1);
+
+  await page.getByRole('button', { name: names[2], exact: true }).click();
+  await page.getByRole('menuitem', { name: en.move.addServer() }).click();
+  await serverLocator(page, 5).click();
+  // The menu offers the move only once S5 has caught up and can vote.
+  await expect(async () => {
+    await page.locator('.selection-card').getByRole('button', { name: en.app.few.more }).click();
+    await page.getByRole('menuitem', { name: en.commands.transfer.label }).click({ timeout: 2000 });
+  }).toPass();
+  await expect(serverLocator(page, 5)).toHaveClass(/is-leader/);
 });
 
 const [{ run, end }] = lessonOrThrow(`${threeSites(en.stage.sites.examples)}\n> Go.\nelect S1`).scenes;

@@ -41,7 +41,7 @@ const partsHiddenByHand = ({ picture }: SlideStep): StagePart[] => [
   ...(['timers', 'clock', 'tallies', 'values'] as const),
 ];
 
-const SERVER_COMMANDS = ['crash', 'expireTimer', 'isolate', 'wipe'] as const;
+const SERVER_COMMANDS = ['crash', 'expireTimer', 'isolate', 'transfer', 'wipe'] as const;
 
 export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const store = useAppStore();

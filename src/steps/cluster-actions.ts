@@ -1,5 +1,6 @@
 /** Decides what a reader can do to a cluster right now. Every page draws its buttons, menus, and keys from here. */
 import type { ServerId } from '../engine/cluster-model';
+import { RUN_LIMITS } from '../engine/share/run-limits';
 import { type Action, groupsWithout, groupsWithSiteApart, linksBetween } from '../engine/sim';
 import { directedLinkIndex } from '../engine/sim/cluster-state';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
@@ -120,5 +121,11 @@ export function siteMovesAt({ servers, network }: Frame, at: number): ClusterMov
       const name = links.every(({ from, to }) => cuts[directedLinkIndex(from, to)]) ? 'repair' : 'cut';
       return [{ name, target: other.name, actions: links.map((link) => ({ type: name, ...link })) }];
     }),
+    {
+      name: 'addServer',
+      target: site.name,
+      actions: [{ type: 'addServer', site: at }],
+      refusal: servers.length < RUN_LIMITS.serversMost ? undefined : 'tooManyServers',
+    },
   ];
 }

@@ -10,10 +10,7 @@ import {
   halfOf,
   LOCAL_ROUND_TRIP,
   MILLISECOND,
-  pairsOf,
-  type Run,
   type RunConfig,
-  type Site,
 } from '../engine/sim';
 import { clamp } from '../engine/utils';
 
@@ -25,14 +22,12 @@ export const DEFAULT_CLIENT_INTERVAL = 350 * MILLISECOND;
 const SEEDS_TRIED = 64;
 
 /** The options for a new cluster. Options that its protocol doesn't have are ignored. */
-export type NewClusterOptions = Partial<Pick<RunConfig, 'voters' | 'options' | 'groups'>> & {
+export type NewClusterOptions = Partial<Pick<RunConfig, 'voters' | 'options' | 'groups' | 'sites' | 'roundTrips'>> & {
   /** Defaults to the current cluster's protocol in `openNewCluster`, and to Raft otherwise. */
   readonly protocol?: string;
   readonly clients?: Partial<ClientConfig>;
   /** Whether to keep clients from writing automatically, regardless of the protocol. */
   readonly isQuiet?: boolean;
-  /** The sites to put the servers in, of which there are two or three. */
-  readonly sites?: readonly Site[];
   /** The code of a protocol that a reader wrote. */
   readonly code?: string | undefined;
 };
@@ -45,7 +40,7 @@ export function createNewClusterRun(
   servers: number,
   seed: number | null,
   randomSeed: () => number,
-  { protocol = DEFAULT_PROTOCOL, code, clients, isQuiet, sites, ...setup }: NewClusterOptions = {},
+  { protocol = DEFAULT_PROTOCOL, code, clients, isQuiet, sites, roundTrips, ...setup }: NewClusterOptions = {},
 ): AnyRun {
   const { clientsWrite, hasCleanStart } = protocolKitOf({ protocol });
   const create = (from: number): AnyRun => {
@@ -61,28 +56,14 @@ export function createNewClusterRun(
       clients: withKnown(usual, clients),
       ...(code === undefined ? {} : { code }),
     };
-    return sites === undefined ? { ...run, config: own } : acrossRegions({ ...run, config: own } as Run, sites);
+    // With sites, the disks are instant, so that a commit takes just the round trip that the picture shows.
+    const network = { ...config.network, latency: halfOf(exactly(LOCAL_ROUND_TRIP)) };
+    return { ...run, config: { ...own, ...(sites && { network, disk: exactly(0), sites, roundTrips }) } };
   };
   if (seed !== null || hasCleanStart === undefined) return create(seed ?? 1);
   let run = create(randomSeed());
   for (let tries = 1; tries < SEEDS_TRIED && !hasCleanStart(run); tries++) run = create(randomSeed());
   return run;
-}
-
-/** Typical round trips between Amazon's regions in Virginia, Ohio, and Oregon, in milliseconds. */
-const ROUND_TRIPS = [
-  [0, 12, 70],
-  [12, 0, 50],
-];
-
-/** The disks are instant, so that a commit takes just the round trip that the picture shows. */
-function acrossRegions(run: Run, sites: readonly Site[]): Run {
-  const network = { ...run.config.network, latency: halfOf(exactly(LOCAL_ROUND_TRIP)) };
-  const roundTrips = pairsOf(sites).map((pair) => ({
-    ...pair,
-    time: exactly(ROUND_TRIPS[pair.one][pair.other] * MILLISECOND),
-  }));
-  return { ...run, config: { ...run.config, network, disk: exactly(0), sites, roundTrips } };
 }
 
 /** The defaults, overridden only in the keys that they already have. */

@@ -9,6 +9,7 @@ import { type AnyAction, type AnyRun, exactly, lastActionTime, MILLISECOND, type
 import { threeSites } from '../figure/live-cluster';
 import { siteMovesAt } from '../steps/cluster-actions';
 import { actionArbitrary } from '../testing/arbitrary/arbitrary-actions';
+import { presetSites } from '../testing/runs/preset-sites';
 import { lessonOrThrow } from '../testing/runs/scenario-helpers';
 import { runsOf } from '../testing/seeded-sample';
 import { linkCodec } from './address/link-codec';
@@ -27,7 +28,7 @@ const scenariosOf = (protocol: string) =>
 /** Each kind of start is equally likely. */
 const STARTS: readonly (readonly AnyRun[])[] = [
   [newCluster({}), newCluster({ groups: 3 })],
-  [newCluster({ sites: typed.config.sites }), typed],
+  [newCluster(presetSites()), typed],
   scenariosOf('raft'),
   BUILT_IN_PROTOCOL_IDS.map((protocol) => newCluster({ protocol })),
   BUILT_IN_PROTOCOL_IDS.flatMap(scenariosOf),
@@ -47,10 +48,15 @@ const moveArbitrary = fc.oneof(
 
 function makeMove(store: AppStore, move: typeof moveArbitrary extends fc.Arbitrary<infer Move> ? Move : never): void {
   const run = runOf(store) as Run;
-  const { sites = [{ name: 'Some', servers: [1, 2] }], groups = 1 } = run.config;
+  const { sites, groups = 1 } = run.config;
   if ('action' in move) store.act(move.action);
   else if ('together' in move) store.actTogether(move.together);
-  else if ('site' in move) store.actTogether(siteMovesAt(store.frame(), move.site % sites.length)[0].actions);
+  else if ('site' in move)
+    store.actTogether(
+      sites
+        ? siteMovesAt(store.frame(), move.site % sites.length)[0].actions
+        : [1, 2].map((server) => ({ type: 'crash', server })),
+    );
   else if ('roundTrip' in move)
     store.act({ type: 'setRoundTrip', one: 0, other: 1, time: exactly(move.roundTrip * MILLISECOND) } as AnyAction);
   else if (!('protocol' in run) && groups === 1) {

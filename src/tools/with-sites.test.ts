@@ -1,4 +1,5 @@
 /** Checks that the tools allow for the distance between sites. */
+
 import { range } from 'd3';
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -34,6 +35,7 @@ import { detailAt } from '../picture/stage/scene/effects';
 import { createNewClusterRun } from '../store/new-cluster-run';
 import { narrationAt } from '../testing/narration/read-along';
 import { diagramOf } from '../testing/pictures/diagram-helpers';
+import { presetSites } from '../testing/runs/preset-sites';
 import { runsOf, sampleUnlessFull, TEST_SEED } from '../testing/seeded-sample';
 import { isReadyForProposals } from '../views/raft/proposals';
 
@@ -51,12 +53,9 @@ const rulesNeededBy = (run: Run, rules?: readonly string[]) =>
 const PUT = { type: 'put', key: 'x', value: '1' } as const;
 
 describe('with two servers in each of two sites and one in a third', () => {
-  const sites = [
-    { name: 'Virginia', servers: [1, 2] },
-    { name: 'Ohio', servers: [3, 4] },
-    { name: 'Oregon', servers: [5] },
-  ];
-  const clusterOf = (seed: number) => createNewClusterRun(5, seed, () => 0, { sites, isQuiet: true }) as Run;
+  const { sites, roundTrips } = presetSites();
+  const clusterOf = (seed: number) =>
+    createNewClusterRun(5, seed, () => 0, { sites, roundTrips, isQuiet: true }) as Run;
   const crashOfLeader = (seed: number) =>
     withMove(clusterOf(seed), SECOND, [{ type: 'crash', server: leaderAt(clusterOf(seed), SECOND) }]);
 

@@ -5,7 +5,7 @@ import { useTexts } from '../i18n';
 import { boxOfMark } from '../picture/marks/mark-box';
 import type { Mark } from '../picture/marks/mark-types';
 import { siteMovesAt, wordsOfMove } from '../steps/cluster-actions';
-import { type UiCommandId, useAppStore } from '../store';
+import { protocolSupportsAction, type UiCommandId, useAppStore } from '../store';
 import { commandOfMove, makeMove } from '../store/commands/cluster-moves';
 import { Menu, type MenuItem, type Rect } from '../ui';
 
@@ -67,11 +67,18 @@ export interface SiteMenuProps extends OpenSite {
 export function SiteMenu({ site, sites, anchor, allows, onClose }: SiteMenuProps) {
   const store = useAppStore();
   const texts = useTexts().stage.moves;
+  const { kit } = store.getState().session.trace;
   const items = siteMovesAt(store.frame(), site)
-    .filter((move) => allows(commandOfMove(move)))
+    .filter((move) => allows(commandOfMove(move)) && protocolSupportsAction(kit, move.actions[0].type))
     .map((move): MenuItem => {
       const { label } = wordsOfMove(move, texts);
-      return { type: 'item', id: label, label, onSelect: () => makeMove(store, move) };
+      return {
+        type: 'item',
+        id: label,
+        label,
+        disabled: move.refusal !== undefined,
+        onSelect: () => makeMove(store, move),
+      };
     });
   return <Menu label={sites[site].name} titled items={items} anchor={anchor} onClose={onClose} />;
 }

@@ -10,7 +10,7 @@ const SiteMenu = lazyComponent<SiteMenuProps>(async () => (await import('./SiteM
 /** Makes each site's name on the stage a button, whose menu has the moves on that site that the page `allows`. */
 export function useSiteMenus(allows: (id: UiCommandId) => boolean = () => true) {
   const all = useAppState(({ session }) => session.run.config.sites);
-  const sites = allows('crash') || allows('heal') ? all : undefined;
+  const sites = allows('crash') || allows('heal') || allows('addServer') ? all : undefined;
   const [open, setOpen] = useState<OpenSite | null>(null);
   return {
     overlay: (_layout: unknown, _columns: unknown, marks: readonly Mark[]) =>

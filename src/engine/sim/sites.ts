@@ -54,7 +54,7 @@ export const halfOf = ({ min, max }: DurationRange): DurationRange => ({
 export const exactly = (time: Microseconds): DurationRange => ({ min: time, max: time });
 
 /** Every pair of different sites, by their positions in the list. */
-export const pairsOf = (sites: readonly Site[] = []): Omit<RoundTrip, 'time'>[] =>
+export const pairsOf = (sites: readonly unknown[] = []): Omit<RoundTrip, 'time'>[] =>
   sites.flatMap((_, one) => sites.flatMap((_, other) => (one < other ? { one, other } : [])));
 
 /** The links between two sites, or within one, in both directions. */

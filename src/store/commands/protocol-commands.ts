@@ -35,9 +35,9 @@ function changeMembership(context: Pick<UiCommandContext, 'store'>, id: ServerId
 }
 
 /** Starts a new server and adds it to the cluster as soon as a leader can accept it. */
-function addMember(context: UiCommandContext): void {
+export function addMember(context: Pick<UiCommandContext, 'store'>, start: Action = { type: 'addServer' }): void {
   const { store } = context;
-  if (!store.act({ type: 'addServer' }).ok) return;
+  if (!store.act(start).ok) return;
   const joining = waitingJoin(context, store.cluster().hosts.length);
   if (joining.isReady()) joining.perform();
   else store.actWhenReady(joining, true);
@@ -103,7 +103,7 @@ export const membershipUiCommands = [
     state: membership,
     action: (context) => changeMembership(context, commandTargetServer(context)),
   }),
-  { ...clusterCommand('addServer', 'a'), run: addMember },
+  { ...clusterCommand('addServer', 'a'), run: (context: UiCommandContext) => addMember(context) },
   definePanelCommand('network', 'members', 'members', ['changeMembers', 'addServer'], ['Shift+m']),
 ] as const;
 

@@ -3,9 +3,9 @@ import { useCallback, useState } from 'react';
 import { isMember, type ServerId } from '../../engine/cluster-model';
 import type { Action } from '../../engine/sim';
 import { DIALOG_TEXTS, NOTICE_TEXTS, useTexts } from '../../i18n';
-import { SERVER_COUNT_RANGE, useAppStore, useFrameSelector } from '../../store';
+import { SERVER_COUNT_RANGE, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { shallowEqual } from '../../store/shallow-equal';
-import { Button, SegmentedControl } from '../../ui';
+import { Button, SegmentedControl, SelectField } from '../../ui';
 import { type MembersPanelState, membersPanelStateOf } from './members-panel-state';
 import { OptionSwitch } from './RaftOptionFields';
 
@@ -23,6 +23,9 @@ export function MembersPanel() {
   // Only the reader's unsent edits are kept here, so everything else follows the run.
   const [edits, setEdits] = useState<Readonly<Record<ServerId, boolean>>>({});
   const [chosenMethod, setMethod] = useState<Method | null>(null);
+  const sites = useAppState(({ session }) => session.run.config.sites);
+  const [site, setSite] = useState(0);
+  const start: Action = { type: 'addServer', ...(sites && { site: Math.min(site, sites.length - 1) }) };
   const { leader, count } = state;
   const current = state.next ?? state.voters;
   const ids = range(1, Math.min(count + NEW_SERVERS, SERVER_COUNT_RANGE.max) + 1);
@@ -30,7 +33,7 @@ export function MembersPanel() {
   const changes = ids.filter((id) => voters.includes(id) !== current.includes(id)).length;
   const method = chosenMethod ?? (changes > 1 || state.next !== null ? 'joint' : 'single');
   const action: Action = { type: 'changeMembers', server: leader, voters, joint: method === 'joint' };
-  const starts = Array<Action>(Math.max(count, ...voters) - count).fill({ type: 'addServer' });
+  const starts = Array<Action>(Math.max(count, ...voters) - count).fill(start);
   const why = useFrameSelector(() => (leader === 0 || changes === 0 ? null : store.refusal(action, starts)));
   const submit = () => {
     if (!store.act(action, { setUp: starts }).ok) return;
@@ -51,6 +54,14 @@ export function MembersPanel() {
           />
         ))}
       </ul>
+      {sites && (
+        <SelectField
+          label={words.site}
+          value={site}
+          choices={sites.map(({ name }, value) => ({ value, label: name }))}
+          onChange={setSite}
+        />
+      )}
       {current.some((id) => !voters.includes(id)) && (
         <>
           <p>{words.disruption}</p>
@@ -61,7 +72,7 @@ export function MembersPanel() {
         <Button variant="primary" disabled={leader === 0 || changes === 0 || why !== null} onClick={submit}>
           {words.change}
         </Button>
-        <Button disabled={count === SERVER_COUNT_RANGE.max} onClick={() => store.act({ type: 'addServer' })}>
+        <Button disabled={count === SERVER_COUNT_RANGE.max} onClick={() => store.act(start)}>
           {words.addSpare}
         </Button>
       </div>

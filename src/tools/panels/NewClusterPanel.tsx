@@ -1,8 +1,8 @@
-import { cumsum, range, sum } from 'd3';
+import { range } from 'd3';
 import { useState } from 'react';
 import type { RaftOptions } from '../../engine/raft';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
-import type { ClientConfig, Site } from '../../engine/sim';
+import type { ClientConfig } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import {
   type NewClusterOptions,
@@ -16,26 +16,24 @@ import { READ_MODE_CHOICES, type ReadModeChoice } from '../../store/commands/sen
 import { protocolAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
 import { Fold } from './Fold';
+import { SiteTable } from './SiteTable';
+import { readSiteRows, rowsOfCluster, rowsOfPreset, SITE_PRESETS, type SiteRow, serversIn } from './site-table';
 
-const COUNTS = Array.from(
-  { length: SERVER_COUNT_RANGE.max - SERVER_COUNT_RANGE.min + 1 },
-  (_, i) => SERVER_COUNT_RANGE.min + i,
-);
-/** How many servers each site has. */
-const LAYOUTS = ['3+2', '2+2+1', '1+1+1'];
+const COUNTS = range(SERVER_COUNT_RANGE.min, SERVER_COUNT_RANGE.max + 1);
 const SEED_MAX = 2 ** 32 - 1;
 
 /** Creates a cluster, optionally from a seed. */
 export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
   const { header } = useTexts().app;
-  const words = useTexts(DIALOG_TEXTS).app.newCluster;
+  const { app } = useTexts(DIALOG_TEXTS);
+  const words = app.newCluster;
   const { examples } = useTexts().stage.sites;
   const { config } = useAppState((state) => state.session.run);
   const { id: protocol, availableLeader } = useAppState(({ session }) => session.trace.kit);
-  const [servers, setServers] = useState(config.servers);
-  const present = config.sites?.map((site) => site.servers.length).join('+') ?? '';
-  const [layout, setLayout] = useState(LAYOUTS.includes(present) ? present : '');
+  const [count, setCount] = useState(config.servers);
+  const [rows, setRows] = useState<readonly SiteRow[]>(() => rowsOfCluster(store.frame()));
+  const servers = serversIn(rows) || count;
   const [seed, setSeed] = useState('');
   const [setup, setSetup] = useState<Choices>({
     voters: config.voters ?? 0,
@@ -46,19 +44,21 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
     groups: config.groups ?? 1,
   });
   const isFaulty = seed.trim() !== '' && !(/^\d{1,10}$/.test(seed.trim()) && Number(seed) <= SEED_MAX);
+  const { fault: siteFault, ...layout } = readSiteRows(rows, app);
+  const fault = isFaulty ? words.seedFault : siteFault;
   return (
     <form
       className="panel-stack"
       onSubmit={(event) => {
         event.preventDefault();
-        if (isFaulty) return;
+        if (fault !== null) return;
         store.newCluster(
           servers,
           seed.trim() === '' ? null : Number(seed),
           // With a seed or several clients, don't keep the clients quiet, so that the reader can watch them work.
           {
             ...setupOf(setup, servers, store.frame().options as RaftOptions),
-            ...(layout !== '' && { sites: sitesOf(layout, examples) }),
+            ...layout,
             isQuiet: seed.trim() === '' && setup.clients <= 1,
           },
         );
@@ -73,30 +73,28 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
           navigate(protocolAddress(id));
         }}
       />
-      <div className="field">
-        <span className="field__label">{words.servers}</span>
-        <SegmentedControl
-          label={words.servers}
-          value={servers}
-          choices={COUNTS.map((value) => ({ value, label: String(value) }))}
-          onChange={(count) => {
-            setServers(count);
-            if (count !== servers) setLayout('');
-          }}
-        />
-      </div>
       {/* Sites are there to show outages, which not every protocol defines. */}
       {availableLeader !== undefined && (
         <div className="field">
           <span className="field__label">{words.sites}</span>
           <SegmentedControl
             label={words.sites}
-            value={layout}
-            choices={[{ value: '', label: words.oneSite }, ...LAYOUTS.map((value) => ({ value, label: value }))]}
-            onChange={(value) => {
-              setLayout(value);
-              if (value !== '') setServers(sum(value.split('+'), Number));
-            }}
+            value={rows.map(({ size }) => size).join('+')}
+            choices={['', ...SITE_PRESETS].map((value) => ({ value, label: value || words.oneSite }))}
+            onChange={(preset) => setRows(preset === '' ? [] : rowsOfPreset(preset, examples))}
+          />
+        </div>
+      )}
+      {rows.length > 0 ? (
+        <SiteTable rows={rows} onChange={setRows} />
+      ) : (
+        <div className="field">
+          <span className="field__label">{words.servers}</span>
+          <SegmentedControl
+            label={words.servers}
+            value={count}
+            choices={COUNTS.map((value) => ({ value, label: String(value) }))}
+            onChange={setCount}
           />
         </div>
       )}
@@ -105,20 +103,15 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
         <TextField label={words.seed} inputMode="numeric" value={seed} aria-invalid={isFaulty} onChange={setSeed} />
       </Fold>
       <p className="field__fault" aria-live="polite">
-        {isFaulty ? words.seedFault : ''}
+        {fault}
       </p>
       <div className="wrap">
-        <Button type="submit" variant="primary" disabled={isFaulty}>
+        <Button type="submit" variant="primary" disabled={fault !== null}>
           {words.create}
         </Button>
       </div>
     </form>
   );
-}
-
-function sitesOf(layout: string, names: readonly string[]): Site[] {
-  const ends = cumsum(layout.split('+'), Number);
-  return [...ends].map((end, i) => ({ name: names[i], servers: range((ends[i - 1] ?? 0) + 1, end + 1) }));
 }
 
 interface Choices {

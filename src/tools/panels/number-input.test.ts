@@ -19,6 +19,10 @@ test.each([
   expect(parseNumberInput(text, MILLISECONDS_INPUT_RANGE, faults)).toEqual({ value, fault: null });
 });
 
+test.each(['１２．５', '１２。５', '\u3000１２，５'])('%s, as a Chinese keyboard types it, is 12.5 ms', (text) => {
+  expect(parseNumberInput(text, MILLISECONDS_INPUT_RANGE, faults)).toEqual({ value: 12_500, fault: null });
+});
+
 test('percentages are converted to millionths', () => {
   expect(parseNumberInput('2.5', PERCENT_INPUT_RANGE, faults).value).toBe(25_000);
   expect(formatNumberInput(25_000, PERCENT_INPUT_RANGE)).toBe('2.5');

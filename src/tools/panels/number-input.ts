@@ -21,15 +21,15 @@ export interface ParsedNumberInput {
 const GROUPED = /^-?[1-9]\d{0,2}(?:,\d{3})+(?:\.\d*)?$/;
 
 /**
- * Parses a typed number within a range into an integer value. A comma, including a full-width one, is a decimal point
- * unless it separates thousands.
+ * Parses a typed number within a range into an integer value. It may be in full-width characters, and a comma is a
+ * decimal point unless it separates thousands.
  */
 export function parseNumberInput(
   text: string,
   { min, max, factor }: NumberInputRange,
   faults: DialogTexts['app']['faults'],
 ): ParsedNumberInput {
-  const typed = text.trim().replaceAll('，', ',').replace('−', '-');
+  const typed = text.normalize('NFKC').trim().replace('。', '.').replace('−', '-');
   const plain = typed.replaceAll(',', GROUPED.test(typed) ? '' : '.');
   const number = /^-?\d*\.?\d+$|^-?\d+\.$/.test(plain) ? Number(plain) : Number.NaN;
   if (!Number.isFinite(number)) return { value: 0, fault: faults.number };

@@ -17,7 +17,7 @@ import { useSelectedMessage } from '../useSelectedMessage';
 const COMMANDS = {
   server: [
     ['crash', 'expireTimer', 'isolate'],
-    ['inspector', 'freeze', 'slowDisk', 'readHere', 'membership', 'compact', 'wipe'],
+    ['inspector', 'transfer', 'freeze', 'slowDisk', 'readHere', 'membership', 'compact', 'wipe'],
   ],
   message: [['drop', 'duplicate', 'deliver'], ['inspector']],
 } satisfies Record<StageSelection['type'], UiCommandId[][]>;

@@ -18,6 +18,7 @@ import { HARD_CASES } from '../../testing/narration/hard-cases';
 import { entriesOf, historyOf, leadersIn, type RunPast } from '../../testing/narration/history';
 import { READER_RUN_LENGTH, readerRun, seedsOfTest, THEME_NAMES } from '../../testing/narration/reader-runs';
 import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
+import { presetSites } from '../../testing/runs/preset-sites';
 import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { isReadyForProposals, PROPOSALS, rehearse } from './proposals';
 
@@ -108,10 +109,10 @@ test.each([
   ],
   [[1], [2], [3]],
 ])('so it does across sites, the first of which has the servers %j', (...groups) => {
-  const sites = groups.map((servers, i) => ({ name: `Site ${i}`, servers }));
+  const layout = presetSites(groups.map(({ length }) => length).join('+'));
   for (const seed of seedsOfTest(4)) {
     const trace = createTrace(
-      createNewClusterRun(groups.flat().length, seed, () => 0, { sites, isQuiet: true }),
+      createNewClusterRun(groups.flat().length, seed, () => 0, { ...layout, isQuiet: true }),
     ) as Trace;
     expect(isReadyForProposals(frameAt(trace, 2 * SECOND))).toBe(true);
     for (const id of IDS) expectKept(id, trace, 2 * SECOND);

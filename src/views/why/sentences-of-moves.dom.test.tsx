@@ -1,4 +1,5 @@
 /** Makes moves in a cluster with sites, and reads the headline. */
+
 import { act } from 'react';
 import { expect, onTestFinished, test } from 'vitest';
 import { exactly, MILLISECOND as MS, pairsOf, SECOND } from '../../engine/sim';
@@ -12,6 +13,7 @@ import { createNewClusterRun } from '../../store/new-cluster-run';
 import { changeAllLinks, changeLinks, changeTiming } from '../../store/setting-moves';
 import { expectGolden } from '../../testing/golden';
 import { enableReactAct } from '../../testing/react-act';
+import { presetSites } from '../../testing/runs/preset-sites';
 import { createStrictRoot } from '../../testing/strict-root';
 import { SiteMenu } from '../SiteMenus';
 import { SandboxHeadline } from './SandboxHeadline';
@@ -23,8 +25,8 @@ async function open(language: Language = 'en', reduced = false) {
   await Promise.all([EXPLANATION_TEXTS.load(language), POINTER_TEXTS.load(language)]);
   const texts = loadAllTextsSync(language);
   const words = texts.stage.sites;
-  const sites = [[1, 2], [3, 4], [5]].map((servers, i) => ({ name: words.examples[i], servers }));
-  const run = createNewClusterRun(5, 1, () => 1, { sites, isQuiet: true });
+  const { sites, roundTrips } = presetSites('2+2+1', words.examples);
+  const run = createNewClusterRun(5, 1, () => 1, { sites, roundTrips, isQuiet: true });
   const { store, page } = createFakeEnvironment({ reduced });
   store.openRun({ ...run, actions: [{ at: MS, action: { type: 'expireTimer', server: 2 }, by: 'script' }] }, SECOND);
   store.showOutcomes(reduced);

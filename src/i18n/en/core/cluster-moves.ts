@@ -22,6 +22,7 @@ export const clusterMoveTexts = {
     rejoin: naming('Reconnect'),
     cut: naming('Cut the link to'),
     repair: naming('Repair the link to'),
+    addServer: (): string => 'Add a server',
   },
   inFull: { partition: 'Partition the network', heal: 'Heal the network' },
   /** The values that Write stores in a cluster that holds words. */

@@ -54,7 +54,7 @@ export const uiCommandTexts = words({
   },
   machine: { label: 'Clock and disk…' },
 
-  transfer: { label: 'Transfer leadership here' },
+  transfer: { label: 'Make leader' },
   refuse: { label: 'Vote no or yes', states: ['Vote no', 'Vote yes again'] },
   wipe: { label: 'Wipe disk' },
   compact: { label: 'Take a snapshot' },

@@ -155,6 +155,7 @@ export const dialogTexts = {
       `${servers(ids)}: ${majority}\u00a0of\u00a0${ids.length}`,
     nobody: 'nobody',
     change: 'Change members',
+    site: 'Site for new servers',
     addSpare: 'Add a spare',
     disruption:
       'A removed server stops getting heartbeats, so it can keep starting elections that depose the leader. This option prevents that.',

@@ -49,12 +49,12 @@ export const uiCommandTexts: typeof enActions = {
   },
   machine: { label: '时钟与磁盘…' },
 
-  transfer: { label: '把领导权移交给它' },
+  transfer: { label: '设为领导者' },
   refuse: { label: '投反对票，或改回赞成', states: ['投反对票', '改回赞成'] },
   wipe: { label: '清空磁盘' },
   compact: { label: '立即生成快照' },
   membership: { label: '添加或移除', states: ['从集群中移除', '加入集群'] },
-  addServer: { label: '添加一个节点' },
+  addServer: { label: '添加节点' },
   members: { label: '成员…' },
 
   partition: { label: '网络分区…' },

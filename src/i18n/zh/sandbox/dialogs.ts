@@ -138,6 +138,7 @@ export const dialogTexts: typeof english = {
     majority: (ids, majority) => `${servers(ids)}：${ids.length} 取 ${majority}`,
     nobody: '无',
     change: '变更成员',
+    site: '新节点所在的机房',
     addSpare: '添加备用节点',
     disruption: '被移除的节点收不到心跳，可能不断发起选举，迫使领导者退位。打开下面的选项就能避免。',
   },

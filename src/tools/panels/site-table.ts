@@ -1,0 +1,61 @@
+/** The sites of a new cluster, as the reader is typing them. */
+import { range, sum } from 'd3';
+import { exactly, MILLISECOND, pairsOf, roundTripBetween } from '../../engine/sim';
+import type { Frame } from '../../engine/trace/frame-types';
+import type { DialogTexts } from '../../i18n';
+import { type NewClusterOptions, SERVER_COUNT_RANGE } from '../../store';
+import { MILLISECONDS_INPUT_RANGE, parseNumberInput } from './number-input';
+
+export interface SiteRow {
+  readonly name: string;
+  readonly size: number;
+  /** The round trip to each earlier site, in milliseconds. */
+  readonly trips: readonly string[];
+}
+
+/** How many servers each site has. */
+export const SITE_PRESETS = ['3+2', '2+2+1', '1+1+1'];
+
+/** Typical round trips between Amazon's regions in Virginia, Ohio, and Oregon. */
+const PRESET_TRIPS = [[], ['12'], ['70', '50']];
+
+export const rowsOfPreset = (preset: string, names: readonly string[]): SiteRow[] =>
+  preset.split('+').map((size, i) => ({ name: names[i], size: Number(size), trips: PRESET_TRIPS[i] }));
+
+export function rowsOfCluster({ network }: Frame): SiteRow[] {
+  const { sites = [] } = network;
+  return sites.map((site, i) => ({
+    name: site.name,
+    size: site.servers.length,
+    trips: sites.slice(0, i).map((other) => {
+      const { min, max } = roundTripBetween(network, other, site);
+      return String((min + max) / 2 / MILLISECOND);
+    }),
+  }));
+}
+
+export const withoutRow = (rows: readonly SiteRow[], at: number): SiteRow[] =>
+  rows.toSpliced(at, 1).map((row) => ({ ...row, trips: row.trips.toSpliced(at, 1) }));
+
+export const serversIn = (rows: readonly SiteRow[]): number => sum(rows, ({ size }) => size);
+
+/** The sites that the rows describe, and the first thing that's wrong with them, or null. */
+export function readSiteRows(
+  rows: readonly SiteRow[],
+  { faults, newCluster: words, sliders }: DialogTexts['app'],
+): Pick<NewClusterOptions, 'sites' | 'roundTrips'> & { readonly fault: string | null } {
+  if (rows.length === 0) return { fault: null };
+  const sites = rows.map(({ name, size }, i) => {
+    const first = serversIn(rows.slice(0, i)) + 1;
+    return { name: name.trim(), servers: range(first, first + size) };
+  });
+  const problems: string[] = [];
+  const { min, max } = SERVER_COUNT_RANGE;
+  if (serversIn(rows) < min || serversIn(rows) > max) problems.push(words.sizeFault(min, max));
+  const roundTrips = pairsOf(sites).map(({ one, other }) => {
+    const { value, fault } = parseNumberInput(rows[other].trips[one], MILLISECONDS_INPUT_RANGE, faults);
+    if (fault !== null) problems.push(words.inField(sliders.roundTrip(sites[one].name, sites[other].name), fault));
+    return { one, other, time: exactly(value) };
+  });
+  return { sites, roundTrips, fault: problems[0] ?? null };
+}
