@@ -6,6 +6,7 @@ import { findViolations } from '../engine/invariants';
 import { compileScenario } from '../engine/scenario-text';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run, SECOND, type ServerHost } from '../engine/sim';
 import { runsOf } from '../testing/seeded-sample';
+import { sendByHand } from './commands/send-by-hand';
 import { createFakeEnvironment } from './fake-environment';
 import { seekSynchronously } from './playback/seek-synchronously';
 
@@ -36,6 +37,15 @@ const runWith = (seed: number, options = {}, interval = 0): Run => {
     clients: { ...config.clients, interval },
   });
 };
+
+test('by hand, Write appends at once, so the entry survives a crash that follows', () => {
+  const { store, terms, talk, act } = directing(runWith(1), 0);
+  talk(5, 4, 3);
+  sendByHand(store, { type: 'put', key: 'x', value: 'jam' });
+  act('crash', 5);
+  act('restart', 5);
+  expect(terms()).toEqual([[], [], [], [], [1]]);
+});
 
 test.each(Array.from({ length: 20 }, (_, seed) => seed))('Figure 8 plays out by hand (seed %i)', (seed) => {
   const { store, hosts, terms, talk, write, act } = directing(runWith(seed), 0);

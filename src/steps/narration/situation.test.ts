@@ -147,7 +147,7 @@ test('too few servers are told from too few links', () => {
 
 test('a split vote is named, also behind a cut, and so is its end', () => {
   expect(said(ledTrace([200, { type: 'alignTimers' }]), 260)).toMatchInlineSnapshot(
-    `"The vote is split, so no candidate gets a majority in term 2."`,
+    `"The vote is split, so no candidate has a majority in term 2."`,
   );
   const trace = ledTrace(CUT[0], [260, { type: 'alignTimers' }]);
   expect(typesOf(trace, 250, 1500).slice(0, 3)).toEqual(['leaderCutOff', 'splitVote', 'election']);

@@ -61,6 +61,9 @@ function send(store: AppStore, { client, operation, server }: Request, sequel?: 
   const { pending = [], interval } = store.frame().clients[client - 1] ?? {};
   const waiting = pending.at(-1);
   const to = request.type === 'clientRequest' && request.once ? request.to : null;
+  // While the reader directs the cluster, a request left in flight would be lost if they crashed the leader next.
+  if (to !== null && client === 1 && operation.type === 'put' && store.frame().isByHand)
+    return store.act({ type: 'submit', server: to, operation }, { sequel }).ok;
   const isBehind = to !== null && interval === 0 && waiting !== undefined && !waiting.once;
   if (!isBehind || logIndexOfOperation(store.frame().servers[to - 1].log, client, waiting.serial) > 0)
     return store.act(request, { sequel }).ok;

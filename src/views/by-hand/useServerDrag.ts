@@ -42,6 +42,8 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
       if (press?.isDrag && to !== null) gesture.make({ type: 'talk', from: press.from, to });
       else if (press?.isDrag) gesture.begin(null);
       wasDrag = press?.isDrag === true;
+      // The press focused a server, whose focus ring would otherwise appear at the next shortcut.
+      if (wasDrag) svg.querySelector<SVGElement>(':focus')?.blur();
       press = null;
       setPointer(null);
     };

@@ -179,7 +179,7 @@ export const situationSentences: SituationTexts['sentences'] = {
     const why = passed.length === 0 ? 'voted in it' : voted.length === 0 ? 'moved past it' : 'voted or moved on';
     return `${server(id)}’s term was out of date, so it can’t win term ${term}. ${few([...voted, ...passed].sort(), 'has', 'have')} already ${why}.`;
   },
-  splitVote: ({ term }) => `The vote is split, so no candidate gets a majority in term ${term}.`,
+  splitVote: ({ term }) => `The vote is split, so no candidate has a majority in term ${term}.`,
   lostWrite: ({ writes, retried, by, isMinority }, isOwn) => {
     if (retried.length > 0)
       return `${server(by)} overwrote ${fewWrites(writes)}, but the client retried, so ${fewWrites(retried)} ${retried.length === 1 ? 'is' : 'are'} back.`;

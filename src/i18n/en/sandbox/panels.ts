@@ -178,6 +178,7 @@ export const toolPanelTexts = {
     intro:
       'This is a working cluster, simulated in your browser. The circles are servers, the cells are their log entries, and the moving shapes are messages.',
     steps: [
+      'Drag from one server to another to deliver just that exchange. With the keyboard, press Enter on a server and open “Messages and links”.',
       'Select a server to crash, pause, or isolate it, and watch how the others respond.',
       'Select a message to inspect it, drop it, or deliver it immediately.',
       'Drag the timeline to rewind. If you change the past, the original run is saved as a branch.',
