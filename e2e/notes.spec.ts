@@ -4,6 +4,7 @@ import type { Page } from '@playwright/test';
 import { encodeAnyRun } from '../src/engine/protocols/run-link';
 import { encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
 import { exampleAddress } from '../src/store/route';
+import { lessonOrThrow } from '../src/testing/runs/scenario-helpers';
 import {
   BOOKMARKED_RUN,
   NOTED_LECTURE,
@@ -81,7 +82,7 @@ test('a bookmark’s notes', async ({ page, context }) => {
 
 test('the links to a saved lesson', async ({ page }) => {
   await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), NOTED_LESSON);
-  for (const hash of ['#embed', '#teach']) {
+  for (const hash of [`#embed&figure&run=${encodeAnyRun(lessonOrThrow(NOTED_LESSON).scenes[0].run)}`, '#teach']) {
     await page.goto(`./${hash}`);
     await expect(page.locator('a[href^="#example&text="]')).toHaveCount(1);
     const links = await page.locator('a[href]').evaluateAll((all) => all.map((a) => a.getAttribute('href')).join(' '));

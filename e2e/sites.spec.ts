@@ -58,7 +58,7 @@ test('an engineer builds their own sites, adds a server, and moves the leader to
     await page.locator('.selection-card').getByRole('button', { name: en.app.few.more }).click();
     await page.getByRole('menuitem', { name: en.commands.transfer.label }).click({ timeout: 2000 });
   }).toPass();
-  await expect(serverLocator(page, 5)).toHaveClass(/is-leader/);
+  await expect(page.locator('[data-server="5"].is-leader')).toHaveCount(1);
 });
 
 const [{ run, end }] = lessonOrThrow(`${threeSites(en.stage.sites.examples)}\n> Go.\nelect S1`).scenes;

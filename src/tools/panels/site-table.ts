@@ -1,5 +1,8 @@
 /** The sites of a new cluster, as the reader is typing them. */
 import { range, sum } from 'd3';
+import { isSiteName } from '../../engine/scenario-text/parse/parse-sites';
+import { siteNamed } from '../../engine/scenario-text/syntax/words';
+import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { exactly, MILLISECOND, pairsOf, roundTripBetween } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { DialogTexts } from '../../i18n';
@@ -47,9 +50,16 @@ export function readSiteRows(
   if (rows.length === 0) return { fault: null };
   const sites = rows.map(({ name, size }, i) => {
     const first = serversIn(rows.slice(0, i)) + 1;
-    return { name: name.trim(), servers: range(first, first + size) };
+    return { name: name.normalize().trim().replaceAll(/\s+/g, ' '), servers: range(first, first + size) };
   });
-  const problems: string[] = [];
+  // A slide turns the cluster into a scenario when its logs are edited, so a name has to work there too.
+  const problems = sites.flatMap(({ name }, i) => {
+    const isTaken = /^S[1-9]$/i.test(name) || siteNamed(sites.slice(0, i), name) !== undefined;
+    if (name === '') return words.unnamed(i + 1);
+    return isSiteName(name) && !isTaken && name.length <= RUN_LIMITS.siteName
+      ? []
+      : words.nameFault(name, RUN_LIMITS.siteName);
+  });
   const { min, max } = SERVER_COUNT_RANGE;
   if (serversIn(rows) < min || serversIn(rows) > max) problems.push(words.sizeFault(min, max));
   const roundTrips = pairsOf(sites).map(({ one, other }) => {

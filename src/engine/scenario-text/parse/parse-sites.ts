@@ -12,6 +12,8 @@ const SITE_NAME = /^[\p{L}\p{N}](?:[\p{L}\p{M}\p{N} _.'’·()-]|\p{Join_Control
 /** Matches a name that would be misread in other lines. */
 const KEYWORD = /^(?:leader|client|to|and|领导者|客户端)$| (?:and|to|at|by|until) /i;
 
+export const isSiteName = (name: string): boolean => SITE_NAME.test(name) && !meansAll([], name) && !KEYWORD.test(name);
+
 export function parseSites(lines: readonly SourceLine[], names: readonly string[]): readonly Site[] | undefined {
   if (lines.length === 0) return undefined;
   const sites: Site[] = [];
@@ -20,8 +22,7 @@ export function parseSites(lines: readonly SourceLine[], names: readonly string[
       const [, typed, list] = SITE_LINE.exec(text) ?? [];
       const name = typed.normalize();
       withinLimit('siteName', name.length);
-      if (!SITE_NAME.test(name) || meansAll([], name) || KEYWORD.test(name))
-        refuse({ type: 'siteName', site: excerpt(name) });
+      if (!isSiteName(name)) refuse({ type: 'siteName', site: excerpt(name) });
       if (findServer(names, name) !== null) refuse({ type: 'siteIsServer', site: name });
       if (siteNamed(sites, name)) refuse({ type: 'siteTwice', site: name });
       if (list === '') refuse({ type: 'emptySite', site: name });

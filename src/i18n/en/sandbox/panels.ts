@@ -138,6 +138,9 @@ export const toolPanelTexts = {
     serversIn: (site: string): string => `Servers in ${site}`,
     remove: (site: string): string => `Remove ${site}`,
     addSite: 'Add a site',
+    unnamed: (number: number): string => `Enter a name for site ${number}.`,
+    nameFault: (name: string, most: number): string =>
+      `“${name}” can’t be a site’s name. Use up to ${most} letters, digits, and spaces, and a name that doesn’t already mean a site, a server, or the leader.`,
     sizeFault: (least: number, most: number): string => `The sites need ${least} to ${most} servers in total.`,
     inField: (field: string, fault: string): string => `${field}: ${fault}`,
     seedFault: 'Enter a whole number from 0 to 4,294,967,295.',

@@ -134,6 +134,9 @@ export const toolPanelTexts: typeof en = {
     serversIn: (site) => `${site}的节点数量`,
     remove: (site) => `删除${site}`,
     addSite: '添加机房',
+    unnamed: (number) => `请给机房 ${number} 起个名字。`,
+    nameFault: (name, most) =>
+      `“${name}”不能用作机房名。名字最多 ${most} 个字，可用文字、数字和空格，不能与其他机房、节点或“领导者”重名。`,
     sizeFault: (least, most) => `各机房的节点加起来应为 ${least} 到 ${most} 个。`,
     inField: (field, fault) => `${field}：${fault}`,
     seedFault: '应为 0 到 4,294,967,295 的整数。',
