@@ -95,6 +95,7 @@ export type ScenarioProblem =
         | 'diagramSyntax'
         | 'sequenceView'
         | 'lateSetup'
+        | 'lateRoundTrip'
         | 'strayOption'
         | 'strayDetail'
         | 'twoQuestions'

@@ -110,16 +110,23 @@ export type Exchange = Reach &
 /** A list of directed links, or null for all of them. */
 export type Links = readonly (readonly [from: ServerRef, to: ServerRef])[] | null;
 
+export interface NamedLinks {
+  readonly links: Links;
+  /** The links from one side to another. Before compiler 8, a line also changed those within each side. */
+  readonly across?: Links;
+  /** Set if the line names exactly two sides, as in `between S1 S2 and S3`. */
+  readonly sides?: readonly (readonly ServerRef[])[];
+}
+
 /** An instruction that sets a duration or another numeric setting. A null `servers` means every server. */
 export type TimingInstruction =
-  | {
+  | (NamedLinks & {
       readonly type: 'delay';
-      readonly links: Links;
       readonly duration: DurationRange;
       /** Set if the line gives the round trip between these two sites. */
       readonly sites?: Omit<RoundTrip, 'time'>;
-    }
-  | { readonly type: 'loss' | 'duplication'; readonly links: Links; readonly rate: ProbabilityPpm }
+    })
+  | (NamedLinks & { readonly type: 'loss' | 'duplication'; readonly rate: ProbabilityPpm })
   /** A clock's rate is in millionths of true speed, and its offset in microseconds. */
   | {
       readonly type: 'priority' | 'clockRate' | 'clockOffset';
@@ -316,6 +323,8 @@ export interface ParsedScenario {
   /** The names of the table's servers, followed by those of servers that instructions add. */
   readonly names: readonly string[];
   readonly sites?: readonly Site[];
+  /** The number of the last `site` line. */
+  readonly siteLine?: number;
   readonly options: RaftOptions;
   /** The timing instructions that come before the first action or step. */
   readonly timing: readonly NumberedInstruction[];

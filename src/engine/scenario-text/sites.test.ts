@@ -8,7 +8,7 @@ import { runFromJson, runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';
 import { isLinkCut, type Run, simulateRaftRun } from '../sim';
 import { createTrace, extendTrace } from '../trace/trace-operations';
-import { compileScenario, continueRun } from '.';
+import { compileScenario, continueRun, lessonOfRun } from '.';
 
 const LAYOUT = `servers 5
 site Virginia: S1 S2
@@ -133,6 +133,7 @@ test.each([
   [LAYOUT.replace('site Oregon', 'site S5'), { type: 'siteIsServer', line: 4 }],
   [LAYOUT.replace('site Oregon', 'site ohio'), { type: 'siteTwice', line: 4 }],
   [LAYOUT.replace('Ohio 12', 'Iowa 12'), { type: 'unknownSites', line: 5 }],
+  [LAYOUT.replace('round trip Ohio', '> Three sites\nround trip Ohio'), { type: 'lateRoundTrip', line: 8 }],
   [`${LAYOUT}elect Ohio`, { type: 'siteNotServer', site: 'Ohio' }],
 ])('a mistake in the sites is named: %#', (text, error) => {
   expect(compileScenario(text)).toMatchObject({ ok: false, error });
@@ -171,6 +172,32 @@ restart ${site}`;
   expect([run.actions, notes]).toEqual([actionsIn(sceneWith('Far', 'Far')), []]);
   expect(run.config.sites?.[1].name).toBe(name.normalize());
   expect(decodeRun(encodeRun(run))).toEqual({ ok: true, value: run });
+});
+
+test.each([
+  ['delay East West 30 ms', 'S1 S2 S3', 'S4 S5'],
+  ['loss between East and West 50%', 'S1 S2 S3', 'S4 S5'],
+  ['duplication S1 West 50%', 'S1', 'S4 S5'],
+  ['delay East <-> West 30 ms', 'S1 S2 S3', 'S4 S5'],
+  ['loss between S1, S4 and S2 50%', 'S1 S4', 'S2'],
+  ['loss S1 S4 and S2 S5 50%', 'S1 S4', 'S2 S5'],
+  ['延迟 East 和 West 之间 30 毫秒', 'S1 S2 S3', 'S4 S5'],
+  ['丢包率 S1、S4 与 S2 之间 50%', 'S1 S4', 'S2'],
+  ['delay West 30 ms', 'S4', 'S5'],
+  ['loss S1, S2 and S3 50%', 'S1 S2 S3', 'S1 S2 S3'],
+])('“%s” changes the links that a cut between %s and %s breaks', (line, one, other) => {
+  const linksOf = (last: string) =>
+    new Set(
+      actionsIn(TWO_SITES + last).flatMap(({ action }) => ('from' in action ? `${action.from}${action.to}` : [])),
+    );
+  expect(linksOf(line)).toEqual(linksOf(`cut between ${one} and ${other}`));
+});
+
+test('a run from compiler 7 still gets the steps in which a setting also changed each side', () => {
+  const text = 'servers 3\nloss between S1 S2 and S3 5%\n> S1 wins.\nelect S1';
+  const { run } = compiled(text.replace('and ', ''));
+  expect(lessonOfRun({ ...run, text, compiler: 7 })?.scenes[0].steps).toHaveLength(1);
+  expect(lessonOfRun({ ...run, text })).toBeNull();
 });
 
 test('servers that are named like sites are still rows', () => {

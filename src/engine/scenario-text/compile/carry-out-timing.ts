@@ -1,8 +1,33 @@
 /** Carries out the lines that set a duration or another number, such as a link's delay or a server's clock rate. */
-import { type Action, type ActionSource, linksWithOwnQuality, pairsOf, qualityOfLink } from '../../sim';
-import type { TimingInstruction } from '../scenario-types';
+import { type Action, type ActionSource, linksBetween, linksWithOwnQuality, pairsOf, qualityOfLink } from '../../sim';
+import { atLine, refuse } from '../scenario-errors';
+import type { NamedLinks, NumberedInstruction, ParsedScenario, TimingInstruction } from '../scenario-types';
 import type { RunRecorder } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
+
+const linksSetBy = ({ links, across = links }: NamedLinks, version: number) => (version >= 8 ? across : links);
+
+/** Refuses a scene that starts without the distance between two of its sites. A `delay` line also gives one. */
+export function refuseMissingRoundTrips(
+  { sites = [], siteLine = 0, timing }: ParsedScenario,
+  lines: readonly NumberedInstruction[],
+  version: number,
+): void {
+  for (const { one, other } of pairsOf(sites)) {
+    for (const { from, to } of linksBetween(sites[one], sites[other])) {
+      const given = lines.find(
+        ({ instruction }) =>
+          instruction.type === 'delay' &&
+          (linksSetBy(instruction, version)?.some(([a, b]) => a === from && b === to) ?? true),
+      );
+      if (given && timing.includes(given)) continue;
+      const pair = { site: sites[one].name, other: sites[other].name };
+      atLine(given?.line ?? siteLine, () =>
+        refuse(given ? { type: 'lateRoundTrip' } : { type: 'noRoundTrip', ...pair }),
+      );
+    }
+  }
+}
 
 /** @param by how to mark the line's actions, or undefined if the line is a move of the reader's */
 export function carryOutTiming(
@@ -25,7 +50,7 @@ export function carryOutTiming(
     const change = line.type === 'delay' ? { latency: line.duration } : { [line.type]: line.rate };
     const given = linksWithOwnQuality(network).map(({ from, to }) => [from, to]);
     if (line.links === null) set({ type: 'setNetwork', quality: { ...network.quality, ...change } });
-    for (const link of line.links ?? given) {
+    for (const link of linksSetBy(line, recorder.version) ?? given) {
       const [from, to] = link.map((ref) => servers.id(ref));
       set({ type: 'setLink', from, to, quality: { ...qualityOfLink(network, from, to), ...change } });
     }

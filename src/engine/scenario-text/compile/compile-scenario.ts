@@ -40,6 +40,7 @@ import { highestTermOf } from '../tables/assumed-terms';
 import { initialStatesOf } from '../tables/table';
 import { arithmeticNotesIn } from './arithmetic-notes';
 import { InstructionRunner, startsFromSending } from './carry-out';
+import { refuseMissingRoundTrips } from './carry-out-timing';
 import { DecisionNotes } from './decision-notes';
 import { judgeOption } from './judge-turn';
 import { COMPILER_VERSIONS, type CompilerVersion, RunRecorder } from './run-recorder';
@@ -222,6 +223,7 @@ function compileScene(
   hasTricks = false,
 ): CompiledScenario {
   const { line, title, table, names, timing, setup, buttons, figure } = scene;
+  refuseMissingRoundTrips(scene, linesOfScene(scene), recorder.version);
   const types = linesOfScene(scene).map(({ instruction }) => instruction.type);
   const isExact = types.some((type) => EXACT.includes(type));
   const isTimed = isExact || types.includes('waitUntil');

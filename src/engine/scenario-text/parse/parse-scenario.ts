@@ -26,7 +26,7 @@ import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../t
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
 import { isInstruction, namesAfter, parseInstruction } from './parse-instruction';
-import { parseSites, refuseMissingRoundTrips, refuseServersWithoutSite, SITE_LINE } from './parse-sites';
+import { parseSites, refuseServersWithoutSite, SITE_LINE } from './parse-sites';
 import { detailsOf, KEY_STEP_LINE, SKIP_LINE, teachingWith } from './parse-step';
 import { isTimingLine } from './parse-timing';
 import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
@@ -289,8 +289,10 @@ export class SceneReader {
         const instruction = rule
           ? { type: 'without' as const, rule: knownRule(rule) }
           : parseInstruction(text, known());
-        if (instruction.type === 'link' && instruction.isBothWays && hasSeveralAnds(text, known())) {
-          const [from, to] = [instruction.from, instruction.to].map((side) =>
+        const isBetween = instruction.type === 'link' && instruction.isBothWays;
+        const sides = isBetween ? [instruction.from, instruction.to] : 'sides' in instruction && instruction.sides;
+        if (sides && hasSeveralAnds(text, known())) {
+          const [from, to] = sides.map((side) =>
             side.map((ref) => (ref === 'leader' ? ref : names[ref - 1])).join(' '),
           );
           notes.push({ type: 'twoSides', line, text: from, hint: to });
@@ -303,7 +305,6 @@ export class SceneReader {
       return latest;
     };
     const timing = this.timing.map(read);
-    if (sites) atLine(this.siteLines[sites.length - 1].line, () => refuseMissingRoundTrips(sites, timing));
     const setup = this.setup.map(read);
     const view = viewAfter(this.views);
     const stepOf = ({ lines, views, details, turn, ...step }: DraftStep): ParsedStep => {
@@ -355,7 +356,7 @@ export class SceneReader {
       notes,
       tableLines,
       names: ofRun,
-      ...(sites && { sites }),
+      ...(sites && { sites, siteLine: this.siteLines[sites.length - 1].line }),
       options,
       timing,
       view,

@@ -2,7 +2,7 @@
 import { RUN_LIMITS } from '../../share/run-limits';
 import { exactly, halfOf, linksBetween, type Site } from '../../sim';
 import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
-import type { NumberedInstruction, TimingInstruction } from '../scenario-types';
+import type { TimingInstruction } from '../scenario-types';
 import { findServer, meansAll, namesIn, type ServerNames, serverNamed, siteKey, siteNamed } from '../syntax/words';
 import type { SourceLine } from '../tables/table-layout';
 
@@ -42,17 +42,6 @@ export function parseSites(lines: readonly SourceLine[], names: readonly string[
 export function refuseServersWithoutSite(sites: readonly Site[], names: readonly string[]): void {
   const server = names.find((_, i) => !sites.some(({ servers }) => servers.includes(i + 1)));
   if (server !== undefined) refuse({ type: 'noSite', server });
-}
-
-/** Refuses a scene that starts without the distance between two of its sites. A `delay` line also gives one. */
-export function refuseMissingRoundTrips(sites: readonly Site[], timing: readonly NumberedInstruction[]): void {
-  const delays = timing.flatMap(({ instruction }) => (instruction.type === 'delay' ? [instruction.links] : []));
-  const isGiven = ({ from, to }: { from: number; to: number }) =>
-    delays.some((links) => links?.some((link) => link[0] === from && link[1] === to) ?? true);
-  for (const [i, site] of sites.entries()) {
-    const other = sites.slice(i + 1).find((one) => !linksBetween(site, one).every(isGiven));
-    if (other) refuse({ type: 'noRoundTrip', site: site.name, other: other.name });
-  }
 }
 
 /** @param who one site's name or two, which in Chinese may have no space between them */

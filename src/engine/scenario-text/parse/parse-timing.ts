@@ -2,8 +2,8 @@
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type DurationRange, MILLISECOND, type Microseconds, SECOND } from '../../sim';
 import { refuse, withinLimit } from '../scenario-errors';
-import type { Links, TimingInstruction } from '../scenario-types';
-import { serverRefs } from '../syntax/words';
+import type { NamedLinks, ServerRef, TimingInstruction } from '../scenario-types';
+import { meansAll, namesIn, serverRefs } from '../syntax/words';
 import { roundTripOf } from './parse-sites';
 
 /** Whether an English line is meant as a timing line, well-formed or not. */
@@ -29,26 +29,33 @@ export function timingOf(text: string, names: readonly string[]): TimingInstruct
   return rateOf(text, names) ?? numberOfServer(text, names) ?? durationLineOf(text, names);
 }
 
-/**
- * Parses a phrase such as `S1 to S2`. Returns null, meaning all links, if there's no phrase, and undefined if it names
- * no link.
- */
-function linksOf(who: string | undefined, names: readonly string[]): Links | undefined {
-  if (who === undefined) return null;
-  const [from, to, more] = who
-    .replace(/^(?:from|between) /i, '')
-    .split(/ to /i)
-    .map((list) => serverRefs(names, list));
-  const links = from.flatMap((a) => (to ?? from).flatMap((b) => (a === b ? [] : [[a, b] as const])));
-  return links.length === 0 || more ? undefined : links;
+const linksFrom = (from: readonly ServerRef[], to: readonly ServerRef[]) =>
+  from.flatMap((a) => to.flatMap((b) => (a === b ? [] : [[a, b] as const])));
+
+/** Parses a phrase such as `S1 to S2`, or returns null if it names no link. Without a phrase, a line means all links. */
+function linksOf(who: string | undefined, names: readonly string[]): NamedLinks | null {
+  if (who === undefined) return { links: null };
+  const list = who.replace(/^(?:from|between) /i, '');
+  const [from, to, more] = list.split(/ to /i).map((side) => serverRefs(names, side));
+  const links = linksFrom(from, to ?? from);
+  if (links.length === 0 || more) return null;
+  if (to || meansAll(names, list)) return { links };
+  // Without “between”, “S1, S2 and S3” is an ordinary list, in which each name is a side.
+  const halves = /^(?:between |(?!.*,.* and \S+$))(.+) and (.+)$/i.exec(who)?.slice(1);
+  const sides = (halves ?? namesIn(names, list)).map((side) => serverRefs(names, side));
+  if (sides.length === 1) return { links };
+  const across = links.filter(([a, b]) =>
+    sides.some((one) => one.includes(a) && sides.some((other) => other !== one && other.includes(b))),
+  );
+  return { links, across, ...(halves && { sides }) };
 }
 
 function rateOf(text: string, names: readonly string[]): TimingInstruction | null {
   const found = new RegExp(`^(loss|duplication) (?:(.+) )?(${NUMBER}) ?%$`, 'i').exec(text);
-  const links = found ? linksOf(found[2], names) : undefined;
-  if (found === null || links === undefined) return null;
+  const links = found && linksOf(found[2], names);
+  if (found === null || links === null) return null;
   const rate = millionthsOf(withinLimit('percent', Number(found[3])));
-  return { type: found[1].toLowerCase() as 'loss', links, rate };
+  return { type: found[1].toLowerCase() as 'loss', ...links, rate };
 }
 
 function numberOfServer(text: string, names: readonly string[]): TimingInstruction | null {
@@ -83,7 +90,7 @@ function durationLineOf(text: string, names: readonly string[]): TimingInstructi
   if (duration.min > duration.max) return null;
   if (/^d/i.test(verb)) {
     const links = linksOf(who, names);
-    return links === undefined ? null : { type: 'delay', links, duration };
+    return links && { type: 'delay', ...links, duration };
   }
   const isDisk = /^s/i.test(verb);
   if (!isDisk && duration.min < RUN_LIMITS.timerLeast) refuse({ type: 'shortTimer' });

@@ -30,10 +30,16 @@ const LINK_LINES = Object.entries(LINK_VERBS).flatMap(([zh, en]) => [
   [`${zh} ([^:]+[>→←↔][^:]+)`, `${en} $1`],
 ]);
 
-const RATE_LINES = Object.entries({ '丢包率?': 'loss', 重复率: 'duplication' }).flatMap(([zh, en]) => [
-  [`${zh} ${PERCENT}`, `${en} $1`],
-  [`${zh} ${WHO} 到 ${WHO} ${PERCENT}`, `${en} $1 to $2 $3`],
-  [`${zh} ${WHO} ${PERCENT}`, `${en} $1 $2`],
+const LINK_SETTINGS = [
+  ['丢包率?', 'loss', PERCENT],
+  ['重复率', 'duplication', PERCENT],
+  ['延迟', 'delay', TIME],
+].flatMap(([zh, en, amount]) => [
+  [`${zh} ${amount}`, `${en} $1`],
+  [`${zh} ${WHO} 到 ${WHO} ${amount}`, `${en} $1 to $2 $3`],
+  [`${zh} ${WHO} [和与] ${WHO} 之间 ${amount}`, `${en} between $1 and $2 $3`],
+  [`${zh} ${WHO} [和与] ${WHO} ${amount}`, `${en} $1 and $2 $3`],
+  [`${zh} ${WHO} ${amount}`, `${en} $1 $2`],
 ]);
 
 const SLOW_DISK = '(?:慢磁?盘|磁盘(?:变慢|耗时|延迟))';
@@ -75,9 +81,7 @@ const LINES = rewrites({
   继续: 'go on',
   [`等待? ${TIME}`]: 'wait $1',
   [`(?:等到|等待) ${WHO}`]: 'wait until $1',
-  [`延迟 ${TIME}`]: 'delay $1',
-  [`延迟 ${WHO} 到 ${WHO} ${TIME}`]: 'delay $1 to $2 $3',
-  [`延迟 ${WHO} ${TIME}`]: 'delay $1 $2',
+  ...Object.fromEntries(LINK_SETTINGS),
   [`(?:选举)?超时(?:时间)? ${TIME}`]: 'timeout $1',
   [`(?:选举)?超时(?:时间)? ${WHO} ${TIME}`]: 'timeout $1 $2',
   [`${WHO} 的?(?:选举)?超时(?:时间)?[是为]? ${TIME}`]: 'timeout $1 $2',
@@ -89,7 +93,7 @@ const LINES = rewrites({
   '排成 环形?': 'as ring',
   '排成 行': 'as rows',
   '排成 状态图': 'as roles',
-  ...Object.fromEntries([...RATE_LINES, ...LINK_LINES]),
+  ...Object.fromEntries(LINK_LINES),
   [`${SLOW_DISK} ${TIME}`]: 'slow disk $1',
   [`${SLOW_DISK} ${WHO} ${TIME}`]: 'slow disk $1 $2',
   [`${WHO} 的?${SLOW_DISK} ${TIME}`]: 'slow disk $1 $2',

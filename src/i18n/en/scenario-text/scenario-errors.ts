@@ -189,6 +189,8 @@ function describeProblem(problem: ScenarioProblem): string {
       return `“${problem.text}” isn’t a valid condition. Use a form like “until … answers”, “until … leads”, or “until entry … commits”.`;
     case 'lateSetup':
       return 'Servers and options must come before the first action. Move this line up, or start a new cluster with the line “scene”.';
+    case 'lateRoundTrip':
+      return 'The sites need this round trip from the start. Move this line above the first caption and the first action.';
     case 'aboveTable':
       return `“${problem.text}” comes before the servers. If it’s a heading, start it with “#”. If it’s an action, move it below them.`;
     case 'allIncludes':

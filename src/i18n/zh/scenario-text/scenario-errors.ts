@@ -175,6 +175,8 @@ function describeProblem(problem: ScenarioProblem): string {
       return `看不懂“${problem.text}”。可以写“直到 S2 回复”或“直到条目 3 提交”。`;
     case 'lateSetup':
       return '节点和选项要写在第一个动作之前。要换一个集群，先写一行“场景”。';
+    case 'lateRoundTrip':
+      return '机房之间的往返时间一开始就要给出。请把这一行移到第一句说明和第一个动作之前。';
     case 'aboveTable':
       return `“${problem.text}”写在了节点前面。如果是标题，请以“#”开头；如果是要发生的事，请移到节点后面。`;
     case 'allIncludes':
