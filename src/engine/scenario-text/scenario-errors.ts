@@ -96,6 +96,8 @@ export type ScenarioProblem =
         | 'sequenceView'
         | 'lateSetup'
         | 'lateRoundTrip'
+        | 'roundTripLine'
+        | 'siteLine'
         | 'strayOption'
         | 'strayDetail'
         | 'twoQuestions'

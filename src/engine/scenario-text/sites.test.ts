@@ -200,6 +200,34 @@ test('a run from compiler 7 still gets the steps in which a setting also changed
   expect(lessonOfRun({ ...run, text })).toBeNull();
 });
 
+const THREE_SITES = 'servers 3\nsite Cork: S1\nsite San Jose: S2\nsite Perth: S3\n';
+
+test.each([
+  ['servers 5\nsite DC1: 3 nodes\nsite DC2: 2 nodes', 'siteLine', 2],
+  ['servers 5\nsite Cork: S1 S2\nsite East US 2: 3', 'siteLine', 3],
+  ['servers 5\nsite australia-southeast1: 3 nodes', 'siteLine', 2],
+  ['servers 3\nsite Cork S1 S2 S3', 'siteLine', 2],
+  ['servers 3\nregion eu-west-1: S1 S2 S3', 'siteLine', 2],
+  ['servers 3\nCork: S1, S2, S3', 'siteLine', 2],
+  ['site Cork: a b c\na: 1\nb: 1\nc: 1', 'siteLine', 1],
+  ['5 个节点\n机房 北京：3 个节点\n机房 上海：2 个节点', 'siteLine', 2],
+  [`${THREE_SITES}round trip Cork Perth: 250 ms`, 'roundTripLine', 5],
+  [`${THREE_SITES}RTT Cork Perth 250ms`, 'roundTripLine', 5],
+  [`${THREE_SITES}Cork -> Perth: 250 ms`, 'roundTripLine', 5],
+  [`${THREE_SITES}Cork to Perth 250 ms`, 'roundTripLine', 5],
+  [`${THREE_SITES}| From | To | Latency |\n|---|---|---|\n| Cork | Perth | 250 |`, 'roundTripLine', 7],
+  [`${THREE_SITES}| | Cork | Perth |\n|---|---|---|\n| Cork | - | 250 |\n| Perth | 250 | - |`, 'roundTripLine', 5],
+  ['\tCork\tSan Jose\tPerth\nCork\t\t140\t250\nSan Jose\t140\t\t190\nPerth\t250\t190', 'roundTripLine', 1],
+  ['  Cork Lima Perth\nCork 0 140 250\nLima 140 0 190\nPerth 250 190 0', 'roundTripLine', 1],
+  ['城市,北京,上海,广州\n北京,-,30,42\n上海,30,-,28\n广州,42,28,-', 'roundTripLine', 1],
+  ['3 个节点\n机房 北京：S1\n机房 上海：S2 S3\n北京到上海 30 毫秒', 'roundTripLine', 4],
+  ['servers 3\nelection timeout: 1000ms', 'unknownLine', 2],
+  ['servers 3\nelect S1\nsite Cork: S1 S2 S3', 'lateSetup', 3],
+  ['DC1: 1 1\nDC2: 1 - 1\nDC3: 1', 'hole', 2],
+])('%j gets the error %s', (text, type, line) => {
+  expect(compileScenario(text)).toMatchObject({ ok: false, error: { type, line } });
+});
+
 test('servers that are named like sites are still rows', () => {
   const { run } = compiled('site 1: 1 1\nsite 2: 1\nsite 3: 1');
   expect([run.config.sites, run.config.servers]).toEqual([undefined, 3]);

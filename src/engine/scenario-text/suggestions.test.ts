@@ -32,7 +32,10 @@ const CASES: readonly (readonly [meant: string, typed: readonly string[], before
   ['rejoin S2', ['reconnect S2', 'heal S2', 'S2 reconnects', 'S2 重连', 'S2 重新加入'], 'isolate S2'],
   ['timeout S2 300 ms', ['S2 timeout 300 ms', 'S2 times out after 300 ms']],
   ['timeout 100-200 ms', ['election timeout 100-200ms', 'election timeout: 100-200 ms']],
-  ['timeout 200 ms', ['set the election timeout to 200 ms']],
+  [
+    'timeout 1000 to 2000 ms',
+    ['election timeout 1000ms', 'set the election timeout to 1 s', '--election-timeout=1000', '选举超时:1000 毫秒'],
+  ],
   ['wait until S2 leads', ['等待 直到 S2 当选', '等待，直到S2当选'], 'crash S1\ntimeout S2 100 ms'],
   ['cut S1 <-> S2 S3', ['disconnect S1 from S2 and S3', 'S1 is partitioned from S2 and S3']],
   ['cut S1 <-> S2 S3 S4', ['the leader is cut off from S2, S3, and S4']],

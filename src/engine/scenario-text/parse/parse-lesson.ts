@@ -19,6 +19,7 @@ import { sequenceErrorIn } from '../syntax/sequence-syntax';
 import { normalize } from '../syntax/typography';
 import { refuseLine } from '../syntax/unknown-lines';
 import { commandText, QUOTED, unquote } from '../syntax/words';
+import { layoutErrorIn } from './layout-errors';
 import { SceneReader, withoutComment } from './parse-scenario';
 import { checkTurns } from './parse-turn';
 
@@ -51,7 +52,11 @@ export function readLesson(text: string): Lesson<ParsedScenario> {
   if (!read.ok) {
     const colored = lines.findIndex((line) => line.search(COLOR_CODES) >= 0);
     if (colored >= 0) atLine(colored + 1, () => refuse({ type: 'colorCodes' }));
-    const error = sequenceErrorIn(lines, read.error) ?? wrappedSentenceAt(lines, read.error) ?? read.error;
+    const error =
+      sequenceErrorIn(lines, read.error) ??
+      wrappedSentenceAt(lines, read.error) ??
+      layoutErrorIn(lines, read.error) ??
+      read.error;
     return atLine(error.line, () => refuse(error));
   }
   const notes = [

@@ -13,7 +13,8 @@ export const hasDiagramHeader = (lines: readonly string[]): boolean => lines.som
 export function sequenceErrorIn(typed: readonly string[], error: ScenarioError): ScenarioError | null {
   const lines = typed.map((line) => line.trim().replace('：', ':'));
   const faulty = lines[error.line - 1] ?? '';
-  const isArrow = (line: string) => ARROW.test(line) && !/^(?:write|写入|button|按钮)/i.test(line);
+  const isArrow = (line: string) =>
+    ARROW.test(line) && !/^(?:write|写入|button|按钮)|: ?[\d.]+ ?(?:ms|毫秒)$/i.test(line);
   const header = lines.findIndex((line) => HEADER.test(line));
   if (header >= 0) return { type: 'diagramSyntax', line: header + 1 };
   if (isArrow(faulty) || STATEMENT.test(faulty)) return { type: 'diagramSyntax', line: error.line };

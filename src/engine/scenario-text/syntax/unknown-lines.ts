@@ -16,6 +16,7 @@ const SLOTS: Readonly<Record<string, string>> = {
   WRITE: String.raw`(?!\w*(?:term|index|timeout|heartbeat|leader|vote|role|delay|latency|priority|servers))${WRITE}`,
   TIME: String.raw`\d[\d.]* ?m?s`,
 };
+const SET_TIMEOUT = '(?:set )?(?:the |--)?(?:election[ _-]?)?time[ -]?out(?: ?[:=] ?| to | )';
 const CLIENT = '(?:(?:the |a )?client )?';
 
 /**
@@ -47,7 +48,11 @@ export const REWORDINGS = Object.entries({
   '(?:(?:trigger|force|fire|expire) (?:an? |the )?)?(?:election )?(?:time[ -]?out|timer) (?:(?:on|at|of|for) )?ONE':
     '$1 times out',
   'ONE (?:time[ -]?out|times out (?:after|in)) TIME': 'timeout $1 $2',
-  '(?:set )?(?:the )?election time[ -]?out(?: ?[:=] ?| to | )(\\d+ ?[-–] ?)?TIME': 'timeout $1$2',
+  [`${SET_TIMEOUT}(\\d+ ?(?:[-–]|to) ?)TIME`]: 'timeout $1$2',
+  // Systems such as etcd take one value, and pick each timeout between it and twice as much.
+  [`${SET_TIMEOUT}(\\d+(?:\\.\\d+)?) ?(m?s)`]: 'timeout $1 to 2×$1 $2',
+  [`${SET_TIMEOUT}(\\d{2,})`]: 'timeout $1 to 2×$1 ms',
+  '(?:选举)?超时(?:时间)? ?[:=为是]? ?(\\d{2,}) ?(?:ms|毫秒)?': '超时时间 $1 到 2×$1 毫秒',
   'time[ -]?out MANY': '$1 time out',
   '(?:send )?heartbeats? (?:from )?ONE': '$1 sends heartbeats',
   'ONE (?:requests a vote from|sends (?:a )?requestvote to) ONE': '$1 asks $2 for its vote',
@@ -65,7 +70,7 @@ export const REWORDINGS = Object.entries({
   '(?:(?:sleep|advance) TIME|TIME (?:pass(?:es)?|later))': 'wait $1$2',
   'heartbeats? (?:every|interval) TIME': 'heartbeat $1',
   'latency TIME': 'delay $1',
-  '(delay|wait|heartbeat|timeout) (\\d{2,})': '$1 $2 ms',
+  '(delay|wait|heartbeat) (\\d{2,})': '$1 $2 ms',
   'MANY ?(?:挂掉?|死机|故障|停机|关机|下线)了?': '$1 宕机',
   '(?:全部|所有节点|整个集群)?[断停掉]电了?': '全部宕机',
   '(?:不用?|没有|禁用|跳过) ?fsync': '关闭 fsync-before-reply',
@@ -140,7 +145,7 @@ export function suggestionFor(text: string): string | null {
   if (!pattern || !line) return withoutTypo(text) ?? null;
   // In “cut between”, the word “and” separates the two sides, so it can't also join the servers on one side.
   const listed = line.startsWith('cut between') ? text.replace(/,? and |, ?| ?和 ?/gi, ' ') : text;
-  return listed.replace(pattern, line);
+  return listed.replace(pattern, line).replace(/2×([\d.]+)/, (_, value) => `${2 * value}`);
 }
 
 /** The syntax of the lines that start with the same keyword, with blanks for servers and numbers. */

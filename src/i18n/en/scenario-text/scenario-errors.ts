@@ -191,6 +191,10 @@ function describeProblem(problem: ScenarioProblem): string {
       return 'Servers and options must come before the first action. Move this line up, or start a new cluster with the line “scene”.';
     case 'lateRoundTrip':
       return 'The sites need this round trip from the start. Move this line above the first caption and the first action.';
+    case 'roundTripLine':
+      return 'Write the round trip between each pair of sites on its own line, as in “round trip Ohio Oregon 50 ms”.';
+    case 'siteLine':
+      return 'A site lists its servers by name, as in “site Ohio: S1 S2”. Put the servers above it, as “servers 5” or as rows like “etcd1:”.';
     case 'aboveTable':
       return `“${problem.text}” comes before the servers. If it’s a heading, start it with “#”. If it’s an action, move it below them.`;
     case 'allIncludes':

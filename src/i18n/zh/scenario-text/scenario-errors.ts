@@ -177,6 +177,10 @@ function describeProblem(problem: ScenarioProblem): string {
       return '节点和选项要写在第一个动作之前。要换一个集群，先写一行“场景”。';
     case 'lateRoundTrip':
       return '机房之间的往返时间一开始就要给出。请把这一行移到第一句说明和第一个动作之前。';
+    case 'roundTripLine':
+      return '每两个机房之间的往返时间要单独写一行，例如“往返 北京 上海 30 毫秒”。';
+    case 'siteLine':
+      return '机房要列出节点的名字，例如“机房 北京：S1 S2”。节点要写在它前面，可以写“5 个节点”，或每个节点一行，例如“etcd1:”。';
     case 'aboveTable':
       return `“${problem.text}”写在了节点前面。如果是标题，请以“#”开头；如果是要发生的事，请移到节点后面。`;
     case 'allIncludes':
