@@ -101,7 +101,9 @@ export interface Reach {
 /** An instruction that starts or continues an exchange of messages. */
 export type Exchange = Reach &
   (
-    | { readonly type: 'timeout' | 'add' | 'remove'; readonly servers: readonly ServerRef[] }
+    | { readonly type: 'timeout' | 'remove'; readonly servers: readonly ServerRef[] }
+    /** `site` is the position of the site that new servers join. */
+    | { readonly type: 'add'; readonly servers: readonly ServerRef[]; readonly site?: number }
     | { readonly type: 'heartbeats' | 'retry' | 'askVote' | 'transfer'; readonly server: ServerRef }
     | { readonly type: 'request'; readonly server: ServerRef; readonly operations: readonly Operation[] }
     | { readonly type: 'goOn' }

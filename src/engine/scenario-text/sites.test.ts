@@ -8,7 +8,7 @@ import { runFromJson, runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';
 import { isLinkCut, type Run, simulateRaftRun } from '../sim';
 import { createTrace, extendTrace } from '../trace/trace-operations';
-import { compileScenario, continueRun, lessonOfRun } from '.';
+import { type ContinuedRun, compileScenario, continueRun, lessonOfRun } from '.';
 
 const LAYOUT = `servers 5
 site Virginia: S1 S2
@@ -128,7 +128,9 @@ test('isolated sites stay connected inside, and rejoin one at a time', () => {
 test.each([
   [LAYOUT.replace('S5', 'S5 S1'), { type: 'twoSites', line: 4, server: 'S1' }],
   [LAYOUT.replace('S3 S4', 'S3'), { type: 'noSite', server: 'S4' }],
-  [`${LAYOUT}elect S1\nadd S6`, { type: 'noSite', line: 9, server: 'S6' }],
+  [`${LAYOUT}elect S1\nadd S6`, { type: 'addToSite', line: 9, server: 'S6' }],
+  [`${LAYOUT}elect S1\nadd S6 to Iowa`, { type: 'addToSite', line: 9 }],
+  [`${LAYOUT}elect S1\nadd S5 to Ohio`, { type: 'twoSites', line: 9 }],
   [LAYOUT.replace('round trip Ohio Oregon 50 ms\n', ''), { type: 'noRoundTrip', site: 'Ohio', other: 'Oregon' }],
   [LAYOUT.replace('site Oregon', 'site S5'), { type: 'siteIsServer', line: 4 }],
   [LAYOUT.replace('site Oregon', 'site ohio'), { type: 'siteTwice', line: 4 }],
@@ -198,6 +200,34 @@ test('a run from compiler 7 still gets the steps in which a setting also changed
   const { run } = compiled(text.replace('and ', ''));
   expect(lessonOfRun({ ...run, text, compiler: 7 })?.scenes[0].steps).toHaveLength(1);
   expect(lessonOfRun({ ...run, text })).toBeNull();
+});
+
+const LED = `${LAYOUT}elect S5\nwrite x=1\n`;
+
+test.each([
+  'add S6 S7 to Oregon',
+  'add S6 and S7 in oregon',
+  '加入 S6 S7 到 Oregon',
+  '把 S6 和 S7 加入 Oregon',
+  '在 Oregon 添加 S6、S7',
+])('after “%s”, the site has three servers', (line) => {
+  const { run, end } = compiled(`${LED}${line}\nremove Virginia\nwrite x=2`);
+  expect(commitTime({ run, end })).toBe(1);
+  expect(decodeRun(encodeRun(run))).toEqual({ ok: true, value: run });
+  expect(actionsIn(`${LED}${line}\ncrash Oregon`)).toEqual(actionsIn(`${LED}${line}\ncrash S5 S6 S7`));
+});
+
+test('a button can add a server to a site, and the next one finds it there', () => {
+  const { run, end } = ['add S6 to Oregon', 'crash Oregon'].reduce<ContinuedRun>((before, line) => {
+    const result = continueRun(before.run, before.end, line);
+    return result.ok ? result.value : expect.fail(result.error.type);
+  }, compiled(LED));
+  expect(simulateRaftRun(run, end).hosts.flatMap(({ id, status }) => (status === 'up' ? [] : id))).toEqual([5, 6]);
+});
+
+test('a site with a single server can grow', () => {
+  const { run } = compiled('servers 1\nsite Cork: S1\nelect S1\nwrite x=1\nadd S2 to Cork');
+  expect(decodeRun(encodeRun(run))).toEqual({ ok: true, value: run });
 });
 
 const THREE_SITES = 'servers 3\nsite Cork: S1\nsite San Jose: S2\nsite Perth: S3\n';

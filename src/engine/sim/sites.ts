@@ -12,7 +12,7 @@ type Links = Pick<NetworkState, 'links' | 'quality' | 'sites' | 'roundTrips'>;
 export const siteOf = (sites: readonly Site[] | undefined, id: ServerId): Site | undefined =>
   sites?.find(({ servers }) => servers.includes(id));
 
-const withServer = (sites: readonly Site[], at: number | undefined, id: ServerId): readonly Site[] =>
+export const withServer = (sites: readonly Site[], at: number | undefined, id: ServerId): readonly Site[] =>
   sites.map((site, i) => (i === at ? { ...site, servers: [...site.servers, id] } : site));
 
 /** The sites with every server that the run ever adds. For the sites at a given time, see `network.sites`. */

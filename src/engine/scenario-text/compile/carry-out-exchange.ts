@@ -53,7 +53,8 @@ export class ExchangeRunner {
     const members = added.filter(servers.isMember);
     if (members.length > 0) servers.refuseReturn(members, { type: 'isMember', server: servers.name(members[0]) });
     const senders = this.sendersOf(line);
-    while (recorder.cluster.hosts.length < Math.max(...added)) recorder.act({ type: 'addServer' });
+    const place = 'site' in line && { site: line.site };
+    while (recorder.cluster.hosts.length < Math.max(...added)) recorder.act({ type: 'addServer', ...place });
     const before = line.type === 'goOn' ? this.loses : undefined;
     const own = this.lossesOf(senders, line);
     this.loses = before && own ? (packet) => before(packet) || own(packet) : (before ?? own);

@@ -23,7 +23,6 @@ import {
 import { isLuckyScene } from '../lesson-notes';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
 import { hasPuzzle, linesOf, readLesson } from '../parse/parse-lesson';
-import { refuseServersWithoutSite } from '../parse/parse-sites';
 import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
 import type {
   CompiledScenario,
@@ -339,13 +338,11 @@ export function continueRun(
     // removes both.
     if (begins) for (const { action } of setUpToHandOver(run, from, true)) recorder.setUp(action as Action);
     const text = normalize(line);
-    const names = namesAfter(
-      text,
-      recorder.cluster.hosts.map(({ id }) => run.config.names?.[id - 1] ?? `S${id}`),
-    );
-    if (run.config.sites) refuseServersWithoutSite(run.config.sites, names);
+    const { hosts, network } = recorder.cluster;
+    const present = hosts.map(({ id }) => run.config.names?.[id - 1] ?? `S${id}`);
+    const names = namesAfter(text, withSites(present, network.sites));
     const runner = new InstructionRunner(recorder, names);
-    runner.carryOut(parseInstruction(text, withSites(names, run.config.sites)));
+    runner.carryOut(parseInstruction(text, names));
     runner.exchanges.goHalfWay();
     if (handsOver) recorder.awaitHeartbeats();
     const end = recorder.now;
@@ -354,7 +351,8 @@ export function continueRun(
   });
 }
 
-const ownNames = (names: readonly string[]) => (names.some((name, i) => name !== `S${i + 1}`) ? { names } : {});
+const ownNames = (names: readonly string[]) =>
+  names.some((name, i) => name !== `S${i + 1}`) ? { names: [...names] } : {};
 
 function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   const { table, names, sites, options: typed, timing } = scene;
@@ -363,7 +361,7 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   // The board sends reads from a second client.
   if (scene.steps.some(({ allows }) => allows?.includes('read'))) clients.push(2);
   const { rows, firstIndex } = table;
-  // A single server gets two spare hosts.
+  // A single server gets two spare hosts, in its own site if it has one.
   const servers = rows.length === 1 ? RUN_LIMITS.serversLeast : rows.length;
   // With a rule off, any server could have won the highest term, so a leader defaults to that term.
   const term = highestTermOf(table);
@@ -388,6 +386,7 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
     initial: Array.from({ length: servers }, (_, i) => states[i] ?? { currentTerm: 0, votedFor: null, log: [] }),
     ...ownNames(names),
     ...(sites && { sites, ...(version >= 8 && { roundTrips: [] }) }),
+    ...(sites && rows.length === 1 && version >= 8 && { sites: [{ ...sites[0], servers: [1, 2, 3] }] }),
     ...(firstIndex > 1 && { firstIndex }),
   });
 }

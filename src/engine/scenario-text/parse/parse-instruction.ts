@@ -1,6 +1,7 @@
 /** Parses an instruction, which is a line that acts on the cluster. */
 import type { Operation } from '../../cluster-model';
 import { RUN_LIMITS } from '../../share/run-limits';
+import { type Site, siteOf, withServer } from '../../sim';
 import { attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { Exchange, Instruction, LinkInstruction, Reach, Until } from '../scenario-types';
 import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
@@ -18,6 +19,7 @@ import {
   splitOutsideQuotes,
   textOperation,
   unquote,
+  withSites,
 } from '../syntax/words';
 import { DURATION, durationOf, isTimingLine, timingOf } from './parse-timing';
 import { decisionOf, isDecisionLine } from './parse-turn';
@@ -65,18 +67,33 @@ function isOrdinaryWord(word: string, line: string, names: readonly string[]): b
   return isUnlikeNames && isWord && names.some((name) => line.includes(name));
 }
 
-/** Returns `names` plus any new servers that the line adds. The line must be normalized. */
-export function namesAfter(line: string, names: readonly string[]): readonly string[] {
-  const list = /^add (.+)$/i.exec(splitOutsideQuotes(plain(line, names), CLAUSE_START)[0])?.[1];
+/** Splits `S6 to Ohio` into the servers and the position of their site, which is -1 if the line doesn't name one. */
+function additionOf(text: string, { sites }: ServerNames): { readonly list: string; readonly site: number } {
+  const [, list = text, place = ''] = (sites && /^(.+?) (?:to|in|at) (.+)$/i.exec(text)) || [];
+  return { list, site: sites?.indexOf(siteNamed(sites, place) as Site) ?? -1 };
+}
+
+/** Returns `names` plus any new servers that the line adds, each in its site. The line must be normalized. */
+export function namesAfter(line: string, names: ServerNames): ServerNames {
+  const added = /^add (.+)$/i.exec(splitOutsideQuotes(plain(line, names), CLAUSE_START)[0])?.[1];
+  if (added === undefined) return names;
+  const { list, site } = additionOf(added, names);
   const all = [...names];
-  const listed = list === undefined ? [] : namesIn(names, list);
+  let { sites } = names;
+  const listed = namesIn(names, list);
   for (const name of listed) {
-    if (findServer(all, name) !== null) continue;
+    const id = siteNamed(sites, name)?.servers[0] ?? findServer(all, name);
+    const home = siteOf(sites, id ?? 0)?.name;
+    const other = sites?.[site]?.name;
+    if (home && other && home !== other) refuse({ type: 'twoSites', server: name, site: home, other });
+    if (id !== null) continue;
     if (!/^[\p{L}\p{N}_ -]+$/u.test(name) || isStrayWord(name, listed, names)) refuseLine(line);
     withinLimit('name', name.length);
     if (all.push(name) > RUN_LIMITS.serversMost) refuse({ type: 'serverCount', count: all.length });
+    if (sites && !other) refuse({ type: 'addToSite', server: name, names: sites.map((one) => one.name) });
+    sites &&= withServer(sites, site, all.length);
   }
-  return all;
+  return withSites(all, sites);
 }
 
 /** Parses a normalized line in either language. */
@@ -182,8 +199,13 @@ function exchangeOf(text: string, names: readonly string[]): Exchange | null {
   if (/^go on$/i.test(head)) return { type: 'goOn', ...reach() };
   const retry = /^retry(?: at (.+))?$/i.exec(head);
   if (retry) return { type: 'retry', server: at(retry[1]), ...reach() };
-  const members = /^(add|remove) (.+)$/i.exec(head);
-  if (members) return { type: members[1].toLowerCase() as 'add', servers: serverRefs(names, members[2]), ...reach() };
+  const removed = /^remove (.+)$/i.exec(head)?.[1];
+  if (removed) return { type: 'remove', servers: serverRefs(names, removed), ...reach() };
+  const added = /^add (.+)$/i.exec(head)?.[1];
+  if (added) {
+    const { list, site } = additionOf(added, names);
+    return { type: 'add', servers: serverRefs(names, list), ...(site >= 0 && { site }), ...reach() };
+  }
   const request = /^(write|read)\b(.*?)(?: at ([^"]+))?$/i.exec(head);
   if (request === null) return null;
   const what = request[2].trim();

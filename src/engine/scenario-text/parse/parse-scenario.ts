@@ -26,7 +26,7 @@ import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../t
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
 import { isInstruction, namesAfter, parseInstruction } from './parse-instruction';
-import { parseSites, refuseServersWithoutSite, SITE_LINE } from './parse-sites';
+import { parseSites, SITE_LINE } from './parse-sites';
 import { detailsOf, KEY_STEP_LINE, SKIP_LINE, teachingWith } from './parse-step';
 import { isTimingLine } from './parse-timing';
 import { detourLineOf, serverOfTurn, turnLineOf } from './parse-turn';
@@ -278,20 +278,17 @@ export class SceneReader {
     const notes = [...ofTable, ...this.notes];
     const headings = notes.filter(({ type }) => type === 'heading').map(({ line }) => line);
     const tableLines = this.tableLines.filter((line) => !headings.includes(line));
-    let names: readonly string[] = table.rows.map(({ name }) => name);
-    const sites = parseSites(this.siteLines, names);
-    const known = () => withSites(names, sites);
+    const ofRows = table.rows.map(({ name }) => name);
+    const sites = parseSites(this.siteLines, ofRows);
+    let names = withSites(ofRows, sites);
     const read = ({ line, text }: SourceLine) =>
       atLine(line, () => {
         names = namesAfter(text, names);
-        if (sites) refuseServersWithoutSite(sites, names);
         const rule = RULE_OFF.exec(inEnglish(text))?.[1];
-        const instruction = rule
-          ? { type: 'without' as const, rule: knownRule(rule) }
-          : parseInstruction(text, known());
+        const instruction = rule ? { type: 'without' as const, rule: knownRule(rule) } : parseInstruction(text, names);
         const isBetween = instruction.type === 'link' && instruction.isBothWays;
         const sides = isBetween ? [instruction.from, instruction.to] : 'sides' in instruction && instruction.sides;
-        if (sides && hasSeveralAnds(text, known())) {
+        if (sides && hasSeveralAnds(text, names)) {
           const [from, to] = sides.map((side) =>
             side.map((ref) => (ref === 'leader' ? ref : names[ref - 1])).join(' '),
           );
@@ -301,7 +298,7 @@ export class SceneReader {
       });
     let latest: ParsedScenario['view'] = PLAIN_VIEW;
     const viewAfter = (lines: readonly SourceLine[]) => {
-      for (const { line, text } of lines) latest = atLine(line, () => withViewLine(latest, text, known()));
+      for (const { line, text } of lines) latest = atLine(line, () => withViewLine(latest, text, names));
       return latest;
     };
     const timing = this.timing.map(read);
@@ -314,7 +311,7 @@ export class SceneReader {
       const said: StepDetails = {};
       const detailLines: Record<string, number> = {};
       for (const { line, text } of details) {
-        const detail = atLine(line, () => detailsOf(text, known()));
+        const detail = atLine(line, () => detailsOf(text, names));
         Object.assign(said, detail);
         for (const key of Object.keys(detail)) detailLines[key] = line;
       }
@@ -338,7 +335,7 @@ export class SceneReader {
     };
     const steps = this.steps.map(stepOf);
     // Save the names before parsing buttons, because a server that only a button adds isn't part of the run.
-    const ofRun = names;
+    const ofRun = [...names];
     const buttons = this.buttons.map((button) => ({
       line: read(button).line,
       label: button.label,

@@ -1,6 +1,6 @@
 /** Parses the lines that put servers in sites and give the round trips between them. */
 import { RUN_LIMITS } from '../../share/run-limits';
-import { exactly, halfOf, linksBetween, type Site } from '../../sim';
+import { exactly, halfOf, linksBetween, type Site, siteOf } from '../../sim';
 import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { TimingInstruction } from '../scenario-types';
 import { findServer, meansAll, namesIn, type ServerNames, serverNamed, siteKey, siteNamed } from '../syntax/words';
@@ -28,20 +28,16 @@ export function parseSites(lines: readonly SourceLine[], names: readonly string[
       if (list === '') refuse({ type: 'emptySite', site: name });
       const servers = [...new Set(namesIn(names, list).map((server) => serverNamed(names, server)))];
       for (const id of servers) {
-        const other = sites.find((site) => site.servers.includes(id));
+        const other = siteOf(sites, id);
         if (other) refuse({ type: 'twoSites', server: names[id - 1], site: other.name, other: name });
       }
       if (sites.push({ name, servers: servers.sort((a, b) => a - b) }) > RUN_LIMITS.sites)
         refuse({ type: 'siteCount', count: RUN_LIMITS.sites });
     });
   }
-  atLine(lines[lines.length - 1].line, () => refuseServersWithoutSite(sites, names));
+  const server = names.find((_, i) => !siteOf(sites, i + 1));
+  if (server !== undefined) atLine(lines[lines.length - 1].line, () => refuse({ type: 'noSite', server }));
   return sites;
-}
-
-export function refuseServersWithoutSite(sites: readonly Site[], names: readonly string[]): void {
-  const server = names.find((_, i) => !sites.some(({ servers }) => servers.includes(i + 1)));
-  if (server !== undefined) refuse({ type: 'noSite', server });
 }
 
 /** @param who one site's name or two, which in Chinese may have no space between them */

@@ -254,7 +254,9 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'twoSites':
       return `${problem.server} is in both ${problem.site} and ${problem.other}. A server can be in only one site.`;
     case 'noSite':
-      return `${problem.server} isn’t in any site. With sites, every server has to be there from the start and be listed in a “site” line.`;
+      return `${problem.server} isn’t in any site. List it in a “site” line.`;
+    case 'addToSite':
+      return `Say which site ${problem.server} joins, as in “add ${problem.server} to ${problem.names[0]}”. The sites are ${problem.names.join(', ')}.`;
     case 'noRoundTrip':
       return `The round trip between ${problem.site} and ${problem.other} is missing. Before anything happens, add a line like “round trip ${problem.site} ${problem.other} 20 ms”.`;
     case 'unknownSites':
