@@ -49,6 +49,8 @@ export interface ReadingNote {
     | 'namedLeader'
     | 'twoSides'
     | 'unsettled'
+    | 'shortTimeouts'
+    | 'sameTimeouts'
     | 'lateCaptions'
     | 'visibleComment'
     | 'twoEntries'

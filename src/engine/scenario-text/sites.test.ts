@@ -258,6 +258,19 @@ test.each([
   expect(compileScenario(text)).toMatchObject({ ok: false, error: { type, line } });
 });
 
+const FAR = `${THREE_SITES}round trip Cork San Jose 10 ms\nround trip San Jose Perth 270 ms\nround trip Cork Perth 280 ms\n`;
+
+test.each([
+  [`${FAR}elect S1`, { type: 'shortTimeouts', line: 7, text: '280' }],
+  ['servers 3\ndelay 100 ms', { type: 'shortTimeouts', line: 2, text: '200' }],
+  [`${FAR}选举超时 1000 毫秒`, { type: 'sameTimeouts', line: 8, hint: '1000-2000' }],
+])('the author of %j is warned about endless elections, until they take the advice', (text, note) => {
+  const { notes } = compiled(text);
+  expect(notes).toMatchObject([note]);
+  expect(compiled(`${text}\ntimeout ${notes[0].hint} ms`).notes).toEqual([]);
+  expect(compiled(`${text}\n超时时间 全部 ${notes[0].hint} 毫秒`).notes).toEqual([]);
+});
+
 test('servers that are named like sites are still rows', () => {
   const { run } = compiled('site 1: 1 1\nsite 2: 1\nsite 3: 1');
   expect([run.config.sites, run.config.servers]).toEqual([undefined, 3]);

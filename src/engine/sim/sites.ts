@@ -2,7 +2,15 @@
 import type { ServerId } from '../cluster-model';
 import { DIRECTED_LINK_INDEX_STRIDE, directedLinkIndex, type NetworkState } from './cluster-state';
 import type { AnyRun } from './protocol-interface';
-import { type DurationRange, type LinkQuality, MILLISECOND, type Microseconds, type RoundTrip, type Site } from './run';
+import {
+  type DurationRange,
+  type LinkQuality,
+  MILLISECOND,
+  type Microseconds,
+  type RoundTrip,
+  type Site,
+  type Timing,
+} from './run';
 
 /** The round trip within a site. Clients count as being in the site of the server that they ask. */
 export const LOCAL_ROUND_TRIP: Microseconds = MILLISECOND;
@@ -120,6 +128,17 @@ export function latencyAcross(network: Links): DurationRange {
   const within = sites.length > 1 && sites.every(({ servers }) => servers.length === 1) ? [] : [quality.latency];
   return [...between, ...within].reduce((slowest, latency) => (latency.max > slowest.max ? latency : slowest));
 }
+
+type Timeouts = Pick<Timing, 'electionMin' | 'electionMax'>;
+
+/** A timeout that's short but not rare. In a very wide range, hardly any server draws the minimum. */
+export const shortTimeoutOf = ({ electionMin, electionMax }: Timeouts) => Math.max(electionMin, electionMax / 4);
+
+/** Whether an average round trip takes longer than a short timeout. */
+export const isSlow = (
+  { timing, network }: { readonly timing: Timeouts; readonly network: Links },
+  { min, max } = latencyAcross(network),
+): boolean => min + max >= shortTimeoutOf(timing);
 
 /** The groups of a partition after a site is cut off from all other servers. The site's own servers stay connected. */
 export function groupsWithSiteApart(groups: readonly number[], site: readonly ServerId[]): ServerId[][] {

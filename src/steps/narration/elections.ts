@@ -4,7 +4,7 @@ import { isMember, type ServerId, type Term } from '../../engine/cluster-model';
 import { isOptionOn } from '../../engine/protocols/raft/effective-options';
 import type { RaftOptions } from '../../engine/raft';
 import { isUpToDate } from '../../engine/raft/log';
-import { isLinkCut, latencyAcross, type Microseconds } from '../../engine/sim';
+import { isLinkCut, isSlow, latencyAcross, type Microseconds } from '../../engine/sim';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from '../../engine/trace/reach';
@@ -13,13 +13,6 @@ import { transitionAt, transitionsBetween } from '../../engine/trace/trace-opera
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { frameBeforeSpan } from './per-action';
-
-/** A timeout that's short but not rare. In a very wide range, hardly any server draws the minimum. */
-export const shortTimeoutOf = ({ timing }: Frame) => Math.max(timing.electionMin, timing.electionMax / 4);
-
-/** Whether an average round trip takes longer than a short timeout. */
-export const isSlow = (frame: Frame, { min, max } = latencyAcross(frame.network)): boolean =>
-  min + max >= shortTimeoutOf(frame);
 
 /** The period in which each server was last the leader, newest term first. */
 export const lastReigns = ({ spans }: Trace, { time }: Frame) =>

@@ -8,18 +8,20 @@ import {
   hasHungDisk,
   isLinkCut,
   isServerToServerPacket,
+  isSlow,
   latencyAcross,
   type Microseconds,
   moveAt,
   movesOf,
   qualityOfLink,
+  shortTimeoutOf,
 } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, missingHalfOf, reachesMajority } from '../../engine/trace/reach';
 import { clusterAt } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
-import type { Situation, Trouble } from '../../i18n/situation-text-params';
-import { firstSpan, isSlow, shortTimeoutOf, troublemaker } from './elections';
+import type { Situation, Trouble, Unrest } from '../../i18n/situation-text-params';
+import { firstSpan, troublemaker } from './elections';
 import { justDone, newsSince, type RecentEvent, situationAt } from './situation';
 
 type Usual = Situation | RecentEvent;
@@ -50,6 +52,9 @@ const SYMPTOMS: readonly Usual['type'][] = [
   'event',
 ];
 
+export const isSymptom = (usual: Usual): boolean =>
+  SYMPTOMS.includes(usual.type) || (usual.type === 'unanswered' && usual.remedy === undefined);
+
 /** Loss rates in millionths. `harmful` explains repeated elections, and no leader survives `crippling` for long. */
 const LOSS = { harmful: 200_000, crippling: 500_000 };
 
@@ -73,8 +78,7 @@ export function troubleOrSituationAt(trace: Trace, frame: Frame, jumps = false):
   if (done !== null) return oneMajority(frame, done) ?? stalledLeader(trace, frame, done) ?? done;
   const usual = situationAt(trace, frame, jumps);
   if (usual.type === 'event' && usual.transition.action !== null) return usual;
-  const isSymptom = SYMPTOMS.includes(usual.type) || (usual.type === 'unanswered' && usual.remedy === undefined);
-  const lasting = isSymptom ? (totalLoss(trace, frame) ?? unrest(trace, frame, usual)) : null;
+  const lasting = isSymptom(usual) ? (totalLoss(trace, frame) ?? unrest(trace, frame, usual)) : null;
   const stalled = lasting ?? stalledLeader(trace, frame, usual);
   return stalled ?? lostReplies(frame, usual) ?? oneMajority(frame, usual) ?? shakyLeader(frame, usual) ?? usual;
 }
@@ -116,7 +120,7 @@ function shakyLeader(frame: Frame, usual: Usual): Trouble | null {
   if (usual.type !== 'heartbeats') return null;
   const { network } = frame;
   const isShaky = ({ latency, loss }: typeof network.quality) =>
-    loss >= LOSS.harmful || frame.timing.heartbeat + latency.max - latency.min > shortTimeoutOf(frame);
+    loss >= LOSS.harmful || frame.timing.heartbeat + latency.max - latency.min > shortTimeoutOf(frame.timing);
   const isAtRisk = frame.servers.some(({ id }) => {
     const link = directedLinkIndex(usual.leader, id);
     return id !== usual.leader && (network.holds[link] || isShaky(qualityOfLink(network, usual.leader, id)));
@@ -164,7 +168,7 @@ function lostReplies(frame: Frame, usual: Usual): Trouble | null {
 }
 
 /** Finds the setting to blame while one election follows another. */
-function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble | null {
+export function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Unrest | null {
   const { timing, network, time } = frame;
   const { loss } = network.quality;
   const latency = latencyAcross(network);
@@ -189,7 +193,7 @@ function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble |
         hasSites: network.sites !== undefined,
         remedy: remedyForSlowness(frame, roundTrip),
       };
-    if (timing.heartbeat > shortTimeoutOf(frame) && hasHadLeader(trace, since, time))
+    if (timing.heartbeat > shortTimeoutOf(timing) && hasHadLeader(trace, since, time))
       return { type: 'trouble', cause: 'rareHeartbeats', timing };
     if (leader === undefined && loss >= LOSS.harmful) return { type: 'trouble', cause: 'heavyLoss', loss };
     const culprit = troublemaker(trace, frame);

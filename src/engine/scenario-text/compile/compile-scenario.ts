@@ -45,7 +45,7 @@ import { judgeOption } from './judge-turn';
 import { COMPILER_VERSIONS, type CompilerVersion, RunRecorder } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
 import { highestIndexIn } from './step-subject';
-import { lateCaptions, unsettledEnding } from './story-notes';
+import { endlessElections, lateCaptions, unsettledEnding } from './story-notes';
 
 /** This range makes messages that are sent together arrive one after another, but before any reply. */
 const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
@@ -276,6 +276,7 @@ function compileScene(
   const goesOn = isInteractive || parsedSteps.some(({ goal }) => goal);
   const lastLine = [...setup, ...linesOfSteps(parsedSteps)].at(-1);
   if (!goesOn) notes.push(...unsettledEnding(lastLine, new ScenarioServers(recorder, names)));
+  notes.push(...endlessElections(linesOfScene(scene), recorder.cluster));
   recorder.joins = false;
   recorder.awaitHeartbeats();
   const run = withSitesInConfig(recorder.finish());

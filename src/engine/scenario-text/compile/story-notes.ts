@@ -1,4 +1,5 @@
 /** Warns about a scene that runs without errors but probably tells a different story than its author meant. */
+import { isSlow, latencyAcross, MILLISECOND, type SimulatedCluster } from '../../sim';
 import type { Instruction, NumberedInstruction, ParsedScenario, ReadingNote, ServerRef } from '../scenario-types';
 import { subjectOf } from '../syntax/sentences';
 import type { ScenarioServers } from './scenario-servers';
@@ -19,6 +20,24 @@ export function unsettledEnding(last: NumberedInstruction | undefined, servers: 
     );
   if (!stale || !['heal', 'rejoin', 'repair', 'resume'].includes(change)) return [];
   return [{ type: 'unsettled', line, text: servers.name(stale.id), hint: servers.name(leader) }];
+}
+
+/** Warns if a scene ends with timeouts that can keep the servers from ever electing a leader. */
+export function endlessElections(lines: readonly NumberedInstruction[], cluster: SimulatedCluster): ReadingNote[] {
+  const { hosts, network, timing, electionTimeouts } = cluster;
+  const lastOf = (type: string) => lines.findLast(({ instruction }) => instruction.type === type);
+  const line = (lastOf('electionTimeout') ?? lastOf('delay'))?.line;
+  const timeouts = hosts.map(
+    ({ id }) => electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax },
+  );
+  const [least, most] = [Math.min(...timeouts.map(({ min }) => min)), Math.max(...timeouts.map(({ max }) => max))];
+  const { min, max } = latencyAcross(network);
+  const isShort = timeouts.every((own) => isSlow({ network, timing: { electionMin: own.min, electionMax: own.max } }));
+  if (line === undefined || (!isShort && least < most)) return [];
+  const [ms, better] = (isShort ? [min + max, 3 * (min + max)] : [least, least]).map((time) =>
+    Math.ceil(time / MILLISECOND),
+  );
+  return [{ type: isShort ? 'shortTimeouts' : 'sameTimeouts', line, text: `${ms}`, hint: `${better}-${2 * better}` }];
 }
 
 const ACTION_WORDS: Partial<Record<Instruction['type'], RegExp>> = {

@@ -1,16 +1,10 @@
 import { formatDuration, formatMillisecondRange, formatPercent } from '../../format-numbers';
-import type { TroubleTexts } from '../../situation-text-params';
+import type { TroubleTexts, UnrestTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 
 const { server, servers } = commonPhrases;
 
-export const troubleTexts: TroubleTexts = {
-  totalLoss: ({ leader }) => ({
-    says:
-      leader === null
-        ? 'Every message between servers is lost, so no candidate can collect votes.'
-        : `Every message between servers is lost, but ${server(leader)} still thinks it’s the leader.`,
-  }),
+export const unrestTexts: UnrestTexts = {
   heavyLoss: ({ loss }) => ({
     says: `The network loses ${formatPercent(loss)} of messages, and servers keep timing out.`,
   }),
@@ -23,6 +17,19 @@ export const troubleTexts: TroubleTexts = {
   }),
   similarTimeouts: ({ timing }) => ({
     says: `The vote was split. With timeouts this similar (${formatMillisecondRange(timing.electionMin, timing.electionMax)}), it may happen again.`,
+  }),
+};
+
+export const troubleTexts: TroubleTexts = {
+  heavyLoss: unrestTexts.heavyLoss,
+  slowMessages: unrestTexts.slowMessages,
+  rareHeartbeats: unrestTexts.rareHeartbeats,
+  similarTimeouts: unrestTexts.similarTimeouts,
+  totalLoss: ({ leader }) => ({
+    says:
+      leader === null
+        ? 'Every message between servers is lost, so no candidate can collect votes.'
+        : `Every message between servers is lost, but ${server(leader)} still thinks it’s the leader.`,
   }),
   shakyLeader: ({ leader }) => ({
     says: `${server(leader)} is the leader, but its heartbeats may not arrive before a follower times out.`,

@@ -388,6 +388,10 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
     `The two sides were read as “${text}” and “${other}”. Use “and” only between the sides, and spaces between the servers on each side.`,
   unsettled: (text, leader) =>
     `This ends with two leaders, because ${text} hasn’t heard about the newer term yet. To see it step down, add “${leader} sends heartbeats”.`,
+  shortTimeouts: (text, range) =>
+    `A round trip can take ${text} ms, so a candidate may time out before its votes come back, again and again. Use longer election timeouts, such as “timeout ${range} ms”.`,
+  sameTimeouts: (text, range) =>
+    `Every server times out after exactly ${text} ms, so they can split the vote forever. To let them pick random timeouts, write “timeout ${range} ms”.`,
   lateCaptions: () =>
     'This caption seems to describe the action above it, but it’s shown with the actions below it. Put each caption before its actions.',
   visibleComment: (text) => `Your audience will see “${text}”. To keep it private, start it with “// note”.`,

@@ -1,16 +1,10 @@
 import { formatDuration, formatMillisecondRange, formatPercent } from '../../format-numbers';
-import type { TroubleTexts } from '../../situation-text-params';
+import type { TroubleTexts, UnrestTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 
 const { server, servers } = commonPhrases;
 
-export const troubleTexts: TroubleTexts = {
-  totalLoss: ({ leader }) => ({
-    says:
-      leader === null
-        ? '节点间的消息全部丢失，候选人收不到别人的选票。'
-        : `节点间的消息全部丢失，但 ${server(leader)} 还以为自己是领导者。`,
-  }),
+export const unrestTexts: UnrestTexts = {
   heavyLoss: ({ loss }) => ({
     says: `${formatPercent(loss)} 的消息会丢失，节点在不断超时。`,
   }),
@@ -23,6 +17,19 @@ export const troubleTexts: TroubleTexts = {
   }),
   similarTimeouts: ({ timing }) => ({
     says: `选票被瓜分了。超时时间这么接近（${formatMillisecondRange(timing.electionMin, timing.electionMax)}），下一轮可能还会这样。`,
+  }),
+};
+
+export const troubleTexts: TroubleTexts = {
+  heavyLoss: unrestTexts.heavyLoss,
+  slowMessages: unrestTexts.slowMessages,
+  rareHeartbeats: unrestTexts.rareHeartbeats,
+  similarTimeouts: unrestTexts.similarTimeouts,
+  totalLoss: ({ leader }) => ({
+    says:
+      leader === null
+        ? '节点间的消息全部丢失，候选人收不到别人的选票。'
+        : `节点间的消息全部丢失，但 ${server(leader)} 还以为自己是领导者。`,
   }),
   shakyLeader: ({ leader }) => ({
     says: `${server(leader)} 是领导者，但它的心跳未必能赶在跟随者超时之前送到。`,

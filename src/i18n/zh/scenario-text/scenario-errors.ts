@@ -363,6 +363,10 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   twoSides: (text, other) => `两侧分别被读作“${text}”和“${other}”。请只在两侧之间用“和”，同一侧的节点用空格隔开。`,
   unsettled: (text, leader) =>
     `场景结束时仍有两个领导者，因为 ${text} 还不知道已有更高的任期。想看到它退位，请加上“${leader} 发送心跳”。`,
+  shortTimeouts: (text, range) =>
+    `消息往返可能需要 ${text} 毫秒，候选人等不到选票就会再次超时，选举可能没完没了。请延长选举超时，例如“超时时间 ${range} 毫秒”。`,
+  sameTimeouts: (text, range) =>
+    `每个节点都正好在 ${text} 毫秒后超时，选票可能一直被瓜分。要让超时时间随机，请写“超时时间 ${range} 毫秒”。`,
   lateCaptions: () => '这句说明似乎在描述上面的动作，但它会和下面的动作一起显示。请把每句说明写在对应的动作之前。',
   visibleComment: (text) => `观众会看到“${text}”。如果这是只给自己看的备注，请以“// 备注”开头。`,
   cross: (text) => `打了“${text}”的选项被当作正确答案。错误选项的方框请留空。`,
