@@ -112,7 +112,7 @@ export type Exchange = Reach &
   );
 
 /** A list of directed links, or null for all of them. */
-export type Links = readonly (readonly [from: ServerRef, to: ServerRef])[] | null;
+export type Links = readonly { readonly from: ServerRef; readonly to: ServerRef }[] | null;
 
 export interface NamedLinks {
   readonly links: Links;

@@ -4,11 +4,12 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { situationSentences as en } from '../../i18n/en/explanations/situations';
 import { describeInLines } from '../../picture/stage/describe-marks';
 import { commitAcrossSites } from '../../steps/narration/across-sites';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { runFromJson, runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';
 import { isLinkCut, type Run, simulateRaftRun } from '../sim';
 import { createTrace, extendTrace } from '../trace/trace-operations';
-import { type ContinuedRun, compileScenario, continueRun, lessonOfRun } from '.';
+import { type ContinuedRun, compileScenario, continueRun, lessonOfRun, notesOfLesson } from '.';
 
 const LAYOUT = `servers 5
 site Virginia: S1 S2
@@ -265,10 +266,11 @@ test.each([
   ['servers 3\ndelay 100 ms', { type: 'shortTimeouts', line: 2, text: '200' }],
   [`${FAR}选举超时 1000 毫秒`, { type: 'sameTimeouts', line: 8, hint: '1000-2000' }],
 ])('the author of %j is warned about endless elections, until they take the advice', (text, note) => {
-  const { notes } = compiled(text);
+  const notesOf = (typed: string) => notesOfLesson(lessonOrThrow(typed), {});
+  const notes = notesOf(text);
   expect(notes).toMatchObject([note]);
-  expect(compiled(`${text}\ntimeout ${notes[0].hint} ms`).notes).toEqual([]);
-  expect(compiled(`${text}\n超时时间 全部 ${notes[0].hint} 毫秒`).notes).toEqual([]);
+  expect(notesOf(`${text}\ntimeout ${notes[0].hint} ms`)).toEqual([]);
+  expect(notesOf(`${text}\n超时时间 全部 ${notes[0].hint} 毫秒`)).toEqual([]);
 });
 
 test('servers that are named like sites are still rows', () => {

@@ -3,10 +3,10 @@ import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers
 import { withoutNoteLines } from '../share/note-lines';
 import { decodeRun, encodeRun } from '../share/run-link';
 import { simulateRaftRun } from '../sim';
-import { compileLesson, lessonOfRun, printTable } from '.';
+import { compileLesson, lessonOfRun, notesOfLesson, printTable } from '.';
 
 const sceneOf = (text: string) => lessonOrThrow(text).scenes[0];
-const notesOf = (text: string) => sceneOf(text).notes.map(({ type }) => type);
+const notesOf = (text: string) => notesOfLesson(lessonOrThrow(text), {}).map(({ type }) => type);
 const ELECTED = 'servers 3\nelect S1\n';
 
 describe('tables', () => {

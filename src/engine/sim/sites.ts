@@ -65,17 +65,12 @@ export const exactly = (time: Microseconds): DurationRange => ({ min: time, max:
 export const pairsOf = (sites: readonly unknown[] = []): Omit<RoundTrip, 'time'>[] =>
   sites.flatMap((_, one) => sites.flatMap((_, other) => (one < other ? { one, other } : [])));
 
+export const linksFrom = <Server>(senders: readonly Server[], receivers: readonly Server[]) =>
+  senders.flatMap((from) => receivers.flatMap((to) => (from === to ? [] : [{ from, to }])));
+
 /** The links between two sites, or within one, in both directions. */
 export const linksBetween = (one: Site, other: Site): { from: ServerId; to: ServerId }[] =>
-  (one === other
-    ? [[one, one]]
-    : [
-        [one, other],
-        [other, one],
-      ]
-  ).flatMap(([senders, receivers]) =>
-    senders.servers.flatMap((from) => receivers.servers.flatMap((to) => (from === to ? [] : { from, to }))),
-  );
+  linksFrom(one.servers, other.servers).concat(one === other ? [] : linksFrom(other.servers, one.servers));
 
 /** The links that have settings of their own. */
 export const linksWithOwnQuality = ({ links }: Links): { from: ServerId; to: ServerId; quality: LinkQuality }[] =>

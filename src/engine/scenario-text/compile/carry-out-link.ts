@@ -1,6 +1,5 @@
 /** Runs the instructions that affect individual links or the messages in flight on them. */
-import type { ServerId } from '../../cluster-model';
-import { isServerToServerPacket } from '../../sim';
+import { isServerToServerPacket, linksFrom } from '../../sim';
 import { allMessagesInFlight } from '../../sim/apply-action';
 import { directedLinkIndex } from '../../sim/cluster-state';
 import { refuse } from '../scenario-errors';
@@ -12,10 +11,8 @@ import type { ScenarioServers } from './scenario-servers';
 export function carryOutLink(line: LinkInstruction, recorder: RunRecorder, servers: ScenarioServers): void {
   const { change } = line;
   const { cluster } = recorder;
-  const pairs = (senders: readonly ServerId[], receivers: readonly ServerId[]) =>
-    senders.flatMap((from) => receivers.flatMap((to) => (from === to ? [] : { from, to })));
   const [senders, receivers] = [servers.ids(line.from), servers.ids(line.to)];
-  const links = [...pairs(senders, receivers), ...(line.isBothWays ? pairs(receivers, senders) : [])];
+  const links = [...linksFrom(senders, receivers), ...(line.isBothWays ? linksFrom(receivers, senders) : [])];
   // `cut S1 to all` has S1 on both sides, so naming a server twice is an error only if no link is left.
   const [first = refuse({ type: 'namedTwice', server: servers.name(senders[0]) })] = links;
   const ends = { server: servers.name(first.from), other: servers.name(first.to) };

@@ -18,7 +18,7 @@ export function refuseMissingRoundTrips(
       const given = lines.find(
         ({ instruction }) =>
           instruction.type === 'delay' &&
-          (linksSetBy(instruction, version)?.some(([a, b]) => a === from && b === to) ?? true),
+          (linksSetBy(instruction, version)?.some((link) => link.from === from && link.to === to) ?? true),
       );
       if (given && timing.includes(given)) continue;
       const pair = { site: sites[one].name, other: sites[other].name };
@@ -48,10 +48,10 @@ export function carryOutTiming(
       if (line.sites) return;
     }
     const change = line.type === 'delay' ? { latency: line.duration } : { [line.type]: line.rate };
-    const given = linksWithOwnQuality(network).map(({ from, to }) => [from, to]);
+    const links = linksSetBy(line, recorder.version) ?? linksWithOwnQuality(network);
     if (line.links === null) set({ type: 'setNetwork', quality: { ...network.quality, ...change } });
-    for (const link of linksSetBy(line, recorder.version) ?? given) {
-      const [from, to] = link.map((ref) => servers.id(ref));
+    for (const link of links) {
+      const [from, to] = [servers.id(link.from), servers.id(link.to)];
       set({ type: 'setLink', from, to, quality: { ...qualityOfLink(network, from, to), ...change } });
     }
   } else if ('value' in line) {

@@ -22,7 +22,7 @@ import {
 } from '../../sim';
 import { isLuckyScene } from '../lesson-notes';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
-import { hasPuzzle, linesOf, readLesson } from '../parse/parse-lesson';
+import { hasPuzzle, linesOf, linesOfScene, linesOfSteps, readLesson } from '../parse/parse-lesson';
 import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
 import type {
   CompiledScenario,
@@ -37,7 +37,6 @@ import { normalize } from '../syntax/typography';
 import { withSites } from '../syntax/words';
 import { highestTermOf } from '../tables/assumed-terms';
 import { initialStatesOf } from '../tables/table';
-import { arithmeticNotesIn } from './arithmetic-notes';
 import { InstructionRunner, startsFromSending } from './carry-out';
 import { refuseMissingRoundTrips } from './carry-out-timing';
 import { DecisionNotes } from './decision-notes';
@@ -45,7 +44,7 @@ import { judgeOption } from './judge-turn';
 import { COMPILER_VERSIONS, type CompilerVersion, RunRecorder } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
 import { highestIndexIn } from './step-subject';
-import { endlessElections, lateCaptions, unsettledEnding } from './story-notes';
+import { unsettledEnding } from './story-notes';
 
 /** This range makes messages that are sent together arrive one after another, but before any reply. */
 const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
@@ -194,8 +193,6 @@ function withTurns(scene: ParsedScenario, play: (steps: readonly ParsedStep[]) =
   return { ...whole, steps };
 }
 
-const linesOfSteps = (steps: readonly ParsedStep[]) => steps.flatMap(({ instructions }) => instructions);
-
 /**
  * The instructions up to the next `turn` question. Lines look ahead only that far, so that the question is asked at the
  * same time for every option.
@@ -204,13 +201,6 @@ function instructionsUpToTurn(steps: readonly ParsedStep[]): Instruction[] {
   const count = steps.findIndex(({ turn }) => turn) + 1 || steps.length;
   return linesOfSteps(steps.slice(0, count)).map(({ instruction }) => instruction);
 }
-
-/** All of a scene's lines, including those of wrong options, so that every option starts from the same cluster. */
-const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruction[] => [
-  ...timing,
-  ...setup,
-  ...linesOfSteps(steps.flatMap((step) => [step, ...(step.turn?.detours ?? [])])),
-];
 
 const isRangeOfTimeouts = (line: Instruction) =>
   line.type === 'electionTimeout' && line.duration.min < line.duration.max;
@@ -229,7 +219,7 @@ function compileScene(
   const later = [...[...timing, ...setup].map(({ instruction }) => instruction), ...instructionsUpToTurn(parsedSteps)];
   const runner = new InstructionRunner(recorder, names, isExact);
   runner.hasTricks = hasTricks && !linesOfScene(scene).some(({ instruction }) => isRangeOfTimeouts(instruction));
-  const notes = [...scene.notes, ...arithmeticNotesIn(scene, linesOfScene(scene))];
+  const notes = [...scene.notes];
   const decisions = new DecisionNotes(recorder, names);
   const play = (lines: readonly NumberedInstruction[]) => {
     for (const [i, { line, instruction }] of lines.entries()) {
@@ -276,11 +266,10 @@ function compileScene(
   const goesOn = isInteractive || parsedSteps.some(({ goal }) => goal);
   const lastLine = [...setup, ...linesOfSteps(parsedSteps)].at(-1);
   if (!goesOn) notes.push(...unsettledEnding(lastLine, new ScenarioServers(recorder, names)));
-  notes.push(...endlessElections(linesOfScene(scene), recorder.cluster));
   recorder.joins = false;
   recorder.awaitHeartbeats();
   const run = withSitesInConfig(recorder.finish());
-  notes.push(...decisions.notesAt(run, end, goesOn), ...lateCaptions(scene), ...runner.disks.notes);
+  notes.push(...decisions.notesAt(run, end, goesOn), ...runner.disks.notes);
   // If `until sent` took no time, the step still stops with the messages in flight, before the next line acts.
   const instants = stops.map(({ now, halfWay }) => {
     if (halfWay === null) return now;

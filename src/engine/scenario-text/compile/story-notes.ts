@@ -1,6 +1,13 @@
 /** Warns about a scene that runs without errors but probably tells a different story than its author meant. */
-import { isSlow, latencyAcross, MILLISECOND, type SimulatedCluster } from '../../sim';
-import type { Instruction, NumberedInstruction, ParsedScenario, ReadingNote, ServerRef } from '../scenario-types';
+import { isSlow, latencyAcross, MILLISECOND, simulateRaftRun } from '../../sim';
+import type {
+  CompiledScenario,
+  Instruction,
+  NumberedInstruction,
+  ParsedScenario,
+  ReadingNote,
+  ServerRef,
+} from '../scenario-types';
 import { subjectOf } from '../syntax/sentences';
 import type { ScenarioServers } from './scenario-servers';
 
@@ -23,17 +30,18 @@ export function unsettledEnding(last: NumberedInstruction | undefined, servers: 
 }
 
 /** Warns if a scene ends with timeouts that can keep the servers from ever electing a leader. */
-export function endlessElections(lines: readonly NumberedInstruction[], cluster: SimulatedCluster): ReadingNote[] {
-  const { hosts, network, timing, electionTimeouts } = cluster;
+export function endlessElections(lines: readonly NumberedInstruction[], { run, end }: CompiledScenario): ReadingNote[] {
   const lastOf = (type: string) => lines.findLast(({ instruction }) => instruction.type === type);
   const line = (lastOf('electionTimeout') ?? lastOf('delay'))?.line;
+  if (line === undefined) return [];
+  const { hosts, network, timing, electionTimeouts } = simulateRaftRun(run, end);
   const timeouts = hosts.map(
     ({ id }) => electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax },
   );
   const [least, most] = [Math.min(...timeouts.map(({ min }) => min)), Math.max(...timeouts.map(({ max }) => max))];
   const { min, max } = latencyAcross(network);
   const isShort = timeouts.every((own) => isSlow({ network, timing: { electionMin: own.min, electionMax: own.max } }));
-  if (line === undefined || (!isShort && least < most)) return [];
+  if (!isShort && least < most) return [];
   const [ms, better] = (isShort ? [min + max, 3 * (min + max)] : [least, least]).map((time) =>
     Math.ceil(time / MILLISECOND),
   );

@@ -2,7 +2,6 @@
 import { utf8Length } from '../../share/run-limits';
 import { COLOR_CODES } from '../../share/text-damage';
 import { closestSpelling } from '../../spelling-suggestions';
-import { strayPlaceholdersIn, visibleCommentsIn, wrappedSentenceAt, wrappedSentencesIn } from '../lesson-notes';
 import {
   atLine,
   attempt,
@@ -12,18 +11,31 @@ import {
   type ScenarioResult,
   withinLimit,
 } from '../scenario-errors';
-import type { Lesson, ParsedScenario, ParsedStep } from '../scenario-types';
+import type { Lesson, NumberedInstruction, ParsedScenario, ParsedStep } from '../scenario-types';
 import { LESSON_LABELS, type LessonLabel } from '../syntax/lesson-words';
 import { SCENE_LINE, SECOND_CASE_LINE, withoutTrailingNote, withUsualMarks } from '../syntax/line-kinds';
 import { sequenceErrorIn } from '../syntax/sequence-syntax';
 import { normalize } from '../syntax/typography';
 import { refuseLine } from '../syntax/unknown-lines';
 import { commandText, QUOTED, unquote } from '../syntax/words';
+import { wrappedSentenceAt } from '../syntax/wrapped-sentences';
 import { layoutErrorIn } from './layout-errors';
 import { SceneReader, withoutComment } from './parse-scenario';
 import { checkTurns } from './parse-turn';
 
 export const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
+
+export const markedLinesOf = (text: string): string[] =>
+  linesOf(text.trimEnd()).map(withoutTrailingNote).map(withUsualMarks);
+
+export const linesOfSteps = (steps: readonly ParsedStep[]) => steps.flatMap(({ instructions }) => instructions);
+
+/** All of a scene's lines, including those of wrong options, so that every option starts from the same cluster. */
+export const linesOfScene = ({ timing, setup, steps }: ParsedScenario): NumberedInstruction[] => [
+  ...timing,
+  ...setup,
+  ...linesOfSteps(steps.flatMap((step) => [step, ...(step.turn?.detours ?? [])])),
+];
 
 const HEADING = /^(?![#＃](?:\t| 1 2 3[ \d]*$))([#＃]+)(.*)$/;
 const SETTING = /^(?:(language|label|word) |(语言|标签|读者的词) ?)(?![\s:,\d])(.+)$/i;
@@ -41,7 +53,7 @@ export const hasPuzzle = ({ scenes }: Lesson | Lesson<ParsedScenario>): boolean 
 
 export function readLesson(text: string): Lesson<ParsedScenario> {
   const head = text.slice(0, SCENARIO_LIMITS.characters + 1);
-  const lines = linesOf(head.trimEnd()).map(withoutTrailingNote).map(withUsualMarks);
+  const lines = markedLinesOf(head);
   atLine(lines.length, () => withinLimit('characters', utf8Length(head)));
   atLine(SCENARIO_LIMITS.lines + 1, () => withinLimit('lines', lines.length));
   const reader = new LessonReader();
@@ -49,37 +61,15 @@ export function readLesson(text: string): Lesson<ParsedScenario> {
     for (const [i, line] of lines.entries()) atLine(i + 1, () => reader.add(i + 1, line));
     return reader.finish();
   });
-  if (!read.ok) {
-    const colored = lines.findIndex((line) => line.search(COLOR_CODES) >= 0);
-    if (colored >= 0) atLine(colored + 1, () => refuse({ type: 'colorCodes' }));
-    const error =
-      sequenceErrorIn(lines, read.error) ??
-      wrappedSentenceAt(lines, read.error) ??
-      layoutErrorIn(lines, read.error) ??
-      read.error;
-    return atLine(error.line, () => refuse(error));
-  }
-  const notes = [
-    ...wrappedSentencesIn(lines),
-    ...visibleCommentsIn(lines),
-    ...strayPlaceholdersIn(lines, reader.wordLine),
-  ];
-  const scenes = read.value.scenes.map((scene, i, all) => {
-    const own = notes.filter(
-      ({ line }) =>
-        i ===
-        Math.max(
-          0,
-          all.findLastIndex((other) => other.line <= line),
-        ),
-    );
-    return { ...scene, notes: [...scene.notes, ...own] };
-  });
-  return { ...read.value, text, scenes };
+  if (read.ok) return { ...read.value, text };
+  const colored = lines.findIndex((line) => line.search(COLOR_CODES) >= 0);
+  if (colored >= 0) atLine(colored + 1, () => refuse({ type: 'colorCodes' }));
+  const better = [sequenceErrorIn, wrappedSentenceAt, layoutErrorIn].map((errorIn) => errorIn(lines, read.error));
+  const error = better.find(Boolean) ?? read.error;
+  return atLine(error.line, () => refuse(error));
 }
 
 class LessonReader {
-  wordLine: number | null = null;
   private language: string | null = null;
   private word: string | null = null;
   private readonly labels: Partial<Record<LessonLabel, string>> = {};
@@ -107,7 +97,6 @@ class LessonReader {
       this.beginScene(line, isSecondCase);
     } else if (setting !== null) {
       this.set((setting[1] ?? setting[2]).toLowerCase(), setting[3], statement);
-      if (this.word !== null) this.wordLine ??= line;
     } else {
       this.waiting.push({ line, typed, word: this.word });
     }

@@ -40,19 +40,18 @@ export function parseSites(lines: readonly SourceLine[], names: readonly string[
   return sites;
 }
 
+const JOINERS = ['', 'to', 'and', '-', '–', '↔', '到', '和', '与'];
+
 /** @param who one site's name or two, which in Chinese may have no space between them */
 export function roundTripOf(who: string, roundTrip: number, { sites = [] }: ServerNames): TimingInstruction {
   const squeezed = (text: string) => siteKey(text).replace(/[\s,]|\bsite |机房|站点/g, '');
   const typed = [who, who.replace(/^(?:between |from |从)|之间$/gi, '')].map(squeezed);
   for (const one of sites) {
     for (const other of sites) {
-      const ways = ['', 'to', 'and', '-', '–', '↔', '到', '和', '与'].map(
-        (word) => `${one.name} ${word} ${other.name}`,
-      );
-      if (![...ways, ...(one === other ? [one.name] : [])].some((way) => typed.includes(squeezed(way)))) continue;
-      const links = linksBetween(one, other).map(({ from, to }) => [from, to] as const);
+      const ways = JOINERS.map((word) => `${one.name} ${word} ${other.name}`).concat(one === other ? one.name : []);
+      if (!ways.some((way) => typed.includes(squeezed(way)))) continue;
       const pair = one !== other && { sites: { one: sites.indexOf(one), other: sites.indexOf(other) } };
-      return { type: 'delay', links, duration: halfOf(exactly(roundTrip)), ...pair };
+      return { type: 'delay', links: linksBetween(one, other), duration: halfOf(exactly(roundTrip)), ...pair };
     }
   }
   return refuse({ type: 'unknownSites', text: excerpt(who), names: sites.map(({ name }) => name) });

@@ -1,8 +1,8 @@
 /** Parses a line that sets a duration or another numeric setting of a link or server. */
 import { RUN_LIMITS } from '../../share/run-limits';
-import { type DurationRange, MILLISECOND, type Microseconds, SECOND } from '../../sim';
+import { type DurationRange, linksFrom, MILLISECOND, type Microseconds, SECOND } from '../../sim';
 import { refuse, withinLimit } from '../scenario-errors';
-import type { NamedLinks, ServerRef, TimingInstruction } from '../scenario-types';
+import type { NamedLinks, TimingInstruction } from '../scenario-types';
 import { meansAll, namesIn, serverRefs } from '../syntax/words';
 import { roundTripOf } from './parse-sites';
 
@@ -29,9 +29,6 @@ export function timingOf(text: string, names: readonly string[]): TimingInstruct
   return rateOf(text, names) ?? numberOfServer(text, names) ?? durationLineOf(text, names);
 }
 
-const linksFrom = (from: readonly ServerRef[], to: readonly ServerRef[]) =>
-  from.flatMap((a) => to.flatMap((b) => (a === b ? [] : [[a, b] as const])));
-
 /** Parses a phrase such as `S1 to S2`, or returns null if it names no link. Without a phrase, a line means all links. */
 function linksOf(who: string | undefined, names: readonly string[]): NamedLinks | null {
   if (who === undefined) return { links: null };
@@ -44,9 +41,7 @@ function linksOf(who: string | undefined, names: readonly string[]): NamedLinks 
   const halves = /^(?:between |(?!.*,.* and \S+$))(.+) and (.+)$/i.exec(who)?.slice(1);
   const sides = (halves ?? namesIn(names, list)).map((side) => serverRefs(names, side));
   if (sides.length === 1) return { links };
-  const across = links.filter(([a, b]) =>
-    sides.some((one) => one.includes(a) && sides.some((other) => other !== one && other.includes(b))),
-  );
+  const across = sides.flatMap((one) => linksFrom(one, sides.filter((other) => other !== one).flat()));
   return { links, across, ...(halves && { sides }) };
 }
 

@@ -21,10 +21,7 @@ export const unrestTexts: UnrestTexts = {
 };
 
 export const troubleTexts: TroubleTexts = {
-  heavyLoss: unrestTexts.heavyLoss,
-  slowMessages: unrestTexts.slowMessages,
-  rareHeartbeats: unrestTexts.rareHeartbeats,
-  similarTimeouts: unrestTexts.similarTimeouts,
+  ...unrestTexts,
   totalLoss: ({ leader }) => ({
     says:
       leader === null
