@@ -95,7 +95,7 @@ export const exampleTexts = {
       ['servers 5\nfirst entry 11', 'Start with one to nine empty logs, or set the first index'],
       [
         'site Ohio: S1 S2\nround trip Ohio Oregon 50 ms',
-        'Put the servers in data centers. A site’s name stands for its servers, as in “crash Ohio”',
+        'Put the servers in data centers. A site’s name stands for its servers, as in “crash Ohio”. To grow a site, write “add S6 to Ohio”',
       ],
       [
         'S1 times out\nS1 sends heartbeats\nwrite x=3 at S1\nread x at S1',
