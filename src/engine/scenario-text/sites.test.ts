@@ -186,6 +186,7 @@ test.each([
   ['loss S1 S4 and S2 S5 50%', 'S1 S4', 'S2 S5'],
   ['延迟 East 和 West 之间 30 毫秒', 'S1 S2 S3', 'S4 S5'],
   ['丢包率 S1、S4 与 S2 之间 50%', 'S1 S4', 'S2'],
+  ['loss between West and all 5%', 'S4 S5', 'all'],
   ['delay West 30 ms', 'S4', 'S5'],
   ['loss S1, S2 and S3 50%', 'S1 S2 S3', 'S1 S2 S3'],
 ])('“%s” changes the links that a cut between %s and %s breaks', (line, one, other) => {
@@ -254,6 +255,9 @@ test.each([
   ['3 个节点\n机房 北京：S1\n机房 上海：S2 S3\n北京到上海 30 毫秒', 'roundTripLine', 4],
   ['servers 3\nelection timeout: 1000ms', 'unknownLine', 2],
   ['servers 3\nelect S1\nsite Cork: S1 S2 S3', 'lateSetup', 3],
+  ['servers 3\nsites 2', 'siteLine', 2],
+  ['servers 3\n选举超时 1000', 'unknownLine', 2],
+  [`${THREE_SITES}S4 joins Cork`, 'unknownLine', 5],
   ['DC1: 1 1\nDC2: 1 - 1\nDC3: 1', 'hole', 2],
 ])('%j gets the error %s', (text, type, line) => {
   expect(compileScenario(text)).toMatchObject({ ok: false, error: { type, line } });

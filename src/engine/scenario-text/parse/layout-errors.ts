@@ -10,6 +10,7 @@ const OF_ROW =
 const SITE =
   /^(?:\d ?个?)?(?:(?:site|dc|data ?center|region|zone)s?\b|机房|站点|数据中心)|^[^:]+: ?(?:S\d[ ,S\d]*|\d ?(?:nodes?|servers?|个节点))$/i;
 const ROUND_TRIP = /\b(?:rtt|ping|latency|round.?trip)\b|往返/i;
+const ENDS_IN_TIME = /\b\d+ ?(?:ms|毫秒)?[\s|]*$/;
 /** Finds the name at the start of a row of numbers, of which at least one is too large to be a likely term. */
 const LABEL = /^[|*\s]*(\p{L}.*?)[*\s|,:]+(?=[-–—\d])(?<=[\s|,]).*?\d\.?\d/u;
 
@@ -30,6 +31,6 @@ export function layoutErrorIn(typed: readonly string[], error: ScenarioError): S
   const sites = lines.flatMap((one) => SITE_LINE.exec(inEnglish(one))?.[1] ?? []);
   if (header < 0 && SITE.test(text)) return type === 'lateSetup' ? null : { type: 'siteLine', line };
   const isTrip =
-    ROUND_TRIP.test(text) || (/\d/.test(text) && sites.some((name) => name.length > 1 && text.includes(name)));
+    ROUND_TRIP.test(text) || (ENDS_IN_TIME.test(text) && sites.some((name) => name.length > 1 && text.includes(name)));
   return header >= 0 || isTrip ? { type: 'roundTripLine', line: header + 1 || line } : null;
 }

@@ -40,7 +40,7 @@ export function parseSites(lines: readonly SourceLine[], names: readonly string[
   return sites;
 }
 
-const JOINERS = ['', 'to', 'and', '-', '–', '↔', '到', '和', '与'];
+const JOINERS = ['', 'to', 'and', '-', '–', '↔', '<->', '到', '和', '与'];
 
 /** @param who one site's name or two, which in Chinese may have no space between them */
 export function roundTripOf(who: string, roundTrip: number, { sites = [] }: ServerNames): TimingInstruction {

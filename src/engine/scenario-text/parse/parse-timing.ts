@@ -33,16 +33,16 @@ export function timingOf(text: string, names: readonly string[]): TimingInstruct
 function linksOf(who: string | undefined, names: readonly string[]): NamedLinks | null {
   if (who === undefined) return { links: null };
   const list = who.replace(/^(?:from|between) /i, '');
-  const [from, to, more] = list.split(/ to /i).map((side) => serverRefs(names, side));
-  const links = linksFrom(from, to ?? from);
-  if (links.length === 0 || more) return null;
-  if (to || meansAll(names, list)) return { links };
+  const [from, to, more] = list.split(/ to /i);
   // Without “between”, “S1, S2 and S3” is an ordinary list, in which each name is a side.
   const halves = /^(?:between |(?!.*,.* and \S+$))(.+) and (.+)$/i.exec(who)?.slice(1);
-  const sides = (halves ?? namesIn(names, list)).map((side) => serverRefs(names, side));
-  if (sides.length === 1) return { links };
+  const parts = to || meansAll(names, list) ? [from] : (halves ?? namesIn(names, list));
+  const sides = parts.map((side) => serverRefs(names, side));
+  const senders = [...new Set(sides.flat())];
+  const links = linksFrom(senders, to ? serverRefs(names, to) : senders);
+  if (links.length === 0 || more) return null;
   const across = sides.flatMap((one) => linksFrom(one, sides.filter((other) => other !== one).flat()));
-  return { links, across, ...(halves && { sides }) };
+  return sides.length === 1 ? { links } : { links, across, ...(halves && { sides }) };
 }
 
 function rateOf(text: string, names: readonly string[]): TimingInstruction | null {

@@ -70,7 +70,7 @@ const CLAUSES = rewrites({
 const LINES = rewrites({
   '(\\d+) [个台](?:节点|服务器)': 'servers $1',
   '(?:机房|站点) ([^:]+?) : ([^:]*)': 'site $1: $2',
-  [`往返(?:时间)? ${WHO} ${TIME}`]: 'round trip $1 $2',
+  [`往返(?:时间|延迟)? ${WHO} ${TIME}`]: 'round trip $1 $2',
   '起始索引:? (\\d+)': 'first entry $1',
   '启用 ([^:]+)': 'with $1',
   '关闭 ([^:]+)': 'without $1',

@@ -93,7 +93,7 @@ export const REWORDINGS = Object.entries({
 
 /** Whether a line starts with a verb, which distinguishes `partition 1 2 | 3 4 5` from a table row. */
 export const beginsWithVerb = (text: string): boolean =>
-  /^(?:partition|split|isolate|(?:dis|re)?connect|rejoin|unplug|kill|stop|fail|shutdown|start|reboot|recover|revive|freeze|suspend|erase|promote|truncate|sleep|tick|advance|put|set|get|propose|append|submit|replicate|sync|join|leave|delete)s? /.test(
+  /^(?:partition|split|isolate|(?:dis|re)?connect|rejoin|unplug|kill|stop|fail|shutdown|start|reboot|recover|revive|freeze|suspend|erase|promote|truncate|sleep|tick|advance|put|set|get|propose|append|submit|replicate|sync|join|leave|delete|sites|(?:选举)?超时(?:时间)?)s? /.test(
     text,
   );
 

@@ -262,7 +262,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'unknownSites':
       return problem.names.length === 0
         ? 'A round trip is between sites, and there aren’t any yet. Add a line like “site Ohio: S1 S2” for each.'
-        : `“${problem.text}” isn’t a pair of sites. The sites are ${problem.names.join(', ')}.`;
+        : `“${problem.text}” isn’t a pair of sites. Name two of ${listOf(problem.names)}, followed by the time.`;
     case 'namedTwice':
       return `${problem.server} appears twice. List each server only once.`;
     case 'hole':

@@ -248,7 +248,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'unknownSites':
       return problem.names.length === 0
         ? '往返时间是机房之间的，但还没有机房。请为每个机房加一行，例如“机房 北京：S1 S2”。'
-        : `“${problem.text}”不是两个机房的名字。现有的机房是：${problem.names.join('、')}。`;
+        : `“${problem.text}”不是两个机房的名字。请从 ${problem.names.join('、')} 中写出两个，再写时间。`;
     case 'namedTwice':
       return `${problem.server} 出现了两次。`;
     case 'hole':
