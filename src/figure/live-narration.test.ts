@@ -17,7 +17,7 @@ round trip Paris Sydney 280 ms`;
 test.each([
   [FAR, 'en', /round trip between sites takes up to 280\sms, and timeouts are 150/],
   [FAR, 'zh', /往返最长需要 280/],
-  ['servers 3\ndelay 10 ms\ntimeout 200 ms', 'en', /With timeouts this similar/],
+  ['servers 3\ndelay 150 ms', 'en', /round trip takes about 300/],
 ])('a live figure says why its elections never end: %#', (layout, language, reason) => {
   const [{ run, end }] = lessonOrThrow(`${layout}\nelect S1\nS1 sends heartbeats\ncrash S1`).scenes;
   const trace = createTrace(run);

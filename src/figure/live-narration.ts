@@ -2,10 +2,10 @@ import type { Frame } from '../engine/trace/frame-types';
 import { ableLeaderOf, leadersOf, reachesMajority } from '../engine/trace/reach';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
 import { withServerNames } from '../i18n/server-display-names';
-import { situationSentence, troubleText } from '../i18n/situation-text-params';
+import { situationSentence } from '../i18n/situation-text-params';
 import type { StageMoment } from '../picture/stage/stage-view';
 import { namingSites } from '../steps/narration/across-sites';
-import { isSymptom, unrest } from '../steps/narration/lasting-trouble';
+import { isSymptom, slowElections } from '../steps/narration/lasting-trouble';
 import { asWord, type NarratedSituation, withWord } from '../steps/narration/narrated-situation';
 import { situationWithoutEventsAt } from '../steps/narration/situation';
 import { holds, writeOf } from '../steps/narration/writes';
@@ -21,9 +21,9 @@ export function narrate(
   texts: ScenarioFigureTexts,
   jumps = false,
 ): NarratedSituation {
-  const present = situationWithoutEventsAt(trace, frame, jumps);
-  const situation = (isSymptom(present) && unrest(trace, frame, present)) || present;
-  if (situation.type === 'trouble') return { situation, says: troubleText(texts.unrest, situation).says };
+  const situation = situationWithoutEventsAt(trace, frame, jumps);
+  const slow = isSymptom(situation) && slowElections(trace, frame);
+  if (slow) return { situation: slow, says: texts.slowMessages(slow) };
   const inWords = view.without?.includes('keys') === true;
   const usual = () =>
     situationSentence(texts.situations, namingSites(frame, inWords ? withWord(situation) : situation), true);

@@ -240,8 +240,8 @@ export const situationText = (
 
 type Timed = Pick<RunConfig, 'timing'>;
 
-/** The causes of lasting trouble. */
-interface TroubleFacts {
+/** The causes of lasting trouble. To stay small, figures load only the text for `slowMessages`. */
+export interface TroubleFacts {
   totalLoss: { readonly leader: ServerId | null };
   /** `loss` is in millionths. */
   heavyLoss: { readonly loss: number };
@@ -264,14 +264,8 @@ export type Trouble = {
 
 export type TroubleTexts = { readonly [Cause in keyof TroubleFacts]: (facts: TroubleFacts[Cause]) => SituationText };
 
-/** The causes of endless elections, which are the only ones whose texts a figure loads. */
-export type UnrestTexts = Pick<TroubleTexts, Unrest['cause']>;
-export type Unrest = Extract<Trouble, { cause: 'heavyLoss' | 'slowMessages' | 'rareHeartbeats' | 'similarTimeouts' }>;
-
-export const troubleText = <One extends Trouble>(
-  texts: Pick<TroubleTexts, One['cause']>,
-  trouble: One,
-): SituationText => texts[trouble.cause as One['cause']](trouble as never);
+export const troubleText = (texts: TroubleTexts, trouble: Trouble): SituationText =>
+  texts[trouble.cause](trouble as never);
 
 /**
  * The situations for which "Why?" has no general reason. It explains the event that caused them instead, if there is

@@ -20,7 +20,7 @@ import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, missingHalfOf, reachesMajority } from '../../engine/trace/reach';
 import { clusterAt } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
-import type { Situation, Trouble, Unrest } from '../../i18n/situation-text-params';
+import type { Situation, Trouble } from '../../i18n/situation-text-params';
 import { firstSpan, troublemaker } from './elections';
 import { justDone, newsSince, type RecentEvent, situationAt } from './situation';
 
@@ -167,32 +167,42 @@ function lostReplies(frame: Frame, usual: Usual): Trouble | null {
   }
 }
 
-/** Finds the setting to blame while one election follows another. */
-export function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Unrest | null {
+function roundTripAcross({ network }: Frame): Microseconds {
+  const { min, max } = latencyAcross(network);
+  return min + max;
+}
+
+/** The time from which to count elections, or null if a move is still news or a leader has lasted. */
+function unrestSince(trace: Trace, frame: Frame): Microseconds | null {
   const { timing, network, time } = frame;
-  const { loss } = network.quality;
-  const latency = latencyAcross(network);
   const last = moveAt(trace.run, time);
   if (last !== undefined && last.at >= newsSince(trace, frame)) return null;
   const leader = ableLeaderOf(frame);
-  if (leader && time - (firstSpan(trace, leader, 'leader')?.from ?? 0) > 2 * (timing.electionMax + latency.max))
-    return null;
-  const roundTrip = latency.min + latency.max;
+  const settling = 2 * (timing.electionMax + latencyAcross(network).max);
+  if (leader && time - (firstSpan(trace, leader, 'leader')?.from ?? 0) > settling) return null;
   const changedAt =
     movesOf(trace.run).findLast(({ at, actions }) => at <= time && actions[0].action.type !== 'clientRequest')?.at ?? 0;
-  const since = Math.max(changedAt, time - 4 * (timing.electionMax + roundTrip));
-  const able = frame.servers.filter((one) => reachesMajority(frame, one));
-  if (keepsElecting(trace, frame, able, since)) {
+  return Math.max(changedAt, time - 4 * (timing.electionMax + roundTripAcross(frame)));
+}
+
+/** Detects elections that keep failing because the votes take longer than the timeouts. */
+export function slowElections(trace: Trace, frame: Frame) {
+  const since = isSlow(frame) && !ableLeaderOf(frame) ? unrestSince(trace, frame) : null;
+  if (since === null || !keepsElecting(trace, frame, since)) return null;
+  const [{ timing, network }, roundTrip] = [frame, roundTripAcross(frame)];
+  return { type: 'trouble', cause: 'slowMessages', roundTrip, timing, hasSites: !!network.sites } as const;
+}
+
+/** Finds the setting to blame while one election follows another. */
+function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble | null {
+  const { timing, network, time } = frame;
+  const { loss } = network.quality;
+  const [since, leader, roundTrip] = [unrestSince(trace, frame), ableLeaderOf(frame), roundTripAcross(frame)];
+  if (since === null) return null;
+  if (keepsElecting(trace, frame, since)) {
     if (loss >= LOSS.crippling) return { type: 'trouble', cause: 'heavyLoss', loss };
-    if (leader === undefined && isSlow(frame))
-      return {
-        type: 'trouble',
-        cause: 'slowMessages',
-        roundTrip,
-        timing,
-        hasSites: network.sites !== undefined,
-        remedy: remedyForSlowness(frame, roundTrip),
-      };
+    const slow = slowElections(trace, frame);
+    if (slow) return { ...slow, remedy: remedyForSlowness(frame, roundTrip) };
     if (timing.heartbeat > shortTimeoutOf(timing) && hasHadLeader(trace, since, time))
       return { type: 'trouble', cause: 'rareHeartbeats', timing };
     if (leader === undefined && loss >= LOSS.harmful) return { type: 'trouble', cause: 'heavyLoss', loss };
@@ -207,7 +217,9 @@ export function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Un
 const hasHadLeader = ({ spans }: Trace, since: number, time: number): boolean =>
   spans.some((own) => own.some(({ role, from }) => role === 'leader' && since < from && from <= time));
 
-function keepsElecting({ spans }: Trace, { time, timing }: Frame, servers: readonly ServerView[], since: number) {
+function keepsElecting({ spans }: Trace, frame: Frame, since: number) {
+  const { time, timing } = frame;
+  const servers = frame.servers.filter((one) => reachesMajority(frame, one));
   const recent = servers.map(({ id }) => spans[id - 1].filter(({ from }) => since < from && from <= time));
   const terms = new Set(recent.flat().flatMap(({ role, term }) => (role === 'candidate' ? term : [])));
   // With PreVote, a failed attempt doesn't start a new term, so also look for a server that has been a pre-candidate

@@ -1,14 +1,14 @@
 /** Everything a figure says, apart from its author's captions. */
 import { startupTexts } from '../core/startup-texts';
 import { situationSentences } from '../explanations/situations';
-import { unrestTexts } from '../explanations/troubles';
+import { slowMessages } from '../explanations/troubles';
 import { refusalTexts } from '../scenario-text/scenario-errors';
 
 export const figureTexts = {
   stage: startupTexts.stage,
   errors: refusalTexts,
   situations: situationSentences,
-  unrest: unrestTexts,
+  slowMessages,
   back: 'Back',
   next: 'Next',
   again: 'Start over',

@@ -1,32 +1,31 @@
 import { formatDuration, formatMillisecondRange, formatPercent } from '../../format-numbers';
-import type { TroubleTexts, UnrestTexts } from '../../situation-text-params';
+import type { TroubleFacts, TroubleTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 
 const { server, servers } = commonPhrases;
 
-export const unrestTexts: UnrestTexts = {
+export const slowMessages = ({ roundTrip, timing, hasSites }: TroubleFacts['slowMessages']): string =>
+  `Servers keep timing out. A round trip ${hasSites ? 'between sites takes up to' : 'takes about'} ${formatDuration(roundTrip)}, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`;
+
+export const troubleTexts: TroubleTexts = {
+  totalLoss: ({ leader }) => ({
+    says:
+      leader === null
+        ? 'Every message between servers is lost, so no candidate can collect votes.'
+        : `Every message between servers is lost, but ${server(leader)} still thinks it’s the leader.`,
+  }),
   heavyLoss: ({ loss }) => ({
     says: `The network loses ${formatPercent(loss)} of messages, and servers keep timing out.`,
   }),
-  slowMessages: ({ roundTrip, timing, hasSites }) => ({
-    says: `Servers keep timing out. A round trip ${hasSites ? 'between sites takes up to' : 'takes about'} ${formatDuration(roundTrip)}, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`,
-    button: hasSites ? 'Lengthen the timeouts' : 'Reduce latency',
+  slowMessages: (facts) => ({
+    says: slowMessages(facts),
+    button: facts.hasSites ? 'Lengthen the timeouts' : 'Reduce latency',
   }),
   rareHeartbeats: ({ timing }) => ({
     says: `Servers keep timing out. Heartbeats are ${formatDuration(timing.heartbeat)} apart, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`,
   }),
   similarTimeouts: ({ timing }) => ({
     says: `The vote was split. With timeouts this similar (${formatMillisecondRange(timing.electionMin, timing.electionMax)}), it may happen again.`,
-  }),
-};
-
-export const troubleTexts: TroubleTexts = {
-  ...unrestTexts,
-  totalLoss: ({ leader }) => ({
-    says:
-      leader === null
-        ? 'Every message between servers is lost, so no candidate can collect votes.'
-        : `Every message between servers is lost, but ${server(leader)} still thinks it’s the leader.`,
   }),
   shakyLeader: ({ leader }) => ({
     says: `${server(leader)} is the leader, but its heartbeats may not arrive before a follower times out.`,

@@ -190,7 +190,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'lateSetup':
       return 'Servers and options must come before the first action. Move this line up, or start a new cluster with the line “scene”.';
     case 'lateRoundTrip':
-      return 'The sites need this round trip from the start. Move this line above the first caption and the first action.';
+      return 'Round trips must come before the first caption or action. Move this line up.';
     case 'roundTripLine':
       return 'Write the round trip between each pair of sites on its own line, as in “round trip Ohio Oregon 50 ms”.';
     case 'siteLine':

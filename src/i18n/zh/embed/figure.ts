@@ -1,14 +1,14 @@
 import type { figureTexts as en } from '../../en/embed/figure';
 import { startupTexts } from '../core/startup-texts';
 import { situationSentences } from '../explanations/situations';
-import { unrestTexts } from '../explanations/troubles';
+import { slowMessages } from '../explanations/troubles';
 import { refusalTexts } from '../scenario-text/scenario-errors';
 
 export const figureTexts: typeof en = {
   stage: startupTexts.stage,
   errors: refusalTexts,
   situations: situationSentences,
-  unrest: unrestTexts,
+  slowMessages,
   back: '上一步',
   next: '下一步',
   again: '从头再看',

@@ -1,32 +1,31 @@
 import { formatDuration, formatMillisecondRange, formatPercent } from '../../format-numbers';
-import type { TroubleTexts, UnrestTexts } from '../../situation-text-params';
+import type { TroubleFacts, TroubleTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 
 const { server, servers } = commonPhrases;
 
-export const unrestTexts: UnrestTexts = {
+export const slowMessages = ({ roundTrip, timing, hasSites }: TroubleFacts['slowMessages']): string =>
+  `节点在不断超时。${hasSites ? '机房之间往返最长需要' : '消息往返约需'} ${formatDuration(roundTrip)}，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`;
+
+export const troubleTexts: TroubleTexts = {
+  totalLoss: ({ leader }) => ({
+    says:
+      leader === null
+        ? '节点间的消息全部丢失，候选人收不到别人的选票。'
+        : `节点间的消息全部丢失，但 ${server(leader)} 还以为自己是领导者。`,
+  }),
   heavyLoss: ({ loss }) => ({
     says: `${formatPercent(loss)} 的消息会丢失，节点在不断超时。`,
   }),
-  slowMessages: ({ roundTrip, timing, hasSites }) => ({
-    says: `节点在不断超时。${hasSites ? '机房之间往返最长需要' : '消息往返约需'} ${formatDuration(roundTrip)}，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`,
-    button: hasSites ? '延长超时' : '恢复网速',
+  slowMessages: (facts) => ({
+    says: slowMessages(facts),
+    button: facts.hasSites ? '延长超时' : '恢复网速',
   }),
   rareHeartbeats: ({ timing }) => ({
     says: `节点在不断超时。心跳每隔 ${formatDuration(timing.heartbeat)} 发一次，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`,
   }),
   similarTimeouts: ({ timing }) => ({
     says: `选票被瓜分了。超时时间这么接近（${formatMillisecondRange(timing.electionMin, timing.electionMax)}），下一轮可能还会这样。`,
-  }),
-};
-
-export const troubleTexts: TroubleTexts = {
-  ...unrestTexts,
-  totalLoss: ({ leader }) => ({
-    says:
-      leader === null
-        ? '节点间的消息全部丢失，候选人收不到别人的选票。'
-        : `节点间的消息全部丢失，但 ${server(leader)} 还以为自己是领导者。`,
   }),
   shakyLeader: ({ leader }) => ({
     says: `${server(leader)} 是领导者，但它的心跳未必能赶在跟随者超时之前送到。`,

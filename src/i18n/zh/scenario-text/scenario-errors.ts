@@ -176,7 +176,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'lateSetup':
       return '节点和选项要写在第一个动作之前。要换一个集群，先写一行“场景”。';
     case 'lateRoundTrip':
-      return '机房之间的往返时间一开始就要给出。请把这一行移到第一句说明和第一个动作之前。';
+      return '往返时间要写在第一句说明和第一个动作之前。请把这一行移到前面。';
     case 'roundTripLine':
       return '每两个机房之间的往返时间要单独写一行，例如“往返 北京 上海 30 毫秒”。';
     case 'siteLine':
