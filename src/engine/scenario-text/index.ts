@@ -6,7 +6,8 @@ export {
   lessonOfRun,
 } from './compile/compile-scenario';
 export { subjectOfStep } from './compile/step-subject';
-export { isAboutDisks, notesOfLesson } from './lesson-notes';
+export { isAboutDisks } from './compile/unsynced-disks';
+export { notesOfLesson } from './lesson-notes';
 export { FIGURE_MARKS, type FigureOptions, VIEW_MARKS, type ViewMark } from './parse/figure-options';
 export { hasPuzzle, linesOf, parseLesson, parseScenario } from './parse/parse-lesson';
 export { SCENARIO_OPTIONS } from './parse/parse-scenario';

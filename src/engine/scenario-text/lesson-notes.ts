@@ -1,12 +1,13 @@
 /** Finds likely mistakes in a lesson. The lesson still plays, so they are reported as notes, not as errors. */
-import { findViolations } from '../invariants/safety-monitor';
 import { closestSpelling } from '../spelling-suggestions';
 import { arithmeticNotesIn } from './compile/arithmetic-notes';
+import { decisionNotesIn } from './compile/compile-scenario';
 import { harmlessOptionsIn } from './compile/harmless-options';
 import { endlessElections, lateCaptions } from './compile/story-notes';
+import { notesOfScene } from './compile/unsynced-disks';
 import { linesOfScene, markedLinesOf, readLesson } from './parse/parse-lesson';
 import { excerpt } from './scenario-errors';
-import type { CompiledScenario, Lesson, ReadingNote } from './scenario-types';
+import type { Lesson, ReadingNote } from './scenario-types';
 import { WORD_PLACEHOLDER } from './syntax/lesson-words';
 import { stepLineOf } from './syntax/line-kinds';
 import { isComment, isProse, wrappedSentencesIn } from './syntax/wrapped-sentences';
@@ -56,14 +57,6 @@ function unknownPlace(place: string, chapters: StepIds): Omit<ReadingNote, 'line
   return { type: 'unknownStep', text: place, hint: near === null ? undefined : `${chapter}/${near}` };
 }
 
-export const isAboutDisks = ({ type }: ReadingNote): boolean => type === 'disksFinished' || type === 'luckyWrite';
-
-/** Leaves out the note on why a crash did no harm if the scene does break safety. */
-const notesOfScene = ({ notes, run, end }: CompiledScenario): ReadingNote[] =>
-  notes.filter((note) => !isAboutDisks(note) || findViolations(run, end).length === 0);
-
-export const isLuckyScene = (scene: CompiledScenario): boolean => notesOfScene(scene).some(isAboutDisks);
-
 /**
  * The notes for all scenes, in line order. Add a new check here if it can be made after compiling, so that figures
  * don't load it. The engine doesn't know the chapters, so the caller passes them in.
@@ -78,6 +71,7 @@ export function notesOfLesson({ scenes, text, word }: Lesson, chapters: StepIds)
   const ofScenes = readLesson(text).scenes.flatMap((scene, i) => [
     ...notesOfScene(scenes[i]),
     ...arithmeticNotesIn(scene, linesOfScene(scene)),
+    ...decisionNotesIn(scene),
     ...lateCaptions(scene),
     ...endlessElections(linesOfScene(scene), scenes[i]),
     ...harmlessOptionsIn(scenes[i]),

@@ -20,7 +20,6 @@ import {
   runBefore,
   setUpToHandOver,
 } from '../../sim';
-import { isLuckyScene } from '../lesson-notes';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
 import { hasPuzzle, linesOf, linesOfScene, linesOfSteps, readLesson } from '../parse/parse-lesson';
 import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
@@ -31,6 +30,7 @@ import type {
   NumberedInstruction,
   ParsedScenario,
   ParsedStep,
+  ReadingNote,
 } from '../scenario-types';
 import { subjectOf } from '../syntax/sentences';
 import { normalize } from '../syntax/typography';
@@ -45,6 +45,7 @@ import { COMPILER_VERSIONS, type CompilerVersion, RunRecorder } from './run-reco
 import { ScenarioServers } from './scenario-servers';
 import { highestIndexIn } from './step-subject';
 import { unsettledEnding } from './story-notes';
+import { isLuckyScene } from './unsynced-disks';
 
 /** This range makes messages that are sent together arrive one after another, but before any reply. */
 const LATENCY = { min: 12 * MILLISECOND, max: 18 * MILLISECOND };
@@ -148,6 +149,16 @@ export function sceneWithout(rule: RuleSwitch, run: Run): { run: Run; typedUntil
   return partial.ok ? { run: partial.value, typedUntil } : null;
 }
 
+/** Plays a scene again to find its misplaced decisions. */
+export function decisionNotesIn(scene: ParsedScenario): readonly ReadingNote[] {
+  if (!linesOfScene(scene).some(({ instruction }) => instruction.type === 'decide')) return [];
+  const recorder = new RunRecorder(runOf(scene, COMPILER_VERSIONS[0]), 0);
+  const played = attempt(() =>
+    compileScene(scene, scene.steps, recorder, false, new DecisionNotes(recorder, scene.names)),
+  );
+  return played.ok ? played.value.notes.filter(({ type }) => type === 'neverDecided' || type === 'decidedLate') : [];
+}
+
 function lessonOf(typed: string, requested: CompilerVersion, hasTricks = false): Lesson {
   // Links are UTF-8, which cannot encode a lone surrogate.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
@@ -210,6 +221,7 @@ function compileScene(
   parsedSteps: readonly ParsedStep[],
   recorder: RunRecorder,
   hasTricks = false,
+  decisions?: DecisionNotes,
 ): CompiledScenario {
   const { line, title, table, names, timing, setup, buttons, figure } = scene;
   refuseMissingRoundTrips(scene, linesOfScene(scene), recorder.version);
@@ -220,14 +232,14 @@ function compileScene(
   const runner = new InstructionRunner(recorder, names, isExact);
   runner.hasTricks = hasTricks && !linesOfScene(scene).some(({ instruction }) => isRangeOfTimeouts(instruction));
   const notes = [...scene.notes];
-  const decisions = new DecisionNotes(recorder, names);
   const play = (lines: readonly NumberedInstruction[]) => {
     for (const [i, { line, instruction }] of lines.entries()) {
       later.shift();
       recorder.joins = false;
       atLine(line, () => {
         const carryOut = () => runner.disks.watch(line, instruction, later, () => runner.carryOut(instruction));
-        decisions.watch(lines, i, carryOut);
+        if (decisions) decisions.watch(lines, i, carryOut);
+        else carryOut();
         if (recorder.isLegacy || !startsFromSending(later, isExact)) runner.exchanges.goHalfWay();
       });
       notes.push(...runner.notes.splice(0).map((note) => ({ ...note, line })));
@@ -269,7 +281,7 @@ function compileScene(
   recorder.joins = false;
   recorder.awaitHeartbeats();
   const run = withSitesInConfig(recorder.finish());
-  notes.push(...decisions.notesAt(run, end, goesOn), ...runner.disks.notes);
+  notes.push(...(decisions?.notesAt(run, end, goesOn) ?? []), ...runner.disks.notes);
   // If `until sent` took no time, the step still stops with the messages in flight, before the next line acts.
   const instants = stops.map(({ now, halfWay }) => {
     if (halfWay === null) return now;

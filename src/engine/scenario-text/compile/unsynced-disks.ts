@@ -2,10 +2,12 @@
  * Lets a crash catch a disk in the middle of a write when servers reply before they persist. Otherwise, the line before
  * the crash would wait for every disk, and the rule would never seem to matter.
  */
+
 import { entryAt, type Log } from '../../cluster-model';
+import { findViolations } from '../../invariants/safety-monitor';
 import { isRuleDisabled } from '../../raft';
 import type { Microseconds, ServerHost, Transition } from '../../sim';
-import type { Instruction, ReadingNote, ServerRef } from '../scenario-types';
+import type { CompiledScenario, Instruction, ReadingNote, ServerRef } from '../scenario-types';
 import { type RunRecorder, TIE, type Watch } from './run-recorder';
 
 /** Whether a line depends on the messages in flight or sends new ones, so that the line before it has to finish. */
@@ -143,3 +145,11 @@ function crashesAtStartOf(lines: readonly Instruction[]): Crash[] {
   }
   return found;
 }
+
+export const isAboutDisks = ({ type }: ReadingNote): boolean => type === 'disksFinished' || type === 'luckyWrite';
+
+/** Leaves out the note on why a crash did no harm if the scene does break safety. */
+export const notesOfScene = ({ notes, run, end }: CompiledScenario): ReadingNote[] =>
+  notes.filter((note) => !isAboutDisks(note) || findViolations(run, end).length === 0);
+
+export const isLuckyScene = (scene: CompiledScenario): boolean => notesOfScene(scene).some(isAboutDisks);
