@@ -57,7 +57,7 @@ export type ScenarioProblem =
   | { readonly type: 'siteName' | 'siteIsServer' | 'siteTwice' | 'emptySite' | 'siteNotServer'; readonly site: string }
   | { readonly type: 'twoSites'; readonly server: string; readonly site: string; readonly other: string }
   | { readonly type: 'noSite'; readonly server: string }
-  | { readonly type: 'addToSite'; readonly server: string; readonly names: readonly string[] }
+  | { readonly type: 'addToSite'; readonly server: string; readonly site: string }
   | { readonly type: 'noRoundTrip'; readonly site: string; readonly other: string }
   | { readonly type: 'unknownSites'; readonly text: string; readonly names: readonly string[] }
   | {

@@ -90,7 +90,7 @@ export function namesAfter(line: string, names: ServerNames): ServerNames {
     if (!/^[\p{L}\p{N}_ -]+$/u.test(name) || isStrayWord(name, listed, names)) refuseLine(line);
     withinLimit('name', name.length);
     if (all.push(name) > RUN_LIMITS.serversMost) refuse({ type: 'serverCount', count: all.length });
-    if (sites && !other) refuse({ type: 'addToSite', server: name, names: sites.map((one) => one.name) });
+    if (sites && !other) refuse({ type: 'addToSite', server: name, site: sites[0].name });
     sites &&= withServer(sites, site, all.length);
   }
   return withSites(all, sites);

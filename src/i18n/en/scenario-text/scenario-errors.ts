@@ -256,7 +256,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'noSite':
       return `${problem.server} isn’t in any site. List it in a “site” line.`;
     case 'addToSite':
-      return `Say which site ${problem.server} joins, as in “add ${problem.server} to ${problem.names[0]}”. The sites are ${problem.names.join(', ')}.`;
+      return `Say which of the cluster’s sites ${problem.server} joins, as in “add ${problem.server} to ${problem.site}”.`;
     case 'noRoundTrip':
       return `The round trip between ${problem.site} and ${problem.other} is missing. Before anything happens, add a line like “round trip ${problem.site} ${problem.other} 20 ms”.`;
     case 'unknownSites':

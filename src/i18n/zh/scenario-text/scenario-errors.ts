@@ -242,7 +242,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'noSite':
       return `${problem.server} 不属于任何机房。请把它写在某一行“机房”里。`;
     case 'addToSite':
-      return `请写明 ${problem.server} 加入哪个机房，例如“加入 ${problem.server} 到 ${problem.names[0]}”。现有的机房是：${problem.names.join('、')}。`;
+      return `请写明 ${problem.server} 加入哪个现有的机房，例如“加入 ${problem.server} 到 ${problem.site}”。`;
     case 'noRoundTrip':
       return `缺少“${problem.site}”和“${problem.other}”之间的往返时间。请在第一个动作之前加一行，例如“往返 ${problem.site} ${problem.other} 20 毫秒”。`;
     case 'unknownSites':
