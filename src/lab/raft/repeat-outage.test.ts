@@ -142,8 +142,15 @@ test('votes that no majority could take part in aren’t split', () => {
   expect(repeatRun(healed, SECOND).splits).toBeLessThan(OUTCOME_COUNT / 2);
 });
 
+test.each([160, 200])('a vote isn’t split if even a lone candidate would time out first: latency of %i ms', (time) => {
+  const slow: Action = { type: 'setNetwork', quality: { ...USUAL.network, latency: exactly(time * MS) } };
+  const { outcomes } = repeatRun(ledTrace(crash(1000)).run as Run, 1100 * MS, [slow], 10);
+  expect(outcomes).toMatchObject(Array(10).fill({ length: null, isSplit: false, isSlow: true }));
+});
+
 test('narrow timeouts split nearly every vote, and a split vote costs at least one more timeout', () => {
   const [wide, narrow] = [300, 160].map((max) => repeat([crash(1000)], { electionMax: max * MS }));
+  expect(wide.outcomes.filter(({ isSlow }) => isSlow)).toEqual([]);
   expect(wide.splits).toBeGreaterThan(5);
   expect(wide.splits).toBeLessThan(50);
   expect(narrow.splits).toBeGreaterThan(185);
@@ -153,7 +160,7 @@ test('narrow timeouts split nearly every vote, and a split vote costs at least o
 
 test('without a majority, no outcome ends and no vote is split', () => {
   const { outcomes } = repeat([crash(1000), crash(1010, 2), crash(1020, 3)], {}, 10);
-  expect(outcomes).toMatchObject(Array(10).fill({ length: null, isSplit: false }));
+  expect(outcomes).toMatchObject(Array(10).fill({ length: null, isSplit: false, isSlow: false }));
 });
 
 test('actions inside the outage are repeated, and later ones are not', () => {

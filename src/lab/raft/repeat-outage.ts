@@ -30,6 +30,8 @@ export type OutageOutcome =
       readonly length: Microseconds | null;
       readonly limit: Microseconds;
       readonly isSplit: boolean;
+      /** Whether some candidate's timeout was shorter than its quickest round trip to a majority. */
+      readonly isSlow: boolean;
     };
 
 export interface OutageRepeats {
@@ -128,22 +130,32 @@ function outcomeOf(cluster: SimulatedCluster, run: Run, since: Microseconds): Ou
   const limit = 100 * timing.electionMax;
   const known = hosts.map(({ server }) => server.currentTerm);
   const ballots = new Map<Term, Map<ServerId, ServerId>>();
-  // A term is contested if, at the time of a vote, its candidate could reach a majority that had voted.
+  // A term is contested if a majority has voted that one of its candidates could have heard from before timing out.
   const [contested, won] = [new Set<Term>(), new Set<Term>()];
   const canReach = (one: ServerId, other: ServerId) =>
     cluster.hosts[other - 1].status === 'up' && canExchange(network, one, other);
+  const latency = (from: ServerId, to: ServerId) => qualityOfLink(network, from, to).latency.min;
+  const hasMajority = (one: ServerId, counts: (voter: ServerId) => boolean) =>
+    isQuorum(cluster.hosts[one - 1].server.configuration, cluster.hosts.map(({ id }) => id).filter(counts));
+  const timeouts = new Map<ServerId, Microseconds>();
+  const isInTime = (one: ServerId, other: ServerId) =>
+    canReach(one, other) && (one === other || latency(one, other) + latency(other, one) < (timeouts.get(one) ?? 0));
+  let isSlow = false;
   advanceCluster(cluster, run, since);
   const isOver = advanceClusterUntil(cluster, run, since + limit, () => {
-    for (const { id, server } of cluster.hosts) {
+    for (const { id, server, electionAt } of cluster.hosts) {
       const { currentTerm: term, votedFor } = server;
       if (votedFor === null || term <= (known[id - 1] ?? 0)) continue;
       known[id - 1] = term;
       const votes = ballots.get(term) ?? new Map<ServerId, ServerId>();
       ballots.set(term, votes.set(id, votedFor));
-      const hasMajority = (one: ServerId, counts: (voter: ServerId) => boolean) =>
-        isQuorum(cluster.hosts[one - 1].server.configuration, [...votes.keys()].filter(counts));
+      if (votedFor === id) {
+        timeouts.set(id, electionAt - cluster.time);
+        isSlow ||= hasMajority(id, (voter) => canReach(id, voter)) && !hasMajority(id, (voter) => isInTime(id, voter));
+      }
+      const couldWin = (one: ServerId) => hasMajority(one, (voter) => votes.has(voter) && isInTime(one, voter));
       if (hasMajority(votedFor, (voter) => votes.get(voter) === votedFor)) won.add(term);
-      else if (!contested.has(term) && hasMajority(votedFor, (voter) => canReach(votedFor, voter))) contested.add(term);
+      else if (!contested.has(term) && [...votes.values()].some(couldWin)) contested.add(term);
     }
     return availableLeader(cluster) !== null;
   });
@@ -151,5 +163,6 @@ function outcomeOf(cluster: SimulatedCluster, run: Run, since: Microseconds): Ou
     length: isOver ? cluster.time - since : null,
     limit,
     isSplit: [...contested].some((term) => !won.has(term)),
+    isSlow,
   };
 }

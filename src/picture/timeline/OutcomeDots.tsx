@@ -7,6 +7,7 @@ interface Outcome {
   readonly length: number | null;
   readonly limit: number;
   readonly isSplit: boolean;
+  readonly isSlow: boolean;
 }
 
 type Outcomes = readonly (Outcome | 'deposed')[];
@@ -40,6 +41,7 @@ export function OutcomeDots({ outcomes: all, original = [], own, ownLabel, width
   const ended = lengths.filter(Number.isFinite);
   const never = lengths.length - ended.length;
   const splits = outcomes.filter(({ isSplit }) => isSplit).length;
+  const slow = outcomes.filter(({ isSlow }) => isSlow).length;
   const deposed = all.filter((one) => one === 'deposed').length;
   const limit = outcomes[0]?.limit ?? 0;
   const hasNever = both.some(({ length }) => length === null);
@@ -105,7 +107,9 @@ export function OutcomeDots({ outcomes: all, original = [], own, ownLabel, width
         <p>
           {deposed > 0 && <b>{texts.deposed(deposed)} </b>}
           {texts.summary({ median: lengths[(lengths.length - 1) >> 1], slowest: ended.at(-1) ?? 0, never, limit })}{' '}
-          <span className={splits > 0 ? 'spread__splits' : undefined}>{texts.splits(splits, outcomes.length)}</span>
+          {slow > 0 && `${texts.slow(slow)} `}
+          {splits > 0 && <span className="spread__splits">{texts.splits(splits, outcomes.length)}</span>}
+          {splits + slow === 0 && texts.splits(0, outcomes.length)}
         </p>
       )}
     </div>

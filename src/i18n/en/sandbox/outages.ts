@@ -26,6 +26,7 @@ export const outageTexts = {
   },
   splits: (count: number, all: number) =>
     count === 0 ? 'No vote was split.' : `${count} of ${all} had a split vote and needed another election.`,
+  slow: (count: number) => `In ${count}, a candidate’s timeout was shorter than the round trip to a majority.`,
   deposed: (count: number) => `In ${count} runs, these settings lost the leader before anything failed.`,
   unstable: (count: number, all: number) =>
     `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure. Try heartbeats that are well below the shortest timeout.`,
