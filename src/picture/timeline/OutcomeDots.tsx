@@ -43,7 +43,7 @@ export function OutcomeDots({ outcomes: all, original = [], own, ownLabel, width
   const splits = outcomes.filter(({ isSplit }) => isSplit).length;
   const slow = outcomes.filter(({ isSlow }) => isSlow).length;
   const deposed = all.filter((one) => one === 'deposed').length;
-  const limit = outcomes[0]?.limit ?? 0;
+  const limit = both[0]?.limit ?? own ?? 1_000_000;
   const hasNever = both.some(({ length }) => length === null);
   const right = width - SIDE - (hasNever ? NEVER : 0);
   const x = scaleLinear([0, Math.max(max(both, ({ length }) => length) ?? limit, own ?? 0, 1000)], [SIDE, right]).nice(

@@ -29,7 +29,7 @@ export const outageTexts = {
   slow: (count: number) => `In ${count}, a candidate’s timeout was shorter than the round trip to a majority.`,
   deposed: (count: number) => `In ${count} runs, these settings lost the leader before anything failed.`,
   unstable: (count: number, all: number) =>
-    `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure. Try heartbeats that are well below the shortest timeout.`,
+    `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure. A stable leader needs its heartbeats and their replies to get through in time.`,
   onlyDots: 'The controls below change only the dots.',
   laterActions: 'Your moves during the outage are repeated, too.',
   explore: 'Explore the latest outage',

@@ -21,7 +21,7 @@ export const outageTexts: typeof en = {
   slow: (count) => `有 ${count} 次，候选人的超时比到多数派的往返时间还短。`,
   deposed: (count) => `这组设置有 ${count} 次在故障发生之前就失去了领导者。`,
   unstable: (count, all) =>
-    `这组设置保不住领导者：${all} 次中有 ${count} 次，故障还没发生，集群就失去了领导者。试试让心跳间隔远小于最短的超时。`,
+    `这组设置保不住领导者：${all} 次中有 ${count} 次，故障还没发生，集群就失去了领导者。心跳和回复都能及时送达，领导者才稳得住。`,
   onlyDots: '下面的设置只改变图中的点。',
   laterActions: '你在不可用期间做的操作也会一并重演。',
   explore: '重演最近一次故障',

@@ -1,0 +1,28 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import { outageTexts as texts } from '../../i18n/en/sandbox/outages';
+import { OutcomeDots } from './OutcomeDots';
+
+type Outcomes = Parameters<typeof OutcomeDots>[0]['outcomes'];
+
+const NEVER = { length: null, limit: 30_000_000, isSplit: false, isSlow: false };
+
+const plot = (outcomes: Outcomes, original: Outcomes = []) =>
+  renderToStaticMarkup(
+    <OutcomeDots {...{ outcomes, original, texts }} own={null} ownLabel="" width={360} height={99} />,
+  );
+
+test('when nothing recovers, the axis spans the time that the replays waited', () => {
+  for (const markup of [plot([NEVER]), plot(['deposed'], [NEVER])]) expect(markup).toContain('>30 s<');
+  expect(plot(['deposed'])).not.toContain('>1 ms<');
+});
+
+test('a slow round trip is named in place of split votes', () => {
+  const markup = plot([{ ...NEVER, isSlow: true }]);
+  expect(markup).toContain(texts.slow(1));
+  expect(markup).not.toContain(texts.splits(0, 1));
+});
+
+test('a lost leader comes with no advice, since the replays don’t show which setting is to blame', () => {
+  expect(plot(['deposed'])).not.toMatch(/\bTry\b/);
+});
