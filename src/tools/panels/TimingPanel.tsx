@@ -1,4 +1,4 @@
-import { range } from 'd3';
+import { groups, range } from 'd3';
 import { ETCD_TIMING, LATENCY_SHAPES, latencyAcross, MILLISECOND, SECOND } from '../../engine/sim';
 import { ableLeaderOf } from '../../engine/trace/reach';
 import { hasAvailability, outageAt } from '../../engine/trace/service-record';
@@ -29,11 +29,9 @@ const LOADS = [0, 1, 2, 3, 5, 7, 10, 20];
 /** A request takes four hops: client to leader, leader to followers, and both replies. */
 const FLIGHTS_PER_REQUEST = 4;
 
-/** The span of all servers' timeouts, since a scenario can give some servers their own. */
-const timeoutsInEffect = ({ count, timing, electionTimeouts }: Settings) =>
-  spanOf(
-    range(1, count + 1).map((id) => electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax }),
-  );
+/** A scenario can give some servers their own timeouts. */
+const timeoutOf = ({ timing, electionTimeouts }: Settings, id: number) =>
+  electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax };
 
 function latencyAround(mean: number) {
   const third = Math.round(mean / 3 / MILLISECOND) * MILLISECOND;
@@ -54,7 +52,12 @@ export function TimingPanel() {
   const words = texts.sliders;
   const settings = useSettings();
   const { timing, interval } = settings;
-  const [latency, timeouts] = [latencyAcross(settings), timeoutsInEffect(settings)];
+  const ids = range(1, settings.count + 1);
+  const [latency, timeouts] = [latencyAcross(settings), spanOf(ids.map((id) => timeoutOf(settings, id)))];
+  const byTimeout = groups(ids, (id) =>
+    formatMillisecondRange(timeoutOf(settings, id).min, timeoutOf(settings, id).max),
+  );
+  const isOneRange = byTimeout.length === 1 && timeouts.min < timeouts.max;
   const mode = useFrameSelector(({ options }) => options.mode ?? '');
   const leader = useFrameSelector((frame) => ableLeaderOf(frame)?.id);
   const trace = useAppState(({ session }) => session.trace);
@@ -86,7 +89,7 @@ export function TimingPanel() {
             format={(values) => formatMillisecondRange(values[0], timeoutsOf(values).electionMax)}
             onCommit={setTimeouts}
           />
-          {isExploring && <p className="quiet">{words.whyRandom}</p>}
+          {isExploring && <p className="quiet">{isOneRange ? words.whyRandom : outages.ownTimeouts(byTimeout)}</p>}
           <Slider
             label={texts.timing.heartbeat}
             isLive={isExploring}

@@ -73,6 +73,7 @@ function panelIn(box: HTMLElement) {
   const thumb = (name: string) => box.querySelector(`[aria-label="${name}"]`) as HTMLInputElement;
   return {
     shown: (name: string) => thumb(name).getAttribute('aria-valuetext')?.replaceAll('\u00a0', ' '),
+    text: () => box.textContent.replaceAll('\u00a0', ' '),
     press: (label: string) => act(() => named('button', label).click()),
     type(label: string, value: number | string) {
       enter(field(label), String(value));
@@ -267,6 +268,17 @@ test('applying a draft gives the cluster what the plot showed, even if its setti
     expect(explored[0]).toBe('120–300 ms');
     panel.press(outages.apply);
     expect(shown()).toEqual(explored);
+  });
+});
+
+test('the panel names a server’s own timeout until a new range replaces it', async () => {
+  await afterUsing(WRITTEN.own, (panel, store) => {
+    act(() => store.seek(crashLeader(store) + 2 * SECOND));
+    panel.press(outages.explore);
+    expect(panel.text()).toContain('120 ms on S4');
+    expect(panel.text()).not.toContain(sliders.whyRandom);
+    for (const max of [301, 300]) panel.type(timing.electionMax, max);
+    expect(panel.text()).toContain(sliders.whyRandom);
   });
 });
 

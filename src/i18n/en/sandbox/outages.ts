@@ -1,5 +1,6 @@
 /** The plot of an outage's other outcomes. Times are in microseconds. */
 import { formatDuration, formatNumber } from '../../format-numbers';
+import { commonPhrases } from '../core/common-phrases';
 
 export interface OutcomeSummary {
   readonly median: number;
@@ -30,6 +31,8 @@ export const outageTexts = {
   deposed: (count: number) => `In ${count} runs, these settings lost the leader before anything failed.`,
   unstable: (count: number, all: number) =>
     `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure. A stable leader needs its heartbeats and their replies to get through in time.`,
+  ownTimeouts: (groups: readonly (readonly [timeout: string, servers: readonly number[]])[]) =>
+    `The timeout is ${groups.map(([timeout, ids]) => `${timeout} on ${commonPhrases.servers(ids)}`).join('; ')}. A new range applies to every server.`,
   onlyDots: 'The controls below change only the dots.',
   laterActions: 'Your moves during the outage are repeated, too.',
   explore: 'Explore the latest outage',

@@ -1,5 +1,6 @@
 import type { outageTexts as en } from '../../en/sandbox/outages';
 import { formatNumber } from '../../format-numbers';
+import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration } from '../core/format-times';
 
 const FAILURES = { crash: '宕机', pause: '暂停', cut: '网络故障' };
@@ -22,6 +23,8 @@ export const outageTexts: typeof en = {
   deposed: (count) => `这组设置有 ${count} 次在故障发生之前就失去了领导者。`,
   unstable: (count, all) =>
     `这组设置保不住领导者：${all} 次中有 ${count} 次，故障还没发生，集群就失去了领导者。心跳和回复都能及时送达，领导者才稳得住。`,
+  ownTimeouts: (groups) =>
+    `${groups.map(([timeout, ids]) => `${commonPhrases.servers(ids)} 的超时是 ${timeout}`).join('；')}。修改范围后，所有节点都改用新范围。`,
   onlyDots: '下面的设置只改变图中的点。',
   laterActions: '你在不可用期间做的操作也会一并重演。',
   explore: '重演最近一次故障',
