@@ -12,8 +12,8 @@ export interface Outage {
   readonly from: Microseconds;
   /** Null if the outage hasn't ended. */
   readonly to: Microseconds | null;
-  /** The action that began it, or null if none did, as when heartbeats were lost. */
-  readonly failure: 'crash' | 'pause' | 'cut' | null;
+  /** The failure that began it, or null if there's none to repeat, as when heartbeats were lost. */
+  readonly failure: 'crash' | 'pause' | 'cut' | 'disk' | null;
   readonly before: AvailabilityPeriod;
   readonly after: AvailabilityPeriod | null;
 }
@@ -23,13 +23,14 @@ export const hasAvailability = ({ kit, source }: Trace): boolean =>
   kit.availableLeader !== undefined && source.origin === null;
 
 /** The latest outage that began by `time`, as it was known at `known`. */
-export function outageAt({ leadership, marks }: Trace, time: Microseconds, known = time): Outage | null {
+export function outageAt({ leadership, marks, run }: Trace, time: Microseconds, known = time): Outage | null {
   const i = leadership.findLastIndex(({ from, leader }) => from <= time && leader === null);
   if (i < 1) return null;
   const after = leadership[i + 1]?.from <= known ? leadership[i + 1] : null;
   const { from } = leadership[i];
   const { type, at } = marks.findLast(({ at }) => at <= from) ?? {};
-  const failure = at === from && (type === 'crash' || type === 'pause' || type === 'cut') ? type : null;
+  const disk = actionsOfType(run, 'setDisk').some(({ at }) => at === from) ? 'disk' : null;
+  const failure = at === from && (type === 'crash' || type === 'pause' || type === 'cut') ? type : disk;
   return { from, to: after?.from ?? null, failure, before: leadership[i - 1], after };
 }
 

@@ -79,17 +79,17 @@ export function OutageLabel({ trace, source, axis, layout, driver, onOutage }: O
   const texts = useTexts().tables.timeline;
   const marks = useSyncExternalStore(driver.markers.subscribe, driver.markers.current, driver.markers.current);
   const find = () => outageAt(trace, throttledFrameSourceOf(source).current().time, trace.horizon);
-  useGrowing(source, () => find()?.after);
+  useGrowing(source, () => find()?.after ?? find()?.before);
   const outage = find();
-  if (outage?.to == null || outage.to < axis.from || outage.from > axis.to) return null;
+  if (outage === null || (outage.to ?? axis.to) < axis.from || outage.from > axis.to) return null;
   // Moves by hand hold the timers, so the length of such an outage says nothing about the protocol.
   if (actionsOfType(trace.run, 'talk').some(({ at }) => outage.from <= at && at <= (outage.to ?? at))) return null;
   const taken = marks.map(({ x }) => x);
   const top = layout.lanes.length === 0 ? layout.ticks + 1 : layout.marks;
-  const [from, to] = [Math.max(axis.left, timeToX(axis, outage.from)), timeToX(axis, outage.to)];
+  const [from, to] = [Math.max(axis.left, timeToX(axis, outage.from)), timeToX(axis, outage.to ?? axis.to)];
   const margin = MIN_MARKER_GAP / 2;
-  const length = outage.to - outage.from;
-  for (const text of [texts.unavailable(length), texts.duration(length)]) {
+  const length = outage.to && outage.to - outage.from;
+  for (const text of length === null ? [texts.stillUnavailable] : [texts.unavailable(length), texts.duration(length)]) {
     const width = estimateTextWidth(text, 13) + 4;
     const isFree = (left: number) =>
       left >= 0 && left + width <= layout.width && taken.every((x) => x <= left - margin || x >= left + width + margin);

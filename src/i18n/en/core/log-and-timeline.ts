@@ -91,6 +91,7 @@ export const logAndTimelineTexts = {
     lost: (message: string) => `${message}, lost`,
     duration: formatDuration,
     unavailable: (length: number) => `unavailable for ${formatDuration(length)}`,
+    stillUnavailable: 'still unavailable',
     otherOutcomes: 'See what else could have happened',
     latency: 'Time to commit each write',
     latencies: (count: number, slowest: number) =>

@@ -11,7 +11,7 @@ export interface OutcomeSummary {
   readonly limit: number;
 }
 
-const FAILURES = { crash: 'crash', pause: 'pause', cut: 'network failure' };
+const FAILURES = { crash: 'crash', pause: 'pause', cut: 'network failure', disk: 'disk failure' };
 
 export const outageTexts = {
   title: (failure: keyof typeof FAILURES, count: number) => `The same ${FAILURES[failure]}, ${count} times`,

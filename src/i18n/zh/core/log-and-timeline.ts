@@ -61,6 +61,7 @@ export const logAndTimelineTexts: typeof en = {
     lost: (message) => `${message}，已丢失`,
     duration: formatDuration,
     unavailable: (length) => `不可用 ${formatChineseDuration(length)}`,
+    stillUnavailable: '仍不可用',
     otherOutcomes: '看看还可能怎样',
     latency: '每次写入的提交耗时',
     latencies: (count, slowest) => `提交了 ${count} 次写入，最慢的用了 ${formatChineseDuration(slowest)}。`,

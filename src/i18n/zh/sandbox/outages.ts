@@ -3,7 +3,7 @@ import { formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration } from '../core/format-times';
 
-const FAILURES = { crash: '宕机', pause: '暂停', cut: '网络故障' };
+const FAILURES = { crash: '宕机', pause: '暂停', cut: '网络故障', disk: '磁盘故障' };
 
 export const outageTexts: typeof en = {
   title: (failure, count) => `同一次${FAILURES[failure]}，重演 ${count} 遍`,
