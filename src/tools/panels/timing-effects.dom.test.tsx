@@ -266,6 +266,7 @@ test('applying a draft gives the cluster what the plot showed, even if its setti
     panel.type(timing.heartbeat, 30);
     const explored = shown();
     expect(explored[0]).toBe('120–300 ms');
+    expect(panel.text()).toContain('replaces the cluster’s current settings');
     panel.press(outages.apply);
     expect(shown()).toEqual(explored);
   });

@@ -33,9 +33,9 @@ export const outageTexts = {
     `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure. A stable leader needs its heartbeats and their replies to get through in time.`,
   ownTimeouts: (groups: readonly (readonly [timeout: string, servers: readonly number[]])[]) =>
     `The timeout is ${groups.map(([timeout, ids]) => `${timeout} on ${commonPhrases.servers(ids)}`).join('; ')}. A new range applies to every server.`,
-  onlyDots: 'The controls below change only the dots.',
+  onlyDots: 'The controls below change only the dots. Applying them replaces the cluster’s current settings.',
   laterActions: 'Your moves during the outage are repeated, too.',
   explore: 'Explore the latest outage',
-  apply: 'Apply to cluster',
+  apply: 'Apply all settings',
   stop: 'Stop exploring',
 };

@@ -25,9 +25,9 @@ export const outageTexts: typeof en = {
     `这组设置保不住领导者：${all} 次中有 ${count} 次，故障还没发生，集群就失去了领导者。心跳和回复都能及时送达，领导者才稳得住。`,
   ownTimeouts: (groups) =>
     `${groups.map(([timeout, ids]) => `${commonPhrases.servers(ids)} 的超时是 ${timeout}`).join('；')}。修改范围后，所有节点都改用新范围。`,
-  onlyDots: '下面的设置只改变图中的点。',
+  onlyDots: '下面的设置只改变图中的点。应用后，它们会取代集群当前的设置。',
   laterActions: '你在不可用期间做的操作也会一并重演。',
   explore: '重演最近一次故障',
-  apply: '应用到集群',
+  apply: '应用全部设置',
   stop: '退出重演',
 };
