@@ -27,13 +27,14 @@ export interface Link {
 const handingOver = (store: AppStore, time: number) =>
   setUpToHandOver(store.getState().session.trace.run, time + 1).map(({ action }) => action);
 
-/** The last action for each setting. Timers restart at the end, when the timing is right. */
+const FIRST = ['setTiming', 'setRoundTrip', 'setNetwork', 'setLink', 'setClients'];
+const rankOf = ({ type }: AnyAction) => (FIRST.includes(type) ? FIRST.indexOf(type) : type === 'resetTimeout' ? 9 : 8);
+
+/** The last action for each setting. The first one names the move, and timers restart once the timing is right. */
 function latestOf(store: AppStore, actions: readonly AnyAction[]): AnyAction[] {
   const { run } = store.getState().session.trace;
   const keys = actions.map((action) => settingOf(action, run) ?? JSON.stringify(action));
-  return actions
-    .filter((_, i) => keys.lastIndexOf(keys[i]) === i)
-    .sort((a, b) => Number(a.type === 'resetTimeout') - Number(b.type === 'resetTimeout'));
+  return actions.filter((_, i) => keys.lastIndexOf(keys[i]) === i).sort((a, b) => rankOf(a) - rankOf(b));
 }
 
 /** Records changes as one move at the play head. */
@@ -47,7 +48,10 @@ function record(store: AppStore, changes: readonly SettingChange[]): void {
     setUp = latestOf(store, [...setUp, ...(move.setUp ?? [])]);
     all = latestOf(store, [...all, ...(move.setUp ?? []), ...move.actions]);
   }
-  const actions = all.filter((action) => asked.has(settingOf(action, run)));
+  // The caption names every kind of setting in the move, so one that the reader has put back must stay out of it.
+  const overrides = setUp.map(({ type }): string => (type === 'setLink' ? 'setNetwork' : 'setTiming'));
+  const isChange = (action: AnyAction) => overrides.includes(action.type) || store.refusal(action) !== 'noChange';
+  const actions = all.filter((action) => asked.has(settingOf(action, run)) && isChange(action));
   if (setUp.length > 0 || actions.some((action) => action.type !== 'resetTimeout' && store.refusal(action) === null))
     store.actTogether(actions, { setUp });
 }

@@ -1,7 +1,7 @@
 /** Describes the cluster's situation, for the headline and for the answer to its "Why?" button. */
 
 import { isRuleOn } from '../../engine/protocols/rule-state';
-import type { AnyTransition } from '../../engine/sim';
+import { type AnyTransition, moveAt } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -49,11 +49,19 @@ export interface NarrationOptions {
 /** Recordings, and protocols that are narrated in rounds, are described one event at a time instead. */
 export const hasSituations = ({ kit, source }: Trace): boolean => !isNarratedInRounds(kit) && source.origin === null;
 
+/** What a move sets besides the setting that names it. The sentence about timing already covers the options. */
+function alsoSet({ run }: Trace, { transition: { at } }: RecentEvent): string[] {
+  const move = moveAt(run, at);
+  if (move?.at !== at || !move.isReaders) return [];
+  const [first, ...rest] = new Set(move.actions.map(({ action: { type } }) => type.replace(/.*Link$/, 'setNetwork')));
+  return rest.filter((type) => type !== 'setOptions' || first !== 'setTiming');
+}
+
 export function narrateSituation(trace: Trace, frame: Frame, options: NarrationOptions): NarratedSituation {
   const { texts, narrator, byHand, isOwn, inWords, jumps, isStepping, hasVariables } = options;
   const ofEvent = (situation: RecentEvent): NarratedSituation => ({
     situation,
-    says: texts.pane.sentence(narrator.step(trace, situation.transition)),
+    says: texts.pane.sentence(narrator.step(trace, situation.transition), alsoSet(trace, situation)),
     decidedAt: hasCause(situation.transition) ? situation.transition.at : undefined,
   });
   const textOf = (situation: Situation, one = frame) =>

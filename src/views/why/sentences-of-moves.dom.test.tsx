@@ -10,12 +10,13 @@ import { LANGUAGES } from '../../i18n/language';
 import { type AppStore, StoreProvider } from '../../store';
 import { createFakeEnvironment } from '../../store/fake-environment';
 import { createNewClusterRun } from '../../store/new-cluster-run';
-import { changeAllLinks, changeLinks, changeTiming } from '../../store/setting-moves';
+import { applyWhatIf, changeAllLinks, changeLinks, changeSettings, changeTiming } from '../../store/setting-moves';
 import { expectGolden } from '../../testing/golden';
 import { enableReactAct } from '../../testing/react-act';
 import { presetSites } from '../../testing/runs/preset-sites';
 import { createStrictRoot } from '../../testing/strict-root';
 import { SiteMenu } from '../SiteMenus';
+import { showOutage } from '../show-outage';
 import { SandboxHeadline } from './SandboxHeadline';
 
 enableReactAct();
@@ -87,6 +88,18 @@ const inTiming =
   async ({ store }: Page) =>
     act(() => move(store));
 const ETCD = { heartbeat: 100 * MS, electionMin: SECOND, electionMax: 2 * SECOND };
+const etcd = (store: AppStore) => changeTiming(store, ETCD, { preVote: true, checkQuorum: true });
+const loss = (rate: number) => (store: AppStore) => changeAllLinks(store, { loss: rate });
+const roundTrip = (store: AppStore) =>
+  changeSettings(store, () => ({ actions: [{ type: 'setRoundTrip', one: 0, other: 1, time: exactly(100 * MS) }] }));
+const applied = (...changes: ((store: AppStore) => void)[]) =>
+  inTiming((store) => {
+    store.act({ type: 'crash', server: 2 });
+    store.seek(3 * SECOND);
+    showOutage(store);
+    for (const change of changes) change(store);
+    applyWhatIf(store);
+  });
 
 const MOVES = {
   'crash the leader’s site': inMenu([0, 'crash']),
@@ -108,7 +121,12 @@ const MOVES = {
   'latency within sites': inTiming((store) => changeAllLinks(store, { latency: exactly(3 * MS) })),
   'the timeouts': inTiming((store) => changeTiming(store, { electionMin: 200 * MS, electionMax: 400 * MS })),
   'the heartbeat interval': inTiming((store) => changeTiming(store, { heartbeat: 30 * MS })),
-  'etcd’s defaults': inTiming((store) => changeTiming(store, ETCD, { preVote: true, checkQuorum: true })),
+  'etcd’s defaults': inTiming(etcd),
+  'apply etcd’s defaults': applied(etcd),
+  'apply them with another heartbeat': applied(etcd, (store) => changeTiming(store, { heartbeat: 30 * MS })),
+  'apply a round trip and etcd’s defaults': applied(roundTrip, etcd),
+  'apply loss and a round trip': applied(loss(50_000), roundTrip),
+  'apply etcd’s defaults after taking back the loss': applied(loss(50_000), etcd, loss(0)),
 };
 
 test.each(LANGUAGES)('each move gets one sentence in the reader’s terms: %s', async (language) => {

@@ -1,6 +1,7 @@
 /** Explanations of why something happened. */
 
 import { serverName } from '../../server-display-names';
+import { commonPhrases } from '../core/common-phrases';
 import { messageTitles } from './message-titles';
 import { overriddenDecisionExplanations } from './overridden-decisions';
 import { recordedEventExplanations } from './recorded-events';
@@ -9,6 +10,14 @@ import { simulatorEventExplanations } from './simulator-events';
 import { situationTexts } from './situations';
 import { troubleTexts } from './troubles';
 import { variableTexts } from './variables';
+
+const SETTINGS: Partial<Record<string, string>> = {
+  setRoundTrip: 'round trips',
+  setNetwork: 'network settings',
+  setClients: 'client load',
+  setOptions: 'options',
+  setElectionTimeout: 'timeouts',
+};
 
 export const explanationTexts = {
   rules: ruleExplanations,
@@ -28,7 +37,10 @@ export const explanationTexts = {
     led: (server: number) => `${serverName(server)} is the leader. Its heartbeats reset the followers’ timers.`,
     /** A recording can begin with a leader in place, and may not show timers or heartbeats. */
     nothingRecorded: 'There’s no event to explain here yet.',
-    sentence: (words: string): string => `${words}.`,
+    sentence: (words: string, alsoSet: readonly string[] = []): string => {
+      const names = alsoSet.flatMap((type) => SETTINGS[type] ?? []);
+      return names.length === 0 ? `${words}.` : `${words}, and the ${commonPhrases.list(names)} changed too.`;
+    },
     causes: 'What led to this',
     /** Punctuates a title so that a sentence can follow it on the same line. */
     before: (title: string): string => `${title}${title.endsWith('?') ? '' : '.'} `,
