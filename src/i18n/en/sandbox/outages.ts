@@ -27,13 +27,13 @@ export const outageTexts = {
   },
   splits: (count: number, all: number) =>
     count === 0 ? 'No vote was split.' : `${count} of ${all} had a split vote and needed another election.`,
-  slow: (count: number) => `In ${count}, a candidate’s timeout was shorter than the round trip to a majority.`,
+  slow: (count: number) => `In ${count} of them, a candidate’s timeout was shorter than the round trip to a majority.`,
   deposed: (count: number) => `In ${count} runs, these settings lost the leader before anything failed.`,
   unstable: (count: number, all: number) =>
     `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure. A stable leader needs its heartbeats and their replies to get through in time.`,
   ownTimeouts: (groups: readonly (readonly [timeout: string, servers: readonly number[]])[]) =>
     `The timeout is ${groups.map(([timeout, ids]) => `${timeout} on ${commonPhrases.servers(ids)}`).join('; ')}. A new range applies to every server.`,
-  onlyDots: 'The controls below change only the dots. Applying them replaces the cluster’s current settings.',
+  onlyDots: 'The controls below change only the dots. Apply replaces the cluster’s current settings.',
   laterActions: 'Your moves during the outage are repeated, too.',
   explore: 'Explore the latest outage',
   apply: 'Apply all settings',
