@@ -158,7 +158,14 @@ describe('transitions', () => {
   test('of recorded actions happen exactly at their times', async () => {
     await always((transitions, run) => {
       const done = transitions.flatMap(({ at, action }) => (action === null ? [] : [{ at, action }]));
-      expect(done).toEqual(run.actions);
+      const isRecorded = ({ at }: { at: number }) => run.actions.some((one) => one.at === at);
+      expect(done.filter(isRecorded)).toEqual(run.actions);
+      // The simulator acts by itself only to end the hold that a move by hand began.
+      const held = run.actions.find(({ action }) => action.type === 'talk' || action.type === 'submit')?.at;
+      for (const { at, action } of done.filter((one) => !isRecorded(one))) {
+        expect(at).toBeGreaterThan(held ?? END);
+        expect(['letRun', 'lead', 'expireTimer', 'askVote']).toContain(action.type);
+      }
     });
   });
 
