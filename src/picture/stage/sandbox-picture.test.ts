@@ -57,6 +57,17 @@ test('the second copy of a write is marked as a retry, and no other entry is', (
   expect(retries).toBeGreaterThan(0);
 });
 
+test('on a projector, the entry being replicated keeps its word before one that only a crashed server has', () => {
+  const compiled = compileScenario(
+    'S1: 1:x←tea 2:x←milk 4:x←cake\nS2: 1:x←tea 3:x←jam\nS3: 1:x←tea 3:x←jam\nS4: 1:x←tea\nS5: 1:x←tea 3:x←jam\ncrash S1',
+  );
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+  const { run, end: time } = compiled.value;
+  const moment: StageMoment = { trace: createTrace(run), time, view: { arrangement: 'ring', look: 'projector' } };
+  const { marks } = stagePicture(moment, null, { size: { width: 640, height: 245 }, texts });
+  expect(marks.find((mark) => mark.type === 'entry' && mark.cell === '5 2')).toMatchObject({ label: 'x←jam' });
+});
+
 test('a verdict leaves the picture, but not its description', () => {
   const compiled = compileScenario('S1: 1\nS2: 1 1\nS3: 1 1\nS1 times out');
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));

@@ -57,7 +57,18 @@ function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): n
       return shared < Math.min(log.index, other.index) ? scene.columnAt(log, shared) + 1 : [];
     }),
   );
-  return [...(scene.view.running ? named : named.slice(0, 1)), ...wrong, ...deleted, last, ...partings, ...named];
+  // Where the reader directs the cluster, what only a crashed server has gives way to what the others are doing.
+  const running = scene.look.hasTermsInCells ? logs.filter((_, i) => scene.frame.servers[i].status !== 'crashed') : [];
+  const newest = max(running, (log) => scene.columnAt(log, log.index)) ?? last;
+  return [
+    ...(scene.view.running ? named : named.slice(0, 1)),
+    ...wrong,
+    ...deleted,
+    newest,
+    last,
+    ...partings,
+    ...named,
+  ];
 }
 
 function widthOfColumn(
