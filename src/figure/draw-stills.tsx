@@ -60,7 +60,12 @@ const SENTENCE = { font: 15, leading: 21, gap: 26 };
 /** Arial is a little wider than the font that the layout assumes. */
 const WIDER = 1.08;
 
-const boxesOf = (mark: Mark): Box[] => [boxOfMark(mark) ?? []].flat();
+/** A site's name is often at the edge of the picture, and is bold. */
+const boxesOf = (mark: Mark): Box[] =>
+  [
+    boxOfMark(mark.type === 'text' && /site|trips/.test(mark.key) ? { ...mark, font: mark.font * WIDER ** 2 } : mark) ??
+      [],
+  ].flat();
 
 export function around(boxes: readonly Box[], margin = MARGIN): Box {
   const x = Math.floor(Math.min(...boxes.map((box) => box.x))) - margin;

@@ -165,7 +165,7 @@ export interface TextMark extends MarkBase {
 export interface BoxMark extends MarkBase, Size {
   readonly type: 'box';
   readonly r: number;
-  readonly look: 'ground' | 'veil' | 'envelope' | 'machine' | 'named' | 'broken' | 'shared';
+  readonly look: 'site' | 'ground' | 'veil' | 'envelope' | 'machine' | 'named' | 'broken' | 'shared';
 }
 
 /** A line or a small symbol. `d` is relative to the mark's position. */

@@ -3,7 +3,8 @@ import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import { crownHeight, MARGIN_OF_DISC, type Sizes } from '../marks/sizes';
 import { type Box, boxesOverlap, type Point } from '../primitives/geometry';
-import type { Seat } from '../stage/layout/stage-layout';
+import { linesOfName, widthOfName } from '../stage/layout/site-layout';
+import type { LayoutNeeds, Seat } from '../stage/layout/stage-layout';
 import { hasLogBelow, type LogsAtServers } from './ring-logs';
 import { directionOf, pointOnRing, type Ring } from './ring-paths';
 
@@ -34,7 +35,38 @@ interface Surroundings {
   readonly cellHeight: number;
 }
 
-export function labelOfSeat(
+/** The lines that a site's name adds to a label at the top or bottom. */
+export const linesForName = (name: string | undefined, { note, label }: Sizes): number =>
+  name ? (widthOfName(name, note) > 2 * label ? 2 : 1) : 0;
+
+/** A site's name takes the first lines of one server's label, so that it's next to the site's shape. */
+export function labelsOfSeats({ headings = [] }: LayoutNeeds, ring: Ring, around: Surroundings, sizes: Sizes) {
+  const all = ring.seating.map((_, place) => {
+    const name = headings.find((heading) => heading.place === place)?.name;
+    const lines = around.lines + linesForName(name, sizes);
+    return { name, ...labelOfSeat(place, ring, { ...around, lines }, sizes) };
+  });
+  const areShort = all.every(
+    ({ name, label }) => !name || !label || widthOfName(name, sizes.word) <= label.right - label.left,
+  );
+  const font = areShort ? sizes.word : sizes.note;
+  return all.map(({ name, ...own }): Pick<Seat, 'label' | 'isOverCrown' | 'heading'> => {
+    if (!name || !own.label) return own;
+    const { left, right, x, grows } = own.label;
+    // Below a server, the name clears the site's shape.
+    const y = own.label.y + (grows === 'down' ? 3 : 0);
+    const lines = linesOfName(name, right - left, font, Math.max(1, own.label.lines - Math.sign(around.lines)));
+    const width = Math.max(...lines.map((line) => widthOfName(line, font)));
+    const step = grows === 'up' ? -sizes.line : sizes.line;
+    const start = clamp(x - width / 2 + 6, left, right - width);
+    return {
+      heading: { x: start, y: y + Math.min(0, step) * (lines.length - 1), font, lines },
+      label: { ...own.label, y: y + step * lines.length, lines: own.label.lines - lines.length },
+    };
+  });
+}
+
+function labelOfSeat(
   place: number,
   ring: Ring,
   around: Surroundings,

@@ -16,7 +16,7 @@ import {
 } from '../stage/layout/stage-layout';
 import { tableBesideRing } from '../table/table-layout';
 import { placeClients, roomBesideClients, topOfLabels } from './ring-clients';
-import { labelOfSeat } from './ring-labels';
+import { labelsOfSeats } from './ring-labels';
 import { cellHeightIn, logOfSeat, logsAtServers } from './ring-logs';
 import { pointOnRing, ringPaths } from './ring-paths';
 import { divideStage, largestRing } from './ring-size';
@@ -24,7 +24,7 @@ import { divideStage, largestRing } from './ring-size';
 export function ringLayout(needs: LayoutNeeds): StageLayout {
   const { seating, entries } = needs;
   const sizes = sizesFor(needs);
-  const { note, height } = noteAndHeight(needs, sizes);
+  const { note, trips, height } = noteAndHeight(needs, sizes);
   const own = logsAtServers(needs, sizes);
   const { zone, box, scale = 1 } = divideStage(needs, sizes, height, entries !== 0 && own === null);
   const column = Math.max(MIN_COLUMN, scale * sizes.column);
@@ -34,11 +34,12 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
   const cellHeight = cellHeightIn(ring, sizes);
   const clients = placeClients(needs, ring, zone, sizes);
   const around = { ...labels, room, top: topOfLabels(clients, room, sizes), cellHeight, logs: own };
+  const words = labelsOfSeats(needs, ring, around, sizes);
   const seats = byServer(
     seating,
     (place, id): Seat => ({
       ...pointOnRing(ring, place),
-      ...labelOfSeat(place, ring, around, sizes),
+      ...words[place],
       values: null,
       log: logOfSeat(place, ring, own, cellHeight),
       ...table?.rows[id - 1],
@@ -68,6 +69,7 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
     logs,
     clients,
     note,
+    trips,
     roomOf: (servers, shown) => [
       ...servers.flatMap((id) => roomOfServer(id, shown.labels)),
       ...(shown.clients ? clients.flatMap((client) => roomOfClient(client, sizes)).flatMap(balanced) : []),

@@ -23,6 +23,7 @@ import { lookOf } from './looks';
 import { clientMarks, replyMarks } from './network/client-marks';
 import { messageMarks } from './network/message-marks';
 import { networkMarks } from './network/network-marks';
+import { serverOfInterest } from './network/site-marks';
 import { changeMarks } from './notes/change-marks';
 import { endsWithNote, noteMarks } from './notes/note-marks';
 import { runningMarks } from './notes/running-marks';
@@ -204,8 +205,9 @@ function bodyMarks(scene: StageScene): readonly Mark[] {
       question.type === 'compact' || question.type === 'install' || answer === 'no' ? at : [],
     ),
   ].map((at) => scene.effect(at));
+  const site = scene.layout.trips && serverOfInterest(scene);
   return effects.every(Number.isInteger)
-    ? remember(frame, `bodies ${effects.join('')} ${detail} ${scene.slack} ${scene.changes.length} ${id}`, draw)
+    ? remember(frame, `bodies ${effects.join('')} ${detail} ${scene.slack} ${scene.changes.length} ${site} ${id}`, draw)
     : draw();
 }
 

@@ -7,6 +7,7 @@ import type { LabelPlace } from '../marks/label';
 import { crownHeight, MIN_FONT, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
 import { type Box, interpolatePoint, type Point, type QuadraticCurve, toward } from '../primitives/geometry';
 import { bordersIn } from '../stage/layout/sides';
+import { linesOfName, roomForName, widthOfName } from '../stage/layout/site-layout';
 import {
   byServer,
   type ClientPlace,
@@ -99,24 +100,23 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   // A lesson knows its longest log (`entries`) in advance, so it can spare a right margin to balance the message lane.
   const width = needs.width - (entries === null ? 0 : needs.width >= BESIDE.width ? sizes.lane / 2 : 2 * MARGIN);
   const { line, note: font } = sizes;
-  const { note, height } = noteAndHeight(needs, sizes);
+  const { note, trips, height } = noteAndHeight(needs, sizes);
   const hasBand = clients.length > 0 && (width < WIDTH_FOR_CLIENTS || height < clients.length * 3 * line);
   const room = height - (hasBand ? 2 * line + 4 : 0);
   const { first, pitch, r, cellHeight, gap, head, hasTermsAbove, hasLineBelow, hasWordsBeside, above, below, lines } =
-    rowsIn(room - borders.length * sizes.cut - headings.length * line, needs, sizes);
-  const countTo = (row: number, rows: readonly number[]) => rows.filter((one) => one <= row).length;
-  const yOf = (row: number) => first + row * pitch + sizes.cut * countTo(row, borders) + line * countTo(row, headings);
-  /** How far a row extends above its middle, with its heading. The first one's heading goes above the indexes. */
-  const topOf = (row: number) =>
-    headings.includes(row) ? line + Math.max(above, row === 0 ? head + line / 2 : 0) : above;
+    rowsIn(room - borders.length * sizes.cut, needs, sizes);
+  const yOf = (row: number) => first + row * pitch + sizes.cut * borders.filter((border) => border <= row).length;
 
   // On a phone with two tallies, shrink the margins so that the entries' text still fits.
   const isTight = needs.width < PHONE_WIDTH && entries !== null && needs.strips > 1;
-  const lane = needs.hasLane || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) : font;
+  // Sites' names go left of the lane, which narrows so that they stay near their rows.
+  const names = Math.max(0, ...headings.map(({ name }) => roomForName(name, width, sizes)));
+  const nameFont = headings.every(({ name }) => widthOfName(name, sizes.word) <= names) ? sizes.word : font;
+  const lane = needs.hasLane || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) / (names ? 2 : 1) : font;
   // The distance from a server's disc to its log.
   const indent = (isTight ? font / 2 : font) + (hasWordsBeside ? sizes.label : 0);
   const margin = entries !== null && needs.width >= BESIDE.width ? line : 0;
-  const before = margin + (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + lane + 2 * r + indent;
+  const before = margin + (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + names + lane + 2 * r + indent;
   const values = valuesBox(needs, sizes, pitch, width * SHARE.values);
   const machine = needs.hasMachines ? widthOfMachine(needs, sizes, width - before) : 0;
   const widthOfValues = needs.hasMachines ? 0 : values.width;
@@ -175,11 +175,18 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     };
     const besideDisc: LabelPlace = { left: x + r + font / 2, right: left - 2, x, y, lines: 1, grows: 'down' };
     const atEnd = placeAtEnd(end, words, y, values.lines);
+    const site = headings.find(({ place }) => place === row);
+    const name = site && linesOfName(site.name, names, nameFont, clamp(Math.floor((site.count * pitch) / line), 1, 3));
     return {
       x,
       y,
       log: { x: left, y, align: 0 },
-      ...(headings.includes(row) && { heading: { x: x - r, y: y - topOf(row) + line / 2 } }),
+      heading: name && {
+        x: x - r - lane - names + 6,
+        y: y + ((site.count - 1) * pitch - (name.length - 1) * line) / 2,
+        font: nameFont,
+        lines: name,
+      },
       values: widthOfValues === 0 ? null : atEnd,
       label: hasWordsBeside ? besideDisc : hasLineBelow ? belowDisc : captions === 0 ? null : atEnd,
     };
@@ -197,14 +204,14 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     roomForBar: hasWordsUnderLog ? (captionTop - cellHeight / 2) * 0.8 : undefined,
     strips: { left: end + words, width: strips, lines },
   };
-  const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - sizes.clientLabel / 2);
+  const clientX = Math.max(sizes.clientLabel / 2, x - r - lane - names - sizes.clientLabel / 2);
   const rowOf = (id: ServerId) => yOf(seating.indexOf(id));
   const places = hasBand
     ? clientsBelow(needs, sizes, room, left - font / 2)
     : clientsBeside(needs, sizes, clientX, room, rowOf);
   // Leave room above a row for the index labels and a deleted entry.
   const reach = {
-    up: Math.max(topOf(0), head + line / 2 + cellHeight * 0.8),
+    up: Math.max(above, head + line / 2 + cellHeight * 0.8),
     down: Math.max(below, strips > 0 ? r + lines * line : 0),
   };
   const roomOfRow = (id: ServerId): Box => ({
@@ -223,6 +230,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     seats,
     hub: null,
     note,
+    trips,
     logs: { width: columns, hasCommands, column, spare, cellHeight, table },
     machines: needs.hasMachines
       ? { left: left + columns, start: left + columns + sizes.arrow, width: machine }
@@ -251,7 +259,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     },
     cutsBetween: (sides) =>
       bordersIn(seating, sides, 'rows').map((row) => {
-        const y = (yOf(row - 1) + below + yOf(row) - topOf(row)) / 2;
+        const y = (yOf(row - 1) + below + yOf(row) - above) / 2;
         return straight({ x: Math.max(font / 2, x - r - lane), y }, { x: Math.min(width - font / 2, end + after), y });
       }),
   };

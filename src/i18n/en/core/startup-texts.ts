@@ -81,9 +81,12 @@ const stage = {
     roundTrip: ({ min, max }: { readonly min: number; readonly max: number }): string =>
       formatMillisecondRange(min, max),
     labeled: (time: string): string => `RTT ${time}`,
+    roundTrips: (trips: readonly (readonly string[])[]): string =>
+      `RTT: ${trips.map(([one, other, time]) => `${one} to ${other} ${time}`).join(', ')}`,
     /** @param trips each other site's name, and the round trip to it */
-    roundTrips: (trips: readonly (readonly [string, string])[]): string =>
-      trips.map(([site, time], i) => `${i === 0 ? 'RTT ' : ''}${time} to ${site}`).join(', '),
+    roundTripsFrom: (site: string, trips: readonly (readonly [string, string])[]): string =>
+      `RTT from ${site}: ${trips.map(([other, time]) => `${time} to ${other}`).join(', ')}`,
+    timer: (time: string): string => `${time} left`,
     describe: (site: string, ids: readonly number[], trips: readonly (readonly [string, string])[]): string =>
       `Site ${site} has ${commonPhrases.servers(ids)}.${trips.map(([other, time]) => ` A round trip to ${other} takes ${time}.`).join('')}`,
   },

@@ -50,7 +50,8 @@ export type CountPlace = 'hub' | 'below';
  * don't count. Always false outside a step.
  */
 function isHubFree(scene: StageScene): boolean {
-  if (!scene.look.comesToRest) return false;
+  // Round trips come too close to the hub.
+  if (!scene.look.comesToRest || scene.network.sites) return false;
   const { layout, cuts, history, emphasis } = scene.atEnd();
   const isCrossed =
     layout.seating.length > MAX_SERVERS_AROUND_COUNT &&

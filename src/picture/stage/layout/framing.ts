@@ -30,6 +30,8 @@ export function framingOf(
   // Zoom only for a step or a focused view, and not when several Raft groups share the stage (`keyPrefix` is set).
   // The Algorithm pane's steps don't zoom either, or the picture would jump whenever playback pauses.
   if ((!scene.look.fitsScene && !isPart) || view.running || scene.options.keyPrefix !== undefined) return whole;
+  // Sites' names and round trips reach the edges of the stage.
+  if (scene.network.sites) return whole;
   const boxes = layout.roomOf(servers, {
     clients: hasClients,
     counts: scene.shows('tallies'),

@@ -1,18 +1,18 @@
 /** Draws the network: its sites, partitions, and single links that are broken, held, slow, or lossy. */
 
-import { cross, least, pairs, range } from 'd3';
+import { cross, pairs, range } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
-import { isLinkCut, linksBetween, roundTripBetween, siteOf } from '../../../engine/sim';
+import { isLinkCut, roundTripBetween, siteOf } from '../../../engine/sim';
 import { directedLinkIndex } from '../../../engine/sim/cluster-state';
 import { textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark, type PathMark, pathMark } from '../../marks/mark-types';
-import { placeLabel } from '../../marks/place-label';
-import { distance, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../../primitives/geometry';
+import { boxesOverlap, type Point, pointOnCurve, type QuadraticCurve, sideOfLine } from '../../primitives/geometry';
 import { arrowHeadPath, barPath, curvePath } from '../../primitives/svg-paths';
 import { sidesAmong } from '../layout/sides';
+import { nearestPair } from '../layout/site-layout';
 import type { StageScene } from '../scene/stage-scene';
-import { fixturesOf, siteMarks } from './site-marks';
+import { siteMarks } from './site-marks';
 
 /** How far along a link's path to draw the mark that shows it's broken or held. */
 export const BLOCKED_AT = { broken: 0.5, held: 0.86 };
@@ -43,36 +43,32 @@ function labelPointOf(way: QuadraticCurve, share: number, minX: number): Point {
   return { x: x + 1.5 * toward * across, y: y + toward * down };
 }
 
-/** Whether a link is one of many between two sites that are all cut. Only the shortest is drawn, to stand for them. */
-function isCutWithSite({ network, layout }: StageScene, from: ServerId, to: ServerId): boolean {
-  const [here, there] = [from, to].sort((a, b) => a - b).map((id) => siteOf(network.sites, id));
-  if (here === undefined || there === undefined || here === there) return false;
-  const all = linksBetween(here, there);
-  if (!all.every((link) => network.cuts[directedLinkIndex(link.from, link.to)])) return false;
-  const { seats } = layout;
-  const drawn = all.filter((link) => link.from < link.to && seats[link.from - 1] && seats[link.to - 1]);
-  const shortest = least(drawn, (link) => Math.round(distance(seats[link.from - 1], seats[link.to - 1])));
-  return shortest?.from !== from || shortest.to !== to;
+/** Whether all the links between two sites are in the same state, and a shorter one than this stands for them. */
+function isImplied(scene: StageScene, from: ServerId, to: ServerId, stateOf: (from: number, to: number) => unknown) {
+  const [here, there] = [from, to].map((id) =>
+    siteOf(scene.network.sites, id)?.servers.filter((one) => scene.isSeated(one)),
+  );
+  if (!here || !there || here.includes(to) || scene.options.isSpoken) return false;
+  const states = new Set(cross(here, there, (a, b) => `${stateOf(a, b)} ${stateOf(b, a)}`));
+  return states.size === 1 && `${nearestPair(scene.layout, here, there)}` !== `${from},${to}`;
 }
 
 export function networkMarks(scene: StageScene): Mark[] {
   const { layout, network, cuts, servers, subject, texts, view, viewBox } = scene;
   const { sites } = scene.network;
-  const taken = sites && layout.arrangement === 'ring' ? fixturesOf(scene) : [];
-  const ground = sites ? siteMarks(scene, taken) : [];
+  const ground = sites ? siteMarks(scene) : [];
   const labels = ground.flatMap((mark) => boxOfMark(mark) ?? []);
   const line = (key: string, look: PathMark['look'], d: string, says?: string) => pathMark(key, look, d, { says });
   const ids = servers.map(({ id }) => id);
   const sides = sidesAmong(ids, network);
   const linked = servers.flatMap(({ id, status }) => (scene.look.hidesIdleLinks && status === 'crashed' ? [] : id));
+  const blocksOf = (from: number, to: number) =>
+    [network.cuts, network.holds].map((flags) => from !== to && flags[directedLinkIndex(from, to)]);
   const links = cross(linked, linked).flatMap(([from, to]): Mark[] => {
-    if (!scene.options.isSpoken && isCutWithSite(scene, from, to)) return [];
-    const [isBroken, isHeld] = [network.cuts, network.holds].map(
-      (flags) => from !== to && flags[directedLinkIndex(from, to)],
-    );
+    const [isBroken, isHeld] = blocksOf(from, to);
     const isMutual = isBroken && network.cuts[directedLinkIndex(to, from)];
     // A link that is broken both ways has one mark.
-    if (!(isHeld || isBroken) || (isMutual && from > to && !isHeld)) return [];
+    if (!(isHeld || isBroken) || (isMutual && from > to && !isHeld) || isImplied(scene, from, to, blocksOf)) return [];
     const way = layout.wayBetween(from, to);
     const heads = [way, ...(isMutual ? [{ ...way, a: way.b, b: way.a }] : [])].map((one) => arrowHeadPath(one));
     const bars = isBroken ? [BLOCKED_AT.broken] : [BLOCKED_AT.held + 0.02, BLOCKED_AT.held + 0.06];
@@ -103,18 +99,21 @@ export function networkMarks(scene: StageScene): Mark[] {
     ([from, to]): Mark[] => {
       const fault = faultOf(from, to);
       const isMutual = fault === faultOf(to, from);
-      if (fault === null || (isMutual && from > to)) return [];
+      if (fault === null || (isMutual && from > to) || isImplied(scene, from, to, faultOf)) return [];
       // In rows, the upward path is the one that misses the servers' labels.
       const way = isMutual && view.arrangement === 'rows' ? layout.wayBetween(to, from) : layout.wayBetween(from, to);
       const key = `link ${from} ${to} ${fault}`;
       const text = texts.poorLink[fault];
-      const centers = [0.5, 0.35, 0.65].map((share) => labelPointOf(way, share, viewBox.x + 1.5 * LABEL_FONT));
-      const place = placeLabel({ text, font: LABEL_FONT }, centers, labels, viewBox);
-      const label = place && textMark({ key: `${key} label`, text, look: 'fault' }, place.x, place.y, LABEL_FONT);
+      const { x, y } = labelPointOf(way, 0.5, viewBox.x + 1.5 * LABEL_FONT);
+      const label = textMark({ key: `${key} label`, text, look: 'fault' }, x, y, LABEL_FONT);
+      const box = boxOfMark(label)!;
+      // Where links cross, only the first gets a label.
+      const isClear = !labels.some((other) => boxesOverlap(box, other));
+      if (isClear) labels.push(box);
       return [
         line(key, 'broken-link', curvePath(way), texts.link(fault, from, to)),
         ...(isMutual ? [] : [line(`${key} head`, 'fault', arrowHeadPath(way))]),
-        ...(label ? [{ ...label, layer: LAYER.ways }] : []),
+        ...(isClear ? [{ ...label, layer: LAYER.ways }] : []),
       ];
     },
   );

@@ -1,67 +1,141 @@
-import { cross, range } from 'd3';
+import { cross, range, sum } from 'd3';
 import { expect, test } from 'vitest';
 import { compileScenario } from '../../../engine/scenario-text';
+import type { AnyRun } from '../../../engine/sim';
 import { createTrace } from '../../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
-import { boxOfMark } from '../../marks/mark-box';
-import { overlapDepth } from '../../primitives/geometry';
+import { findCoveredMarks } from '../../../testing/pictures/find-covered-marks';
+import type { Mark } from '../../marks/mark-types';
+import { linesOfName } from '../layout/site-layout';
+import type { StageOptions } from '../scene/stage-instant';
 import { stagePicture } from '../stage-picture';
+import type { StageView } from '../stage-view';
 
 const texts = loadAllTextsSync('en').stage;
-const NAMES = ['Virginia', 'Ohio', 'Oregon', 'Ireland', 'Tokyo'];
+const CITIES = ['Dublin', 'London', 'Stockholm', 'Ohio', 'Tokyo'];
+const REGIONS = ['australia-southeast1', 'East US 2', '呼和浩特', 'northamerica-northeast2-zone-b12', 'मुंबई'];
+const LAPTOP = { width: 960, height: 500 };
+const PHONE = { width: 374, height: 380 };
 
-function marksOf(text: string, arrangement: 'ring' | 'rows', width: number, height: number) {
-  const compiled = compileScenario(text);
+/** @param joins the site that gains a server at the end */
+function runOf(sizes: readonly number[], lines: readonly string[], names = CITIES, joins?: number) {
+  const idsOf = (site: number) => range(sizes[site]).map((i) => `S${sum(sizes.slice(0, site)) + i + 1}`);
+  const sites = range(sizes.length);
+  const compiled = compileScenario(
+    [
+      `servers ${sum(sizes)}`,
+      ...sites.map((site) => `site ${names[site]}: ${idsOf(site).join(' ')}`),
+      ...cross(sites, sites).flatMap(([a, b]) =>
+        a < b ? `round trip ${names[a]} ${names[b]} ${20 * (a + b)} ms` : [],
+      ),
+      ...lines,
+    ].join('\n'),
+  );
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   const { run, end } = compiled.value;
-  const view = { arrangement, look: 'sandbox' } as const;
-  return stagePicture({ trace: createTrace(run), time: end, view }, null, { size: { width, height }, texts }).marks;
+  const added = joins === undefined ? [] : [{ at: end, action: { type: 'addServer', site: joins } }];
+  return { trace: createTrace({ ...run, actions: [...run.actions, ...added] } as AnyRun), time: end + added.length };
 }
 
-function overlapsAmong(marks: ReturnType<typeof marksOf>, keys: RegExp): string[] {
-  const labels = marks.filter((mark) => mark.type === 'text' && mark.text !== '' && keys.test(mark.key));
-  return cross(labels, labels)
-    .filter(([a, b]) => a.key < b.key && overlapDepth(boxOfMark(a)!, boxOfMark(b)!) > 0)
-    .map(([a, b]) => `${a.key} / ${b.key}`);
-}
+const pictureOf = (run: ReturnType<typeof runOf>, view: Partial<StageView> = {}, options: Partial<StageOptions> = {}) =>
+  stagePicture({ ...run, view: { arrangement: 'ring', look: 'sandbox', ...view } }, null, {
+    size: LAPTOP,
+    texts,
+    ...options,
+  });
 
-const SIZES = [
-  [390, 424],
-  [960, 500],
-] as const;
+const wordsOf = (marks: readonly Mark[], keys: RegExp) =>
+  marks.flatMap((mark) => (mark.type === 'text' && keys.test(mark.key) ? mark.text.replace(/\s/g, ' ') : []));
 
-test.each([
-  [3, 2],
-  [2, 2, 1],
-  [1, 1, 1],
-  [3, 3, 3],
-  [2, 2, 2, 1],
-  [2, 2, 2, 2, 1],
-])('sites of %i, %i, … servers are all named, and nothing is red or overlaps', (...sizes) => {
-  const homes = sizes.flatMap((count, site) => range(count).map(() => site));
-  const text = [
-    `servers ${homes.length}`,
-    ...sizes.map(
-      (_, site) => `site ${NAMES[site]}: ${homes.flatMap((home, i) => (home === site ? `S${i + 1}` : [])).join(' ')}`,
-    ),
-    ...cross(range(sizes.length), range(sizes.length)).flatMap(([a, b]) =>
-      a < b ? `round trip ${NAMES[a]} ${NAMES[b]} ${20 * (a + b)} ms` : [],
-    ),
-    'elect S1',
-  ].join('\n');
-  for (const [arrangement, [width, height]] of cross(['ring', 'rows'] as const, SIZES)) {
-    const marks = marksOf(text, arrangement, width, height);
-    const names = marks.flatMap((mark) => (mark.type === 'text' && /^site/.test(mark.key) ? mark.text : []));
-    expect(names.sort()).toEqual(NAMES.slice(0, sizes.length).sort());
-    expect(marks.filter((mark) => 'look' in mark && /fault|broken/.test(mark.look))).toEqual([]);
-    expect(overlapsAmong(marks, /^(site|round trip)/)).toEqual([]);
-  }
+const PLACES = {
+  laptop: [LAPTOP, {}],
+  phone: [PHONE, {}],
+  'full screen': [{ width: 640, height: 250 }, { look: 'projector' }],
+  image: [
+    { width: 680, height: 400 },
+    { look: 'plain', entries: 1, isTimed: true },
+  ],
+  slide: [
+    { width: 588, height: 482 },
+    { look: 'plain', entries: 1, subject: {} },
+  ],
+  lesson: [LAPTOP, { look: 'plain', entries: 1, subject: {}, without: ['indexes'] }],
+  handout: [
+    { width: 390, height: 243 },
+    { look: 'plain', entries: 1, subject: {} },
+  ],
+} satisfies Record<string, [unknown, Partial<StageView>]>;
+
+test.each(['1+1', '3+2', '1+1+1', '2+2+1', '3+3+3', '1+1+1+1', '2+2+2+1', '1+1+1+1+1', '2+2+2+1+1'])(
+  'sites of %s servers are all named and have round trips, and nothing covers them',
+  (layout) => {
+    const sizes = layout.split('+').map(Number);
+    const problems = cross([CITIES, REGIONS], sum(sizes) < 9 ? [undefined, 0] : [undefined]).flatMap(
+      ([names, joins]) => {
+        const run = runOf(sizes, ['elect S1', 'write x=1 at S1'], names, joins);
+        return cross(['ring', 'rows'] as const, Object.entries(PLACES)).flatMap(
+          ([arrangement, [place, [size, view]]]) => {
+            const picture = pictureOf(run, { arrangement, ...view }, { size });
+            const trips = wordsOf(picture.marks, /^round trip/).join(' ');
+            const shown = wordsOf(picture.marks, /^site/);
+            return [
+              ...findCoveredMarks(picture).filter((problem) => /site|round trip/.test(problem)),
+              ...(shown.length === sizes.length &&
+              (names === REGIONS || (place === 'handout' && sum(sizes) > 6) || !/…/.test(`${shown}`))
+                ? []
+                : [`names ${shown}`]),
+              ...range(1, sizes.length).flatMap((site) =>
+                trips.match(`RTT.* ${20 * site} ms`) ? [] : `no trip ${site}`,
+              ),
+            ].map((problem) => `${names[0]}, ${joins ?? 'none'} joins, ${arrangement}, ${place}: ${problem}`);
+          },
+        );
+      },
+    );
+    expect(problems).toEqual([]);
+  },
+);
+
+test.each(['ring', 'rows'] as const)(
+  "a crowded %s has the selected site's round trips, or else the leader's",
+  (arrangement) => {
+    const run = runOf([1, 1, 1, 1], ['elect S2']);
+    const tripsWith = (selection: StageOptions['selection']) =>
+      wordsOf(pictureOf(run, { arrangement }, { size: PHONE, selection }).marks, /^round trip/).join(' ');
+    expect(tripsWith(null)).toBe('RTT from London: 20 ms to Dublin, 60 ms to Stockholm, 80 ms to Ohio');
+    expect(tripsWith({ type: 'server', id: 4 })).toMatch(/^RTT from Ohio: 60 ms to Dublin/);
+  },
+);
+
+test('in an image, every time says what it is', () => {
+  const [size, view] = PLACES.image;
+  const timesIn = (more: Partial<StageView>) =>
+    wordsOf(pictureOf(runOf([2, 2, 1], ['elect S1']), { ...view, ...more }, { size }).marks, /^(round trip|waits)/);
+  expect(timesIn({})).toEqual(['RTT 20 ms', 'RTT 40 ms', 'RTT 60 ms']);
+  expect(timesIn({ subject: { timers: true } }).filter((text) => /^\d+ ms left$/.test(text))).toHaveLength(4);
+});
+
+test.each(['cut between Dublin and London', 'cut Dublin to London', 'cut London to Dublin'])(
+  '%s is one line',
+  (cut) => {
+    const { marks } = pictureOf(runOf([3, 3, 1], [cut], CITIES, 0));
+    expect(marks.filter((mark) => mark.type === 'path' && mark.look === 'broken-link')).toHaveLength(1);
+    expect(wordsOf(marks, /^round trip/)).not.toContain('RTT 20 ms');
+  },
+);
+
+test('a name that is too long keeps its end', () => {
+  expect(linesOfName('australia-southeast1', 90, 12, 2)).toEqual(['australia-', 'southeast1']);
+  expect(linesOfName('australia-southeast1', 90, 12, 1)).toEqual([expect.stringMatching(/^austr.*…st1$/)]);
 });
 
 test('the labels of slow links never overlap', () => {
-  for (const [arrangement, [width, height]] of cross(['ring', 'rows'] as const, SIZES)) {
-    const marks = marksOf('servers 5\ndelay S1 S2 S3 S4 S5 90 ms\nelect S1', arrangement, width, height);
-    expect(marks.some(({ key }) => key.endsWith('slow label'))).toBe(true);
-    expect(overlapsAmong(marks, /slow label$/)).toEqual([]);
+  const compiled = compileScenario('servers 5\ndelay S1 S2 S3 S4 S5 90 ms\nelect S1');
+  if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+  const run = { trace: createTrace(compiled.value.run), time: compiled.value.end };
+  for (const [arrangement, size] of cross(['ring', 'rows'] as const, [PHONE, LAPTOP])) {
+    const picture = pictureOf(run, { arrangement }, { size });
+    expect(wordsOf(picture.marks, /slow label$/)).toContain('slow');
+    expect(findCoveredMarks(picture).filter((problem) => /slow label.*slow label/.test(problem))).toEqual([]);
   }
 });

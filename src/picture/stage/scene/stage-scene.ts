@@ -14,6 +14,7 @@ import { rowsLayout } from '../../table/rows-layout';
 import { framingOf } from '../layout/framing';
 import { castOf, layoutNeedsOf, showsStrips } from '../layout/layout-needs';
 import { sidesAmong } from '../layout/sides';
+import { layoutWithTrips } from '../layout/site-layout';
 import type { StageLayout } from '../layout/stage-layout';
 import { atRest } from './effects';
 import { type Emphasis, emphasisOf } from './emphasis';
@@ -161,7 +162,7 @@ function arrange(instant: StageInstant) {
   const fullest = instant.fullest();
   const room = castOf(fullest);
   const needs = { ...layoutNeedsOf(fullest, room), areStripsUnused: !showsStrips(instant) };
-  const layout = remember(arrange, JSON.stringify(needs), () => LAYOUTS[needs.arrangement](needs));
+  const layout = remember(arrange, JSON.stringify(needs), () => layoutWithTrips(needs, LAYOUTS[needs.arrangement]));
   const drawn = cast.servers.map(({ id }) => id);
   const clients = cast.areClientsDrawn ? cast.clients : [];
   const isCutSeen = !instant.view.focus || sidesAmong(drawn, instant.network).length > 1;

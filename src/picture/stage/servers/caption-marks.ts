@@ -17,7 +17,7 @@ import { changeStatement } from '../notes/change-marks';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { isSilent } from '../scene/veil';
-import { countsDown, gaugeOf, showsChangedTimeouts } from './gauges';
+import { countdownText, countsDown, gaugeOf, showsChangedTimeouts } from './gauges';
 import { showsRole } from './server-marks';
 import { stageServerStateOf } from './server-state';
 import { hasElectionTimer } from './timer-marks';
@@ -184,7 +184,7 @@ function waitingStatements(scene: StageScene, clock: ServerClocks, first: number
   const { server, timer } = clock;
   const words = [...(gaugeOf(scene, clock)?.words ?? [])];
   if (countsDown(scene) && hasElectionTimer(clock) && timer !== null) {
-    const text = scene.texts.verdicts.timeLeft(Math.round(timer.remaining / MILLISECOND));
+    const text = countdownText(scene, Math.round(timer.remaining / MILLISECOND));
     words.push({ text, look: timer.remaining === first && !scene.look.hidesAnswers ? 'strong' : 'quiet' });
   }
   return words.map(({ isLoud, brief, ...one }, i) => ({

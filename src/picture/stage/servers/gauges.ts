@@ -38,12 +38,18 @@ export function showsChangedTimeouts({ look, trace, frame: { timing } }: StageIn
   return look.showsSettings && (timing.electionMin !== first.electionMin || timing.electionMax !== first.electionMax);
 }
 
+/** Among sites, a time reads as a latency. It's shown only if the timers matter, and then says what it is. */
 export const countsDown = (scene: StageInstant): boolean =>
   scene.shows('clock') &&
   scene.shows('timers') &&
-  (scene.view.isTimed === true ||
+  ((scene.view.isTimed === true && !scene.network.sites) ||
     showsChangedTimeouts(scene) ||
     (scene.subject.timers === true && scene.view.arrangement === 'ring'));
+
+export function countdownText({ texts, network }: StageInstant, milliseconds: number): string {
+  const time = texts.verdicts.timeLeft(milliseconds);
+  return network.sites ? texts.sites.timer(time) : time;
+}
 
 const hasGauges = ({ look, kit, options }: StageInstant) =>
   !look.hidesAnswers && kit.hasRoles && options.keyPrefix === undefined;
@@ -59,7 +65,7 @@ export function gaugeSamples(scene: StageInstant): string[] {
     actionsOfType(run, 'setDisk').some(({ action }) => action.latency.max >= SLOW_DISK);
   const hasLease = actionsOfType(run, 'clientRequest').some(({ action }) => isLeaseRead(action.operation));
   return [
-    countsDown(scene) ? time : '',
+    countsDown(scene) ? countdownText(scene, 999) : '',
     hasGauges(scene) && hasDisk ? verdicts.slowDisk(time, true) : '',
     hasGauges(scene) && hasLease ? verdicts.loyal(time) : '',
   ];
