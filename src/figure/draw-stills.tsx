@@ -60,12 +60,10 @@ const SENTENCE = { font: 15, leading: 21, gap: 26 };
 /** Arial is a little wider than the font that the layout assumes. */
 const WIDER = 1.08;
 
-/** A site's name is often at the edge of the picture, and is bold. */
+/** Sites' names and round trips often reach the edge of the picture, where Arial would be cut off. */
+const isAtEdge = (mark: Mark): mark is TextMark => mark.type === 'text' && /site|trips/.test(mark.key);
 const boxesOf = (mark: Mark): Box[] =>
-  [
-    boxOfMark(mark.type === 'text' && /site|trips/.test(mark.key) ? { ...mark, font: mark.font * WIDER ** 2 } : mark) ??
-      [],
-  ].flat();
+  [boxOfMark(isAtEdge(mark) ? { ...mark, font: mark.font * WIDER ** 2 } : mark) ?? []].flat();
 
 export function around(boxes: readonly Box[], margin = MARGIN): Box {
   const x = Math.floor(Math.min(...boxes.map((box) => box.x))) - margin;

@@ -14,6 +14,8 @@ const LARGE = {
    * room.
    */
   cause: 18,
+  /** The largest font size of a site's name. */
+  site: 20,
   /** The line height of notes. */
   line: 20,
   /** The radii of a message without text (`sign`), a seat in a tally, and a client. */
@@ -57,6 +59,7 @@ const SMALL: Sizes = {
   word: 14,
   note: 12,
   cause: 13,
+  site: 16,
   line: 15,
   sign: 7.5,
   seat: 5.5,

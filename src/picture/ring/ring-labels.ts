@@ -3,7 +3,7 @@ import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
 import { crownHeight, MARGIN_OF_DISC, type Sizes } from '../marks/sizes';
 import { type Box, boxesOverlap, type Point } from '../primitives/geometry';
-import { linesOfName, widthOfName } from '../stage/layout/site-layout';
+import { fontOfName, linesOfName, widthOfName } from '../stage/layout/site-layout';
 import type { LayoutNeeds, Seat } from '../stage/layout/stage-layout';
 import { hasLogBelow, type LogsAtServers } from './ring-logs';
 import { directionOf, pointOnRing, type Ring } from './ring-paths';
@@ -46,10 +46,10 @@ export function labelsOfSeats({ headings = [] }: LayoutNeeds, ring: Ring, around
     const lines = around.lines + linesForName(name, sizes);
     return { name, ...labelOfSeat(place, ring, { ...around, lines }, sizes) };
   });
-  const areShort = all.every(
-    ({ name, label }) => !name || !label || widthOfName(name, sizes.word) <= label.right - label.left,
+  const fonts = all.flatMap(({ name, label }) =>
+    name && label ? fontOfName(name, label.right - label.left, sizes) : [],
   );
-  const font = areShort ? sizes.word : sizes.note;
+  const font = Math.min(...fonts);
   return all.map(({ name, ...own }): Pick<Seat, 'label' | 'isOverCrown' | 'heading'> => {
     if (!name || !own.label) return own;
     const { left, right, x, grows } = own.label;

@@ -7,7 +7,7 @@ import type { LabelPlace } from '../marks/label';
 import { crownHeight, MIN_FONT, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
 import { type Box, interpolatePoint, type Point, type QuadraticCurve, toward } from '../primitives/geometry';
 import { bordersIn } from '../stage/layout/sides';
-import { linesOfName, roomForName, widthOfName } from '../stage/layout/site-layout';
+import { fontOfName, linesOfName, roomForName } from '../stage/layout/site-layout';
 import {
   byServer,
   type ClientPlace,
@@ -111,7 +111,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const isTight = needs.width < PHONE_WIDTH && entries !== null && needs.strips > 1;
   // Sites' names go left of the lane, which narrows so that they stay near their rows.
   const names = Math.max(0, ...headings.map(({ name }) => roomForName(name, width, sizes)));
-  const nameFont = headings.every(({ name }) => widthOfName(name, sizes.word) <= names) ? sizes.word : font;
+  const nameFont = Math.min(...headings.map(({ name }) => fontOfName(name, names, sizes)));
   const lane = needs.hasLane || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) / (names ? 2 : 1) : font;
   // The distance from a server's disc to its log.
   const indent = (isTight ? font / 2 : font) + (hasWordsBeside ? sizes.label : 0);
@@ -177,16 +177,12 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     const atEnd = placeAtEnd(end, words, y, values.lines);
     const site = headings.find(({ place }) => place === row);
     const name = site && linesOfName(site.name, names, nameFont, clamp(Math.floor((site.count * pitch) / line), 1, 3));
+    const top = name ? y + ((site.count - 1) * pitch - (name.length - 1) * line) / 2 : y;
     return {
       x,
       y,
       log: { x: left, y, align: 0 },
-      heading: name && {
-        x: x - r - lane - names + 6,
-        y: y + ((site.count - 1) * pitch - (name.length - 1) * line) / 2,
-        font: nameFont,
-        lines: name,
-      },
+      heading: name && { x: x - r - lane - names + 6, y: top, font: nameFont, lines: name },
       values: widthOfValues === 0 ? null : atEnd,
       label: hasWordsBeside ? besideDisc : hasLineBelow ? belowDisc : captions === 0 ? null : atEnd,
     };

@@ -4,15 +4,7 @@ import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
 import { breakLines } from '../../marks/fit-text';
 import { crownHeight, type Sizes } from '../../marks/sizes';
-import {
-  type Box,
-  boxAround,
-  boxesOverlap,
-  distance,
-  estimateTextWidth,
-  interpolatePoint,
-  type Point,
-} from '../../primitives/geometry';
+import { boxAround, boxesOverlap, distance, estimateTextWidth, interpolatePoint } from '../../primitives/geometry';
 import type { LayoutNeeds, StageLayout } from './stage-layout';
 
 /** The round trips of four sites would cross each other in a ring. */
@@ -25,15 +17,19 @@ export const widthOfName = (name: string, font: number): number =>
   estimateTextWidth(name, font) * NAME.bold + NAME.arrow;
 
 /** The width reserved for a name. Even the narrowest stage has room for “Stockholm.” */
-export const roomForName = (name: string, width: number, { word }: Sizes): number =>
-  Math.min(widthOfName(name, word) + 1, Math.max(76, width * 0.22));
+export const roomForName = (name: string, width: number, { site }: Sizes): number =>
+  Math.min(widthOfName(name, site), Math.max(76, width * 0.22));
+
+/** The largest font in which a name fits on one line, unless that's smaller than a note's. */
+export const fontOfName = (name: string, width: number, { note, site }: Sizes): number =>
+  clamp(Math.floor((width + 0.1 - NAME.arrow) / NAME.bold / estimateTextWidth(name, 1)), note, site);
 
 /** Wraps a name. One that's too long loses its middle, since the names of regions often differ only at the end. */
 export function linesOfName(name: string, width: number, font: number, most: number): string[] {
   const letters = name.match(/.\p{M}*/gu) ?? [];
   for (let text = name; ; text = letters.toSpliced(-3, 0, '…').join('')) {
-    const lines = breakLines(text, (width - NAME.arrow) / NAME.bold, font);
-    if (letters.length < 5 || (lines.length <= most && lines.every((line) => widthOfName(line, font) <= width)))
+    const lines = breakLines(text, (width + 0.1 - NAME.arrow) / NAME.bold, font);
+    if (letters.length < 5 || (lines.length <= most && lines.every((line) => widthOfName(line, font) <= width + 0.1)))
       return lines;
     letters.splice(-4, 1);
   }
@@ -54,11 +50,14 @@ function hasRoomForTrips(layout: StageLayout, { sites = [] }: LayoutNeeds): bool
     }),
   );
   const crown = crownHeight(r);
-  const covers = (box: Box, { x, y }: Point) =>
-    Math.hypot(x - clamp(x, box.x, box.x + box.width), y - clamp(y, box.y, box.y + box.height)) < r + 4 ||
-    boxesOverlap(box, boxAround({ x, y: y - r }, 1.4 * crown, 2 * crown));
-  return !boxes.some(
-    (box, i) => boxes.slice(0, i).some((other) => boxesOverlap(box, other)) || seats.some((seat) => covers(box, seat)),
+  return boxes.every(
+    (box, i) =>
+      !boxes.slice(0, i).some((other) => boxesOverlap(box, other)) &&
+      seats.every(
+        ({ x, y }) =>
+          Math.hypot(x - clamp(x, box.x, box.x + box.width), y - clamp(y, box.y, box.y + box.height)) > r + 4 &&
+          !boxesOverlap(box, boxAround({ x, y: y - r }, 1.4 * crown, 2 * crown)),
+      ),
   );
 }
 

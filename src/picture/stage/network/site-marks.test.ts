@@ -124,6 +124,24 @@ test.each(['cut between Dublin and London', 'cut Dublin to London', 'cut London 
   },
 );
 
+test.each(['isolate Dublin', 'isolate Stockholm', 'cut S1 S3 | S2 S4 S5'])('the line of %s crosses no words', (cut) => {
+  const run = runOf([2, 2, 1], ['elect S1', cut]);
+  for (const [arrangement, [size, view]] of cross(['ring', 'rows'] as const, Object.values(PLACES))) {
+    const picture = pictureOf(run, { arrangement, ...view }, { size });
+    expect(wordsOf(picture.marks, /^site/)).toHaveLength(3);
+    expect(findCoveredMarks(picture).filter((problem) => /site|round trip/.test(problem))).toEqual([]);
+  }
+});
+
+test.each(['ring', 'rows'] as const)('a focused %s names the sites of its servers, in large type', (arrangement) => {
+  const view = { arrangement, subject: {}, focus: { servers: [1, 4] } };
+  const { marks } = pictureOf(runOf([2, 2, 1], ['elect S1']), view, { size: PLACES.slide[0] });
+  expect(marks.filter(({ key }) => /^site/.test(key))).toMatchObject([
+    { text: 'Dublin', font: 16 },
+    { text: 'London', font: 16 },
+  ]);
+});
+
 test('a name that is too long keeps its end', () => {
   expect(linesOfName('australia-southeast1', 90, 12, 2)).toEqual(['australia-', 'southeast1']);
   expect(linesOfName('australia-southeast1', 90, 12, 1)).toEqual([expect.stringMatching(/^austr.*…st1$/)]);

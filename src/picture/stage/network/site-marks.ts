@@ -16,7 +16,7 @@ export function siteMarks(scene: StageScene): Mark[] {
   const drawnIn = ({ servers }: Site) => servers.filter((id) => scene.isSeated(id));
   const sites = all.filter((site) => drawnIn(site).length > 0);
   // The shape stops short of the servers' labels.
-  const reach = layout.r + Math.min(5, layout.r * (arrangement === 'ring' ? 0.24 : 0.12));
+  const reach = layout.r + Math.min(5, layout.r * 0.15);
   const quiet = (key: string, text: string, x: number, y: number) =>
     textMark({ key, text, says: '', look: 'quiet' }, x, y, sizes.note);
   const marks = sites.flatMap((site) =>
@@ -27,24 +27,14 @@ export function siteMarks(scene: StageScene): Mark[] {
       const { x, y, font, lines } = heading;
       const key = `${part > 0 ? `part ${part} of ` : ''}site ${all.indexOf(site)}`;
       const [first, last] = [points[0], points[points.length - 1]];
+      const d = `M${[first, ...points].map(formatSvgPoint).join('L')}`;
+      const width = first.x + reach - x + 5;
+      const height = Math.max(last.y - first.y + 2 * reach, lines.length * sizes.line);
       // In rows, the shape reaches across the lane to hold the name.
-      const [width, height] = [
-        first.x + reach - x + 5,
-        Math.max(last.y - first.y + 2 * reach, lines.length * sizes.line),
-      ];
       const shape =
         arrangement === 'ring'
-          ? pathMark(`shape of site ${ids}`, 'site', `M${[first, ...points].map(formatSvgPoint).join('L')}`, {
-              thickness: 2 * reach,
-              layer: LAYER.ground,
-            })
-          : boxMark(`band of site ${ids}`, 'site', {
-              x: x - 5 + width / 2,
-              y: (first.y + last.y) / 2,
-              width,
-              height,
-              r: 8,
-            });
+          ? pathMark(`shape of site ${ids}`, 'site', d, { thickness: 2 * reach, layer: LAYER.ground })
+          : boxMark(`band ${ids}`, 'site', { x: x - 5 + width / 2, y: (first.y + last.y) / 2, width, height, r: 8 });
       const says = part > 0 ? '' : texts.sites.describe(site.name, site.servers, tripsFrom(scene, site, all));
       // The last line has the site's own key, so the menu's arrow follows it.
       const name = lines.map((text, i) => {
@@ -58,10 +48,8 @@ export function siteMarks(scene: StageScene): Mark[] {
     const { x, y, lines: room } = layout.trips;
     const site = siteOf(sites, serverOfInterest(scene)) ?? sites[0];
     const pairs = sites.flatMap((one, i) => tripsFrom(scene, one, sites.slice(i)).map((trip) => [one.name, ...trip]));
-    const [every, own] = [
-      texts.sites.roundTrips(pairs),
-      texts.sites.roundTripsFrom(site.name, tripsFrom(scene, site, sites)),
-    ].map((text) => linesOfTrips(text, layout));
+    const every = linesOfTrips(texts.sites.roundTrips(pairs), layout);
+    const own = linesOfTrips(texts.sites.roundTripsFrom(site.name, tripsFrom(scene, site, sites)), layout);
     const lines = sites.length < 2 ? [] : every.length <= room ? every : own;
     return [...marks, ...lines.map((text, i) => quiet(`round trips ${i}`, text, x, y + i * sizes.line))];
   }
