@@ -81,7 +81,7 @@ const stage = {
     roundTrip: ({ min, max }: { readonly min: number; readonly max: number }): string =>
       formatMillisecondRange(min, max),
     labeled: (time: string): string => `RTT ${time}`,
-    roundTrips: (trips: readonly (readonly string[])[]): string =>
+    roundTrips: (trips: readonly (readonly [string, string, string])[]): string =>
       `RTT: ${trips.map(([one, other, time]) => `${one} to ${other} ${time}`).join(', ')}`,
     /** @param trips each other site's name, and the round trip to it */
     roundTripsFrom: (site: string, trips: readonly (readonly [string, string])[]): string =>

@@ -47,7 +47,9 @@ export function siteMarks(scene: StageScene): Mark[] {
   if (layout.trips) {
     const { x, y, lines: room } = layout.trips;
     const site = siteOf(sites, serverOfInterest(scene)) ?? sites[0];
-    const pairs = sites.flatMap((one, i) => tripsFrom(scene, one, sites.slice(i)).map((trip) => [one.name, ...trip]));
+    const pairs = sites.flatMap((one, i) =>
+      tripsFrom(scene, one, sites.slice(i)).map((trip) => [one.name, ...trip] as const),
+    );
     const every = linesOfTrips(texts.sites.roundTrips(pairs), layout);
     const own = linesOfTrips(texts.sites.roundTripsFrom(site.name, tripsFrom(scene, site, sites)), layout);
     const lines = sites.length < 2 ? [] : every.length <= room ? every : own;
