@@ -1,7 +1,7 @@
 /** Draws a sequence diagram as an SVG file. */
 import { wrapText } from '../picture/marks/fit-text';
 import { describeRow, keyOf } from '../picture/sequence/row-texts';
-import { NAMES_HEIGHT, SequenceFigure, SequenceNames } from '../picture/sequence/SequenceFigure';
+import { namesHeight, SequenceFigure, SequenceNames } from '../picture/sequence/SequenceFigure';
 import css from '../picture/sequence/sequence-figure.css?inline';
 import { layOutSequence, sequenceGrid } from '../picture/sequence/sequence-layout';
 import type { Sequence } from '../picture/sequence/sequence-types';
@@ -30,11 +30,11 @@ export function drawSequence(sequence: Sequence, options: Omit<DrawingOptions, '
     ...linesOf(warning, sequence.isFaulty ? 'var(--fault)' : 'var(--ink-2)'),
     ...linesOf(keyOf(sequence, true), 'var(--ink-3)'),
   ];
-  const bottom = NAMES_HEIGHT + layout.height;
+  const bottom = namesHeight(layout) + layout.height;
   const drawn = (
     <g transform={`translate(0 ${MARGIN})`}>
       <SequenceNames layout={layout} />
-      <g transform={`translate(0 ${NAMES_HEIGHT})`}>
+      <g transform={`translate(0 ${namesHeight(layout)})`}>
         <SequenceFigure layout={layout} />
       </g>
       {footer.map(({ line, fill }, i) => (

@@ -16,23 +16,30 @@ import {
   type SequenceGrid,
   type SequenceLabel,
   type SequenceLayout,
+  siteLabels,
   trackOffset,
 } from './sequence-layout';
 import { CLIENTS, type SequenceArrow, type SequenceState } from './sequence-types';
 
-export const NAMES_HEIGHT = 26;
+export const namesHeight = ({ sequence, grid }: SequenceLayout): number =>
+  26 + Math.max(0, ...siteLabels(sequence, grid).map(({ height }) => height + 4));
 
 interface LayoutProps {
   readonly layout: SequenceLayout;
 }
 
-export function SequenceNames({ layout: { sequence, grid } }: LayoutProps) {
+export function SequenceNames({ layout }: LayoutProps) {
+  const { sequence, grid } = layout;
   const font = grid.pitch < 50 ? 12 : grid.font + 1;
-  return sequence.columns.map((id) => (
-    <text key={id} className="seq-name" x={grid.x(id)} y={18} fontSize={font} textAnchor="middle">
-      {fitName(sequence.nameOf(id), grid.pitch - 2, font)}
-    </text>
-  ));
+  const y = namesHeight(layout) - 8;
+  return [
+    siteLabels(sequence, grid).map((label) => <Label key={label.x} label={label} y={y - 18} grid={grid} />),
+    sequence.columns.map((id) => (
+      <text key={id} className="seq-name" x={grid.x(id)} y={y} fontSize={font} textAnchor="middle">
+        {fitName(sequence.nameOf(id), grid.pitch - 2, font)}
+      </text>
+    )),
+  ];
 }
 
 /** Draws the part of the diagram between `top` and `bottom`. */

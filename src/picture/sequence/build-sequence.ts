@@ -1,7 +1,7 @@
 /** Builds the rows of a sequence diagram, and cuts them to a time or a range. */
 
 import type { Violation } from '../../engine/invariants/safety-property';
-import type { Microseconds } from '../../engine/sim';
+import { type Microseconds, type Site, siteOf } from '../../engine/sim';
 import { rulesOffUntil } from '../../engine/trace/rules-off';
 import { arrangeRows } from './arrange-rows';
 import { repeatFolds } from './repeated-events';
@@ -86,17 +86,22 @@ export function planSequence(
     rows.splice(place + 1, 0, { key: `violation ${i}`, events: [], band, from: at, to: at });
   }
   const hasGaps = trace.source.origin?.remarks.some(({ type }) => type === 'fateUnknown') ?? false;
-  const { sides } = rows.findLast(({ links }) => links)?.links ?? start.links;
+  const { sides, traffic } = rows.findLast(({ links }) => links)?.links ?? start.links;
   const hasClients = events.some((event) => event.type !== 'band' && event.column === CLIENTS);
   const servers = sides.map((_, i) => i + 1).filter((id) => focus?.includes(id) ?? true);
   const columns = [...(hasClients || servers.length === 0 ? [CLIENTS] : []), ...servers];
+  const sites: Site[] = [];
+  for (const id of servers) {
+    const { name } = siteOf(traffic.sites, id) ?? {};
+    if (name) sites.push({ name, servers: [...(sites.at(-1)?.name === name ? sites.pop()!.servers : []), id] });
+  }
   // The simulator pads a tiny cluster with spare servers, which the author never mentioned.
   const voters = trace.run.config.voters || sides.length;
   const isInStory = (id: number) =>
     id <= voters || reader.events.some((event) => 'column' in event && event.column === id);
   const hiddenServers = sides.filter((_, i) => !servers.includes(i + 1) && isInStory(i + 1)).length;
   const isFaulty = violations.some(({ at }) => at <= until) || rulesOffUntil(trace.run, until).length > 0;
-  return { ...wording, columns, start, rows, since, until, hasGaps, knowsLogs, hiddenServers, isFaulty };
+  return { ...wording, columns, sites, start, rows, since, until, hasGaps, knowsLogs, hiddenServers, isFaulty };
 }
 
 /** An election that's drawn above a fold has its tally above it too, even if it's the fold that ends the election. */

@@ -2,6 +2,7 @@
 import { type AnyCluster, directedLinkIndex } from '../../engine/sim';
 import type { Connectivity, SequenceNote, SequenceWording } from './sequence-types';
 import { trafficChanges } from './setting-changes';
+import { hasLink, nameAmong, namesOfLinks } from './site-names';
 
 export function connectivityOf({ hosts, network }: AnyCluster): Connectivity {
   const { groups, isolated, cuts, quality, links, holds, sites, roundTrips } = network;
@@ -14,12 +15,9 @@ export function connectivityOf({ hosts, network }: AnyCluster): Connectivity {
   };
 }
 
-const includes = (cuts: Connectivity['cuts'], from: number, to: number) =>
-  cuts.some(([a, b]) => a === from && b === to);
-
 export const onlyReconnects = (before: Connectivity, after: Connectivity): boolean =>
   before.sides.every((side, i) => after.sides[i] === after.sides[side - 1]) &&
-  after.cuts.every(([from, to]) => includes(before.cuts, from, to));
+  after.cuts.every(([from, to]) => hasLink(before.cuts, from, to));
 
 /** Describes a change to the network, or returns null if there's none. */
 export function connectivityNote(
@@ -27,25 +25,27 @@ export function connectivityNote(
   after: Connectivity,
   wording: SequenceWording,
 ): SequenceNote | null {
-  const { texts, nameOf } = wording;
+  const { texts } = wording;
   const parts: { readonly text: string; readonly spoken?: string }[] = [];
-  const groups = [...new Set(after.sides)].map((side) =>
-    after.sides.flatMap((one, i) => (one === side ? nameOf(i + 1) : [])),
-  );
+  const groups = [...new Set(after.sides)]
+    .map((side) => after.sides.flatMap((one, i) => (one === side ? i + 1 : [])))
+    .map((ids) => [...new Set(ids.map((id) => nameAmong(ids, id, after, wording)))]);
   const isRegrouped = after.sides.some((side, i) => side !== (before.sides[i] ?? 1));
   const isSplit = groups.length > 1;
   if (isRegrouped && isSplit) {
-    const text = texts.labeled(texts.band.partition, groups.map((names) => names.join(' ')).join(' | '));
-    parts.push({ text, spoken: texts.spoken.partition(groups) });
+    // A site's name can have spaces in it.
+    const sides = groups.map((names) => (after.traffic.sites ? texts.parts(names) : names.join(' ')));
+    parts.push({
+      text: texts.labeled(texts.band.partition, sides.join(' | ')),
+      spoken: texts.spoken.partition(groups),
+    });
   } else if (isRegrouped) parts.push({ text: texts.band.partitionEnds });
   const addLinks = (change: 'cut' | 'repaired', one: Connectivity, other: Connectivity) => {
-    const links = one.cuts
-      .filter(([from, to]) => !includes(other.cuts, from, to))
-      .map(([from, to], _, all) => ({ from, to, isBothWays: includes(all, to, from) }))
-      .filter(({ from, to, isBothWays }) => !isBothWays || from < to);
+    const changed = one.cuts.filter(([from, to]) => !hasLink(other.cuts, from, to));
+    const links = namesOfLinks(changed, one, wording);
     if (links.length === 0) return false;
-    const signs = links.map(({ from, to, isBothWays }) => `${nameOf(from)}${isBothWays ? '–' : '→'}${nameOf(to)}`);
-    const words = links.map(({ from, to, isBothWays }) => texts.traffic.link(nameOf(from), nameOf(to), isBothWays));
+    const signs = links.map(([from, to, isBothWays]) => `${from}${isBothWays ? '–' : '→'}${to}`);
+    const words = links.map((link) => texts.traffic.link(...link));
     parts.push({ text: texts.labeled(texts.band[change], texts.parts(signs)), spoken: texts.spoken[change](words) });
     return true;
   };

@@ -28,7 +28,7 @@ const wrapped = (text: string, columns = 1): string =>
 const idOf = (column: number) => (column === CLIENTS ? 'Client' : `S${column}`);
 
 export function mermaidText(sequence: Sequence, warning = ''): string {
-  const { columns, rows, texts, nameOf, until, hiddenServers } = sequence;
+  const { columns, sites, rows, texts, nameOf, until, hiddenServers } = sequence;
   const distance = (from: number, to: number) => Math.abs(columns.indexOf(to) - columns.indexOf(from));
   const ends = [...new Set([columns[0], columns[columns.length - 1]])].map(idOf).join(',');
   const across = (text: string) => `Note over ${ends}: ${wrapped(text, Math.max(2, columns.length / 2))}`;
@@ -67,8 +67,11 @@ export function mermaidText(sequence: Sequence, warning = ''): string {
     ...(rows.some(({ stubs }) => stubs?.length) ? [texts.key.open] : []),
     ...(hiddenServers > 0 ? [texts.key.hidden(hiddenServers)] : []),
   ];
-  const participants = columns.map(
-    (id) => `participant ${idOf(id)}${nameOf(id) === idOf(id) ? '' : ` as ${escaped(nameOf(id))}`}`,
-  );
+  const participants = columns.flatMap((id) => [
+    // Without a color, a name such as Orange would be taken for one.
+    ...sites.flatMap(({ name, servers }) => (servers[0] === id ? `box transparent ${escaped(name)}` : [])),
+    `participant ${idOf(id)}${nameOf(id) === idOf(id) ? '' : ` as ${escaped(nameOf(id))}`}`,
+    ...sites.flatMap(({ servers }) => (servers.at(-1) === id ? 'end' : [])),
+  ]);
   return `${['sequenceDiagram', SPACING, ...participants, ...(warning ? [across(warning)] : []), ...rows.flatMap(linesOf), across(texts.sentences(key))].join('\n  ')}\n`;
 }

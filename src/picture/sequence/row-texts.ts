@@ -16,6 +16,7 @@ import {
   type SequenceRow,
   type SequenceWording,
 } from './sequence-types';
+import { nameAmong } from './site-names';
 
 const isLostBy = ({ loss, ended }: SequenceArrow, time: Microseconds): boolean =>
   loss !== undefined && ended !== undefined && ended.at <= time;
@@ -122,9 +123,11 @@ function logSentences(sequence: Sequence): string[] {
 /** Sets the scene for a diagram that doesn't start with a new cluster, or that shows one of several groups. */
 export function openingNote(sequence: Sequence): SequenceNote | null {
   const { start, columns, texts, nameOf, kit, group, knowsLogs } = sequence;
+  const down = columns.filter((id) => start.lifelines[id]?.status === 'crashed');
   const parts = start.lifelines.flatMap((life, id) => {
     if (life === undefined || !columns.includes(id)) return [];
-    if (life.status !== 'up') return (life.status === 'crashed' ? texts.band.down : texts.band.paused)(nameOf(id));
+    if (down.includes(id)) return texts.band.down(nameAmong(down, id, start.links, sequence));
+    if (life.status !== 'up') return texts.band.paused(nameOf(id));
     if (life.role === 'candidate' && kit.hasRoles) return texts.band.candidate(nameOf(id), life.currentTerm);
     return life.role === 'leader' && kit.needsLeader
       ? texts.band.leader(nameOf(id), kit.hasRoles ? life.currentTerm : null)
@@ -135,7 +138,7 @@ export function openingNote(sequence: Sequence): SequenceNote | null {
   const network = networkNote(start.links, sequence);
   if (parts.length === 0 && network === null) return null;
   const [text, spoken] = [network?.text, network?.spoken].map((last) =>
-    texts.spoken.ended(texts.sentences(last ? [...parts, last] : parts)),
+    texts.spoken.ended(texts.sentences([...new Set(parts), last ?? []].flat())),
   );
   return { kind: 'opening', text, spoken };
 }

@@ -225,13 +225,25 @@ function measure(...given: Parameters<typeof labelsOf>): RowLabels {
   return { labels, above, below: Math.max(4, ...labels.map(({ y, height }) => y + height)) + margin };
 }
 
+/** The names of the sites, each as wide as its columns and ending at `bottom`. */
+export function siteLabels({ sites }: Sequence, { x, pitch, font, leading }: SequenceGrid, bottom = 0) {
+  return sites.map(({ name, servers }): SequenceLabel => {
+    const width = servers.length * pitch - 4;
+    const lines = wrapText(name, width / WIDER, font);
+    const height = lines.length * leading + 4;
+    const left = x(servers[0]) - pitch / 2 + 2;
+    return { lines, look: 'plain', anchor: 'middle', term: 0, x: left, y: bottom - height, width, height };
+  });
+}
+
 function withNamesAbove({ labels, above, below }: RowLabels, grid: SequenceGrid, sequence: Sequence): RowLabels {
   const names = sequence.columns.map((id) => {
     const name = fitName(sequence.nameOf(id), grid.pitch - 4, grid.font);
     const label = labelAt(grid, name, grid.x(id), grid.pitch, { look: 'minor', anchor: 'middle', term: 0 });
     return { ...label, y: -above - label.height - 4 };
   });
-  return { labels: [...names, ...labels], above: 6 - names[0].y, below };
+  names.push(...siteLabels(sequence, grid, names[0].y));
+  return { labels: [...names, ...labels], above: 6 - Math.min(...names.map(({ y }) => y)), below };
 }
 
 /** @param namesEvery how many pixels apart to repeat the names of the columns */

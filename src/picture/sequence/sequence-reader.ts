@@ -10,6 +10,7 @@ import {
   type Microseconds,
   moveAt,
   type Run,
+  siteOf,
 } from '../../engine/sim';
 import { commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -183,6 +184,10 @@ export class SequenceReader {
       }
     }
     for (const note of notes) if (note.followsSends) addNote(note);
+    const { links, cluster } = this;
+    const site = before?.status === after?.status ? undefined : siteOf(links.traffic.sites, transition.server ?? 0);
+    if (site?.servers.every((id) => cluster.hosts[id - 1].status === 'crashed'))
+      this.events.push({ type: 'band', kind: 'fault', at, links, text: this.wording.texts.band.down(site.name) });
   }
 
   /** A request says what it checks if it fails the consistency check, or if it's the first to pass after a failure. */

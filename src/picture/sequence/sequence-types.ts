@@ -1,5 +1,12 @@
 import type { Operation } from '../../engine/cluster-model';
-import type { AnyServerSummary, AnyTransition, MessageLossReason, Microseconds, NetworkState } from '../../engine/sim';
+import type {
+  AnyServerSummary,
+  AnyTransition,
+  MessageLossReason,
+  Microseconds,
+  NetworkState,
+  Site,
+} from '../../engine/sim';
 import type { AppliedState } from '../../engine/trace/missed-value';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 import type { SequenceTexts } from '../../i18n';
@@ -167,6 +174,8 @@ export interface SequenceRow {
 
 export interface Sequence extends SequenceWording {
   readonly columns: readonly number[];
+  /** Each run of adjacent columns in one site. A site that has gained a server may have several. */
+  readonly sites: readonly Site[];
   readonly start: SequenceState;
   readonly rows: readonly SequenceRow[];
   readonly since: Microseconds;

@@ -1,7 +1,9 @@
 /** Says which rules, options, and network conditions have changed. */
+import { cross, groups } from 'd3';
 import { type Action, directedLinkIndex, halfOf, type LinkQuality, qualityOfLink, type Run } from '../../engine/sim';
 import { optionChanges } from '../../engine/trace/explain/quorum-facts';
 import type { Connectivity, SequenceNote, SequenceWording } from './sequence-types';
+import { namesOfLinks } from './site-names';
 
 export function optionsNote(
   run: Run,
@@ -23,12 +25,8 @@ export function optionsNote(
 }
 
 /** One sentence for each change to how messages are delayed, lost, duplicated, or held. */
-export function trafficChanges(
-  before: Connectivity,
-  after: Connectivity,
-  { texts, nameOf }: SequenceWording,
-): string[] {
-  const words = texts.traffic;
+export function trafficChanges(before: Connectivity, after: Connectivity, wording: SequenceWording): string[] {
+  const words = wording.texts.traffic;
   const ofLatency = ({ latency }: Pick<LinkQuality, 'latency'>, where: string) =>
     words.latency(where, latency.min, latency.max);
   const aspects: ((quality: LinkQuality, where: string) => string)[] = [
@@ -42,17 +40,10 @@ export function trafficChanges(
   const ids = after.sides.map((_, i) => i + 1);
   /** Says the same thing once about all the links to which it applies. */
   const aboutLinks = (sentenceAt: (from: number, to: number) => ((where: string) => string) | null) => {
-    const said = (from: number, to: number) => sentenceAt(from, to)?.('');
-    const groups = new Map<string, { say: (where: string) => string; links: string[] }>();
-    for (const from of ids)
-      for (const to of ids) {
-        const say = from === to ? null : sentenceAt(from, to);
-        const isBothWays = said(from, to) === said(to, from);
-        if (say === null || (isBothWays && from > to)) continue;
-        const links = groups.get(say(''))?.links ?? [];
-        groups.set(say(''), { say, links: [...links, words.link(nameOf(from), nameOf(to), isBothWays)] });
-      }
-    return [...groups.values()].map(({ say, links }) => say(words.where(links)));
+    const links = cross(ids, ids).filter(([from, to]) => from !== to && sentenceAt(from, to));
+    return groups(links, (link) => sentenceAt(...link)!('')).map(([, same]) =>
+      sentenceAt(...same[0])!(words.where(namesOfLinks(same, after, wording).map((link) => words.link(...link)))),
+    );
   };
   const { sites = [], roundTrips = [] } = now;
   const trips = roundTrips

@@ -1,5 +1,6 @@
 /** What each English band across a sequence diagram claims. A sentence that isn't listed here is false. */
-import { directedLinkIndex, type LinkQuality } from '../../engine/sim';
+import { cross } from 'd3';
+import { directedLinkIndex, type LinkQuality, qualityOfLink } from '../../engine/sim';
 import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { booleanOptionNames, ruleNames } from '../../i18n/en/sandbox/option-names';
@@ -15,18 +16,14 @@ export function isTrueBand(text: string, trace: Trace, time: number): boolean {
   const options: Record<string, unknown> = { ...cluster.options };
   const pairs = hosts.flatMap(({ id: a }) => hosts.flatMap(({ id: b }) => (a === b ? [] : [[a, b]])));
   const isTogether = ([a, b]: number[]) => groups[a - 1] === groups[b - 1] && !isolated[a - 1] && !isolated[b - 1];
-  const linksIn = (words: string) =>
-    [...words.matchAll(/S(\d)(–|→| and | to )S(\d)/g)].flatMap(([, a, sign, b]) =>
-      (/–|and/.test(sign)
-        ? [
-            [a, b],
-            [b, a],
-          ]
-        : [[a, b]]
-      ).map(([from, to]) => directedLinkIndex(+from, +to)),
-    );
+  const endsIn = (words: string) =>
+    [...words.matchAll(/((?:S\d\+?)+)(–|→| and | to )((?:S\d\+?)+)/g)].flatMap(([, a, sign, b]) => [
+      ...cross(numbersIn(a), numbersIn(b)),
+      ...(/–|and/.test(sign) ? cross(numbersIn(b), numbersIn(a)) : []),
+    ]);
+  const linksIn = (words: string) => endsIn(words).map((ends) => directedLinkIndex(...ends));
   const onEvery = (where: string, test: (quality: LinkQuality) => boolean) =>
-    (where ? linksIn(where).map((link) => network.links[link] ?? network.quality) : [network.quality]).every(test);
+    (where ? endsIn(where).map((ends) => qualityOfLink(network, ...ends)) : [network.quality]).every(test);
   const viewOf = (id: string | number) => trace.kit.viewOf(hosts[+id - 1], cluster, time);
   const isTrue = (sentence: string) =>
     holds(
@@ -93,7 +90,11 @@ export function isTrueBand(text: string, trace: Trace, time: number): boolean {
         ],
         [/The priorities are now (.+)/, (list) => `${options.priorities}` === `${list.match(/\d+(?= for)/g)}`],
         [/S(\d) starts up/, (id) => hosts.length === +id],
-        [/S(\d) is (down|paused)/, (id, status) => hosts[+id - 1].status === (status === 'down' ? 'crashed' : status)],
+        [
+          /((?:S\d\+?)+) is (down|paused)/,
+          (ids, status) =>
+            numbersIn(ids).every((id) => hosts[id - 1].status === (status === 'down' ? 'crashed' : status)),
+        ],
         [
           /S(\d) is (?:the|a) (leader|candidate)(?: in term (\d+))?/,
           (id, role, term) => viewOf(id).role === role && (!term || viewOf(id).term === +term),
@@ -113,5 +114,6 @@ export function isTrueBand(text: string, trace: Trace, time: number): boolean {
       ],
       sentence,
     );
+  for (const { name, servers } of network.sites ?? []) text = text.replaceAll(name, `S${servers.join('+S')}`);
   return text.replace(/\.$/, '').split('. ').every(isTrue);
 }

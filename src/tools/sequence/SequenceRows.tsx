@@ -3,7 +3,7 @@ import '../../picture/sequence/sequence-figure.css';
 import './sequence.css';
 import { type KeyboardEvent, useId, useLayoutEffect, useMemo, useRef, useState } from 'react';
 import { describeRow, keyOf, timeLabel } from '../../picture/sequence/row-texts';
-import { NAMES_HEIGHT, SequenceFigure, SequenceNames } from '../../picture/sequence/SequenceFigure';
+import { namesHeight, SequenceFigure, SequenceNames } from '../../picture/sequence/SequenceFigure';
 import { layOutSequence, sequenceGrid } from '../../picture/sequence/sequence-layout';
 import { Button, useSize } from '../../ui';
 import { type LiveSequence, useSequence } from './useSequence';
@@ -61,7 +61,7 @@ export function SequenceRows({ sequence, times, current, select, activate, showE
           {texts.earlier(since)}
         </Button>
       )}
-      <svg className="sequence__names" height={NAMES_HEIGHT} aria-hidden="true">
+      <svg className="sequence__names" height={namesHeight(layout)} aria-hidden="true">
         <SequenceNames layout={layout} />
       </svg>
       {rows.length === 0 && <p className="sequence__empty">{texts.empty}</p>}
