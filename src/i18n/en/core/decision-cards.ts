@@ -5,6 +5,7 @@ import type {
   IndexAndTerm,
   VoteTallyRow,
 } from '../../../engine/trace/decision-evidence';
+import { formatDuration } from '../../format-numbers';
 import { serverName as server } from '../../server-display-names';
 import { commonPhrases } from './common-phrases';
 import { stageDescriptionTexts } from './stage-description';
@@ -249,6 +250,7 @@ export const decisionCardTexts = {
     restarts: 'restarts',
     timesOut: 'times out',
   },
+  committedIn: (write: string, took: number): string => `${write} committed in ${formatDuration(took)}`,
   /** Replace the labels of a crash when a server is shut down on purpose. */
   shutdown: { stops: 'stops', stopped: 'Stopped' },
   network: { splits: 'The network is partitioned', heals: 'The network heals' },

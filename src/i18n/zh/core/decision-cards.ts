@@ -5,6 +5,7 @@ import type {
   VoteTallyRow,
 } from '../../../engine/trace/decision-evidence';
 import type { DecisionCardTexts } from '../../en/core/decision-cards';
+import { formatDuration } from '../../format-numbers';
 import { serverName as server } from '../../server-display-names';
 import { stageDescriptionTexts } from './stage-description';
 
@@ -226,6 +227,7 @@ export const decisionCardTexts: DecisionCardTexts = {
     restarts: '重启',
     timesOut: '超时',
   },
+  committedIn: (write, took) => `${write} 已提交，用时 ${formatDuration(took)}`,
   shutdown: { stops: '停机', stopped: '已停机' },
   network: { splits: '网络分区了', heals: '网络恢复了' },
   causes: {

@@ -3,6 +3,7 @@
 import { MILLISECOND, type Microseconds } from '../../../engine/sim';
 import type { DecisionView } from '../../../engine/trace/decision-evidence';
 import { violationsOf } from '../../../engine/trace/trace-violations';
+import { entryAtIndex } from '../../logs/log-lookup';
 import { faded } from '../../marks/blend-marks';
 import { labelMarks, type Words } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
@@ -72,18 +73,37 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
     const note = lineMarks(scene, { key: 'notice', text: texts.verdicts.veil.note(view.you), look: 'quiet' });
     return [...claimMarks(scene, null), ...note];
   }
+  const timed = timedCommitsOf(scene);
   const said = [
     ...disagreementMarks(scene),
     ...(view.findings?.wrongServers ?? []).map((id) => redCircle(scene, id)),
     ...(view.findings?.wrongEntries ?? []).flatMap((cell) => outlineMarks(scene, 'violation outline', cell, 'broken')),
     ...claimMarks(scene, view.notice === 'blank' ? null : scene.note),
-    ...(hasVerdicts ? verdictMarks(scene) : []),
+    ...(hasVerdicts && timed.length === 0 ? verdictMarks(scene) : []),
+    ...timed.flatMap(({ at, text }, i) => {
+      const shown = 2 * scene.during(at, timed[i + 1]?.at ?? Infinity) - 1;
+      return shown > 0 ? faded(lineMarks(scene, { key: `commit time ${at}`, text, look: 'strong' }), shown) : [];
+    }),
   ];
   if (said.length > 0 || view.notice === 'blank') return said;
   if (scene.look.hidesAnswers && scene.shows('logs') && !scene.shows('commit'))
     return lineMarks(scene, { key: 'notice', text: texts.verdicts.commitsHidden, look: 'plain' });
   if (!view.notice) return networkNote(scene);
   return lineMarks(scene, { key: 'notice', text: texts.verdicts.notices[view.notice], look: 'quiet' });
+}
+
+/**
+ * How long each write in a step took to commit, which is the point of a lesson with sites. It goes in this line because
+ * the label in the log often has no room.
+ */
+function timedCommitsOf(scene: StageScene) {
+  const { trace, subject, view } = scene;
+  if (!trace.run.config.sites || !scene.look.comesToRest || subject.claim || view.notice) return [];
+  return scene.changes.flatMap(({ kind, server, at }) => {
+    const write = kind === 'committed' && trace.writes.findLast(({ commit }) => commit?.at === at);
+    const entry = write && entryAtIndex(scene.atEnd().frame.servers[server - 1].log, write.index);
+    return entry ? { at, text: scene.texts.verdicts.committedIn(scene.labelOf(entry), at - write.appendedAt) } : [];
+  });
 }
 
 /**
@@ -101,11 +121,12 @@ function reportedViolation({
   return violationToShow([broken, ...violationsOf(trace)], { ...frame, time }, playedFrom);
 }
 
-/** Whether the step's final picture needs the note line, to explain a server's decision or what went wrong. */
+/** Whether the step's final picture needs the note line, for a decision, a commit's time, or what went wrong. */
 export function endsWithNote(scene: StageScene): boolean {
   const { view, options } = scene;
   return (
     view.isHarm === true ||
+    timedCommitsOf(scene).length > 0 ||
     (showsVerdicts(scene) && (Boolean(options.broken) || verdictMarks(scene.atEnd()).length > 0))
   );
 }
