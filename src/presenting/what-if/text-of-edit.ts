@@ -2,7 +2,7 @@ import { type LogTable, printTable } from '../../engine/scenario-text';
 import { linksBetween, MILLISECOND, roundTripBetween } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 
-/** The scenario for a slide whose logs have been edited. It keeps the sites, with the round trips that they have now. */
+/** The scenario that starts from a cluster's logs. It keeps the sites, with the round trips that they have now. */
 export function textOfEdit(table: LogTable, { network }: Frame): string {
   const { sites = [] } = network;
   const lines = sites.map(

@@ -1,11 +1,11 @@
 import { withoutUsualTerms } from '../../activities/example/table-edits';
 import { tableOfFrame } from '../../engine/log-questions';
-import { printTable } from '../../engine/scenario-text';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import type { LectureScenarioStep, LectureStep } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { editableNotesOf } from '../../presenting/plan/slide-edits';
+import { textOfEdit } from '../../presenting/what-if/text-of-edit';
 import { showsStage } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 
@@ -15,13 +15,15 @@ import { traceOfStep } from '../../steps/step-stage';
  */
 export function scenarioStepOfSlide(saved: LectureStep, step: SlideStep): LectureScenarioStep | null {
   const [minutes, notes] = [saved.minutes, editableNotesOf(saved, step)];
-  const table = showsStage(step) ? tableOfFrame(frameAt(traceOfStep(step), step.time)) : '';
+  if (!showsStage(step)) return null;
+  const frame = frameAt(traceOfStep(step), step.time);
+  const table = tableOfFrame(frame);
   if (typeof table === 'string') return null;
   const caption = saved.caption || markdownOf(step.sentence);
   const sentence = caption === '' ? '' : `\n> ${caption.replaceAll(/\s*\n\s*/g, ' ')}\n`;
   return {
     type: 'scenario',
-    text: `${printTable(withoutUsualTerms(table))}\n${sentence}`,
+    text: `${textOfEdit(withoutUsualTerms(table), frame)}\n${sentence}`,
     ...(minutes ? { minutes } : {}),
     ...(notes ? { notes } : {}),
   };
