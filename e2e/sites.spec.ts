@@ -85,3 +85,22 @@ test('an iframe offers the moves on a site that its author allows', async ({ pag
   await expect(page.getByRole('button', { name: en.move.write() })).toBeEnabled();
   await expect(site).toHaveCount(0);
 });
+
+test('the Embed page keeps Data centers in an image and in an iframe', async ({ page }) => {
+  await page.goto('#embed');
+  await page.getByRole('radio', { name: en.embedBuilder.figure.sources.sites }).check();
+  await page.getByRole('button', { name: en.embedBuilder.withoutScripts }).click();
+  const post = page.getByRole('dialog').locator('.download', { hasText: en.download.post });
+  await post.getByRole('button', { name: en.download.formats.picture }).click();
+  await expect(post.getByRole('textbox')).toHaveValue(new RegExp(`With ${ohio} down`));
+  await page.keyboard.press('Escape');
+  await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
+  await expect(page.frameLocator('iframe').getByRole('button', { name: ohio, exact: true })).toBeVisible();
+});
+
+test('a cluster keeps its sites when its logs are opened as text', async ({ page }) => {
+  await openPage(page, link);
+  await runPaletteCommand(page, en.commands.ask.label);
+  await page.getByRole('link', { name: en.example.answers.edit }).click();
+  await expect(page.getByRole('textbox', { name: en.example.editor })).toContainText(`site ${ohio}: S3, S4`);
+});

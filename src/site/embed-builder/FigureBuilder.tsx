@@ -107,13 +107,20 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
     return options && original ? withFigureLine(original, options) : original;
   }, [source, part, chosen, examples]);
   const text = source !== 'own' ? builtIn : isSample ? texts.first : own.text;
-  const shown = useDeferredValue(text);
+  const deferred = useDeferredValue(text);
+  // Only typing is deferred, because a running figure can hold up a deferred value for seconds.
+  const shown = source === 'own' ? deferred : text;
   const [cursorLine, setCursorLine] = useState(0);
   const lesson = useMemo(() => compileLesson(shown), [shown]);
   const [run, runForAudience] = useMemo(() => {
-    const own = lesson.ok && source === 'own' ? lesson.value.scenes[0].run : undefined;
-    return own ? [own, forAudience(own)].map((one) => encodeAnyRun(one)) : [];
-  }, [lesson, source]);
+    // A part with its usual options is exported from its tour, which knows the central steps.
+    if (source === 'live' || (source === 'part' && !chosen?.part) || !lesson.ok) return [];
+    const [{ run }] = lesson.value.scenes;
+    // Nobody can crash a site in an image, so a short story does.
+    const story = `# ${texts.sources.sites}\n${lesson.value.text}\n${texts.sitesStory(examples)}`;
+    const told = source === 'sites' ? compileLesson(story) : lesson;
+    return [told.ok ? told.value.scenes[0].run : run, forAudience(run)].map((one) => encodeAnyRun(one));
+  }, [lesson, source, chosen, texts, examples]);
   const parsed = useMemo(() => parseScenario(text), [text]);
   const options = parsed.ok ? parsed.value.figure : null;
 
@@ -122,7 +129,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const height = useMemo(() => estimateFigureHeight(shown), [shown]);
   const sandbox = options?.sandbox === true;
   const code = figureCode(kind, { text, base: folder ?? '', language, sandbox, height, notice: texts.notice });
-  const chapter = source === 'own' ? 'own' : (part?.tour.id ?? PARTITION.tour);
+  const chapter = run ? 'own' : (part?.tour.id ?? PARTITION.tour);
   return (
     <section className="builder__main builder__main--figure">
       <div className="builder__sources">
