@@ -2,12 +2,16 @@ import { expect, test } from 'vitest';
 import { CENTRAL_MOMENTS } from '../../content/central-moments';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson } from '../../engine/scenario-text';
+import { threeSites } from '../../figure/live-cluster';
 import { loadTexts } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { describeInLines } from '../../picture/stage/describe-marks';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { ANY, en, matching } from '../../testing/wording';
 import { loadDownloadPlans } from '../download/load-download-plans';
 import { drawFilm, drawNumberedPicture } from './draw-post';
 import { centralStepsOf, keyStepsOfPost } from './post-steps';
-import { altTextOf, framesOfPost } from './post-stills';
+import { altTextOf, framesOfPost, stillsOfPost } from './post-stills';
 
 const FRAME_MS = 100;
 
@@ -96,4 +100,15 @@ test('only a scene with a rule off says so, in the words of its author', async (
   const options = 'label rule-off "Kein Raft"\nwithout election-restriction';
   const { count, frame } = drawFilm((await postsOfText(options, '\nscene\nservers 3\n> Raft.')).whole, FRAME_MS, '');
   expect([0, count - 1].map((n) => frame(n).includes('>Kein Raft<'))).toEqual([true, false]);
+});
+
+test.each(['en', 'zh'] as const)('the image and the GIF of Data centers time both writes in %s', async (language) => {
+  const { stage, embedBuilder } = loadAllTextsSync(language);
+  const { examples } = stage.sites;
+  const { scenes } = lessonOrThrow(`${threeSites(examples)}\nelect S1\n${embedBuilder.figure.sitesStory(examples)}`);
+  const { key } = await postsOf(`#lecture=own&run=${encodeAnyRun(scenes[0].run)}`, undefined, language);
+  const stills = [...stillsOfPost(key), framesOfPost(key, FRAME_MS).at(-1)!];
+  expect(stills.map((still) => describeInLines(still, { texts: stage }).join())).toEqual(
+    [12, 70, 70].map((ms, i) => expect.stringContaining(stage.verdicts.committedIn(i ? 'x←2' : 'x←1', ms * 1000))),
+  );
 });
