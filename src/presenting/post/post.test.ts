@@ -3,8 +3,7 @@ import { CENTRAL_MOMENTS } from '../../content/central-moments';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson } from '../../engine/scenario-text';
 import { threeSites } from '../../figure/live-cluster';
-import { loadTexts } from '../../i18n';
-import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { EMBED_BUILDER_TEXTS, loadTexts } from '../../i18n';
 import { describeInLines } from '../../picture/stage/describe-marks';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { ANY, en, matching } from '../../testing/wording';
@@ -103,12 +102,17 @@ test('only a scene with a rule off says so, in the words of its author', async (
 });
 
 test.each(['en', 'zh'] as const)('the image and the GIF of Data centers time both writes in %s', async (language) => {
-  const { stage, embedBuilder } = loadAllTextsSync(language);
+  const { stage } = await loadTexts(language);
+  const { figure } = await EMBED_BUILDER_TEXTS.load(language);
   const { examples } = stage.sites;
-  const { scenes } = lessonOrThrow(`${threeSites(examples)}\nelect S1\n${embedBuilder.figure.sitesStory(examples)}`);
+  const { scenes } = lessonOrThrow(
+    `${threeSites(examples)}\nelect S1\n${figure.sitesStory(examples[0], examples[1], examples[2])}`,
+  );
   const { key } = await postsOf(`#lecture=own&run=${encodeAnyRun(scenes[0].run)}`, undefined, language);
   const stills = [...stillsOfPost(key), framesOfPost(key, FRAME_MS).at(-1)!];
   expect(stills.map((still) => describeInLines(still, { texts: stage }).join())).toEqual(
-    [12, 70, 70].map((ms, i) => expect.stringContaining(stage.verdicts.committedIn(i ? 'x←2' : 'x←1', ms * 1000))),
+    [12, 70, 70].map((ms, i) =>
+      expect.stringContaining(stage.verdicts.committedIn(i ? 'x←2' : 'x←1', ms * 1000).replace('\u00a0', ' ')),
+    ),
   );
 });

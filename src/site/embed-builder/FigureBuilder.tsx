@@ -117,7 +117,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
     if (source === 'live' || (source === 'part' && !chosen?.part) || !lesson.ok) return [];
     const [{ run }] = lesson.value.scenes;
     // Nobody can crash a site in an image, so a short story does.
-    const story = `# ${texts.sources.sites}\n${lesson.value.text}\n${texts.sitesStory(examples)}`;
+    const story = `# ${texts.sources.sites}\n${lesson.value.text}\n${texts.sitesStory(examples[0], examples[1], examples[2])}`;
     const told = source === 'sites' ? compileLesson(story) : lesson;
     return [told.ok ? told.value.scenes[0].run : run, forAudience(run)].map((one) => encodeAnyRun(one));
   }, [lesson, source, chosen, texts, examples]);

@@ -32,11 +32,8 @@ export const embedBuilderTexts = {
     notice: 'A Raft cluster, animated by figure.js.',
     aboutLive:
       'Readers can partition the network to get two leaders, and then write to both. The code starts S1 as the leader and gives S4 a short timeout, so that the second election is quick.',
-    sitesStory: ([
-      home,
-      near,
-      far,
-    ]: readonly string[]) => `> ${home} doesn’t have a majority by itself, so S1 waits for ${near}, the nearest site.
+    sitesStory: (home: string, near: string, far: string) =>
+      `> ${home} doesn’t have a majority by itself, so S1 waits for ${near}, the nearest site.
 write x=1 at S1
 > With ${near} down, S1 has to wait for ${far}, which is much farther away.
 crash ${near}

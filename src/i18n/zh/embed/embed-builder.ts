@@ -31,7 +31,7 @@ export const embedBuilderTexts: typeof english = {
     notice: 'Raft 集群动画，由 figure.js 绘制。',
     aboutLive:
       '读者可以制造网络分区，得到两个领导者，再分别向它们写入。代码让 S1 先当选，并缩短 S4 的超时，这样第二次选举很快就有结果。',
-    sitesStory: ([home, near, far]) => `> ${home}的节点凑不够多数派，所以 S1 要等最近的${near}机房确认。
+    sitesStory: (home, near, far) => `> ${home}的节点凑不够多数派，所以 S1 要等最近的${near}机房确认。
 write x=1 at S1
 > ${near}机房宕机后，S1 只能等远得多的${far}机房。
 crash ${near}

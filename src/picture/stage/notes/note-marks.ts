@@ -82,7 +82,7 @@ export function noteMarks(scene: StageScene, isHarmMarked: boolean): readonly Ma
     ...(hasVerdicts && timed.length === 0 ? verdictMarks(scene) : []),
     ...timed.flatMap(({ at, text }, i) => {
       const shown = 2 * scene.during(at, timed[i + 1]?.at ?? Infinity) - 1;
-      return shown > 0 ? faded(lineMarks(scene, { key: `commit time ${at}`, text, look: 'strong' }), shown) : [];
+      return shown > 0 ? faded(lineMarks(scene, { key: `verdict time ${at}`, text, look: 'strong' }), shown) : [];
     }),
   ];
   if (said.length > 0 || view.notice === 'blank') return said;
