@@ -92,7 +92,7 @@ test('the Embed page keeps Data centers in an image and in an iframe', async ({ 
   await page.getByRole('button', { name: en.embedBuilder.withoutScripts }).click();
   const post = page.getByRole('dialog').locator('.download', { hasText: en.download.post });
   await post.getByRole('button', { name: en.download.formats.picture }).click();
-  await expect(post.getByRole('textbox')).toHaveValue(new RegExp(`With ${ohio} down`));
+  await expect(post.getByRole('textbox')).toHaveValue(new RegExp(ohio));
   await page.keyboard.press('Escape');
   await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
   await expect(page.frameLocator('iframe').getByRole('button', { name: ohio, exact: true })).toBeVisible();

@@ -186,7 +186,7 @@ export class SequenceReader {
     for (const note of notes) if (note.followsSends) addNote(note);
     const { links, cluster } = this;
     const site = before?.status === after?.status ? undefined : siteOf(links.traffic.sites, transition.server ?? 0);
-    if (site?.servers.every((id) => cluster.hosts[id - 1].status === 'crashed'))
+    if (site && site.servers.length > 1 && site.servers.every((id) => cluster.hosts[id - 1].status === 'crashed'))
       this.events.push({ type: 'band', kind: 'fault', at, links, text: this.wording.texts.band.down(site.name) });
   }
 

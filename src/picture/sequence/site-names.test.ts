@@ -15,6 +15,7 @@ const sceneOf = (lines: string) =>
 test.each([
   ['crash Ohio', ['Ohio is down']],
   ['crash S3', []],
+  ['crash Oregon', []],
   ['isolate Ohio', ['Partition: Virginia, Oregon | Ohio']],
   ['isolate S3', ['Partition: Virginia, S4, Oregon | S3']],
   ['cut between Virginia and Ohio', ['Link cut: Virginia–Ohio']],
