@@ -46,7 +46,7 @@ test('every column is under its site’s name, even a new one, and the name stay
   expect(mermaidText(sequence).replace(/\n +(participant )?/g, ' ')).toContain(
     `${first} S1 S2 end box transparent Ohio S3 S4 end box transparent Oregon S5 end ${first} S6 end`,
   );
-  const { svg } = drawSequence(sequence, {});
+  const { svg } = drawSequence(sequence, { theme: 'light' });
   const names = [...svg.matchAll(/>(A&[^<]*|Ohio|Oregon)<\/text>/g)].map(([, name]) => name.slice(0, 2));
   expect(names.slice(0, 4)).toEqual(['A&', 'Oh', 'Or', 'A&']);
 });
