@@ -106,7 +106,9 @@ function warningAt(x: number, y: number, still: Still, width: number): TextMark[
 /** @param moreHeight the height to add to a figure's usual height */
 export function layOut(still: Still, { texts, width = USUAL_WIDTH, height: given }: DrawingOptions, moreHeight = 0) {
   const height = given ?? stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + moreHeight;
-  const view = still.sentence || still.animation !== undefined ? still.view : { ...still.view, subject: undefined };
+  // With sites, a step keeps its labels even without its caption, because they say how long its write took.
+  const isTold = still.sentence || still.animation !== undefined || still.trace.run.config.sites;
+  const view = isTold ? still.view : { ...still.view, subject: undefined };
   const drawn = { ...still, view };
   const { marks, cuts } = stagePicture(drawn, still.animation ?? null, {
     size: { width, height },

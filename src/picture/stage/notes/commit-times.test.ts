@@ -1,5 +1,6 @@
 import { cross } from 'd3';
 import { expect, test } from 'vitest';
+import { draw } from '../../../draw';
 import { stepsOfFigure } from '../../../figure/figure-content';
 import { threeSites } from '../../../figure/live-cluster';
 import { stillOfStep } from '../../../steps/step-stage';
@@ -24,6 +25,10 @@ function timesIn(text: string, width = 680) {
 test.each(cross(['ring', 'rows'], [360, 680]))('a step says how long its commit took: %s, %i px', (layout, width) => {
   const times = timesIn(`${SITES}\nas ${layout}\n${STORY}`, width);
   expect(times).toEqual(['x←1 committed in 12 ms', '', 'x←2 committed in 70 ms', '']);
+});
+
+test('so does an image of one step', () => {
+  expect(draw(`${SITES}\n${STORY}`, { step: 3 })).toMatch(/committed in 70/);
 });
 
 test('a lesson without sites doesn’t', () => {
