@@ -11,25 +11,25 @@ import type { LayoutNeeds, StageLayout } from './stage-layout';
 const MAX_SITES_WITH_LINES = 3;
 
 /** The room for the arrow of a site's menu, and how much wider its bold name is than other text. */
-const NAME = { arrow: 12, bold: 1.08 };
+const ARROW = 12;
+const BOLD = 1.08;
 
-export const widthOfName = (name: string, font: number): number =>
-  estimateTextWidth(name, font) * NAME.bold + NAME.arrow;
+export const widthOfName = (name: string, font: number): number => estimateTextWidth(name, font) * BOLD + ARROW;
 
 /** The width reserved for a name. Even the narrowest stage has room for “Stockholm.” */
 export const roomForName = (name: string, width: number, { site }: Sizes): number =>
-  Math.min(widthOfName(name, site), Math.max(76, width * 0.22));
+  Math.min(widthOfName(name, site) + 1, Math.max(76, width * 0.22));
 
 /** The largest font in which a name fits on one line, unless that's smaller than a note's. */
 export const fontOfName = (name: string, width: number, { note, site }: Sizes): number =>
-  clamp(Math.floor((width + 0.1 - NAME.arrow) / NAME.bold / estimateTextWidth(name, 1)), note, site);
+  clamp(Math.floor((width - ARROW) / BOLD / estimateTextWidth(name, 1)), note, site);
 
 /** Wraps a name. One that's too long loses its middle, since the names of regions often differ only at the end. */
 export function linesOfName(name: string, width: number, font: number, most: number): string[] {
   const letters = name.match(/.\p{M}*/gu) ?? [];
   for (let text = name; ; text = letters.toSpliced(-3, 0, '…').join('')) {
-    const lines = breakLines(text, (width + 0.1 - NAME.arrow) / NAME.bold, font);
-    if (letters.length < 5 || (lines.length <= most && lines.every((line) => widthOfName(line, font) <= width + 0.1)))
+    const lines = breakLines(text, (width - ARROW) / BOLD, font);
+    if (letters.length < 5 || (lines.length <= most && lines.every((line) => widthOfName(line, font) <= width)))
       return lines;
     letters.splice(-4, 1);
   }

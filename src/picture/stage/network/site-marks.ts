@@ -25,7 +25,7 @@ export function siteMarks(scene: StageScene): Mark[] {
       const heading = points.find((seat) => seat.heading)?.heading;
       if (!heading) return [];
       const { x, y, font, lines } = heading;
-      const key = `${part > 0 ? `part ${part} of ` : ''}site ${all.indexOf(site)}`;
+      const key = `${'+'.repeat(part)}site ${all.indexOf(site)}`;
       const [first, last] = [points[0], points[points.length - 1]];
       const d = `M${[first, ...points].map(formatSvgPoint).join('L')}`;
       const width = first.x + reach - x + 5;
@@ -68,7 +68,7 @@ export function siteMarks(scene: StageScene): Mark[] {
     const d = (gap + reach < length / 2 ? [a, b] : [])
       .map((end) => `M${formatSvgPoint(toward(end, middle, reach))}L${formatSvgPoint(toward(middle, end, gap))}`)
       .join('');
-    const key = `round trip ${sites[one].servers[0]} ${sites[other].servers[0]}`;
+    const key = `round trip ${one} ${other}`;
     return [pathMark(key, 'distance', d, { layer: LAYER.ground }), quiet(`${key} label`, text, middle.x, middle.y)];
   });
   return [...marks, ...lines];
