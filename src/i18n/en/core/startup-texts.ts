@@ -81,10 +81,8 @@ const stage = {
     roundTrip: ({ min, max }: { readonly min: number; readonly max: number }): string =>
       formatMillisecondRange(min, max),
     labeled: (time: string): string => `RTT ${time}`,
-    roundTrips: (trips: readonly (readonly [string, string, string])[]): string =>
-      `RTT: ${trips.map(([one, other, time]) => `${one} to ${other} ${time}`).join(', ')}`,
     /** @param trips each other site's name, and the round trip to it */
-    roundTripsFrom: (site: string, trips: readonly (readonly [string, string])[]): string =>
+    roundTrips: (site: string, trips: readonly (readonly [string, string])[]): string =>
       `RTT from ${site}: ${trips.map(([other, time]) => `${time} to ${other}`).join(', ')}`,
     timer: (time: string): string => `${time} left`,
     describe: (site: string, ids: readonly number[], trips: readonly (readonly [string, string])[]): string =>

@@ -53,8 +53,7 @@ const stage: Stage = {
     examples: ['弗吉尼亚', '俄亥俄', '俄勒冈'],
     roundTrip: ({ min, max }) => formatMillisecondRange(min, max),
     labeled: (time) => `往返 ${time}`,
-    roundTrips: (trips) => `往返时间：${trips.map(([one, other, time]) => `${one}–${other} ${time}`).join('，')}`,
-    roundTripsFrom: (site, trips) => `从“${site}”往返：${trips.map((trip) => trip.join(' ')).join('，')}`,
+    roundTrips: (site, trips) => `从“${site}”往返：${trips.map((trip) => trip.join(' ')).join('，')}`,
     timer: (time) => `还剩 ${time}`,
     describe: (site, ids, trips) =>
       `机房“${site}”有 ${commonPhrases.servers(ids)}。${trips.map(([other, time]) => `到“${other}”往返需要 ${time}。`).join('')}`,

@@ -1,6 +1,7 @@
 /** Where sites' names and round trips go. */
 import { cross, least, max } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
+import { pairsOf } from '../../../engine/sim';
 import { clamp } from '../../../engine/utils';
 import { breakLines } from '../../marks/fit-text';
 import { crownHeight, type Sizes } from '../../marks/sizes';
@@ -43,22 +44,16 @@ export const nearestPair = ({ seats }: StageLayout, one: readonly ServerId[], ot
 function hasRoomForTrips(layout: StageLayout, { sites = [] }: LayoutNeeds): boolean {
   const { seats, sizes, r } = layout;
   if (sites.length > (layout.arrangement === 'ring' ? MAX_SITES_WITH_LINES : 0)) return false;
-  const boxes = sites.flatMap(({ servers, trip }, i) =>
-    sites.slice(0, i).map((other) => {
-      const [a, b] = nearestPair(layout, servers, other.servers).map((id) => seats[id - 1]);
-      return boxAround(interpolatePoint(a, b), trip * sizes.note, sizes.note);
-    }),
-  );
   const crown = crownHeight(r);
-  return boxes.every(
-    (box, i) =>
-      !boxes.slice(0, i).some((other) => boxesOverlap(box, other)) &&
-      seats.every(
-        ({ x, y }) =>
-          Math.hypot(x - clamp(x, box.x, box.x + box.width), y - clamp(y, box.y, box.y + box.height)) > r + 4 &&
-          !boxesOverlap(box, boxAround({ x, y: y - r }, 1.4 * crown, 2 * crown)),
-      ),
-  );
+  return pairsOf(sites).every(({ one, other }) => {
+    const [a, b] = nearestPair(layout, sites[one].servers, sites[other].servers).map((id) => seats[id - 1]);
+    const box = boxAround(interpolatePoint(a, b), sites[one].trip * sizes.note, sizes.note);
+    return seats.every(
+      ({ x, y }) =>
+        Math.hypot(x - clamp(x, box.x, box.x + box.width), y - clamp(y, box.y, box.y + box.height)) > r + 4 &&
+        !boxesOverlap(box, boxAround({ x, y: y - r }, 1.4 * crown, 2 * crown)),
+    );
+  });
 }
 
 /** Round trips that don't fit between the sites are listed below the picture, which has room for any one site's. */

@@ -107,6 +107,12 @@ test.each(['ring', 'rows'] as const)(
   },
 );
 
+test('rows list every round trip if they fit on one line', () => {
+  expect(wordsOf(pictureOf(runOf([2, 2, 1], ['elect S5']), { arrangement: 'rows' }).marks, /^round trip/)).toEqual([
+    'RTT from Dublin: 20 ms to London, 40 ms to Stockholm · RTT from London: 60 ms to Stockholm',
+  ]);
+});
+
 test('in an image, every time says what it is', () => {
   const [size, view] = PLACES.image;
   const timesIn = (more: Partial<StageView>) =>

@@ -47,12 +47,11 @@ export function siteMarks(scene: StageScene): Mark[] {
   if (layout.trips) {
     const { x, y, lines: room } = layout.trips;
     const site = siteOf(sites, serverOfInterest(scene)) ?? sites[0];
-    const pairs = sites.flatMap((one, i) =>
-      tripsFrom(scene, one, sites.slice(i)).map((trip) => [one.name, ...trip] as const),
-    );
-    const every = linesOfTrips(texts.sites.roundTrips(pairs), layout);
-    const own = linesOfTrips(texts.sites.roundTripsFrom(site.name, tripsFrom(scene, site, sites)), layout);
-    const lines = sites.length < 2 ? [] : every.length <= room ? every : own;
+    const list = (one: Site, others: readonly Site[]) =>
+      texts.sites.roundTrips(one.name, tripsFrom(scene, one, others));
+    const each = sites.slice(0, -1).map((one, i) => list(one, sites.slice(i)));
+    const every = linesOfTrips(each.join(' · '), layout);
+    const lines = every.length <= room ? every : linesOfTrips(list(site, sites), layout);
     return [...marks, ...lines.map((text, i) => quiet(`round trips ${i}`, text, x, y + i * sizes.line))];
   }
   const lines = pairsOf(sites).flatMap(({ one, other }): Mark[] => {
