@@ -64,7 +64,7 @@ test('on a projector, the entry being replicated keeps its word before one that 
   if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
   const { run, end: time } = compiled.value;
   const moment: StageMoment = { trace: createTrace(run), time, view: { arrangement: 'ring', look: 'projector' } };
-  const { marks } = stagePicture(moment, null, { size: { width: 640, height: 245 }, texts });
+  const { marks } = stagePicture(moment, null, { size: { width: 620, height: 245 }, texts });
   expect(marks.find((mark) => mark.type === 'entry' && mark.cell === '5 2')).toMatchObject({ label: 'x←jam' });
 });
 
