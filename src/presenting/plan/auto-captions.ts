@@ -3,7 +3,7 @@
 import { findProtocolViolations } from '../../engine/protocols/find-violations';
 import { protocolIdOf, protocolKitOf } from '../../engine/protocols/kit-registry';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
-import type { AnyRun, Microseconds } from '../../engine/sim';
+import { type AnyRun, type Microseconds, moveAt } from '../../engine/sim';
 import { isNarratedInRounds } from '../../engine/trace/explain/protocol-rounds';
 import type { KeyMoment } from '../../engine/trace/trace-types';
 import { extendInSlices } from '../../engine/trace/within-budget';
@@ -68,7 +68,11 @@ export async function loadKeyMomentSteps(
   { about = [], firsts = [] }: Partial<LectureScenarioHighlights> = {},
 ): Promise<readonly NamedInstant[]> {
   const [names, broken] = await Promise.all([loadMomentNames(run, marks, language), loadBroken(run, to, language)]);
-  const named = marks.map(({ at }, i) => ({ at, name: names[i] ?? formatInstant(at) }));
+  // A move gets one step, after its last action.
+  const named = marks.map(({ at }, i) => ({
+    at: Math.max(at, moveAt(run, at)?.to ?? 0),
+    name: names[i] ?? formatInstant(at),
+  }));
   return distinctNamedInstants(
     [...about, ...broken, ...firsts, ...named].sort((a, b) => a.at - b.at),
     from,

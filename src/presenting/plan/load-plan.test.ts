@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { resolveScenarioByName } from '../../content/scenario-registry';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
+import { createRaftRun, defaultRunConfig, SECOND, withMove } from '../../engine/sim';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { en, facts } from '../../testing/wording';
 import { loadLecturePlan } from './load-plan';
@@ -18,6 +19,17 @@ test.each([
   const steps = found?.plan.steps ?? [];
   expect(steps.map(({ sentence }) => sentence.text)).toContainEqual(expect.stringContaining(says));
   expect(steps.map(({ time }) => time)).toEqual(steps.map(({ time }) => time).sort((a, b) => a - b));
+});
+
+test('a move gets one generated step, however many servers it crashes', async () => {
+  const crashes = [1, 2].map((server) => ({ type: 'crash', server }) as const);
+  const run = withMove(createRaftRun(1, defaultRunConfig()), SECOND, crashes);
+  const source = { type: 'own', run: encodeAnyRun(run) } as const;
+  const found = await loadLecturePlan({ source, stepId: null, time: null, until: null }, loadAllTextsSync('en'), {
+    decodeRun: decodeAnyRun,
+  });
+  const times = found?.plan.steps.map(({ time }) => time);
+  expect(times?.filter((time) => Math.abs(time - SECOND) < 10)).toEqual([SECOND + 1]);
 });
 
 async function captionsOf(id: string, of: string) {
