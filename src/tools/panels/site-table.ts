@@ -1,7 +1,6 @@
 /** The sites of a new cluster, as the reader is typing them. */
 import { range, sum } from 'd3';
-import { isSiteName } from '../../engine/scenario-text/parse/parse-sites';
-import { siteNamed } from '../../engine/scenario-text/syntax/words';
+import { isSiteName, siteNamed } from '../../engine/scenario-text/syntax/site-names';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { exactly, MILLISECOND, pairsOf, roundTripBetween } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';

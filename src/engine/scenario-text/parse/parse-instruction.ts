@@ -1,10 +1,12 @@
 /** Parses an instruction, which is a line that acts on the cluster. */
+
 import type { Operation } from '../../cluster-model';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type Site, siteOf, withServer } from '../../sim';
 import { attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { Exchange, Instruction, LinkInstruction, Reach, Until } from '../scenario-types';
 import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
+import { siteNamed } from '../syntax/site-names';
 import { hasSeveralActions, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
 import {
   commandText,
@@ -15,7 +17,6 @@ import {
   type ServerNames,
   serverRef,
   serverRefs,
-  siteNamed,
   splitOutsideQuotes,
   textOperation,
   unquote,

@@ -3,16 +3,11 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import { exactly, halfOf, linksBetween, type Site, siteOf } from '../../sim';
 import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { TimingInstruction } from '../scenario-types';
-import { findServer, meansAll, namesIn, type ServerNames, serverNamed, siteKey, siteNamed } from '../syntax/words';
+import { isSiteName, siteKey, siteNamed } from '../syntax/site-names';
+import { findServer, namesIn, type ServerNames, serverNamed } from '../syntax/words';
 import type { SourceLine } from '../tables/table-layout';
 
 export const SITE_LINE = /^site ([^:]+?) ?: ?(.*)$/i;
-
-const SITE_NAME = /^[\p{L}\p{N}](?:[\p{L}\p{M}\p{N} _.'’·()-]|\p{Join_Control})*$/u;
-/** Matches a name that would be misread in other lines. */
-const KEYWORD = /^(?:leader|client|to|and|领导者|客户端)$| (?:and|to|at|by|until) /i;
-
-export const isSiteName = (name: string): boolean => SITE_NAME.test(name) && !meansAll([], name) && !KEYWORD.test(name);
 
 export function parseSites(lines: readonly SourceLine[], names: readonly string[]): readonly Site[] | undefined {
   if (lines.length === 0) return undefined;

@@ -4,6 +4,7 @@ import type { Site } from '../../sim';
 import { formatOperation, readOperation } from '../../sim/operation-text';
 import { excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { ServerRef } from '../scenario-types';
+import { ALL_SERVERS, siteNamed } from './site-names';
 
 /** Matches quoted text, in which a backslash escapes the next character. */
 export const QUOTED = String.raw`(?<!\\)"(?:[^"\\]|\\.)*"`;
@@ -79,17 +80,6 @@ export type ServerNames = readonly string[] & { readonly sites?: readonly Site[]
 export const withSites = (names: readonly string[], sites: readonly Site[] | undefined): ServerNames =>
   Object.assign([...names], { sites });
 
-/** What the spellings of a site's name have in common. The line `site 1: S1` names a site “1”, but people say “site 1”. */
-export const siteKey = (name: string): string =>
-  name
-    .normalize()
-    .toLowerCase()
-    .replaceAll('’', "'")
-    .replace(/^(?:site |(?:机房|站点) ?)(?=.)/, '');
-
-export const siteNamed = (sites: readonly Site[] | undefined, name: string): Site | undefined =>
-  sites?.find((site) => siteKey(site.name) === siteKey(name));
-
 /** The server with this name, ignoring case, or null if there's none. */
 export function findServer(names: readonly string[], name: string): ServerId | null {
   const exact = names.indexOf(name);
@@ -140,9 +130,7 @@ export function namesIn(names: ServerNames, list: string): string[] {
 
 /** Whether a list means every server. It doesn't if a server has that very name. */
 export const meansAll = (names: readonly string[], list: string): boolean =>
-  /^(?:all(?: (?:the )?(?:servers|nodes))?|every(?:body|one| server| node)|(?:全部|所有)(?:节点|服务器)?都?)$/i.test(
-    list,
-  ) && findServer(names, list) === null;
+  ALL_SERVERS.test(list) && findServer(names, list) === null;
 
 export const serverRefs = (names: ServerNames, list: string): ServerRef[] => [
   ...new Set(

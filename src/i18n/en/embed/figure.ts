@@ -1,7 +1,6 @@
 /** Everything a figure says, apart from its author's captions. */
 import { startupTexts } from '../core/startup-texts';
-import { situationSentences } from '../explanations/situations';
-import { slowMessages } from '../explanations/troubles';
+import { situationSentences, slowMessages } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
 
 export const figureTexts = {

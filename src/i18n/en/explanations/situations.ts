@@ -1,13 +1,16 @@
 /** The captions that sum up what's happening on the stage. */
 
 import type { MessageSymbol } from '../../../engine/cluster-model';
-import { formatDuration } from '../../format-numbers';
-import type { CommitAcrossSites, SituationTexts } from '../../situation-text-params';
+import { formatDuration, formatMillisecondRange } from '../../format-numbers';
+import type { CommitAcrossSites, SituationTexts, TroubleFacts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../sandbox/option-names';
 
 const { capital, list, number, server, servers, share } = commonPhrases;
+
+export const slowMessages = ({ roundTrip, timing, hasSites }: TroubleFacts['slowMessages']): string =>
+  `Servers keep timing out. A round trip ${hasSites ? 'between sites takes up to' : 'takes about'} ${formatDuration(roundTrip)}, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`;
 
 const sizeOf = (members: number): string =>
   members === 1 ? 'Only one member is left.' : `A majority is now ${share(Math.floor(members / 2) + 1, members)}.`;

@@ -1,11 +1,9 @@
 import { formatDuration, formatMillisecondRange, formatPercent } from '../../format-numbers';
-import type { TroubleFacts, TroubleTexts } from '../../situation-text-params';
+import type { TroubleTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
+import { slowMessages } from './situations';
 
 const { server, servers } = commonPhrases;
-
-export const slowMessages = ({ roundTrip, timing, hasSites }: TroubleFacts['slowMessages']): string =>
-  `Servers keep timing out. A round trip ${hasSites ? 'between sites takes up to' : 'takes about'} ${formatDuration(roundTrip)}, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`;
 
 export const troubleTexts: TroubleTexts = {
   totalLoss: ({ leader }) => ({

@@ -1,7 +1,6 @@
 import type { figureTexts as en } from '../../en/embed/figure';
 import { startupTexts } from '../core/startup-texts';
-import { situationSentences } from '../explanations/situations';
-import { slowMessages } from '../explanations/troubles';
+import { situationSentences, slowMessages } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
 
 export const figureTexts: typeof en = {

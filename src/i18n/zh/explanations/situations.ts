@@ -1,11 +1,15 @@
 import type { MessageSymbol } from '../../../engine/cluster-model';
-import type { CommitAcrossSites, SituationTexts } from '../../situation-text-params';
+import { formatDuration, formatMillisecondRange } from '../../format-numbers';
+import type { CommitAcrossSites, SituationTexts, TroubleFacts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration } from '../core/format-times';
 import { startupTexts } from '../core/startup-texts';
 import { booleanOptionNames } from '../sandbox/option-names';
 
 const { number, server, servers } = commonPhrases;
+
+export const slowMessages = ({ roundTrip, timing, hasSites }: TroubleFacts['slowMessages']): string =>
+  `节点在不断超时。${hasSites ? '机房之间往返最长需要' : '消息往返约需'} ${formatDuration(roundTrip)}，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`;
 
 const sizeOf = (members: number): string =>
   members === 1

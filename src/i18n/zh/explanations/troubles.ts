@@ -1,11 +1,9 @@
 import { formatDuration, formatMillisecondRange, formatPercent } from '../../format-numbers';
-import type { TroubleFacts, TroubleTexts } from '../../situation-text-params';
+import type { TroubleTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
+import { slowMessages } from './situations';
 
 const { server, servers } = commonPhrases;
-
-export const slowMessages = ({ roundTrip, timing, hasSites }: TroubleFacts['slowMessages']): string =>
-  `节点在不断超时。${hasSites ? '机房之间往返最长需要' : '消息往返约需'} ${formatDuration(roundTrip)}，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`;
 
 export const troubleTexts: TroubleTexts = {
   totalLoss: ({ leader }) => ({
