@@ -30,11 +30,23 @@ const KEEP_CONSTANTS: Plugin = {
   config: () => ({ build: { rolldownOptions: { output: { topLevelVar: false } } } }),
 };
 
+const NOT_LOADED = '\0not-loaded';
+
+/**
+ * A figure never loads another protocol or calls a kit's `loadMonitor`. If the bundler followed those imports, it would
+ * wrap every module that they reach in a lazy initializer, which adds 2 kB.
+ */
+const SKIP_LAZY_IMPORTS: Plugin = {
+  name: 'raftarium:figure-imports',
+  resolveDynamicImport: (_source, importer) => (importer?.includes('/src/engine/protocols/') ? NOT_LOADED : null),
+  load: (id) => (id === NOT_LOADED ? "throw new Error('A figure loads no code.');" : null),
+};
+
 const NOTICE =
   '/*! Raftarium (MIT), with Preact (MIT) and D3 (ISC). Their notices are in licences.txt of the same build. */';
 
 async function figureScript(): Promise<string> {
-  const plugins = [ON_PREACT, REQUIRE_INLINED_STYLES, KEEP_CONSTANTS];
+  const plugins = [ON_PREACT, REQUIRE_INLINED_STYLES, KEEP_CONSTANTS, SKIP_LAZY_IMPORTS];
   const code = await bundleScript('src/embed/figure/figure-script.ts', undefined, plugins);
   return `${COMPILE_HINT}${NOTICE}\n${code}`;
 }
