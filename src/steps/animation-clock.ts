@@ -18,8 +18,6 @@ export interface AnimationClock {
    * @param draw receives the real milliseconds since its last call
    */
   animate(draw: (elapsed: number) => boolean): () => void;
-  /** Whether a frame has been requested and hasn't run yet. */
-  isPending(): boolean;
   /** Stops the clock and its animations, and stops listening for visibility changes. */
   dispose(): void;
 }
@@ -103,7 +101,6 @@ export function createAnimationClock(
       ask();
       return () => animations.delete(draw);
     },
-    isPending: () => pending !== null,
     dispose: () => {
       running = false;
       wanted = false;

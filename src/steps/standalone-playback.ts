@@ -17,9 +17,6 @@ export interface StandalonePlayback extends StepPlayback {
   /** The limit of the simulator's budget at which playback has stopped, or null. */
   limit(): BudgetLimit | null;
   isPlaying(): boolean;
-  /** Called when playback starts or pauses. */
-  subscribePlaying(listener: () => void): () => void;
-  dispose(): void;
 }
 
 export interface StandaloneEnvironment extends ClockEnvironment {
@@ -31,7 +28,6 @@ type Place = Pick<Step, 'run' | 'time' | 'group'>;
 /** Creates a playback that requests no frames while it's at rest or `environment.isHidden()` is true. */
 export function createStandalonePlayback(first: Place, environment: StandaloneEnvironment): StandalonePlayback {
   const onTime = new Set<() => void>();
-  const onPlaying = new Set<() => void>();
   const open = ({ run, group = 1 }: Place) => ({ run, group, trace: createTrace(runOfRaftGroup(run, group)) });
   let stage = open(first);
   let time = first.time;
@@ -53,7 +49,6 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
     playing = next;
     if (playing) clock.start();
     else clock.stop();
-    for (const listener of onPlaying) listener();
   };
   const put = (place: Place) => {
     if (place.run !== stage.run || (place.group ?? 1) !== stage.group) stage = open(place);
@@ -73,18 +68,17 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
     frame ??= frameAt(stage.trace, time);
     return frame;
   };
-  const subscribe = (listeners: Set<() => void>, listener: () => void) => {
-    listeners.add(listener);
-    return () => listeners.delete(listener);
+  const subscribeTime = (listener: () => void) => {
+    onTime.add(listener);
+    return () => onTime.delete(listener);
   };
 
   return {
     time: () => time,
     limit: () => limit,
     trace: () => stage.trace,
-    frames: { current, subscribe: (listener) => subscribe(onTime, () => listener(current())) },
-    subscribeTime: (listener) => subscribe(onTime, listener),
-    subscribePlaying: (listener) => subscribe(onPlaying, listener),
+    frames: { current, subscribe: (listener) => subscribeTime(() => listener(current())) },
+    subscribeTime,
     isPlaying: () => playing,
     isOnStage: (run) => run === stage.run,
     show: (step) => {
@@ -108,6 +102,5 @@ export function createStandalonePlayback(first: Place, environment: StandaloneEn
     pause: () => setPlaying(false),
     animate: clock.animate,
     isMotionReduced: environment.prefersReducedMotion,
-    dispose: clock.dispose,
   };
 }

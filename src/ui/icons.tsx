@@ -25,12 +25,6 @@ const PATHS = {
   copy: <path d="M5.5 5.5V2.5h8v8h-3M2.5 5.5h8v8h-8z" />,
   deliver: <path d="M3 3v10l6.5-5zM12 3v10" />,
   drop: <path d="m3.5 3.5 9 9M12.5 3.5l-9 9" />,
-  disk: (
-    <>
-      <ellipse cx="8" cy="4.3" rx="5.5" ry="1.8" />
-      <path d="M2.5 4.3v7.4c0 1 2.5 1.8 5.5 1.8s5.5-.8 5.5-1.8V4.3M2.5 8c0 1 2.5 1.8 5.5 1.8s5.5-.8 5.5-1.8" />
-    </>
-  ),
   again: <path d="M13 8a5 5 0 1 1-1.6-3.7M12 1.5v3H9" />,
   undo: <path d="M3 6.5h6.5a3.5 3.5 0 0 1 0 7H6M3 6.5l3-3M3 6.5l3 3" />,
   save: <path d="M8 2v8m0 0L4.8 6.8M8 10l3.2-3.2M2.5 11v2.5h11V11" />,

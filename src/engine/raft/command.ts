@@ -50,9 +50,3 @@ export type Operation =
 export const READ_MODES = ['readIndex', 'lease', 'stale'] as const;
 
 export type ReadMode = (typeof READ_MODES)[number];
-
-/** Whether the command's text is empty, so that its entry shows only a term. */
-export function isBlankCommand(command: Command): boolean {
-  const shown = command.type === 'client' ? command.operation : command;
-  return 'text' in shown && shown.text === '';
-}

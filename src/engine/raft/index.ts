@@ -1,5 +1,5 @@
 export { believesLeaderExists, initLeaderState } from './become-leader';
-export { type ClientCommand, type Command, isBlankCommand, type Operation, READ_MODES, type ReadMode } from './command';
+export { type ClientCommand, type Command, type Operation, READ_MODES, type ReadMode } from './command';
 export * from './configuration';
 export * from './decision-functions';
 export { decidePersistedState } from './decision-override';

@@ -7,7 +7,7 @@ import { scenarioErrorTexts as chinese } from '../../i18n/zh/scenario-text/scena
 import { runsOf } from '../../testing/seeded-sample';
 import { thrownBy } from '../../testing/thrown-by';
 import { findViolations } from '../invariants';
-import { entriesBetween, isBlankCommand } from '../raft';
+import { entriesBetween } from '../raft';
 import { runFromJson, runToJson } from '../share/run-json';
 import { decodeRun, encodeRun } from '../share/run-link';
 import { MILLISECOND, type Run, SECOND, simulateRaftRun, withRecordedAction } from '../sim';
@@ -113,11 +113,9 @@ describe('a table', () => {
     ]);
     expect([frame.firstIndex, [...frame.servers[0].values]]).toEqual([11, [['x', '3']]]);
     expect(frame.servers[0].log.command).toEqual({ type: 'opaque', text: 'hi' });
-    expect(endOf(`${LED}write at S1`).servers.map(({ log }) => isBlankCommand(log.command))).toEqual([
-      true,
-      true,
-      true,
-    ]);
+    expect(endOf(`${LED}write at S1`).servers.map(({ log }) => log.command)).toMatchObject(
+      Array(3).fill({ type: 'client', operation: { type: 'text', text: '' } }),
+    );
   });
 });
 

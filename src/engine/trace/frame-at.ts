@@ -59,7 +59,6 @@ export function frameAt(trace: Trace, wanted: Microseconds): Frame {
     replies: repliesIn(cluster),
     ...(cluster.byHand && { isByHand: true }),
     timing: cluster.timing,
-    electionTimeouts: cluster.electionTimeouts,
     options: cluster.options,
     wiped: cluster.wiped ?? NOBODY,
     firstVoters: kit.firstVoters(trace.run),

@@ -7,7 +7,6 @@ import type { LearnerCatchUp, PersistentState, RaftOptions } from '../raft';
 import type {
   AnyProtocolTypes,
   ClientResponse,
-  DurationRange,
   HostStatus,
   MessageLossReason,
   Microseconds,
@@ -37,8 +36,6 @@ export interface Frame {
   /** Set while the cluster is directed by hand, so that its timers and clients are held. */
   readonly isByHand?: boolean;
   readonly timing: Readonly<Timing>;
-  /** The servers that have election timeouts of their own. */
-  readonly electionTimeouts?: Readonly<Record<ServerId, DurationRange>>;
   /** The rules that are off, and the options that only some protocols have. */
   readonly options: AnyProtocolOptions;
   /** The servers that have lost their disk so far. */

@@ -34,8 +34,6 @@ export interface LogReport {
   readonly zone: number;
   /** The part of the date that the timestamps are missing. It's `nothing` if any file has full dates. */
   readonly lacks: LogTimestamp['lacks'];
-  /** Whether the lines of all the files, in the order they were read, are chronological apart from clock jitter. */
-  readonly isInOrder: boolean;
   /** Servers whose logs aren't among the files. It's empty unless it's known which server wrote each log. */
   readonly silent: readonly string[];
   /** Servers that are named after their files, because no line shows their IDs. */
@@ -137,7 +135,6 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     ...logTimeSpan(times),
     zone: zones.size === 1 ? ([...zones][0] ?? 0) : 0,
     lacks,
-    isInOrder: evidence.isInOrder,
     silent: [...new Set(groups.flatMap(({ program, servers: all }) => (program === 'trace' ? [] : all)))].filter(
       (name) => areWritersKnown && !written.has(name),
     ),
