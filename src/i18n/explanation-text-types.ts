@@ -19,12 +19,20 @@ export interface RaftMessageTextParams {
   readonly index: number;
 }
 
+export type FactSentence = (facts: TransitionFacts) => string;
+
 /** The texts about one rule or event. */
 export interface ExplanationTopicTexts {
   /** The question that the explanation answers, such as "Why is S3 leader?" */
-  readonly question: (facts: TransitionFacts) => string;
+  readonly question: FactSentence;
   /** The answer to `question`. */
-  readonly why: (facts: TransitionFacts) => string;
+  readonly why: FactSentence;
   /** A step in a chain of causes. */
-  readonly step: (facts: TransitionFacts) => string;
+  readonly step: FactSentence;
 }
+
+export const explainEvent = (question: FactSentence, why: FactSentence, step: FactSentence): ExplanationTopicTexts => ({
+  question,
+  why,
+  step,
+});

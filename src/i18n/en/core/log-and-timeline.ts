@@ -1,24 +1,9 @@
+import type { KeyMomentType } from '../../../engine/trace/trace-types';
 import { formatDuration, formatInstant, formatNumber } from '../../format-numbers';
 import { commonPhrases } from './common-phrases';
 
 export type TimelineMarkerTextParams = {
-  readonly kind:
-    | 'election'
-    | 'leader'
-    | 'crash'
-    | 'restart'
-    | 'pause'
-    | 'resume'
-    | 'cut'
-    | 'heal'
-    | 'message'
-    | 'request'
-    | 'members'
-    | 'snapshot'
-    | 'rules'
-    | 'decision'
-    | 'refusal'
-    | 'commit';
+  readonly kind: KeyMomentType;
   readonly server: number | null;
   readonly term: number | null;
   /** For a commit, the range of entries. */

@@ -1,16 +1,11 @@
 /** Shared pieces of the sentences about rules. */
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
-import type { ExplanationTopicTexts } from '../../explanation-text-types';
+import type { FactSentence } from '../../explanation-text-types';
 import { commonPhrases } from '../core/common-phrases';
 
 const { server, servers, share, number, capital } = commonPhrases;
 
-export const defineExplanation = (
-  question: ExplanationTopicTexts['question'],
-  why: ExplanationTopicTexts['why'],
-  step: ExplanationTopicTexts['step'],
-  neutral: string,
-) => ({
+export const defineExplanation = (question: FactSentence, why: FactSentence, step: FactSentence, neutral: string) => ({
   question,
   why,
   step,

@@ -1,4 +1,5 @@
 /** Safety checks: properties, proofs that one is broken, rules that are off, and what clients saw. */
+import type { SafetyCheckCounts } from '../../../engine/invariants/safety-property';
 import { formatInstant, formatNumber } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
@@ -18,18 +19,6 @@ export interface ProofStepTextParams {
   readonly isRead: boolean;
   /** The value that a client got in a reply, or that servers accepted or decided on. Null if there's none. */
   readonly value: string | null;
-}
-
-/** How much has been checked since the start of the run. */
-interface CheckedFacts {
-  readonly elections: number;
-  readonly leaders: number;
-  readonly leaderEntries: number;
-  readonly entries: number;
-  readonly commits: number;
-  readonly applied: number;
-  readonly operations: number;
-  readonly answers: number;
 }
 
 /**
@@ -70,7 +59,7 @@ export interface SafetyPropertyTexts {
   /** The section of the paper that states the property. */
   readonly section?: string;
   /** How much has been checked, if it is counted. */
-  readonly checked?: (facts: CheckedFacts) => string;
+  readonly checked?: (facts: SafetyCheckCounts) => string;
   /** The notice shown when the property is violated. Its facts come from the last step of the proof. */
   readonly broken: (facts: ProofStepTextParams, servers: readonly number[]) => string;
 }

@@ -1,24 +1,19 @@
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
-import type { ExplanationTopicTexts } from '../../explanation-text-types';
+import type { FactSentence } from '../../explanation-text-types';
 import { commonPhrases } from '../core/common-phrases';
 
 const { server, servers, share, number } = commonPhrases;
 
 /** Removes spaces before punctuation and between Chinese characters. */
 const tidied =
-  (say: ExplanationTopicTexts['why']): ExplanationTopicTexts['why'] =>
+  (say: FactSentence): FactSentence =>
   (facts) =>
     say(facts)
       .replace(/ (?=[，。；：？])/g, '')
       .replace(/([\u3400-\u9fff]) (?=[\u3400-\u9fff])/g, '$1')
       .trim();
 
-export const defineExplanation = (
-  question: ExplanationTopicTexts['question'],
-  why: ExplanationTopicTexts['why'],
-  step: ExplanationTopicTexts['step'],
-  neutral: string,
-) => ({
+export const defineExplanation = (question: FactSentence, why: FactSentence, step: FactSentence, neutral: string) => ({
   question: tidied(question),
   why: tidied(why),
   step: tidied(step),

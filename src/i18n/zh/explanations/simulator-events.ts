@@ -1,22 +1,12 @@
 import type { Setting, TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import type { simulatorEventExplanations as en } from '../../en/explanations/simulator-events';
-import type { ExplanationTopicTexts } from '../../explanation-text-types';
+import { explainEvent } from '../../explanation-text-types';
 import { formatPercent } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration } from '../core/format-times';
 import { optionChangesSentence } from './option-changes';
 
 const { server, servers } = commonPhrases;
-
-const words = (
-  question: ExplanationTopicTexts['question'],
-  why: ExplanationTopicTexts['why'],
-  step: ExplanationTopicTexts['step'],
-): ExplanationTopicTexts => ({
-  question,
-  why,
-  step,
-});
 
 /** Names a server, or the client if the ID is 0. */
 const party = (id: number): string => (id === 0 ? '客户端' : server(id));
@@ -94,12 +84,12 @@ const nothing = (f: TransitionFacts): string => {
 const TOO_FEW = '正在运行的选举定时器不到两个，什么都没有改变。';
 
 export const simulatorEventExplanations: typeof en = {
-  electionTimer: words(
+  electionTimer: explainEvent(
     (f) => `为什么 ${me(f)} 的定时器到期了？`,
     (f) => `整个选举超时期间，${me(f)} 都没有收到领导者的消息。`,
     (f) => `${me(f)} 的选举定时器到期`,
   ),
-  crash: words(
+  crash: explainEvent(
     (f) => `${me(f)} 失去了什么？`,
     (f) =>
       f.broken === ''
@@ -107,136 +97,136 @@ export const simulatorEventExplanations: typeof en = {
         : `${me(f)} 宕机了。任期和日志在磁盘上，但这里不把投票写入磁盘：它忘记了自己在任期 ${f.term} 投给了 ${server(f.votedFor)}。`,
     (f) => `${me(f)} 宕机${f.broken === '' ? '' : '，丢失了投票'}`,
   ),
-  pause: words(
+  pause: explainEvent(
     (f) => `${me(f)} 现在做什么？`,
     (f) => `${me(f)} 已暂停。它保留状态但不处理任何事情，到达的消息排队等待。`,
     (f) => `${me(f)} 被暂停`,
   ),
-  resume: words(
+  resume: explainEvent(
     (f) => `${me(f)} 现在做什么？`,
     (f) => `${me(f)} 继续运行。它按顺序处理等待的消息，也许会发现情况早已变化。`,
     (f) => `${me(f)} 继续运行`,
   ),
-  expireTimer: words(
+  expireTimer: explainEvent(
     (f) => `${me(f)} 接下来会怎样？`,
     (f) => `${me(f)} 的定时器被人为提前到期。`,
     (f) => `${me(f)} 的定时器被人为提前到期`,
   ),
-  alignTimers: words(
+  alignTimers: explainEvent(
     () => '大家同时超时会怎样？',
     (f) =>
       f.because === '' ? TOO_FEW : '所有选举定时器在此刻同时到期。候选人都先投自己一票，几乎没有谁能得到多数派。',
     () => '所有选举定时器被人为同时到期',
   ),
-  spreadTimers: words(
+  spreadTimers: explainEvent(
     () => '现在谁来参选？',
     (f) =>
       f.because === '' ? TOO_FEW : `${me(f)} 现在超时，其余节点每隔 ${f.count} 毫秒才轮到一个，这段时间足够它当选。`,
     () => '选举定时器被人为依次到期',
   ),
-  setClock: words(
+  setClock: explainEvent(
     (f) => `${me(f)} 的时钟现在走得怎样？`,
     (f) => `${me(f)} 的时钟现在以真实时间 ${formatPercent(f.rate)} 的速度走。它的定时器以自己的时钟为准。`,
     (f) => `${me(f)} 的时钟改变`,
   ),
-  setDisk: words(
+  setDisk: explainEvent(
     (f) => `${me(f)} 的磁盘现在有多快？`,
     (f) => `${me(f)} 的磁盘现在写一次需要 ${range(f.latency)}。写入完成之后它才会回复。`,
     (f) => (f.isOneOfSeveral ? '多个节点的磁盘速度改变' : `${me(f)} 的磁盘速度改变`),
   ),
-  partition: words(
+  partition: explainEvent(
     () => '谁能与谁通信？',
     (f) =>
       f.groups.length < 2 ? '网络不再有分区。' : `网络断开了：${sides(f)}。只有拥有多数派的一侧才能选出领导者并提交。`,
     (f) => (f.groups.length < 2 ? '分区结束' : '网络被分区'),
   ),
-  isolate: words(
+  isolate: explainEvent(
     (f) => `${me(f)} 能与谁通信？`,
     (f) => `${me(f)} 被隔离。它和其他节点互相连不上。`,
     (f) => `${me(f)} 被隔离`,
   ),
-  rejoin: words(
+  rejoin: explainEvent(
     (f) => `${me(f)} 能与谁通信？`,
     (f) => `${me(f)} 重新接入网络。`,
     (f) => `${me(f)} 重新接入网络`,
   ),
-  cut: words(
+  cut: explainEvent(
     (f) => `${me(f)} 能把消息送到 ${you(f)} 吗？`,
     (f) => `${way(f)}被切断。相反方向是另一条链路。`,
     (f) => `${way(f)}被切断`,
   ),
-  repair: words(
+  repair: explainEvent(
     (f) => `${me(f)} 能把消息送到 ${you(f)} 吗？`,
     (f) => `${ways(f)}的链路恢复畅通。`,
     (f) => `${ways(f)}的链路恢复畅通`,
   ),
-  heal: words(
+  heal: explainEvent(
     () => '谁能与谁通信？',
     () => '网络已恢复：所有节点又能互相通信。',
     () => '网络恢复',
   ),
-  hold: words(
+  hold: explainEvent(
     (f) => `从 ${me(f)} 到 ${you(f)} 的消息会怎样？`,
     (f) => `${way(f)}被拦截。消息在末端等待，直到放行。`,
     (f) => `${way(f)}被拦截`,
   ),
-  release: words(
+  release: explainEvent(
     (f) => `从 ${me(f)} 到 ${you(f)} 的消息会怎样？`,
     (f) => `${way(f)}已放行。在那里等待的消息现在到达。`,
     (f) => `${way(f)}已放行`,
   ),
-  setNetwork: words(
+  setNetwork: explainEvent(
     () => '网络现在状况如何？',
     (f) => `${networkChange(f)}。`,
     networkChange,
   ),
-  setLink: words(
+  setLink: explainEvent(
     (f) => `${ways(f)}的链路现在状况如何？`,
     (f) => `${linkChange(f, `${ways(f)}的`)}。`,
     (f) => linkChange(f, `${ways(f)}的`),
   ),
-  resetLink: words(
+  resetLink: explainEvent(
     (f) => `${ways(f)}的链路现在状况如何？`,
     (f) => `${ways(f)}的链路恢复成和网络其余部分一样。`,
     (f) => `${ways(f)}的链路恢复正常`,
   ),
-  setRoundTrip: words(
+  setRoundTrip: explainEvent(
     ({ site, otherSite }) => `${site}和${otherSite}现在相隔多远？`,
     ({ site, otherSite, latency }) => `${site}和${otherSite}之间的往返时间现在是 ${range(latency)}。`,
     ({ site, otherSite, latency, isOneOfSeveral }) =>
       isOneOfSeveral ? '机房之间的往返时间改变' : `${site}和${otherSite}之间的往返时间现在是 ${range(latency)}`,
   ),
-  setClientTimeout: words(
+  setClientTimeout: explainEvent(
     () => '客户端要等多久？',
     (f) => `从现在起，新的请求如果 ${formatChineseDuration(f.interval)}内没有回复，客户端就会重试。`,
     () => '客户端的超时改变',
   ),
-  resetTimeout: words(
+  resetTimeout: explainEvent(
     (f) => `${me(f)} 要等多久？`,
     (f) => `${me(f)} 现在和其他节点一样，从同一个范围里随机选取选举超时。`,
     (f) => `${me(f)} 改用集群的选举超时`,
   ),
-  awaitHeartbeats: words(
+  awaitHeartbeats: explainEvent(
     () => '定时器开始运行时会怎样？',
     () => '定时器即将开始运行。离领导者较远的跟随者会把第一个心跳在路上的时间也算进去。',
     () => '定时器即将开始运行',
   ),
-  talk: words(
+  talk: explainEvent(
     (f) => `谁能收到 ${me(f)} 的消息？`,
     (f) => `定时器暂停，${f.other === 0 ? '没有节点' : `只有 ${you(f)} `}能收到 ${me(f)} 的消息。`,
     (f) => `${me(f)} 由你手动指挥`,
   ),
-  submit: words(
+  submit: explainEvent(
     (f) => `${me(f)} 怎么处理这个请求？`,
     (f) => `定时器暂停期间，${me(f)} 收到 ${f.command}，但还没有发给其他节点。`,
     (f) => `${me(f)} 收到 ${f.command}`,
   ),
-  letRun: words(
+  letRun: explainEvent(
     () => '现在会怎样？',
     () => '定时器和客户端恢复运行。',
     () => '定时器和客户端恢复运行',
   ),
-  lead: words(
+  lead: explainEvent(
     (f) => `${me(f)} 现在做什么？`,
     (f) =>
       f.count === 0
@@ -244,27 +234,27 @@ export const simulatorEventExplanations: typeof en = {
         : `${me(f)} 追加一个空条目，因为旧任期的条目只能随本任期的条目一起提交。`,
     (f) => (f.count === 0 ? `${me(f)} 重新发送心跳` : `${me(f)} 追加空条目`),
   ),
-  drop: words(
+  drop: explainEvent(
     () => '这条消息怎么了？',
     () => '一条消息被丢弃。Raft 能应对：重要的内容会重新发送。',
     () => '一条消息被丢弃',
   ),
-  duplicate: words(
+  duplicate: explainEvent(
     () => '这条消息怎么了？',
     () => '一条消息被重复投递。Raft 能应对：重复的消息没有害处。',
     () => '一条消息被重复投递',
   ),
-  deliver: words(
+  deliver: explainEvent(
     () => '这条消息怎么了？',
     () => '一条消息被立即送达。',
     () => '一条消息被立即送达',
   ),
-  clientRequest: words(
+  clientRequest: explainEvent(
     (f) => `客户端 ${f.client} 想要什么？`,
     (f) => `客户端 ${f.client} 要把 ${f.command} 发给${f.other === 0 ? '它认为的领导者' : ` ${you(f)}`}。`,
     (f) => `客户端 ${f.client} 要发送 ${f.command}`,
   ),
-  setClients: words(
+  setClients: explainEvent(
     () => '客户端多久请求一次？',
     (f) =>
       f.interval === 0
@@ -272,22 +262,22 @@ export const simulatorEventExplanations: typeof en = {
         : `每个客户端现在约每 ${formatChineseDuration(f.interval)}自动发送一次请求，还在等回复时除外。`,
     () => '客户端负载改变',
   ),
-  setTiming: words(
+  setTiming: explainEvent(
     () => '节点要等待多久？',
     (f) => `${timingChange(f)}。`,
     timingChange,
   ),
-  setElectionTimeout: words(
+  setElectionTimeout: explainEvent(
     (f) => `${me(f)} 要等多久？`,
     (f) => `${me(f)} 的选举超时现在是 ${range(f.latency)}，定时器重新开始计时。`,
     (f) => `${me(f)} 的选举超时改变`,
   ),
-  setElectionMin: words(
+  setElectionMin: explainEvent(
     (f) => `领导者没有消息，${me(f)} 还信它多久？`,
     (f) => `从现在起，${range(f.latency)}没有消息，${me(f)} 就认为领导者或多数派已经失联。`,
     (f) => `${me(f)} 的最短选举超时改变`,
   ),
-  askVote: words(
+  askVote: explainEvent(
     (f) => `${me(f)} 可以再要一次票吗？`,
     (f) =>
       f.count === 0
@@ -295,7 +285,7 @@ export const simulatorEventExplanations: typeof en = {
         : `${me(f)} 在同一任期再向 ${you(f)} 要票。没有回音的请求可以重发。`,
     (f) => `${me(f)} 再次要票`,
   ),
-  retryRequest: words(
+  retryRequest: explainEvent(
     (f) => `客户端 ${f.client} 等不到回复怎么办？`,
     (f) =>
       f.count === 0
@@ -303,17 +293,17 @@ export const simulatorEventExplanations: typeof en = {
         : `客户端 ${f.client} 用原来的序列号向 ${me(f)} 重试，所以命令不会执行两次。`,
     (f) => `客户端 ${f.client} 重试`,
   ),
-  setOptions: words(
+  setOptions: explainEvent(
     () => '现在哪些规则有效？',
     (f) => `${optionChangesSentence(f.changes)}所有节点立即照此运行。`,
     (f) => optionChangesSentence(f.changes).replace(/。$/, ''),
   ),
-  crashClient: words(
+  crashClient: explainEvent(
     (f) => `客户端 ${f.client} 还记得什么？`,
     (f) => `客户端 ${f.client} 崩溃了。未完成的请求已有记录，但现在它收不到任何回复。`,
     (f) => `客户端 ${f.client} 崩溃`,
   ),
-  restartClient: words(
+  restartClient: explainEvent(
     (f) => `客户端 ${f.client} 现在做什么？`,
     (f) =>
       f.count === 0
@@ -321,22 +311,22 @@ export const simulatorEventExplanations: typeof en = {
         : `客户端 ${f.client} 回来了，用原来的序列号重试未完成的请求，所以什么都不会执行两次。`,
     (f) => `客户端 ${f.client} 重启`,
   ),
-  addServer: words(
+  addServer: explainEvent(
     (f) => `${me(f)} 可以做什么？`,
     (f) => `${me(f)} 已启动，日志为空。它还不属于任何配置，等待领导者把它加入。`,
     (f) => `增加 ${me(f)}`,
   ),
-  changeMembers: words(
+  changeMembers: explainEvent(
     (f) => `为什么 ${me(f)} 没有任何变化？`,
     (f) => `${me(f)} 被要求变更成员。${nothing(f)}`,
     (f) => `${me(f)} 被要求变更成员`,
   ),
-  transfer: words(
+  transfer: explainEvent(
     (f) => `为什么 ${me(f)} 没有移交领导权？`,
     (f) => `${me(f)} 被要求把领导权移交给 ${server(f.target)}。${nothing(f)}`,
     (f) => `${me(f)} 被要求把领导权移交给 ${server(f.target)}`,
   ),
-  compact: words(
+  compact: explainEvent(
     (f) => `为什么 ${me(f)} 没有生成快照？`,
     (f) =>
       f.because === 'down'
@@ -344,65 +334,65 @@ export const simulatorEventExplanations: typeof en = {
         : `${me(f)} 被要求生成快照，但上次快照之后它没有应用新的条目。`,
     (f) => `${me(f)} 被要求生成快照`,
   ),
-  wipe: words(
+  wipe: explainEvent(
     (f) => `${me(f)} 忘掉了什么？`,
     (f) => `${me(f)} 的磁盘被清空，任期、选票、日志和快照都没了。Raft 假定这种事不会发生。`,
     (f) => `${me(f)} 的磁盘被清空：任期、选票和日志都没了`,
   ),
-  decide: words(
+  decide: explainEvent(
     (f) => `谁替 ${me(f)} 做决定？`,
     (f) => `${me(f)} 的下一个决定，已经有人替它做好了。`,
     (f) => `有人替 ${me(f)} 做了决定`,
   ),
 
-  answersUnchecked: words(
+  answersUnchecked: explainEvent(
     (f) => `${me(f)} 怎么知道自己还是领导者？`,
     (f) =>
       `它不知道。这里关闭了先确认的规则：${me(f)} 直接把 ${f.key} 在条目 ${f.index} 之后的值告诉客户端 ${f.client}，哪怕新的领导者早已改过它。`,
     (f) => `${me(f)} 未经确认就回复客户端 ${f.client}`,
   ),
-  dropsPreVote: words(
+  dropsPreVote: explainEvent(
     (f) => `为什么 ${me(f)} 不回复 ${you(f)}？`,
     (f) =>
       `${you(f)} 处于任期 ${f.otherTerm}，${me(f)} 处于任期 ${f.term}。这里旧任期的预投票请求得不到回复，所以 ${you(f)} 无从得知更高的任期。`,
     (f) => `${me(f)} 丢弃了 ${you(f)} 的预投票请求`,
   ),
-  lastAnswer: words(
+  lastAnswer: explainEvent(
     (f) => `${you(f)} 最后一次回复是什么时候？`,
     (f) => `这是到达 ${me(f)} 的 ${you(f)} 的最后一条回复。`,
     (f) => `${you(f)} 的最后一条回复到达 ${me(f)}`,
   ),
-  lastHeard: words(
+  lastHeard: explainEvent(
     (f) => `${me(f)} 最后一次收到 ${you(f)} 的消息是什么时候？`,
     (f) => `这是 ${me(f)} 的选举定时器到期之前，最后一次收到 ${you(f)} 的消息。`,
     (f) => `${me(f)} 最后一次收到 ${you(f)} 的消息`,
   ),
-  slowWrite: words(
+  slowWrite: explainEvent(
     (f) => `${me(f)} 为什么没有动静？`,
     (f) => `${me(f)} 等磁盘等了 ${f.count} 毫秒，其间什么也发不出去，心跳也不例外。`,
     (f) => `${me(f)} 开始写磁盘，用时 ${f.count} 毫秒，其间没有发出任何消息`,
   ),
-  lose: words(
+  lose: explainEvent(
     (f) => `为什么 ${me(f)} 的${message(f)}没有到达？`,
     (f) => `从 ${me(f)} 到 ${you(f)} 的${message(f)}丢失了：${REASONS[f.reason]}。`,
     (f) => `从 ${me(f)} 到 ${you(f)} 的${spaced(message(f))}未能到达（${LOST[f.reason]}）`,
   ),
-  wait: words(
+  wait: explainEvent(
     (f) => `为什么这条${message(f)}没有被处理？`,
     (f) => `${me(f)} 的${message(f)}已在 ${you(f)} 处，但必须等待：${you(f)} 正忙于写磁盘、已暂停，或链路被拦截。`,
     (f) => `${me(f)} 的${message(f)}在 ${you(f)} 处等待`,
   ),
-  diskWrite: words(
+  diskWrite: explainEvent(
     (f) => `${me(f)} 刚才在等什么？`,
     (f) => `${me(f)} 的任期、投票和日志已写入磁盘，依赖它们的消息可以发出了。`,
     (f) => `${me(f)} 已写入磁盘`,
   ),
-  clientAsks: words(
+  clientAsks: explainEvent(
     (f) => `客户端 ${f.client} 想要什么？`,
     (f) => `客户端 ${f.client} 把 ${f.command} 发给 ${you(f)}。`,
     (f) => `客户端 ${f.client} 发送 ${f.command}`,
   ),
-  clientRetries: words(
+  clientRetries: explainEvent(
     (f) => `为什么客户端 ${f.client} 再次请求？`,
     (f) =>
       f.because === 'named'
@@ -410,7 +400,7 @@ export const simulatorEventExplanations: typeof en = {
         : `客户端 ${f.client} 没有及时得到回复，于是把 ${f.command} 发给 ${you(f)}。序列号保证命令不会执行两次。`,
     (f) => `客户端 ${f.client} 再次发送 ${f.command}`,
   ),
-  clientGivesUp: words(
+  clientGivesUp: explainEvent(
     (f) => `客户端 ${f.client} 的请求结果如何？`,
     (f) =>
       f.key === ''
@@ -418,7 +408,7 @@ export const simulatorEventExplanations: typeof en = {
         : `客户端 ${f.client} 不再等 ${f.key} 的值。它没有得到回复，不过读请求什么都不改变，重新读一次就行。`,
     (f) => `客户端 ${f.client} 放弃了 ${f.command}`,
   ),
-  clientDone: words(
+  clientDone: explainEvent(
     (f) => `客户端 ${f.client} 的请求结果如何？`,
     (f) => {
       if (f.other === 0) return `客户端 ${f.client} 收到了对 ${f.command} 的回复。`;
@@ -429,7 +419,7 @@ export const simulatorEventExplanations: typeof en = {
     },
     (f) => `客户端 ${f.client} 的 ${f.command} 已完成`,
   ),
-  clientRefused: words(
+  clientRefused: explainEvent(
     (f) => `为什么 ${f.command} 没有改动任何值？`,
     (f) =>
       f.isIncrement
@@ -437,7 +427,7 @@ export const simulatorEventExplanations: typeof en = {
         : `只有旧值与 ${f.command} 写明的一致，它才生效。${f.other === 0 ? '集群中' : `${you(f)} 上`}的旧值不同，所以什么都没改。`,
     (f) => `${f.command} 没有改动任何值`,
   ),
-  clientRedirected: words(
+  clientRedirected: explainEvent(
     (f) => `客户端 ${f.client} 转向哪里？`,
     (f) =>
       f.leader === 0
@@ -445,12 +435,12 @@ export const simulatorEventExplanations: typeof en = {
         : `${you(f)} 不是领导者，所以客户端 ${f.client} 转向 ${server(f.leader)}。`,
     (f) => `客户端 ${f.client} 转向${f.leader === 0 ? '另一个节点' : spaced(server(f.leader))}`,
   ),
-  clientIgnores: words(
+  clientIgnores: explainEvent(
     () => '为什么这条回复不起作用？',
     (f) => `客户端 ${f.client} 已不再等待这条回复。`,
     (f) => `客户端 ${f.client} 忽略了一条回复`,
   ),
-  quiet: words(
+  quiet: explainEvent(
     () => '发生了什么？',
     (f) => (f.server === 0 ? '没有任何变化。' : `${me(f)} 没有任何变化。`),
     () => '没有变化',
