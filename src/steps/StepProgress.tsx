@@ -1,3 +1,4 @@
+import { scrubbingHandlers } from '../ui/pointer-scrubbing';
 import './step-progress.css';
 import type { KeyboardEvent, PointerEvent } from 'react';
 import { clamp } from '../engine/utils';
@@ -42,14 +43,7 @@ export function StepProgress({ titles, index, onGo, handlesKeys }: StepProgressP
       aria-valuenow={index + 1}
       aria-valuetext={position}
       onKeyDown={handlesKeys ? goByKey : undefined}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        go(event);
-      }}
-      onPointerMove={(event) => {
-        if (event.currentTarget.hasPointerCapture(event.pointerId)) go(event);
-      }}
+      {...scrubbingHandlers(go)}
     >
       <i style={{ width: `${(100 * (index + 1)) / count}%` }} />
     </div>

@@ -7,16 +7,12 @@ import { describeInLines } from '../../picture/stage/describe-marks';
 import { StageDrawing, type StageProps } from '../../picture/stage/Stage';
 import type { StageMoment } from '../../picture/stage/stage-view';
 import { violationAt } from '../../steps/violation-at';
+import { onWindowResize } from '../../ui/on-window-resize';
 
 const WIDTHS = { narrow: 358, wide: USUAL_WIDTH };
 
 /** The same breakpoint as in `article.css`. */
 const currentForm = () => (matchMedia('(max-width: 599px)').matches ? 'narrow' : 'wide');
-
-function onResize(listener: () => void) {
-  addEventListener('resize', listener);
-  return () => removeEventListener('resize', listener);
-}
 
 interface ArticleStageProps extends Pick<StageProps, 'onSelect'> {
   /** The static picture, which is drawn when there's no `moving` one. Screen readers get a description of it. */
@@ -32,7 +28,7 @@ interface ArticleStageProps extends Pick<StageProps, 'onSelect'> {
  */
 export function ArticleStage({ still, moving, height, language, onSelect }: ArticleStageProps) {
   const texts = figureTextsIn(language).stage;
-  const visible = useSyncExternalStore(onResize, currentForm, () => 'wide');
+  const visible = useSyncExternalStore(onWindowResize, currentForm, () => 'wide');
   const description = useMemo(() => describeInLines(still, { texts }).join(' '), [still, texts]);
   const shared = { height, texts, onSelect };
   return Object.entries(WIDTHS).map(([form, width]) => (

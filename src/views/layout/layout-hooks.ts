@@ -1,6 +1,8 @@
 /** Chooses one of three layouts for the window. */
+
 import { createContext, useContext, useLayoutEffect, useMemo, useRef, useSyncExternalStore } from 'react';
 import { useAppState } from '../../store';
+import { onWindowResize } from '../../ui/on-window-resize';
 import { useTheme } from './document-hooks';
 import { type PageLayout, pageLayoutFor } from './window-layout';
 
@@ -11,14 +13,9 @@ const PROJECTOR_WIDTH = 1090;
 /** The `min-width` of pages. If scaling left less room than this, the menu would be outside the window. */
 const LEAST_WIDTH = 300;
 
-function onResize(listener: () => void): () => void {
-  window.addEventListener('resize', listener);
-  return () => window.removeEventListener('resize', listener);
-}
-
 export function useWindowSize() {
-  const width = useSyncExternalStore(onResize, () => window.innerWidth);
-  return { width, height: useSyncExternalStore(onResize, () => window.innerHeight) };
+  const width = useSyncExternalStore(onWindowResize, () => window.innerWidth);
+  return { width, height: useSyncExternalStore(onWindowResize, () => window.innerHeight) };
 }
 
 /** The scale of the page: the user's setting, times that of the projector theme, as far as the window has room. */

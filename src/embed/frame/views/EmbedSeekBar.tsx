@@ -9,6 +9,7 @@ import { type TimeAxis, timeToX, xToTime } from '../../../picture/timeline/time-
 import type { Step } from '../../../steps/step';
 import { useAppState, useAppStore, useFrameSelector } from '../../../store';
 import { useSize } from '../../../ui';
+import { scrubbingHandlers } from '../../../ui/pointer-scrubbing';
 import type { EmbedContent } from '../content/embed-content-types';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
 import { seekBarEndTime, simulateAhead } from './seek-bar-range';
@@ -59,14 +60,7 @@ export function EmbedSeekBar() {
       onFocus={() => setFocused(true)}
       onBlur={() => setFocused(false)}
       onKeyDown={onKeyDown}
-      onPointerDown={(event) => {
-        if (event.button !== 0) return;
-        event.currentTarget.setPointerCapture(event.pointerId);
-        seek(event);
-      }}
-      onPointerMove={(event) => {
-        if (event.currentTarget.hasPointerCapture(event.pointerId)) seek(event);
-      }}
+      {...scrubbingHandlers(seek)}
     >
       {width === 0 ? null : <Bar axis={axis} ticks={ticks} periods={periods} />}
     </div>

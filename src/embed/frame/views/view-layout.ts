@@ -1,6 +1,8 @@
 /** Decides whether the views can be stacked, or have to go side by side or in tabs. */
+
 import { useState, useSyncExternalStore } from 'react';
 import type { EmbedView } from '../../../engine/share/embed-options';
+import { onWindowResize } from '../../../ui/on-window-resize';
 
 /** The minimum height at which each view is useful, in pixels. */
 const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
@@ -72,11 +74,6 @@ export const isTooShortToStackViews = (views: readonly EmbedView[], width: numbe
   views.includes('cluster') &&
   separateViews(views).length > 1;
 
-const onResize = (listener: () => void) => {
-  window.addEventListener('resize', listener);
-  return () => window.removeEventListener('resize', listener);
-};
-
 interface FoldedLayout {
   /** The preferred height for stacking all the views, in pixels. */
   readonly wanted: number;
@@ -99,9 +96,9 @@ export function useViewArrangement(
   hasBar: boolean,
   hasActions: boolean,
 ): FoldedLayout | null {
-  const width = useSyncExternalStore(onResize, () => Math.round(window.innerWidth / scale));
+  const width = useSyncExternalStore(onWindowResize, () => Math.round(window.innerWidth / scale));
   const actions = hasActions ? ACTIONS : 0;
-  const height = useSyncExternalStore(onResize, () => Math.round(window.innerHeight / scale)) - actions;
+  const height = useSyncExternalStore(onWindowResize, () => Math.round(window.innerHeight / scale)) - actions;
   const key = `${views.join()} ${width}`;
   const [fitting, setFitting] = useState<string | null>(null);
   const { least, wanted } = stackedViewsHeight(views, servers, width, hasBar);
