@@ -4,15 +4,11 @@ import { type AnyRun, defaultRunConfig, MILLISECOND, SECOND, type Timing } from 
 import { DEFAULT_PROTOCOL } from './default-protocol';
 
 export function defaultNonRaftRunConfig(servers: number): NonRaftRunConfig {
+  const { network, disk } = defaultRunConfig(servers);
   return {
     servers,
-    network: {
-      latency: { min: 10 * MILLISECOND, max: 20 * MILLISECOND },
-      shape: 'uniform',
-      loss: 0,
-      duplication: 0,
-    },
-    disk: { min: 500, max: 1500 },
+    network,
+    disk,
     clients: { count: 1, interval: 0, timeout: 400 * MILLISECOND, patience: 3 * SECOND },
     timing: { patience: { min: 150 * MILLISECOND, max: 300 * MILLISECOND }, repeat: 75 * MILLISECOND },
     options: { off: [], mode: null },

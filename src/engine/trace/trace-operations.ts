@@ -21,6 +21,7 @@ import {
   type TransitionNumber,
   type TransitionObserver,
 } from '../sim';
+import { countLeadingMatches } from '../utils';
 import type { ProtocolKit } from './protocol-kit';
 import { initialRolePeriods, recordKeyMoments, recordRolePeriod } from './record-key-moments';
 import { hasAvailability, recordLeadership, recordWrites, writesUntil } from './service-record';
@@ -425,15 +426,7 @@ function addKeyframe<P extends ProtocolTypes>(trace: Trace<P>, cluster: Simulate
 
 /** The index of the last keyframe at or before a time. */
 function keyframeAt<P extends ProtocolTypes>(trace: Trace<P>, time: Microseconds): number {
-  const { keyframes } = trace;
-  let low = 0;
-  let high = keyframes.length - 1;
-  while (low < high) {
-    const middle = (low + high + 1) >> 1;
-    if (keyframes[middle].time <= time) low = middle;
-    else high = middle - 1;
-  }
-  return low;
+  return Math.max(0, countLeadingMatches(trace.keyframes, (keyframe) => keyframe.time <= time) - 1);
 }
 
 /** The transitions after keyframe `k`, up to and including the next keyframe's. */
@@ -465,12 +458,5 @@ function keepSegment<P extends ProtocolTypes>(trace: Trace<P>, k: number, segmen
 
 /** The index of the first transition after a time. */
 function firstAfter(segment: readonly { readonly at: Microseconds }[], time: Microseconds): number {
-  let low = 0;
-  let high = segment.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (segment[middle].at <= time) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return countLeadingMatches(segment, ({ at }) => at <= time);
 }

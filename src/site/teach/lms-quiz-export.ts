@@ -1,5 +1,7 @@
 /** Writes questions as the files that Moodle and Canvas import: Moodle XML, and QTI 1.2 in a zip. */
+
 import { toBase64 } from '@exodus/bytes/base64.js';
+import { escapeHtml } from '../../engine/share/text-encoding';
 import { type ZipEntry, zipFiles } from '../../engine/share/zip';
 
 export interface LmsQuizItem {
@@ -30,9 +32,6 @@ interface LmsQuestion extends QuizPart {
   readonly picture: ZipEntry | null;
 }
 
-const escaped = (text: string): string =>
-  text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
-
 /**
  * @param none the label of the "none of these" choice
  * @param addressOf returns the URL at which the platform stores a picture with this name
@@ -47,7 +46,7 @@ function askedOf(
     const image =
       picture === null
         ? ''
-        : `<p><img src="${addressOf(name)}" width="${picture.width}" alt="${escaped(picture.description)}" /></p>`;
+        : `<p><img src="${addressOf(name)}" width="${picture.width}" alt="${escapeHtml(picture.description)}" /></p>`;
     return parts.map((part, j): LmsQuestion => {
       // Platforms require at least one right choice, so a multiple-answer question gets a "none of these" choice.
       const all = part.isOne ? part : { ...part, choices: [...part.choices, none] };
@@ -57,7 +56,7 @@ function askedOf(
         answer,
         id: `q${i + 1}-${j + 1}`,
         title: parts.length === 1 ? title : `${title} ${j + 1}`,
-        html: `<p>${escaped(question)}</p>${image}<p><strong>${escaped(part.label)}</strong></p>`,
+        html: `<p>${escapeHtml(question)}</p>${image}<p><strong>${escapeHtml(part.label)}</strong></p>`,
         why,
         picture: picture === null ? null : [name, picture.png],
       };
@@ -74,7 +73,7 @@ export function moodleQuizXml(items: readonly LmsQuizItem[], none: string): stri
       const wrong = choices.length - answer.length;
       const answers = choices.map((choice, place) => {
         const fraction = answer.includes(place) ? share(answer.length) : isOne ? '0' : `-${share(wrong)}`;
-        return `    <answer fraction="${fraction}" format="html"><text>${escaped(escaped(choice))}</text></answer>`;
+        return `    <answer fraction="${fraction}" format="html"><text>${escapeHtml(escapeHtml(choice))}</text></answer>`;
       });
       const file =
         picture === null
@@ -82,9 +81,9 @@ export function moodleQuizXml(items: readonly LmsQuizItem[], none: string): stri
           : `<file name="${picture[0]}" path="/" encoding="base64">${toBase64(picture[1] as Uint8Array)}</file>`;
       return [
         '  <question type="multichoice">',
-        `    <name><text>${escaped(title)}</text></name>`,
-        `    <questiontext format="html"><text>${escaped(html)}</text>${file}</questiontext>`,
-        `    <generalfeedback format="html"><text>${escaped(escaped(why))}</text></generalfeedback>`,
+        `    <name><text>${escapeHtml(title)}</text></name>`,
+        `    <questiontext format="html"><text>${escapeHtml(html)}</text>${file}</questiontext>`,
+        `    <generalfeedback format="html"><text>${escapeHtml(escapeHtml(why))}</text></generalfeedback>`,
         `    <single>${isOne}</single>`,
         '    <shuffleanswers>false</shuffleanswers>',
         '    <answernumbering>none</answernumbering>',
@@ -105,7 +104,7 @@ export function canvasQtiZip(title: string, items: readonly LmsQuizItem[], none:
   const assessment = [
     '<?xml version="1.0" encoding="UTF-8"?>',
     `<questestinterop xmlns="${QTI}">`,
-    `  <assessment ident="quiz" title="${escaped(title)}">`,
+    `  <assessment ident="quiz" title="${escapeHtml(title)}">`,
     '    <section ident="root_section">',
     ...asked.map(qtiItem),
     '    </section>',
@@ -141,17 +140,17 @@ function qtiItem({ id, title, html, why, choices, answer, isOne }: LmsQuestion):
     `<qtimetadatafield><fieldlabel>${label}</fieldlabel><fieldentry>${entry}</fieldentry></qtimetadatafield>`;
   const labels = choices.map(
     (choice, place) =>
-      `            <response_label ident="${place + 1}"><material><mattext texttype="text/plain">${escaped(choice)}</mattext></material></response_label>`,
+      `            <response_label ident="${place + 1}"><material><mattext texttype="text/plain">${escapeHtml(choice)}</mattext></material></response_label>`,
   );
   const tests = choices.flatMap((_, place) => {
     const test = `<varequal respident="response1">${place + 1}</varequal>`;
     if (answer.includes(place)) return [test];
     return isOne ? [] : [`<not>${test}</not>`];
   });
-  return `      <item ident="${id}" title="${escaped(title)}">
+  return `      <item ident="${id}" title="${escapeHtml(title)}">
         <itemmetadata><qtimetadata>${field('question_type', type)}${field('points_possible', '1')}</qtimetadata></itemmetadata>
         <presentation>
-          <material><mattext texttype="text/html">${escaped(html)}</mattext></material>
+          <material><mattext texttype="text/html">${escapeHtml(html)}</mattext></material>
           <response_lid ident="response1" rcardinality="${isOne ? 'Single' : 'Multiple'}"><render_choice>
 ${labels.join('\n')}
           </render_choice></response_lid>
@@ -161,6 +160,6 @@ ${labels.join('\n')}
           <respcondition continue="Yes"><conditionvar><other /></conditionvar><displayfeedback feedbacktype="Response" linkrefid="general_fb" /></respcondition>
           <respcondition continue="No"><conditionvar>${isOne ? tests.join('') : `<and>${tests.join('')}</and>`}</conditionvar><setvar action="Set" varname="SCORE">100</setvar></respcondition>
         </resprocessing>
-        <itemfeedback ident="general_fb"><flow_mat><material><mattext texttype="text/html">${escaped(`<p>${escaped(why)}</p>`)}</mattext></material></flow_mat></itemfeedback>
+        <itemfeedback ident="general_fb"><flow_mat><material><mattext texttype="text/html">${escapeHtml(`<p>${escapeHtml(why)}</p>`)}</mattext></material></flow_mat></itemfeedback>
       </item>`;
 }

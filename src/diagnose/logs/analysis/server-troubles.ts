@@ -1,6 +1,8 @@
 /** Groups trouble, such as slow disks, late heartbeats, and lost connections, by the server that had it. */
+
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import type { LogFactCollector, TroubleKind } from '../parse/log-facts';
+import { TROUBLE_KINDS } from '../parse/log-facts';
 import { type EvidenceLines, type LogFilePosition, toEvidenceLines } from '../report/evidence-lines';
 import { type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 import type { LoggedEventOrder } from './order-logged-events';
@@ -27,9 +29,6 @@ const CAUSE_WINDOW_BEFORE_MS = 30_000;
 const CAUSE_WINDOW_AFTER_MS = 5000;
 /** Assume that followers wait at most this long for a leader that they can't reach. */
 const LOST_PEER_WINDOW_MS = 10_000;
-
-/** The kinds of trouble, ordered so that causes come before their effects. */
-const ORDER: readonly TroubleKind[] = ['slowDisk', 'lateHeartbeat', 'slowWork', 'slowApply', 'lostPeer'];
 
 /** Groups trouble by server. A lost connection is attributed to the peer that was lost. */
 export function troublesByServer(
@@ -76,7 +75,7 @@ export function worstTroublesBefore(
     if (one.kind === 'lostPeer' && (lead < 0 || lead > LOST_PEER_WINDOW_MS)) continue;
     if (one.worst >= (worst.get(one.kind)?.worst ?? 0)) worst.set(one.kind, one);
   }
-  return ORDER.flatMap((kind) => worst.get(kind) ?? []);
+  return TROUBLE_KINDS.flatMap((kind) => worst.get(kind) ?? []);
 }
 
 export function summarizeTroubles(

@@ -23,6 +23,7 @@ import {
   type LoggingProgram,
   NOTICE_KINDS,
   type NoticeKind,
+  TROUBLE_KINDS,
   type TroubleKind,
   type VoteRefusalReason,
 } from '../parse/log-facts';
@@ -225,13 +226,6 @@ function reasonIn({ index, logterm, theirIndex, theirTerm, vote, other }: Slots)
   return vote !== undefined && vote !== '0' && vote !== other ? 'votedOther' : null;
 }
 
-const WARNING_MEANINGS: readonly LinePatternMeaning[] = [
-  'slowDisk',
-  'slowApply',
-  'slowWork',
-  'lateHeartbeat',
-  'lostPeer',
-];
 export const isNotice = (says: LinePatternMeaning | null): says is NoticeKind =>
   NOTICE_KINDS.some((kind) => kind === says);
-const isTrouble = (says: LinePatternMeaning): says is TroubleKind => WARNING_MEANINGS.includes(says);
+const isTrouble = (says: LinePatternMeaning): says is TroubleKind => TROUBLE_KINDS.some((kind) => kind === says);

@@ -87,7 +87,9 @@ export type LogFactKind =
 export type VoteRefusalReason =
   'lease' | 'hasLeader' | 'logBehind' | 'votedOther' | 'newerTerm' | 'notMember' | 'notVoter' | 'priority';
 
-export type TroubleKind = 'slowDisk' | 'slowApply' | 'slowWork' | 'lateHeartbeat' | 'lostPeer';
+/** The kinds of trouble, ordered so that causes come before their effects. */
+export const TROUBLE_KINDS = ['slowDisk', 'lateHeartbeat', 'slowWork', 'slowApply', 'lostPeer'] as const;
+export type TroubleKind = (typeof TROUBLE_KINDS)[number];
 
 /**
  * Messages that aren't tied to a term: a peer has a different cluster ID, the server doesn't know any peers or isn't

@@ -13,6 +13,7 @@ import type {
   ProbabilityPpm,
   Timing,
 } from '../../sim';
+import { formatOperation } from '../../sim/operation-text';
 import { clientRequestUpdate } from './detect-server-changes';
 
 export interface TransitionFacts {
@@ -243,23 +244,10 @@ export function isServerChosenByUser({ clients }: Pick<AnyCluster, 'clients'>, s
   );
 }
 
-/** An operation in readable form. */
+/** An operation as explanations show it, which is without the mode of a read. */
 export function describeOperation(operation: Operation): string {
-  switch (operation.type) {
-    case 'put':
-      return `${operation.key}←${operation.value}`;
-    case 'append':
-      return `${operation.key}+${operation.value}`;
-    case 'get':
-    case 'read':
-      return `${operation.key}?`;
-    case 'text':
-      return operation.text;
-    case 'inc':
-      return `${operation.key}++`;
-    case 'cas':
-      return `${operation.key}:${operation.expected ?? '∅'}→${operation.value}`;
-  }
+  if (operation.type === 'append') return `${operation.key}+${operation.value}`;
+  return operation.type === 'read' ? `${operation.key}?` : formatOperation(operation);
 }
 
 /** A rule that was turned off or on, or an option with a new value. */
