@@ -5,7 +5,7 @@ import { exportTrace } from '../../engine/trace/export/export-trace';
 import { frameAt } from '../../engine/trace/frame-at';
 import { clusterAt, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
-import { createRecordingDecoder, decodeRecording, formatRecordingParseError, traceOfRecording } from '.';
+import { decodeRecording, formatRecordingParseError, RecordingDecoder, traceOfRecording } from '.';
 
 const HEADER = '{"v":"raft-trace/1","kind":"header","t":0,"nodes":["a","b","c"]}';
 
@@ -91,7 +91,7 @@ test('a text may arrive in pieces of any size', () => {
   exportTrace(createRaftRun(5, defaultRunConfig(3)), SECOND, (line) => lines.push(line));
   const text = lines.join('\n');
   const whole = decodeRecording(text);
-  const decoder = createRecordingDecoder();
+  const decoder = new RecordingDecoder();
   for (let at = 0; at < text.length; at += 97) decoder.feed(text.slice(at, at + 97));
   const decoded = decoder.end();
   expect(decoded.ok && decoded.recording.steps.length).toBe(whole.ok && whole.recording.steps.length);

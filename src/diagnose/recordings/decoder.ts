@@ -21,29 +21,14 @@ export type RecordingDecodeResult =
 /** An unfinished line is rejected once it grows longer than this. */
 const MAX_LINE_CHARS = 16_000_000;
 
-export interface RecordingDecoder {
-  /** Reads the next chunk, and returns the first error or null. After an error, the rest of the input is ignored. */
-  feed(text: string): RecordingParseError | null;
-  /** Ends the input. */
-  end(): RecordingDecodeResult;
-}
-
-/**
- * @param more caveats from the converter that produced the text
- * @param before how many lines of the file precede the header
- */
-export function createRecordingDecoder(more: readonly RecordingCaveat[] = [], before = 0): RecordingDecoder {
-  return new TraceDecoder(more, before);
-}
-
 /** Decodes a complete text. */
 export function decodeRecording(text: string): RecordingDecodeResult {
-  const decoder = createRecordingDecoder();
+  const decoder = new RecordingDecoder();
   decoder.feed(text);
   return decoder.end();
 }
 
-class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
+export class RecordingDecoder extends RecordingParserContext {
   private readonly lines = new RecordingLineParser(this);
   private header: RecordingHeader | null = null;
   private initial: (ServerStatePatch | null)[] = [];
@@ -52,12 +37,17 @@ class TraceDecoder extends RecordingParserContext implements RecordingDecoder {
   private rest = '';
   private readonly more: readonly RecordingCaveat[];
 
-  constructor(more: readonly RecordingCaveat[], before: number) {
+  /**
+   * @param more caveats from the converter that produced the text
+   * @param before how many lines of the file precede the header
+   */
+  constructor(more: readonly RecordingCaveat[] = [], before = 0) {
     super();
     this.more = more;
     this.reader.line = before;
   }
 
+  /** Reads the next chunk, and returns the first error or null. After an error, the rest of the input is ignored. */
   feed(text: string): RecordingParseError | null {
     const { reader } = this;
     let from = 0;

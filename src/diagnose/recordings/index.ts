@@ -1,4 +1,4 @@
-export { createRecordingDecoder, decodeRecording, type RecordingDecodeResult, type RecordingDecoder } from './decoder';
+export { decodeRecording, type RecordingDecodeResult, RecordingDecoder } from './decoder';
 export { FILE_SNIFF_LENGTH, looksLikeRecording, stripCodeFences } from './detect-file-type';
 export { MultiRunRecordingReader, type RecordedRuns } from './multi-run-reader';
 export { type ExpectedFieldValue, formatRecordingParseError, type RecordingParseError } from './parse-error';

@@ -4,7 +4,7 @@
  */
 import { COLOR_CODES } from '../../engine/share/text-damage';
 import { isRecord, parseJson } from '../../engine/utils';
-import { createRecordingDecoder, type RecordingDecodeResult, type RecordingDecoder } from './decoder';
+import { type RecordingDecodeResult, RecordingDecoder } from './decoder';
 import { MAX_RECORDING_BYTES, MAX_RECORDING_MEGABYTES } from './recording';
 
 export interface RecordedRuns {
@@ -63,7 +63,7 @@ export class MultiRunRecordingReader {
     if (line === null && raw.trim() !== '') this.skipped++;
     if (line !== null && HEADER.test(line)) {
       if (this.decoder !== null) this.runs.push(this.decoder.end());
-      this.decoder = createRecordingDecoder([], this.line - 1);
+      this.decoder = new RecordingDecoder([], this.line - 1);
     }
     this.decoder?.feed(`${line ?? ''}\n`);
   }

@@ -7,7 +7,7 @@ import {
   operationsOfHistory,
 } from '../../testing/references/brute-force-linearizability';
 import type { Operation } from '../cluster-model';
-import { type ClientHistoryEvent, checkLinearizability, createClientHistoryChecker } from './client-history-checker';
+import { ClientHistoryChecker, type ClientHistoryEvent, checkLinearizability } from './client-history-checker';
 import type { ClientOperation, LinearizedOperation, NonLinearizableHistory } from './key-linearizability-checker';
 
 type GivenAnswer = string | null | 'unknown' | undefined;
@@ -160,7 +160,7 @@ describe('the live checker', () => {
   const bad = history([1, 2, put('1')], [3, 4, get(), null], [5, 6, put('2')]);
 
   it('reports the event that breaks the history, once', () => {
-    const checker = createClientHistoryChecker();
+    const checker = new ClientHistoryChecker();
     expect(bad.map((event) => checker.note(event)?.operation.client ?? null)).toEqual([
       null,
       null,
@@ -173,7 +173,7 @@ describe('the live checker', () => {
   });
 
   it('has independent copies', () => {
-    const checker = createClientHistoryChecker();
+    const checker = new ClientHistoryChecker();
     for (const event of bad.slice(0, 3)) checker.note(event);
     const copy = checker.clone();
     expect(copy.note({ ...bad[3], type: 'return', status: 'ok', value: '1' })).toBeNull();
@@ -182,14 +182,14 @@ describe('the live checker', () => {
   });
 
   it('forgets the past: it stores nothing of a long history without pending operations', () => {
-    const checker = createClientHistoryChecker();
+    const checker = new ClientHistoryChecker();
     for (let i = 0; i < 500; i++)
       for (const event of history([2 * i, 2 * i + 1, put(String(i % 7))])) checker.note(event);
     expect(checker.open()).toEqual([]);
   });
 
   it('stores a bounded part of many writes with unknown outcome and of endless stretches', () => {
-    const checker = createClientHistoryChecker();
+    const checker = new ClientHistoryChecker();
     let at = 0;
     const note = (serial: number, operation: Operation, answer: GivenAnswer) => {
       checker.note({ client: 1, serial, type: 'invoke', at: ++at, seq: at, operation });
@@ -284,7 +284,7 @@ describe('compared with an exhaustive search', () => {
     let broken = 0;
     await fc.assert(
       fc.property(drafts, (events) => {
-        const checker = createClientHistoryChecker();
+        const checker = new ClientHistoryChecker();
         let isWell = true;
         events.forEach((event, i) => {
           if (!isWell) return;

@@ -21,10 +21,6 @@ export type ClientHistoryEvent = TransitionTime & { readonly client: number; rea
     | { readonly type: 'return'; readonly status: 'ok' | 'fail' | 'unknown'; readonly value: RegisterValue }
   );
 
-export function createClientHistoryChecker(finished: LinearizedOperationsListener | null = null): ClientHistoryChecker {
-  return new ClientHistoryChecker(finished);
-}
-
 /** Checks a whole history. Returns each operation with its linearization point, or the first contradiction. */
 export function checkLinearizability(events: readonly ClientHistoryEvent[]): {
   readonly operations: readonly LinearizedOperation[];
@@ -32,7 +28,7 @@ export function checkLinearizability(events: readonly ClientHistoryEvent[]): {
 } {
   const placed = new Map<string, LinearizedOperation>();
   const keep: LinearizedOperationsListener = (operation) => placed.set(operationKey(operation), operation);
-  const checker = createClientHistoryChecker(keep);
+  const checker = new ClientHistoryChecker(keep);
   let contradiction: NonLinearizableHistory | null = null;
   for (const event of events) {
     contradiction = checker.note(event);
@@ -52,7 +48,7 @@ export class ClientHistoryChecker {
   private answered = 0;
   private readonly finished: LinearizedOperationsListener | null;
 
-  constructor(finished: LinearizedOperationsListener | null) {
+  constructor(finished: LinearizedOperationsListener | null = null) {
     this.finished = finished;
   }
 
@@ -113,7 +109,7 @@ export class ClientHistoryChecker {
 
   /** An independent copy. `finished` receives the operations that become final in the copy. */
   clone(finished?: LinearizedOperationsListener): ClientHistoryChecker {
-    const copy = new ClientHistoryChecker(finished ?? null);
+    const copy = new ClientHistoryChecker(finished);
     copy.keys = new Map(this.keys);
     copy.pending = new Map(this.pending);
     copy.tick = this.tick;

@@ -1,7 +1,7 @@
 import { entriesBetween, type Operation } from '../cluster-model';
 import type { SimulatedCluster, Transition } from '../sim';
 import { applyEntryToKeyValueStore, createKeyValueStore } from '../sim/key-value-store';
-import { type ClientHistoryChecker, createClientHistoryChecker } from './client-history-checker';
+import { ClientHistoryChecker } from './client-history-checker';
 import type { NonLinearizableHistory } from './key-linearizability-checker';
 import { BEFORE_THE_RUN, knownAtStart } from './known-at-start';
 import {
@@ -49,7 +49,7 @@ export class LinearizabilityCheck implements SafetyPropertyCheck {
  * outcome of the others is unknown.
  */
 export function historyBefore(start: SimulatedCluster): ClientHistoryChecker {
-  const history = createClientHistoryChecker();
+  const history = new ClientHistoryChecker();
   const known = knownAtStart(start);
   const [{ log: furthest, commitIndex }] = known;
   const done = entriesBetween(furthest, 1, commitIndex);

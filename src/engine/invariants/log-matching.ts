@@ -1,25 +1,18 @@
-import { type Entry, entryAt, type Log, type ServerId, type Term } from '../cluster-model';
-import type { Microseconds, SimulatedCluster, Transition, TransitionNumber } from '../sim';
+import { type Entry, entryAt, type Log, type Term } from '../cluster-model';
+import type { SimulatedCluster, Transition } from '../sim';
 import {
   createProofStep,
   createViolation,
   isSameLog,
   type ProofStep,
   type SafetyPropertyCheck,
+  type Sighting,
   type Violation,
 } from './safety-property';
 
 /** The longest known log that ends with an entry of a given term, and where it was seen. */
 interface Chain extends Sighting {
   readonly tip: Entry;
-}
-
-interface Sighting {
-  readonly server: ServerId;
-  /** The server's term at that time. */
-  readonly term: Term;
-  readonly at: Microseconds;
-  readonly seq: TransitionNumber;
 }
 
 /** What is known about each term, highest first. Immutable, so copies are free. */

@@ -96,6 +96,15 @@ export interface SafetyCheckGaps {
   readonly abandonedKeys: readonly string[];
 }
 
+/** The server at which a check saw an entry, and when. */
+export interface Sighting {
+  readonly server: ServerId;
+  /** The server's term at that time. */
+  readonly term: Term;
+  readonly at: Microseconds;
+  readonly seq: TransitionNumber;
+}
+
 /** Checks one property after each transition, and stores whatever history it needs. */
 export interface SafetyPropertyCheck {
   check(transition: Transition, cluster: SimulatedCluster): Violation | null;

@@ -1,5 +1,5 @@
-import { type Entry, entriesBetween, entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
-import type { Microseconds, SimulatedCluster, Transition, TransitionNumber } from '../sim';
+import { type Entry, entriesBetween, entryAt, type LogIndex, type ServerId } from '../cluster-model';
+import type { SimulatedCluster, Transition } from '../sim';
 import { BEFORE_THE_RUN, knownAtStart } from './known-at-start';
 import {
   addRecentItem,
@@ -12,16 +12,13 @@ import {
   type ProofStep,
   type RecentItems,
   type SafetyPropertyCheck,
+  type Sighting,
   type Violation,
 } from './safety-property';
 
 /** Records the first time an entry was applied. There's one for every entry, so it's kept small. */
-interface AppliedEntry {
+interface AppliedEntry extends Sighting {
   readonly entry: Entry;
-  readonly server: ServerId;
-  readonly term: Term;
-  readonly at: Microseconds;
-  readonly seq: TransitionNumber;
 }
 
 /** How many recently applied entries to remember the transition for. */

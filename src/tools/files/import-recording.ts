@@ -1,11 +1,6 @@
 /** Reads recordings in short slices, so that the page stays responsive. The open run is replaced only at the end. */
 import { createMistakeSearch } from '../../diagnose/causes';
-import {
-  createRecordingDecoder,
-  MAX_RECORDING_BYTES,
-  type RecordingDecoder,
-  traceOfRecording,
-} from '../../diagnose/recordings';
+import { MAX_RECORDING_BYTES, RecordingDecoder, traceOfRecording } from '../../diagnose/recordings';
 import { createSafetyMonitor } from '../../engine/invariants/safety-monitor';
 import { type Decoder, decoderFor } from '../../engine/share/decode-text';
 import { extendTrace } from '../../engine/trace/trace-operations';
@@ -57,7 +52,7 @@ function refuse(store: AppStore, name: string | null, problem: 'tooLong' | 'unre
 /** Reads the whole trace. Returns null if the user canceled, or after showing a notice with the error. */
 async function read(store: AppStore, file: Blob, name: string | null) {
   const rest = paceImport(store, name);
-  const decoder = createRecordingDecoder();
+  const decoder = new RecordingDecoder();
   if (!(await decodeFile(decoder, file, rest))) return null;
   const decoded = decoder.end();
   if (!decoded.ok) {

@@ -1,5 +1,5 @@
 import { useMemo, useRef } from 'react';
-import { type ClientHistoryChecker, createClientHistoryChecker } from '../../engine/invariants/client-history-checker';
+import { ClientHistoryChecker } from '../../engine/invariants/client-history-checker';
 import { type LinearizedOperation, operationKey } from '../../engine/invariants/key-linearizability-checker';
 import { addClientEventsToHistory } from '../../engine/invariants/linearizability-check';
 import type { Violation } from '../../engine/invariants/safety-property';
@@ -109,7 +109,7 @@ function operationsWithin(trace: RaftTrace, from: Microseconds, upTo: Microsecon
 
 /** Builds a history from the clients' pending operations, for protocols whose monitor doesn't keep one. */
 function historyFrom(trace: RaftTrace, time: Microseconds): ClientHistoryChecker {
-  const history = createClientHistoryChecker();
+  const history = new ClientHistoryChecker();
   for (const { id: client, pending } of clusterAt(trace, time).clients) {
     for (const { serial, operation, invokedAt: at } of pending) {
       history.note({ type: 'invoke', client, serial, operation, at, seq: 0 });

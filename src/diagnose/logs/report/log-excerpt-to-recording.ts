@@ -2,7 +2,7 @@
 
 import type { BlindSpot } from '../../../engine/trace/trace-types';
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
-import { createRecordingDecoder, type RecordingDecodeResult } from '../../recordings';
+import { type RecordingDecodeResult, RecordingDecoder } from '../../recordings';
 import type { LeadershipPeriod } from '../analysis/leadership-periods';
 import type { LoggedEvent } from '../analysis/logged-event';
 import type { LogFactKind, LoggedLastEntry } from '../parse/log-facts';
@@ -77,7 +77,7 @@ export function recordingAroundLine(
   if (writer.latest < instant) lines.push({ t: writer.at(instant), node: nodes[0], kind: 'told' });
   const mark = writer.latest;
   lines.push(...writer.write(shown.slice(index)));
-  const decoder = createRecordingDecoder([{ type: 'entriesGuessed', count: 1, line: 0 }]);
+  const decoder = new RecordingDecoder([{ type: 'entriesGuessed', count: 1, line: 0 }]);
   for (const one of lines) decoder.feed(`${JSON.stringify(one)}\n`);
   const decoded = decoder.end();
   const end = (mark - zero) * 1000 + 1;

@@ -1,6 +1,7 @@
 /** How the coordinator and the participants act. */
 
 import type { ServerId } from '../../cluster-model';
+import type { ParticipantVoteAction } from '../../sim';
 import { type ClientCommandOf, hostClockTime, type Protocol, type ServerHost, type WorldContext } from '../../sim';
 import { assertNever } from '../../utils';
 import { isRequestObsolete, isSameRequest, NonRaftProtocolBase } from '../client-request-dedup';
@@ -14,7 +15,6 @@ import {
   type OutcomeInquiry,
   type PrepareRequest,
   type TransactionId,
-  type TwoPhaseAction,
   type TwoPhaseCommitTypes,
   type TwoPhaseDecisionMessage,
   type TwoPhaseDisk,
@@ -331,7 +331,7 @@ class TwoPhaseCommitProtocol extends NonRaftProtocolBase<TwoPhaseCommitTypes> im
     return id === COORDINATOR_ID;
   }
 
-  override act(action: TwoPhaseAction, host: Node | null): void {
+  override act(action: ParticipantVoteAction, host: Node | null): void {
     if (host !== null) host.server.refuses = action.refuses;
   }
 

@@ -5,7 +5,7 @@
  */
 
 import type { ServerId } from '../../cluster-model';
-import type { ClientCommandOf, DecideEvent, HostStatus } from '../../sim';
+import type { ClientCommandOf, DecideEvent, HostStatus, ParticipantVoteAction } from '../../sim';
 import type { MessageEnvelope } from '../../sim/protocol-types';
 import type { InMemory, NonRaftTypes, WriteRequest } from '../protocol-definition';
 
@@ -17,17 +17,10 @@ export interface TwoPhaseCommitTypes extends NonRaftTypes {
   readonly server: TwoPhaseServer;
   readonly durable: TwoPhaseDisk;
   readonly message: TwoPhaseMessage;
-  readonly action: TwoPhaseAction;
+  readonly action: ParticipantVoteAction;
   readonly rule: TwoPhaseRuleId;
   readonly event: DecideEvent;
   readonly summary: TwoPhaseServerSummary;
-}
-
-/** Makes a participant vote no from now on, or yes again. */
-export interface TwoPhaseAction {
-  readonly type: 'refuse';
-  readonly server: ServerId;
-  readonly refuses: boolean;
 }
 
 /** A transaction's number, which is never reused. */

@@ -9,11 +9,7 @@ import { settingFacts } from './setting-facts';
 import { type TransitionFacts, transitionFacts } from './transition-facts';
 import { type ExplanationTopic, explanationTopicOf } from './transition-topics';
 
-export interface TransitionExplanation {
-  readonly seq: TransitionNumber;
-  readonly at: Microseconds;
-  readonly topic: ExplanationTopic;
-  readonly facts: TransitionFacts;
+export interface TransitionExplanation extends ExplanationStep {
   /** The section of the paper, as in `RAFT_RULES`, or null if the topic isn't one of those rules. */
   readonly section: string | null;
   /** All rules that fired, in order. */
