@@ -31,7 +31,6 @@ export const commonPhrases = {
   entries: (from: number, to: number): string => (from === to ? `entry ${to}` : `entries ${from} to ${to}`),
   capital,
   role: { follower: 'follower', precandidate: 'pre-candidate', candidate: 'candidate', leader: 'leader' },
-  status: { up: 'running', paused: 'paused', crashed: 'crashed' },
   message: messageNames,
   heartbeat: 'heartbeat',
 };

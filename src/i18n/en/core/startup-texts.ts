@@ -115,7 +115,6 @@ export const startupTexts = {
   app: {
     /** Landmarks, for screen readers only. */
     regions: {
-      run: 'This run',
       stage: 'Cluster',
       client: 'Client',
       inspector: 'Inspector',

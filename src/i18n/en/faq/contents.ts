@@ -34,7 +34,6 @@ export const faqListTexts = {
     `${project} had this bug in ${year}${isFixed ? ' and fixed it' : ''}.`,
   ourRun: 'The example here is our own reconstruction.',
   readReport: 'Read the report',
-  terms: 'Glossary',
   unknown: 'This link points to a question that doesn’t exist. Here’s the full list.',
   /** The page's title, for the browser tab and search engines. */
   pageTitle: (question: string) => `${question} · Raftarium`,

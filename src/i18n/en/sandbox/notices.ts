@@ -177,6 +177,5 @@ export const noticeTexts = {
 export const branchTexts = {
   name: (letter: string): string => `Branch ${letter}`,
   bookmarked: 'saved for its bookmarks',
-  leftAt: (at: number): string => `left at ${formatInstant(at)}`,
   actions: (count: number): string => (count === 1 ? '1 action' : `${count} actions`),
 };

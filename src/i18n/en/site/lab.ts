@@ -266,7 +266,6 @@ export const labTexts = {
   },
 
   run: 'Run',
-  skip: 'Skip to the run',
   goOn: 'Continue',
   pause: 'Pause',
   cancel: 'Cancel',

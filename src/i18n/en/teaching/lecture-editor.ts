@@ -39,7 +39,6 @@ export const lectureEditorTexts = {
   copiedWithNotes: 'Link copied with your notes.',
   notCopied: 'Couldn’t copy the link because the browser blocked access to the clipboard.',
   tooLong: 'This lecture is too long for a link. Save it as a file.',
-  allSteps: 'All steps',
   remove: 'Delete',
   removed: (name: string) => `Deleted “${name}”.`,
   stepRemoved: 'Step removed.',

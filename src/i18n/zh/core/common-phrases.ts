@@ -29,7 +29,6 @@ export const commonPhrases: typeof en = {
   entries: (from, to) => (from === to ? `日志条目 ${to}` : `日志条目 ${from} 至 ${to}`),
   capital: (text) => text,
   role: { follower: '跟随者', precandidate: '预候选人', candidate: '候选人', leader: '领导者' },
-  status: { up: '运行中', paused: '已暂停', crashed: '已宕机' },
   message: messageNames,
   heartbeat: '心跳',
 };

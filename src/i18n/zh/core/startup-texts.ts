@@ -81,7 +81,6 @@ export const startupTexts: typeof en = {
   stage,
   app: {
     regions: {
-      run: '这次运行',
       stage: '集群',
       client: '客户端',
       inspector: '节点详情',

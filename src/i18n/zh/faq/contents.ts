@@ -32,7 +32,6 @@ export const faqListTexts: typeof en = {
   hadBug: ({ project, year, isFixed }) => `${project} 在 ${year} 年出过这个错${isFixed ? '，已修复' : ''}。`,
   ourRun: '这里演示的过程是我们编排的。',
   readReport: '查看原始报告',
-  terms: 'Raft 术语',
   unknown: '链接中的问题不存在。这里是全部问题。',
   pageTitle: (question) => `${question} · Raftarium`,
   picture: (question) => `能回答“${question}”的那一刻的 Raft 集群`,

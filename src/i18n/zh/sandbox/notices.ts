@@ -140,6 +140,5 @@ export const noticeTexts: typeof enNotices = {
 export const branchTexts: typeof enBranches = {
   name: (letter) => `分支 ${letter}`,
   bookmarked: '因有书签而保存',
-  leftAt: (at) => `离开于 ${formatInstant(at)}`,
   actions: (count) => `${count} 个操作`,
 };

@@ -216,7 +216,6 @@ export const labTexts: typeof en = {
   },
 
   run: '运行',
-  skip: '跳到运行',
   goOn: '继续',
   pause: '暂停',
   cancel: '取消',

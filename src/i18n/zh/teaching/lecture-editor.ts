@@ -36,7 +36,6 @@ export const lectureEditorTexts: typeof english = {
   copiedWithNotes: '链接已复制，备注也在里面。',
   notCopied: '浏览器不允许页面复制链接。',
   tooLong: '这堂课太长，放不进链接。请存为文件。',
-  allSteps: '全部步骤',
   remove: '删除',
   removed: (name: string) => `已删除《${name}》。`,
   stepRemoved: '这一步已移除。',
