@@ -4,7 +4,7 @@ import { FAQ_TOPICS } from '../content/faq';
 import type { FaqQuestion } from '../content/faq/faq-types';
 import { cspMetaTag } from '../embed/frame/loader/content-security-policy';
 import { escapeHtml } from '../engine/share/text-encoding';
-import { LANGUAGES, type Language, LINK_PREVIEW_TEXTS, languageInfo, languageSuffix, loadTexts } from '../i18n';
+import { LANGUAGES, type Language, languageInfo, languageSuffix, loadTexts } from '../i18n';
 import { FAQ_LIST_TEXTS, loadFaqTexts } from '../i18n/faq-text-loaders';
 import { articleAddress } from '../store/texts/article-address';
 import { loadLinkTitles } from '../store/texts/link-titles';
@@ -30,7 +30,6 @@ const TEXTS_BY_LANGUAGE = await Promise.all(
       FAQ_TOPICS.map(({ id }) => id),
     ),
     pages: (await loadTexts(language)).pages,
-    previews: await LINK_PREVIEW_TEXTS.load(language),
     next: new Map(
       await Promise.all(QUESTIONS.map(async ({ id, next }) => [id, await loadLinkTitles(language, next)] as const)),
     ),

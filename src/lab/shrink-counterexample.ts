@@ -17,9 +17,8 @@ import { counterexampleLength, type findFirstViolation, type ViolatingRun } from
 import { loadMonitoredProtocol, violationFinderFor } from './monitored-protocol';
 import { runNestedGeneratorTask } from './run-generator-task';
 
-/** Number of candidates tried, and the shortest run so far. */
+/** The shortest run so far. */
 export interface CounterexampleShrinkProgress {
-  readonly tried: number;
   readonly best: ViolatingRun;
 }
 
@@ -34,28 +33,25 @@ export function* shrinkCounterexamples(
   customJudge: typeof findFirstViolation | null = null,
   usual: DefaultConfigFactory = usualFor(findings[0].run),
 ): Generator<CounterexampleShrinkProgress, CounterexampleShrinkProgress, void> {
-  let tried = 0;
   let best: ViolatingRun | null = null;
   const [first] = findings;
   const judgeRun =
     customJudge ??
     violationFinderFor(
-      yield* runNestedGeneratorTask(loadMonitoredProtocol(protocolIdOf(first.run as AnyRun)), { tried, best: first }),
+      yield* runNestedGeneratorTask(loadMonitoredProtocol(protocolIdOf(first.run as AnyRun)), { best: first }),
     );
   for (const finding of findings) {
     const shrinker = new Shrinker(finding, judgeRun, usual);
-    for (const _ of shrinker.shrink()) yield { tried: tried + shrinker.tried, best: best ?? shrinker.best };
-    tried += shrinker.tried;
+    for (const _ of shrinker.shrink()) yield { best: best ?? shrinker.best };
     if (best === null || isShorter(shrinker.best, best)) best = shrinker.best;
   }
-  return { tried, best: best ?? first };
+  return { best: best ?? first };
 }
 
 const isShorter = (one: ViolatingRun, other: ViolatingRun): boolean =>
   (counterexampleLength(one) - counterexampleLength(other) || one.violation.at - other.violation.at) < 0;
 
 class Shrinker {
-  tried = 0;
   best: ViolatingRun;
 
   private readonly judge: typeof findFirstViolation;
@@ -150,7 +146,6 @@ class Shrinker {
 
   /** Accepts the run if it violates the same property. Returns whether it does. */
   private *try(run: Run, longer = false): Generator<void, boolean, void> {
-    this.tried++;
     const { violation } = this.best;
     // With an action removed, the violation may come later. Twice the time is plenty, and keeps the search short.
     const found = this.judge(run, violation.at * 2 + (longer ? STEP : 0));
