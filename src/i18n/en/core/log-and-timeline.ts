@@ -3,7 +3,7 @@ import { formatDuration, formatInstant, formatNumber } from '../../format-number
 import { commonPhrases } from './common-phrases';
 
 export type TimelineMarkerTextParams = {
-  readonly kind: KeyMomentType;
+  readonly kind: KeyMomentType | 'commit';
   readonly server: number | null;
   readonly term: number | null;
   /** For a commit, the range of entries. */
