@@ -1,4 +1,5 @@
 /** The one style sheet of all figures on a page. */
+import { memoize } from '../engine/utils';
 import { tolerateTranslation } from '../ui/tolerate-translation';
 import figure from './figure.css?inline';
 import { colorsOf, STAGE_CSS } from './stage-styles';
@@ -35,7 +36,11 @@ const termColors = (term: string) => `
 export const figureCss = (): string => `${STAGE_CSS}${palette()}${figure}`;
 
 /** A constructed style sheet only works in the document whose window created it. */
-const sheets = new WeakMap<Document, CSSStyleSheet>();
+const sheetOf = memoize((page: Document) => {
+  const sheet = new (page.defaultView ?? window).CSSStyleSheet();
+  sheet.replaceSync(figureCss());
+  return sheet;
+});
 
 /**
  * Returns the host's shadow root, which it empties and styles the first time. It uses a constructed sheet, because
@@ -44,16 +49,9 @@ const sheets = new WeakMap<Document, CSSStyleSheet>();
 export function figureRootOf(host: HTMLElement): ShadowRoot {
   const root = host.shadowRoot ?? host.attachShadow({ mode: 'open' });
   if (root.adoptedStyleSheets.length > 0) return root;
-  const page = host.ownerDocument;
-  let sheet = sheets.get(page);
-  if (sheet === undefined) {
-    sheet = new (page.defaultView ?? window).CSSStyleSheet();
-    sheet.replaceSync(figureCss());
-    sheets.set(page, sheet);
-  }
   // Remove any picture that was rendered on the server.
   root.replaceChildren();
-  root.adoptedStyleSheets = [sheet];
+  root.adoptedStyleSheets = [sheetOf(host.ownerDocument)];
   tolerateTranslation(root);
   return root;
 }

@@ -7,6 +7,7 @@ import { frameAt } from '../engine/trace/frame-at';
 import type { StepSubject } from '../engine/trace/step-subject';
 import { createTrace, simulateRun } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
+import { memoize } from '../engine/utils';
 import { logCommandLabel } from '../picture/logs/entry-labels';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { SceneRoom, StageAnimation, StageMoment, StageView } from '../picture/stage/stage-view';
@@ -64,20 +65,14 @@ function sharedUntil(one: AnyRun, other: AnyRun): Microseconds {
   return until;
 }
 
-const likenesses = new WeakMap<Step, readonly string[]>();
-
 /** The terms and logs of a step's servers, as strings to compare. */
-function likenessOf(step: Step): readonly string[] {
+const likenessOf = memoize((step: Step): readonly string[] => {
   const logOf = (entry: Entry | null): unknown[] =>
     entry?.previous ? [entry.term, logCommandLabel(entry.command, ''), logOf(entry.previous)] : [];
-  const read = () =>
-    frameAt(traceOfStep(step), step.time)
-      .servers.filter(({ membership }) => membership !== 'spare')
-      .map(({ term, log }) => JSON.stringify([term, log.index > 40 ? log.index : logOf(log)]));
-  const likeness = likenesses.get(step) ?? read();
-  likenesses.set(step, likeness);
-  return likeness;
-}
+  return frameAt(traceOfStep(step), step.time)
+    .servers.filter(({ membership }) => membership !== 'spare')
+    .map(({ term, log }) => JSON.stringify([term, log.index > 40 ? log.index : logOf(log)]));
+});
 
 /**
  * Whether two steps show different clusters. They do not if the second run continues the first, or begins with the

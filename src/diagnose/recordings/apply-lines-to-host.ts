@@ -1,4 +1,5 @@
 /** Applies lines of a recording to a server and its disk. */
+
 import {
   EMPTY_CONFIGURATION,
   EMPTY_LOG,
@@ -26,6 +27,7 @@ import {
   type SimulatedCluster,
   type TransitionNumber,
 } from '../../engine/sim';
+import { memoize } from '../../engine/utils';
 import type { ServerStatePatch } from './recorded-step';
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -164,18 +166,14 @@ export function applyRecordedEntry(store: KeyValueStore, entry: Entry): string |
 }
 
 /** The state machine of each snapshot, computed once. */
-const stores = new WeakMap<Entry, KeyValueStore>();
+const storeAfter = memoize((last: Entry) => {
+  const store = createKeyValueStore();
+  if (entryAt(last, 0) !== null)
+    for (const entry of entriesBetween(last, 1, last.index)) applyRecordedEntry(store, entry);
+  return store;
+});
 
 /** The state machine that a snapshot represents. It's empty unless all the entries in the snapshot are known. */
 function storeOf(snapshot: Snapshot | null): KeyValueStore {
-  if (snapshot === null) return createKeyValueStore();
-  const { last } = snapshot;
-  let store = stores.get(last);
-  if (store === undefined) {
-    store = createKeyValueStore();
-    if (entryAt(last, 0) !== null)
-      for (const entry of entriesBetween(last, 1, last.index)) applyRecordedEntry(store, entry);
-    stores.set(last, store);
-  }
-  return cloneKeyValueStore(store);
+  return snapshot === null ? createKeyValueStore() : cloneKeyValueStore(storeAfter(snapshot.last));
 }

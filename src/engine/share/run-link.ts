@@ -2,7 +2,7 @@
 
 import { isAsUpgraded, upgradeRun } from '../../upgrade/runs';
 import type { RecordedAction, Run } from '../sim';
-import { errorResult, okResult, type Result } from '../utils';
+import { errorResult, memoize, okResult, type Result } from '../utils';
 import { uint32Codec } from './bit-codecs';
 import { BitReader, BitWriter, golombLength } from './bit-stream';
 import { runLinkErrorMessage } from './link-errors';
@@ -19,17 +19,11 @@ const MILLISECOND = 1000;
 const ORDER_BITS = 5;
 
 /** Caches links, because the page asks for the current one repeatedly. */
-const known = new WeakMap<Run, string>();
-
 /**
  * Returns base64url text without padding: about five characters per action, fewer for long runs. Servers within a
  * partition group are sorted; everything else is preserved.
  */
-export function encodeRun(run: Run): string {
-  const text = known.get(run) ?? shortestOf(run);
-  known.set(run, text);
-  return text;
-}
+export const encodeRun = memoize(shortestOf);
 
 /** The fewest actions for which the adaptive coder is tried. With fewer, it has too little to learn from. */
 const LEARNED_FROM = 10;

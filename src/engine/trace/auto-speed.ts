@@ -16,7 +16,7 @@ import {
   SLICE_EVENTS,
   type Timing,
 } from '../sim';
-import { clamp } from '../utils';
+import { clamp, memoize } from '../utils';
 import { actionsOfType } from './actions-of-type';
 import { commitIndexAdvance, leaderSteppedDown, truncatedEntriesOf } from './explain/detect-server-changes';
 import { isNarratedInRounds, isSameRound, roundEventIdOf } from './explain/protocol-rounds';
@@ -414,7 +414,7 @@ export function autoSpeedAt(
 const STEP = 4;
 const STRIDE: Microseconds = 4 * MILLISECOND;
 
-const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
+const lookaheadOf = memoize(createAutoSpeedLookahead);
 
 /**
  * The virtual time that passes during `elapsed` real milliseconds, starting at `time`.
@@ -422,8 +422,7 @@ const lookaheads = new WeakMap<Trace, AutoSpeedLookahead>();
  * @param hurries whether to fast-forward between decisive moments
  */
 export function virtualTimeAtAutoSpeed(trace: Trace, time: Microseconds, elapsed: number, hurries = false): number {
-  const lookout = lookaheads.get(trace) ?? createAutoSpeedLookahead(trace);
-  lookaheads.set(trace, lookout);
+  const lookout = lookaheadOf(trace);
   const pacing = pacingAt(trace, time, hurries);
   const { before, after } = reachOf(trace, pacing);
   const most = elapsed * MILLISECOND * pacing.fast;

@@ -1,8 +1,10 @@
 /** What the reader has chosen in the sequence diagram. The diagram and its export dialog share it. */
+
 import { useEffect } from 'react';
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
 import type { Microseconds } from '../../engine/sim';
 import type { Trace } from '../../engine/trace/trace-types';
+import { memoize } from '../../engine/utils';
 import type { SequenceRow } from '../../picture/sequence/sequence-types';
 import { type AppStore, useAppStore } from '../../store';
 import { useStoreSelector } from '../../ui/useStoreSelector';
@@ -23,12 +25,11 @@ export interface SequenceChoices {
 
 const NONE: SequenceChoices = { trace: null, opened: [], history: HISTORY, since: 0, seen: 0, picked: null };
 
-const choicesByPage = new WeakMap<AppStore, StoreApi<SequenceChoices>>();
+const choicesOf = memoize((_: AppStore) => createStore<SequenceChoices>(() => NONE));
 
 export function useSequenceChoices(trace: Trace): [SequenceChoices, (choices: SequenceChoices) => void] {
   const store = useAppStore();
-  const shared = choicesByPage.get(store) ?? createStore(() => NONE);
-  choicesByPage.set(store, shared);
+  const shared = choicesOf(store);
   useEffect(
     () => () => {
       // A change of layout also unmounts the diagram, but only closing it starts over.

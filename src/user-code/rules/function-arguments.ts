@@ -1,4 +1,5 @@
 /** What a reader's function is given: copies of a server's state and of a message, as plain values. */
+
 import {
   type Entry,
   type Log,
@@ -9,6 +10,7 @@ import {
   type Term,
 } from '../../engine/cluster-model';
 import type { DecisionId, DecisionMessage, RaftServer } from '../../engine/raft';
+import { memoize } from '../../engine/utils';
 
 /** What a server knows, using the paper's names. */
 export interface UserFunctionServer {
@@ -49,20 +51,14 @@ export const userFunctionArguments = (
   now: server.clock / 1000,
 });
 
-const termsOf = new WeakMap<Log, readonly Term[]>();
-
 /**
  * The terms of a log's entries, starting at index 0. Equal logs are the same object, so the result is cached by log.
  */
-function termsIn(log: Log): readonly Term[] {
-  const known = termsOf.get(log);
-  if (known !== undefined) return known;
+const termsIn = memoize((log: Log): readonly Term[] => {
   const terms: Term[] = [];
   for (let entry: Entry | null = log; entry !== null; entry = entry.previous) terms[entry.index] = entry.term;
-  Object.freeze(terms);
-  termsOf.set(log, terms);
-  return terms;
-}
+  return Object.freeze(terms);
+});
 
 function meOf(server: Readonly<RaftServer>): UserFunctionServer {
   const { id, role, currentTerm, votedFor, log, commitIndex, configuration, votesGranted, matchIndex } = server;

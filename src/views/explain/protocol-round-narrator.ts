@@ -1,4 +1,5 @@
 /** Narrates a run round by round: each event in a sentence, with the events that led to it. */
+
 import type { AnyTransition } from '../../engine/sim';
 import { latestRoundEventAt, roundStartAt } from '../../engine/trace/explain/protocol-rounds';
 import { faultsBeforeTimeout, findRecoveryFromFault } from '../../engine/trace/explain/timeout-causes';
@@ -7,6 +8,7 @@ import { transitionsAroundCrashes } from '../../engine/trace/explain/transitions
 import { findTransitionBefore, transitionThatSent } from '../../engine/trace/find-transitions';
 import { causalChain, clusterAt, transitionAt, transitionByNumber } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
+import { memoize } from '../../engine/utils';
 import type { ProtocolTexts } from '../../i18n';
 import {
   isNotableTransition,
@@ -17,14 +19,8 @@ import {
 } from '../../picture/texts/protocol-sentences';
 import type { NarratedStep, Narrator } from './narrator-types';
 
-const narratorCache = new WeakMap<ProtocolTexts, Narrator>();
-
 /** Returns the narrator for these texts, cached so that its identity is stable. */
-export function protocolRoundNarrator(texts: ProtocolTexts): Narrator {
-  const known = narratorCache.get(texts) ?? createNarrator(texts);
-  narratorCache.set(texts, known);
-  return known;
-}
+export const protocolRoundNarrator = memoize(createNarrator);
 
 function createNarrator(texts: ProtocolTexts): Narrator {
   return {

@@ -1,4 +1,5 @@
 /** Narrates each event of a run with the rule behind it. */
+
 import type { LogIndex } from '../../engine/cluster-model';
 import { type Message, responseSuccessOrNull } from '../../engine/raft';
 import type { TransitionNumber } from '../../engine/sim';
@@ -12,6 +13,7 @@ import { mostNotableTransitionAt } from '../../engine/trace/explain/transition-t
 import { transitionThatSent } from '../../engine/trace/find-transitions';
 import { transitionByNumber } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
+import { memoize } from '../../engine/utils';
 import { type ExplanationTexts, type RaftMessageTextParams, serverName, topicTextsOf } from '../../i18n';
 import type { Narrator } from '../explain/narrator-types';
 
@@ -35,14 +37,8 @@ function lastIndexIn(message: Message): LogIndex {
   return 'prevLogIndex' in message ? message.prevLogIndex : 0;
 }
 
-const narratorCache = new WeakMap<ExplanationTexts, Narrator>();
-
 /** Returns the narrator for these texts, cached so that its identity is stable. */
-export function raftRuleNarrator(why: ExplanationTexts): Narrator {
-  const known = narratorCache.get(why) ?? createNarrator(why);
-  narratorCache.set(why, known);
-  return known;
-}
+export const raftRuleNarrator = memoize(createNarrator);
 
 function createNarrator(why: ExplanationTexts): Narrator {
   const textOf = ({ topic, facts }: Pick<TransitionExplanation, 'topic' | 'facts'>) =>

@@ -1,5 +1,7 @@
 /** Shares the view and the caption that a page's stage is showing, so that an export matches them. */
-import { createStore, type StoreApi } from 'zustand/vanilla';
+
+import { createStore } from 'zustand/vanilla';
+import { memoize } from '../../engine/utils';
 import type { StageMoment, StageView } from '../../picture/stage/stage-view';
 import { type AppStore, useAppStore } from '../../store';
 import { useBrowserLayoutEffect } from '../../ui/useBrowserLayoutEffect';
@@ -13,13 +15,7 @@ interface Shown extends Partial<Pick<StageMoment, 'trace'>> {
   readonly others?: number;
 }
 
-const stages = new WeakMap<AppStore, StoreApi<Shown>>();
-
-function stageOf(store: AppStore): StoreApi<Shown> {
-  const stage = stages.get(store) ?? createStore<Shown>(() => ({}));
-  stages.set(store, stage);
-  return stage;
-}
+const stageOf = memoize((_: AppStore) => createStore<Shown>(() => ({})));
 
 /** Registers a picture of something other than the store's run, such as a table or one side of a comparison. */
 export function useOtherStage(): void {

@@ -1,4 +1,5 @@
 /** Builds the kit of a user protocol. Its servers do whatever a `UserProtocolBehavior`, the "script", returns. */
+
 import { EMPTY_LOG, type Log, type MessageSymbol } from '../../cluster-model';
 import {
   type ClientCommandOf,
@@ -12,6 +13,7 @@ import {
 import { messageLabel } from '../../trace/message-appearance';
 import type { ProtocolKit } from '../../trace/protocol-kit';
 import type { TraceObserver } from '../../trace/trace-observer';
+import { memoize } from '../../utils';
 import { NonRaftProtocolBase } from '../client-request-dedup';
 import { createProtocolKit } from '../create-kit';
 import type { ProtocolDefinition } from '../protocol-definition';
@@ -163,16 +165,10 @@ const responseTo = (
   answer: { type: 'done', index: 0, value: null, ok: true },
 });
 
-const logs = new WeakMap<readonly string[], Log>();
-
-function logOf(texts: readonly string[]): Log {
-  const known = logs.get(texts);
-  if (known !== undefined) return known;
+const logOf = memoize((texts: readonly string[]): Log => {
   const add = (log: Log, text: string, i: number) => withLogCell(log, { column: i + 1, text, note: '', look: 'sure' });
-  const log = texts.reduce(add, EMPTY_LOG);
-  logs.set(texts, log);
-  return log;
-}
+  return texts.reduce(add, EMPTY_LOG);
+});
 
 /** Draws a message with a true or false field as a granted or denied vote, and one with an object as AppendEntries. */
 function markOf({ content }: UserProtocolTypes['message']): MessageSymbol {

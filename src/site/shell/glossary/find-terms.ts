@@ -1,4 +1,5 @@
 /** Finds glossary terms in sentences. */
+import { memoize } from '../../../engine/utils';
 import type { GlossaryTermId, GlossaryTexts } from '../../../i18n/faq-text-loaders';
 
 export interface GlossaryMatch {
@@ -19,11 +20,7 @@ interface Finder {
   readonly ids: ReadonlyMap<string, GlossaryTermId>;
 }
 
-const finders = new WeakMap<GlossaryTexts, Finder>();
-
-function finderOf(terms: GlossaryTexts): Finder {
-  const known = finders.get(terms);
-  if (known !== undefined) return known;
+const finderOf = memoize((terms: GlossaryTexts): Finder => {
   const ids = new Map(
     Object.entries(terms).flatMap(([id, { forms }]) =>
       forms.map((form) => [form.toLowerCase(), id as GlossaryTermId] as const),
@@ -32,10 +29,8 @@ function finderOf(terms: GlossaryTexts): Finder {
   // Try the longest forms first, so that "election timeout" isn't matched as just "election".
   const forms = [...ids.keys()].sort((a, b) => b.length - a.length);
   const pattern = forms.map((form) => (/^[\x20-\x7e]+$/.test(form) ? `(?<![a-z])${form}(?:s|es)?(?![a-z])` : form));
-  const made = { pattern: new RegExp(`(${pattern.join('|')})`, 'gi'), ids };
-  finders.set(terms, made);
-  return made;
-}
+  return { pattern: new RegExp(`(${pattern.join('|')})`, 'gi'), ids };
+});
 
 /** Marks each term where it first occurs in these pieces of one text. */
 export function markGlossaryTerms(
