@@ -9,7 +9,7 @@ import { LoadBoundary } from '../store/loading/LoadBoundary';
 import { useFrameSource } from '../store/playback/frame-source-hooks';
 import { useSize } from '../ui';
 import { usePageLayout } from '../views/layout/layout-hooks';
-import { MobilePlaybackControls, PlaybackControls } from '../views/PlaybackControls';
+import { PlaybackControls } from '../views/PlaybackControls';
 import { ProofMarks } from '../views/safety/ProofMarks';
 import { showOutage } from '../views/show-outage';
 import { BookmarkFlags } from './bookmarks/BookmarkFlags';
@@ -34,9 +34,7 @@ export function TimelinePane({ low = false, hasTiming, children }: TimelinePaneP
     return (
       <section className="time" aria-label={texts.regions.time}>
         <BreakpointBar />
-        <MobilePlaybackControls>
-          <TimelinePicture compact hasTiming={hasTiming} />
-        </MobilePlaybackControls>
+        <PlaybackControls scrubber={<TimelinePicture compact hasTiming={hasTiming} />} />
       </section>
     );
   }

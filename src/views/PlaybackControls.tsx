@@ -1,35 +1,25 @@
 import { type ComponentProps, type ReactNode, useRef } from 'react';
 import { formatInstant, formatPlaybackRate, useTexts } from '../i18n';
 import { followedServer, type TimeDirection, useAppState, useAppStore } from '../store';
-import { Icon, IconButton, MenuButton, type MenuItem } from '../ui';
+import { Icon, IconButton, MenuButton, menuItem } from '../ui';
 import { useBrowserLayoutEffect } from '../ui/useBrowserLayoutEffect';
 
 /** The speeds in the menu, where 0 means automatic. The [ and ] keys step through a longer list. */
 const SPEEDS: readonly number[] = [0, 1 / 100, 1 / 20, 1 / 5, 1];
 
-/** Play or pause, one event back or forward, the time, and the speed. */
-export function PlaybackControls() {
+/**
+ * Play or pause, one event back or forward, the time, and the speed.
+ *
+ * @param scrubber takes the place of the time on a phone, where everything is in one row
+ */
+export function PlaybackControls({ scrubber }: { readonly scrubber?: ReactNode }) {
   const { transport } = useTexts().app;
   return (
-    <fieldset className="transport" aria-label={transport.label}>
+    <fieldset className={scrubber ? 'transport transport--narrow' : 'transport'} aria-label={transport.label}>
       <StepButton direction={-1} />
       <PlayButton />
       <StepButton direction={1} />
-      <TimeReadout />
-      <SpeedMenu />
-    </fieldset>
-  );
-}
-
-/** The single-row playback controls for phones. Pass the scrubber as `children`. */
-export function MobilePlaybackControls({ children }: { readonly children: ReactNode }) {
-  const { transport } = useTexts().app;
-  return (
-    <fieldset className="transport transport--narrow" aria-label={transport.label}>
-      <StepButton direction={-1} />
-      <PlayButton />
-      <StepButton direction={1} />
-      {children || <span />}
+      {scrubber ?? <TimeReadout />}
       <SpeedMenu />
     </fieldset>
   );
@@ -78,13 +68,9 @@ function SpeedMenu() {
   const rate = useAppState((state) => (state.playback.auto ? 0 : state.playback.rate));
   const nameOf = (value: number) => (value === 0 ? texts.auto : formatPlaybackRate(value));
   const items = () =>
-    SPEEDS.map(
-      (value): MenuItem => ({
-        type: 'item',
-        id: String(value),
-        label: nameOf(value),
+    SPEEDS.map((value) =>
+      menuItem(nameOf(value), () => (value === 0 ? store.setAuto(true) : store.setRate(value)), {
         checked: value === rate,
-        onSelect: () => (value === 0 ? store.setAuto(true) : store.setRate(value)),
       }),
     );
   return (

@@ -7,7 +7,7 @@ import type { Mark } from '../picture/marks/mark-types';
 import { siteMovesAt, wordsOfMove } from '../steps/cluster-actions';
 import { protocolSupportsAction, type UiCommandId, useAppStore } from '../store';
 import { commandOfMove, makeMove } from '../store/commands/cluster-moves';
-import { Menu, type MenuItem, type Rect } from '../ui';
+import { Menu, menuItem, type Rect } from '../ui';
 
 export interface OpenSite {
   /** The site's position in the list. */
@@ -70,15 +70,8 @@ export function SiteMenu({ site, sites, anchor, allows, onClose }: SiteMenuProps
   const { kit } = store.getState().session.trace;
   const items = siteMovesAt(store.frame(), site)
     .filter((move) => allows(commandOfMove(move)) && protocolSupportsAction(kit, move.actions[0].type))
-    .map((move): MenuItem => {
-      const { label } = wordsOfMove(move, texts);
-      return {
-        type: 'item',
-        id: label,
-        label,
-        disabled: move.refusal !== undefined,
-        onSelect: () => makeMove(store, move),
-      };
-    });
+    .map((move) =>
+      menuItem(wordsOfMove(move, texts).label, () => makeMove(store, move), { disabled: move.refusal !== undefined }),
+    );
   return <Menu label={sites[site].name} titled items={items} anchor={anchor} onClose={onClose} />;
 }

@@ -1,4 +1,4 @@
-import { type KeyboardEvent, useMemo, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { NOTICE_TEXTS, useTexts } from '../../i18n';
 import {
   type ClientOperationBar,
@@ -6,7 +6,7 @@ import {
   clientHistoryLayout,
   OPERATION_ROW_HEIGHT_PX,
 } from './client-history-layout';
-import { itemAfterKey } from './roving-focus';
+import { rovingFocusHandler } from './roving-focus';
 import { type TimeAxis, timeToX } from './time-axis';
 import './History.css';
 
@@ -40,13 +40,7 @@ export function OperationHistory({ intervals, clients, axis, now, onSeek }: Hist
     0,
     chosen === null ? order.length - 1 : order.findIndex(({ interval }) => interval.key === chosen),
   );
-  const onKeyDown = (event: KeyboardEvent) => {
-    const next = itemAfterKey(event.key, current, order.length);
-    if (next === null) return;
-    event.preventDefault();
-    event.stopPropagation();
-    event.currentTarget.querySelectorAll('button')[next].focus();
-  };
+  const onKeyDown = rovingFocusHandler(current, order.length);
   return (
     <div className="history" role="toolbar" aria-label={texts.title} style={{ height }} onKeyDown={onKeyDown}>
       {lanes.map(({ client, top, height: tall, y }) => (

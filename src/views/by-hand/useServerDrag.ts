@@ -1,9 +1,11 @@
 /** Handles dragging from one server to another. It listens on the whole stage, so it doesn't block clicks. */
-import { type RefObject, useEffect, useLayoutEffect, useRef, useState } from 'react';
+
+import { type RefObject, useEffect, useState } from 'react';
 import type { ServerId } from '../../engine/cluster-model';
 import { distance, type Point } from '../../picture/primitives/geometry';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import { serverAt } from '../../picture/stage/pointer/server-at';
+import { useLatest } from '../../ui/useLatest';
 import type { BoardGesture } from './useBoardGesture';
 
 /** A press that moves less than this many stage pixels counts as a tap. */
@@ -18,10 +20,7 @@ export interface Draggable {
 /** Returns where the pointer is during a drag, in the coordinates of `group`. */
 export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: Draggable): Point | null {
   const [pointer, setPointer] = useState<Point | null>(null);
-  const latest = useRef(draggable);
-  useLayoutEffect(() => {
-    latest.current = draggable;
-  });
+  const latest = useLatest(draggable);
   useEffect(() => {
     const svg = group.current?.ownerSVGElement;
     if (!svg) return;
@@ -83,6 +82,6 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
     svg.addEventListener('click', onClick, { signal, capture: true });
     svg.addEventListener('touchmove', onTouchMove, { signal, passive: false });
     return () => ending.abort();
-  }, [group]);
+  }, [group, latest]);
   return pointer;
 }
