@@ -91,13 +91,9 @@ const FAILURE_ACTIONS: Readonly<Record<ComparedFailure, FailureActions>> = {
   },
 };
 
-export function protocolComparisonRun(
-  id: ComparedProtocol,
-  trouble: ComparedFailure,
-  seed = TYPICAL_SEED,
-): TroubledRun {
+export function protocolComparisonRun(id: ComparedProtocol, trouble: ComparedFailure): TroubledRun {
   const { inCharge, decided } = MILESTONES[id];
-  const first = withClients(CLIENTS, emptyRun(id, seed, 5));
+  const first = withClients(CLIENTS, emptyRun(id, TYPICAL_SEED, 5));
   const { begin, end } = FAILURE_ACTIONS[trouble];
   let leader: ServerId = 1;
   const troubles = (transition: AnyTransition) => {

@@ -11,9 +11,8 @@ import {
   testMessage,
   testServer,
 } from '../../testing/runs/raft-test-helpers';
-import { configurationOf } from './configuration';
+import { createRaftCluster, createRaftRun } from '../sim';
 import type { Message } from './message';
-import { bootServer } from './server';
 
 const vote = (term: number, from: number): Message =>
   testMessage.requestVoteResponse({ term, from, voteGranted: true });
@@ -24,7 +23,7 @@ const candidate = (words = {}) => testServer(1, { role: 'candidate', term: 1, ..
 describe('terms', () => {
   test('a server boots as a follower of term 0 without a vote', () => {
     // A server that has never run starts in term 0 as a follower (Figure 2, State; §5.2).
-    const booted = bootServer(3, configurationOf([1, 2, 3]), testServer(3).options);
+    const booted = createRaftCluster(createRaftRun(1)).hosts[2].server;
 
     expect(booted).toMatchObject({ currentTerm: 0, votedFor: null, role: 'follower', commitIndex: 0, lastApplied: 0 });
     expect(booted.log.index).toBe(0);

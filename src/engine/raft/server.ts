@@ -3,7 +3,7 @@
 import { copyArray } from '../utils';
 import type { ClientCommand } from './command';
 import { type Configuration, EMPTY_CONFIGURATION, isMember, membersOf, type ServerId } from './configuration';
-import { EMPTY_LOG, entryAt, type Log, type LogIndex, type Term, termAt } from './log';
+import { entryAt, type Log, type LogIndex, type Term, termAt } from './log';
 import type { ReadIndex } from './message';
 import { isRuleDisabled, type RaftOptions } from './options';
 import type { LoggedConfiguration, Snapshot } from './snapshot-types';
@@ -124,16 +124,6 @@ export interface LearnerCatchUp {
   readonly target: LogIndex;
   /** When the round started, by the leader's clock. */
   readonly since: number;
-}
-
-/** A server that starts for the first time (Figure 2, "initialized to 0 on first boot"). */
-export function bootServer(id: ServerId, configuration: Configuration, options: RaftOptions): RaftServer {
-  return restartFromDisk(
-    id,
-    { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null },
-    configuration,
-    options,
-  );
 }
 
 /**

@@ -14,7 +14,6 @@ import {
 import {
   type AppendEntries,
   type AppendEntriesResponse,
-  bootServer,
   defaultRaftOptions,
   type Message,
   type MessageType,
@@ -22,6 +21,7 @@ import {
   type RaftServer,
   type RequestVote,
   type RequestVoteResponse,
+  restartFromDisk,
   type ServerEffect,
   type ServerInput,
   type ServerStepResult,
@@ -85,7 +85,13 @@ export function testServer(id: ServerId, overrides: TestServerOptions = {}): Raf
   const { term, log = [], options, of = 5, voters, next = null, ...rest } = overrides;
   const { nextIndex, matchIndex, sentIndex, ackedStamp, heardAt, ...fields } = rest;
   const ids = Array.from({ length: of }, (_, i) => i + 1);
-  const made = bootServer(id, { voters: voters ?? ids, next }, { ...defaultRaftOptions(), noop: false, ...options });
+  const blank = { currentTerm: 0, votedFor: null, log: EMPTY_LOG, snapshot: null };
+  const made = restartFromDisk(
+    id,
+    blank,
+    { voters: voters ?? ids, next },
+    { ...defaultRaftOptions(), noop: false, ...options },
+  );
   made.log = logWithTerms(log);
   made.currentTerm = term ?? made.log.term;
   if (fields.role === 'candidate' || fields.role === 'leader') {

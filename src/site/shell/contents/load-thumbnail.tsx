@@ -2,7 +2,6 @@ import { COMPILED_TOURS } from '../../../activities/chapter/load-lesson';
 import { findPart } from '../../../content/course';
 import type { StagePart } from '../../../engine/trace/step-subject';
 import type { Language } from '../../../i18n';
-import type { Size } from '../../../picture/primitives/geometry';
 import { StageDrawing } from '../../../picture/stage/Stage';
 import type { StageTexts } from '../../../picture/stage/stage-types';
 import { stepsOfLesson } from '../../../steps/scenario-steps';
@@ -23,16 +22,11 @@ export async function loadThumbnail(language: Language, key: string) {
   const scenes = lesson.scenes.filter(({ steps }) => steps.some(({ name }) => name === stepId));
   const step = stepsOfLesson({ ...lesson, scenes }).find(({ id }) => id === stepId);
   if (step === undefined) throw new Error(`There is no step ${tour}/${stepId}.`);
-  return thumbnailOf(step, { servers });
+  return thumbnailOf(step, servers);
 }
 
-interface ThumbnailOptions {
-  /** The only servers to draw. By default, all of them are drawn. */
-  readonly servers?: readonly number[];
-  readonly size?: Size | undefined;
-}
-
-export function thumbnailOf(step: Step, { servers = [], size }: ThumbnailOptions) {
+/** @param servers the only servers to draw, or none to draw them all */
+function thumbnailOf(step: Step, servers: readonly number[]) {
   const { picture, about } = step;
   if (picture === undefined) throw new Error(`The step ${step.id} has no picture.`);
   // There's room for the client only if the thumbnail zooms in on specific servers.
@@ -44,6 +38,6 @@ export function thumbnailOf(step: Step, { servers = [], size }: ThumbnailOptions
     picture: { ...picture, without, focus: servers.length > 0 ? { servers, client } : null },
   };
   const still = stillOfStep(plain, [plain]);
-  const usual = picture.arrangement === 'ring' && !without.includes('logs') ? SIZES.ringWithLogs : SIZES.other;
-  return (texts: StageTexts) => <StageDrawing {...still} texts={texts} size={size ?? usual} />;
+  const size = picture.arrangement === 'ring' && !without.includes('logs') ? SIZES.ringWithLogs : SIZES.other;
+  return (texts: StageTexts) => <StageDrawing {...still} texts={texts} size={size} />;
 }
