@@ -24,6 +24,7 @@ export const LANGUAGE_FOLDERS = readdirSync('src/i18n', { withFileTypes: true })
 export const treeshakeOptions = {
   manualPureFunctions: [
     'lazyTextBundle',
+    'memoize',
     'Blur2',
     'bisector',
     'shuffler',

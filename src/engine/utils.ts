@@ -154,7 +154,6 @@ export function withoutKey<Value>(record: Readonly<Record<number, Value>> = {}, 
 }
 
 /** Caches a function's result for each object, which must not change afterward. The cache doesn't keep objects alive. */
-/* @__NO_SIDE_EFFECTS__ */
 export function memoize<Key extends object, Value>(compute: (key: Key) => Value) {
   const results = new WeakMap<Key, Value>();
   return (key: Key): Value => {

@@ -30,9 +30,3 @@ export interface ExplanationTopicTexts {
   /** A step in a chain of causes. */
   readonly step: FactSentence;
 }
-
-export const explainEvent = (question: FactSentence, why: FactSentence, step: FactSentence): ExplanationTopicTexts => ({
-  question,
-  why,
-  step,
-});

@@ -82,6 +82,6 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
     svg.addEventListener('click', onClick, { signal, capture: true });
     svg.addEventListener('touchmove', onTouchMove, { signal, passive: false });
     return () => ending.abort();
-  }, [group, latest]);
+  }, [group]);
   return pointer;
 }

@@ -1,6 +1,4 @@
 /** Labels of the actions in menus and in the command palette. */
-import { keyCapText } from '../../key-cap-text';
-
 interface Words {
   readonly label: string;
   readonly states?: readonly [string, string];
@@ -129,5 +127,22 @@ export const uiCommandGroupNames = {
   run: 'Run',
 };
 
+const KEYS: Record<string, string> = {
+  ' ': 'Space',
+  ArrowLeft: '←',
+  ArrowRight: '→',
+  ArrowUp: '↑',
+  ArrowDown: '↓',
+  Escape: 'Esc',
+  Home: 'Home',
+  End: 'End',
+};
+
 /** A key as it is printed on keyboards: "Shift + ←". */
-export const formatShortcutKey = (key: string): string => keyCapText(key, 'Space');
+export const formatShortcutKey = (key: string): string => {
+  if (key === '+' || key === ' ') return KEYS[key] ?? key;
+  return key
+    .split('+')
+    .map((part) => KEYS[part] ?? (part.length === 1 ? part.toUpperCase() : part))
+    .join(' + ');
+};

@@ -1,8 +1,8 @@
 /** Events in recordings of another Raft, where the changes are known but not the rules behind them. */
 
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
-import { explainEvent } from '../../explanation-text-types';
 import { commonPhrases } from '../core/common-phrases';
+import { explainEvent } from './simulator-events';
 
 const { server, servers } = commonPhrases;
 

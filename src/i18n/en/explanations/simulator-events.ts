@@ -1,12 +1,18 @@
 /** Explains events outside the protocol, such as those that come from the reader, the network, disks, or clients. */
 
 import type { Setting, TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
-import { explainEvent } from '../../explanation-text-types';
+import type { ExplanationTopicTexts, FactSentence } from '../../explanation-text-types';
 import { formatDuration, formatPercent } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { optionChangesSentence } from './option-changes';
 
 const { server, servers, capital, list } = commonPhrases;
+
+export const explainEvent = (question: FactSentence, why: FactSentence, step: FactSentence): ExplanationTopicTexts => ({
+  question,
+  why,
+  step,
+});
 
 /** Names a server, or the client if the ID is 0. */
 const party = (id: number): string => (id === 0 ? 'the client' : server(id));

@@ -3,7 +3,6 @@ import type {
   uiCommandGroupNames as enGroups,
   formatShortcutKey as enKeyName,
 } from '../../en/core/ui-commands';
-import { keyCapText } from '../../key-cap-text';
 
 export const uiCommandTexts: typeof enActions = {
   play: { label: '播放或暂停', states: ['播放', '暂停'] },
@@ -121,4 +120,19 @@ export const uiCommandGroupNames: typeof enGroups = {
   run: '运行',
 };
 
-export const formatShortcutKey: typeof enKeyName = (key) => keyCapText(key, '空格');
+const KEYS: Record<string, string> = {
+  ' ': '空格',
+  ArrowLeft: '←',
+  ArrowRight: '→',
+  ArrowUp: '↑',
+  ArrowDown: '↓',
+  Escape: 'Esc',
+};
+
+export const formatShortcutKey: typeof enKeyName = (key) => {
+  if (key === '+' || key === ' ') return KEYS[key] ?? key;
+  return key
+    .split('+')
+    .map((part) => KEYS[part] ?? (part.length === 1 ? part.toUpperCase() : part))
+    .join(' + ');
+};

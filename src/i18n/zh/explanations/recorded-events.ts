@@ -1,7 +1,7 @@
 import type { TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import type { recordedEventExplanations as english } from '../../en/explanations/recorded-events';
-import { explainEvent } from '../../explanation-text-types';
 import { commonPhrases } from '../core/common-phrases';
+import { explainEvent } from './simulator-events';
 
 const { server, servers } = commonPhrases;
 

@@ -1,12 +1,18 @@
 import type { Setting, TransitionFacts } from '../../../engine/trace/explain/transition-fact-types';
 import type { simulatorEventExplanations as en } from '../../en/explanations/simulator-events';
-import { explainEvent } from '../../explanation-text-types';
+import type { ExplanationTopicTexts, FactSentence } from '../../explanation-text-types';
 import { formatPercent } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 import { formatChineseDuration } from '../core/format-times';
 import { optionChangesSentence } from './option-changes';
 
 const { server, servers } = commonPhrases;
+
+export const explainEvent = (question: FactSentence, why: FactSentence, step: FactSentence): ExplanationTopicTexts => ({
+  question,
+  why,
+  step,
+});
 
 /** Names a server, or the client if the ID is 0. */
 const party = (id: number): string => (id === 0 ? '客户端' : server(id));
