@@ -1,13 +1,16 @@
 import { expect, test } from 'vitest';
-import { parseCliFlags, readIntegerFlag } from './arguments';
+import { parseCliFlags, readIntegerFlag, UsageError } from './arguments';
 
 const OPTIONS = { for: { type: 'string' }, chaos: { type: 'boolean' } } as const;
 
 /** The error for a command line, or the length it asks for. */
 function said(...argv: string[]): string | number {
-  const flags = parseCliFlags(argv, OPTIONS);
-  const length = flags.ok ? readIntegerFlag(flags.value, 'for', 1, 1000, 60) : flags;
-  return length.ok ? length.value : length.error;
+  try {
+    return readIntegerFlag(parseCliFlags(argv, OPTIONS), 'for', 1, 1000, 60);
+  } catch (error) {
+    if (error instanceof UsageError) return error.message;
+    throw error;
+  }
 }
 
 test('an integer within its limits is accepted, and optional', () => {

@@ -20,18 +20,42 @@ interface CommandLine {
   readonly positionals: readonly string[];
 }
 
-/** The flags of a command line, or an error. Other arguments are not allowed. */
-export function parseCliFlags(argv: readonly string[], options: Definition): Result<CliFlags> {
-  const read = parseCommandLine(argv, options, false);
-  return read.ok ? okResult(read.value.flags) : read;
+/** What's wrong with a command line, or with a file that it names. */
+export class UsageError extends Error {}
+
+/** The value of a result. An error becomes a `UsageError`. */
+export function valueOrUsageError<Value>(result: Result<Value>): Value {
+  if (!result.ok) throw new UsageError(result.error);
+  return result.value;
 }
 
-/** The flags and other arguments of a command line, or an error. */
-export function parseCommandLine(
-  argv: readonly string[],
-  options: Definition,
-  allowPositionals = true,
-): Result<CommandLine> {
+/**
+ * Makes a command's `main`, which answers `--help` and prints any `UsageError`.
+ *
+ * @param redact removes whatever an error must not print
+ */
+export function defineCommand(
+  name: string,
+  help: string,
+  run: (argv: string[]) => Promise<number>,
+  redact = (error: string) => error,
+) {
+  return async (argv: string[]): Promise<number> => {
+    try {
+      return printHelpIfAsked(argv, help) ? 0 : await run(argv);
+    } catch (error) {
+      if (error instanceof UsageError) return printUsageError(name, redact(error.message));
+      throw error;
+    }
+  };
+}
+
+/** The flags of a command line that allows no other arguments. */
+export const parseCliFlags = (argv: readonly string[], options: Definition): CliFlags =>
+  parseCommandLine(argv, options, false).flags;
+
+/** The flags and other arguments of a command line. */
+export function parseCommandLine(argv: readonly string[], options: Definition, allowPositionals = true): CommandLine {
   const args: string[] = [];
   for (const arg of argv) {
     const before = args.at(-1) ?? '';
@@ -41,12 +65,12 @@ export function parseCommandLine(
   }
   try {
     const { values, positionals } = parseArgs({ args, options, strict: true, allowPositionals });
-    return okResult({ flags: values as CliFlags, positionals });
+    return { flags: values as CliFlags, positionals };
   } catch (error) {
     const said = firstSentenceOfError(error);
     const unknown = /^Unknown option '--([^']*)'/.exec(said)?.[1];
     const flags = [...Object.keys(options), 'help', 'version'];
-    return errorResult(unknown === undefined ? said : `${said}; ${didYouMean(unknown, flags, '--')}`);
+    throw new UsageError(unknown === undefined ? said : `${said}; ${didYouMean(unknown, flags, '--')}`);
   }
 }
 
@@ -67,18 +91,12 @@ export function printHelpIfAsked(argv: readonly string[], help: string): boolean
 }
 
 /** An integer within [low, high], or `otherwise` if the flag is missing. */
-export function readIntegerFlag(
-  flags: CliFlags,
-  name: string,
-  low: number,
-  high: number,
-  otherwise: number,
-): Result<number> {
+export function readIntegerFlag(flags: CliFlags, name: string, low: number, high: number, otherwise: number): number {
   const text = flags[name];
-  if (text === undefined) return okResult(otherwise);
+  if (text === undefined) return otherwise;
   const value = typeof text === 'string' && /^\d{1,15}$/.test(text) ? Number(text) : Number.NaN;
-  if (value >= low && value <= high) return okResult(value);
-  return errorResult(`--${name} must be a whole number from ${low} to ${high}, not "${String(text)}"`);
+  if (value >= low && value <= high) return value;
+  throw new UsageError(`--${name} must be a whole number from ${low} to ${high}, not "${String(text)}"`);
 }
 
 /** What a message calls a file. `-` is standard input. */

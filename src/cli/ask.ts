@@ -1,7 +1,7 @@
 /** `raftarium ask FILE`: describes a scenario or a run, and answers three questions about its logs. */
 import { ASK_TEXTS, type AskReport, ask } from '../ask';
 import { printable } from '../engine/scenario-text';
-import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
+import { defineCommand, parseCommandLine, UsageError } from './arguments';
 import { readLinkOrFile } from './trace';
 
 const HELP = `
@@ -16,34 +16,28 @@ Describes what happened in a scenario, whether its logs are possible, who can wi
   --lang L    output language: en or zh
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, {
+export const main = defineCommand('ask', HELP, async (argv) => {
+  const { flags, positionals } = parseCommandLine(argv, {
     json: { type: 'boolean' },
     lang: { type: 'string' },
     step: { type: 'string' },
   });
-  if (!read.ok) return printUsageError('ask', read.error);
-  const { flags, positionals } = read.value;
   const language = String(flags.lang ?? 'en').replace(/-CN$/i, '');
-  if (language !== 'en' && language !== 'zh') return printUsageError('ask', '--lang must be en or zh');
+  if (language !== 'en' && language !== 'zh') throw new UsageError('--lang must be en or zh');
   const step = flags.step === undefined || flags.step === 'last' ? flags.step : Number(flags.step);
-  if (typeof step === 'number' && !Number.isInteger(step))
-    return printUsageError('ask', '--step must be a number or "last"');
-  if (positionals.length !== 1)
-    return printUsageError('ask', 'specify one scenario file, one link, or - for standard input');
+  if (typeof step === 'number' && !Number.isInteger(step)) throw new UsageError('--step must be a number or "last"');
+  if (positionals.length !== 1) throw new UsageError('specify one scenario file, one link, or - for standard input');
   const input = readLinkOrFile(positionals[0], 'the link');
-  if (!input.ok) return printUsageError('ask', input.error);
   try {
-    const report = ask(input.value.text, { language, ...(step !== undefined && { step }) });
+    const report = ask(input.text, { language, ...(step !== undefined && { step }) });
     const lines = flags.json ? [JSON.stringify(report, null, 2)] : linesOf(report, ASK_TEXTS[language]);
     process.stdout.write(printable(`${lines.join('\n')}\n`));
     return 0;
   } catch (error) {
-    if (error instanceof RangeError) return printUsageError('ask', printable(`${input.value.name}: ${error.message}`));
+    if (error instanceof RangeError) throw new UsageError(printable(`${input.name}: ${error.message}`));
     throw error;
   }
-}
+});
 
 /** The maximum number of events to print. Only the latest are printed, but `--json` includes all of them. */
 const MOST_EVENTS = 5000;

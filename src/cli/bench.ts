@@ -23,7 +23,7 @@ import { clusterHashAt, createTrace, extendTrace } from '../engine/trace/trace-o
 import type { Trace } from '../engine/trace/trace-types';
 import { okResult } from '../engine/utils';
 import { chaosRun, faultFreeRun } from '../lab';
-import { parseCliFlags, printHelpIfAsked, printUsageError } from './arguments';
+import { defineCommand, parseCliFlags } from './arguments';
 import { slowestHintMs, twentiethMoveMs } from './board-benchmark';
 import { featureTimes } from './feature-benchmark';
 import { benchmarkFrameRate } from './frame-rate-benchmark';
@@ -36,17 +36,15 @@ Measures the speed of the engine and prints the results as JSON.
   --no-browser    skip the frame rate measurement, which needs Chromium
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
+export const main = defineCommand('bench', HELP, async (argv) => {
   const flags = parseCliFlags(argv, { 'no-browser': { type: 'boolean' } });
-  if (!flags.ok) return printUsageError('bench', flags.error);
   // Elections first: they take microseconds, so earlier work would distort them.
   const elections = electionRate(60_000);
   const steady = rate(steadyRun(), 300);
   const chaos = rate(chaosRun(1, 5, 300 * SECOND), 300);
   const calm = rate(faultFreeRun(1, 5), 600);
   const history = historyCost();
-  const frames = flags.value['no-browser'] ? okResult('not measured') : benchmarkFrameRate();
+  const frames = flags['no-browser'] ? okResult('not measured') : benchmarkFrameRate();
   const report = {
     node: process.version,
     steadyLoad: steady,
@@ -62,7 +60,7 @@ export async function main(argv: string[]): Promise<number> {
   if (frames.ok) return 0;
   process.stderr.write(`Could not measure the page. \`--no-browser\` measures only the engine.\n${frames.error}\n`);
   return 1;
-}
+});
 
 /** Five servers, a fast network, and four busy clients. */
 function steadyRun(): Run {

@@ -7,9 +7,15 @@ import { simulatePhones } from '../class-server/simulated-phones';
 import { beginsAsScenario, compileLesson } from '../engine/scenario-text';
 import { LECTURE_LIMITS, lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
 import { runLinkErrorMessage } from '../engine/share/link-errors';
-import { errorResult, okResult, type Result } from '../engine/utils';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
-import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag, readTextFile } from './arguments';
+import {
+  defineCommand,
+  parseCommandLine,
+  readIntegerFlag,
+  readTextFile,
+  UsageError,
+  valueOrUsageError,
+} from './arguments';
 import { chooseClassStorage } from './class-storage';
 import { DEFAULT_PORT } from './package-info';
 import { type ServeSiteHooks, serveSite, siteUrl } from './serve';
@@ -32,12 +38,13 @@ If you restart within 12 hours, the class resumes with the same URL and all its 
   --address A   the public URL for students, such as a proxy
 `;
 
-/** Prints a usage error, removing the password from any URL that it quotes. */
-const refuse = (error: string): number => printUsageError('class', error.replace(/(?<=:\/\/)\S*@/g, ''));
+/** An error may quote a URL that has a password. */
+const withoutPasswords = (error: string): string => error.replace(/(?<=:\/\/)\S*@/g, '');
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, {
+export const main = defineCommand('class', HELP, serveClass, withoutPasswords);
+
+async function serveClass(argv: string[]): Promise<number> {
+  const { flags, positionals } = parseCommandLine(argv, {
     port: { type: 'string' },
     host: { type: 'string' },
     'no-open': { type: 'boolean' },
@@ -47,28 +54,20 @@ export async function main(argv: string[]): Promise<number> {
     redis: { type: 'string' },
     address: { type: 'string' },
   });
-  if (!read.ok) return refuse(read.error);
-  const { flags, positionals } = read.value;
   const phones = readIntegerFlag(flags, 'rehearse', 0, MAX_PHONES, 0);
-  if (!phones.ok) return refuse(phones.error);
   const host = typeof flags.host === 'string' ? flags.host : '0.0.0.0';
-  const named = readAddress(flags.address);
-  if (!named.ok) return refuse(named.error);
-  const address = named.value;
+  const address = readAddress(flags.address);
   const lecture = readLecture(positionals);
-  if (!lecture.ok) return refuse(lecture.error);
   const port = readIntegerFlag(flags, 'port', 0, 65_535, DEFAULT_PORT);
-  if (!port.ok) return refuse(port.error);
-  const storage = await chooseClassStorage(flags, phones.value > 0);
-  if (!storage.ok) return refuse(storage.error);
+  const storage = valueOrUsageError(await chooseClassStorage(flags, phones > 0));
 
-  const endings: (() => void)[] = [storage.value.close];
+  const endings: (() => void)[] = [storage.close];
   const siteAt = (found: number): ServeSiteHooks => {
     const own = siteUrl(host, found);
-    const { log, notes } = storage.value.open(found, address ?? own);
+    const { log, notes } = storage.open(found, address ?? own);
     const { code, key } = log;
-    const newNames = { ...NEW_NAMES, burst: NEW_NAMES.burst + phones.value };
-    const room = createClassRequestHandler(log, { lecture: lecture.value, newNames });
+    const newNames = { ...NEW_NAMES, burst: NEW_NAMES.burst + phones };
+    const room = createClassRequestHandler(log, { lecture, newNames });
     const invite = (addresses: readonly string[]): string => {
       const forPhones = new URL(code, address ?? siteUrl(addresses[0] ?? host, found)).href;
       room.setAddress(forPhones);
@@ -77,17 +76,17 @@ export async function main(argv: string[]): Promise<number> {
     };
     if (host === '0.0.0.0' && address === undefined)
       endings.push(watchLanAddresses((all) => process.stdout.write(`The network has changed.\n${invite(all)}\n`)));
-    if (phones.value > 0) {
+    if (phones > 0) {
       const site = address ?? own;
       const report = (text: string) => void process.stdout.write(`${text}\n`);
-      endings.push(simulatePhones({ site, code, key, phones: phones.value, report }));
+      endings.push(simulatePhones({ site, code, key, phones, report }));
     }
     const desk = `#class=${code}&key=${key}`;
-    const hash = lecture.value === undefined ? desk : `${desk}&present`;
+    const hash = lecture === undefined ? desk : `${desk}&present`;
     return {
       hash,
       handler: room.handler,
-      exitWarning: () => (room.hasUnsaved() && !log.isDurable() && phones.value === 0 ? UNSAVED : null),
+      exitWarning: () => (room.hasUnsaved() && !log.isDurable() && phones === 0 ? UNSAVED : null),
       announcement: [
         invite(host === '0.0.0.0' ? lanAddresses() : [host]),
         `For the instructor: ${new URL(desk, address ?? own).href}`,
@@ -100,7 +99,7 @@ export async function main(argv: string[]): Promise<number> {
   const exitCode = await serveSite(
     {
       command: 'raftarium class',
-      port: flags.port === undefined ? (storage.value.port ?? DEFAULT_PORT) : port.value,
+      port: flags.port === undefined ? (storage.port ?? DEFAULT_PORT) : port,
       host,
       opensBrowser: flags['no-open'] !== true,
     },
@@ -111,34 +110,34 @@ export async function main(argv: string[]): Promise<number> {
 }
 
 /** The text of the lecture that the command line names, if any. */
-function readLecture([path, ...others]: readonly string[]): Result<string | undefined> {
-  if (path === undefined) return okResult(undefined);
-  if (others.length > 0) return errorResult(`specify one lecture, not ${others.length + 1}`);
-  const text = readTextFile(path);
-  if (!text.ok) return text;
-  if (beginsAsScenario(text.value)) {
-    const scenario = compileLesson(text.value);
-    if (!scenario.ok) return errorResult(`${path}: ${scenarioErrorTexts.error(scenario.error)}`);
+function readLecture([path, ...others]: readonly string[]): string | undefined {
+  if (path === undefined) return undefined;
+  if (others.length > 0) throw new UsageError(`specify one lecture, not ${others.length + 1}`);
+  const text = valueOrUsageError(readTextFile(path));
+  if (beginsAsScenario(text)) {
+    const scenario = compileLesson(text);
+    if (!scenario.ok) throw new UsageError(`${path}: ${scenarioErrorTexts.error(scenario.error)}`);
     const name = (scenario.value.title ?? '').slice(0, LECTURE_LIMITS.name);
-    return okResult(lectureToJson({ name, steps: [{ type: 'scenario', text: text.value }] }));
+    return lectureToJson({ name, steps: [{ type: 'scenario', text }] });
   }
-  const lecture = lectureFromJson(text.value);
-  if (lecture.ok) return lecture.value.steps.length > 0 ? text : errorResult(`${path} has no steps`);
+  const lecture = lectureFromJson(text);
+  if (lecture.ok && lecture.value.steps.length > 0) return text;
+  if (lecture.ok) throw new UsageError(`${path} has no steps`);
   const { code, detail } = lecture.fault;
-  if (code === 'newer') return errorResult(`${path} was made by a newer version of Raftarium`);
+  if (code === 'newer') throw new UsageError(`${path} was made by a newer version of Raftarium`);
   if (code === 'comment' || code === 'colorCodes' || code === 'tooDeep')
-    return errorResult(`${path}: ${runLinkErrorMessage(code)}`);
-  if (code === 'invalid') return errorResult(`${path} cannot be read: ${detail}`);
-  return errorResult(`${path} is not a lecture file; you can save one from the Teach page`);
+    throw new UsageError(`${path}: ${runLinkErrorMessage(code)}`);
+  if (code === 'invalid') throw new UsageError(`${path} cannot be read: ${detail}`);
+  throw new UsageError(`${path} is not a lecture file; you can save one from the Teach page`);
 }
 
 /** Parses `--address` into the URL of the site's folder, with a trailing slash. */
-function readAddress(text: unknown): Result<string | undefined> {
-  if (typeof text !== 'string') return okResult(undefined);
-  if (!/^https?:\/\//i.test(text)) return errorResult(`--address ${text} must begin with http:// or https://`);
-  if (!URL.canParse(text)) return errorResult(`--address ${text} is not a valid URL`);
+function readAddress(text: unknown): string | undefined {
+  if (typeof text !== 'string') return undefined;
+  if (!/^https?:\/\//i.test(text)) throw new UsageError(`--address ${text} must begin with http:// or https://`);
+  if (!URL.canParse(text)) throw new UsageError(`--address ${text} is not a valid URL`);
   const { origin, pathname } = new URL(text);
-  return okResult(origin + pathname.replace(/\/(?:index\.html)?$|$/, '/'));
+  return origin + pathname.replace(/\/(?:index\.html)?$|$/, '/');
 }
 
 const UNSAVED =

@@ -23,7 +23,7 @@ import { raftGroupLetter } from '../picture/stage/group-columns';
 import { latestViolationOf, violationsOf } from '../steps/safety-status';
 import { pictureOfRun } from '../steps/step-stage';
 import { caveatOf } from '../steps/step-warning';
-import { runInText, USER_CODE_ERROR } from './trace';
+import { runInInput, USER_CODE_ERROR } from './trace';
 
 interface RunToDraw {
   readonly run: AnyRun;
@@ -35,7 +35,7 @@ interface RunToDraw {
 }
 
 /**
- * Without a time, a run is drawn until a second after its last action. Throws a RangeError if the text isn't a run.
+ * Without a time, a run is drawn until a second after its last action. Throws if the text isn't a run.
  *
  * @param lengthMs 0 to use the time in the link or the file's name
  */
@@ -46,11 +46,10 @@ export async function readRunToDraw(
   await loadAllProtocols();
   const link = new URLSearchParams(linkFragmentOf(text) ?? '');
   if (link.get('protocol') === 'own') throw new RangeError(USER_CODE_ERROR);
-  const read = runInText(text);
-  if (!read.ok) throw new RangeError(read.error);
-  const { run } = read.value;
+  const read = runInInput({ text, name });
+  const { run } = read;
   if (run.protocol === 'own') throw new RangeError(USER_CODE_ERROR);
-  const asked = lengthMs * MILLISECOND || read.value.time || timeInName(name);
+  const asked = lengthMs * MILLISECOND || read.time || timeInName(name);
   const time = asked || (run.actions.at(-1)?.at ?? 0) + SECOND;
   const lesson = asked ? null : lessonOfRun(run);
   const { groups = 1 } = run.config;

@@ -3,7 +3,7 @@ import { ASK_TEXTS } from '../ask';
 import { fileErrorMessage } from '../class-server/file-errors';
 import { type DrawOptions, drawLesson, drawLessonSequence, drawLessonSteps, lessonIn } from '../draw';
 import { isAboutDisks, isRunText, isScenarioText, notesOfLesson } from '../engine/scenario-text';
-import { parseCommandLine, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
+import { defineCommand, parseCommandLine, readIntegerFlag, UsageError } from './arguments';
 import { drawRun, readRunToDraw } from './draw-run';
 import { saveDrawings } from './drawing-files';
 import { readLinkOrFile } from './trace';
@@ -34,10 +34,8 @@ const MAX_LENGTH_MS = 600_000;
 
 const TEXT = { type: 'string' } as const;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const refuse = (reason: string) => printUsageError('draw', reason);
-  const read = parseCommandLine(argv, {
+export const main = defineCommand('draw', HELP, async (argv) => {
+  const { flags, positionals } = parseCommandLine(argv, {
     as: TEXT,
     from: TEXT,
     for: TEXT,
@@ -48,8 +46,6 @@ export async function main(argv: string[]): Promise<number> {
     width: TEXT,
     lang: TEXT,
   });
-  if (!read.ok) return refuse(read.error);
-  const { flags, positionals } = read.value;
   const {
     as: kind = 'cluster',
     from,
@@ -60,27 +56,26 @@ export async function main(argv: string[]): Promise<number> {
   } = flags as Partial<Record<string, string>>;
   const language = lang.replace(/-CN$/i, '');
   const width = readIntegerFlag(flags, 'width', 320, 2000, 680);
-  if (!width.ok) return refuse(width.error);
-  if (language !== 'en' && language !== 'zh') return refuse('--lang must be en or zh');
-  if (theme !== 'auto' && theme !== 'light' && theme !== 'dark') return refuse('--theme must be auto, light, or dark');
+  if (language !== 'en' && language !== 'zh') throw new UsageError('--lang must be en or zh');
+  if (theme !== 'auto' && theme !== 'light' && theme !== 'dark')
+    throw new UsageError('--theme must be auto, light, or dark');
   if (step !== undefined && !/^(?:\d{1,4}|all|each)$/.test(step))
-    return refuse('--step must be a number, "all", or "each"');
-  if (!['cluster', 'sequence', 'mermaid'].includes(kind)) return refuse('--as must be cluster, sequence, or mermaid');
-  if (kind === 'cluster' && from !== undefined) return refuse('--from needs --as sequence or --as mermaid');
+    throw new UsageError('--step must be a number, "all", or "each"');
+  if (!['cluster', 'sequence', 'mermaid'].includes(kind))
+    throw new UsageError('--as must be cluster, sequence, or mermaid');
+  if (kind === 'cluster' && from !== undefined) throw new UsageError('--from needs --as sequence or --as mermaid');
   if (kind !== 'cluster' && [from, step].some((one) => one !== undefined && !/^\d+$/.test(one)))
-    return refuse('for a sequence diagram, --from and --step must be numbers');
+    throw new UsageError('for a sequence diagram, --from and --step must be numbers');
   if (kind === 'mermaid' && out !== undefined && !/\.mmd$/i.test(out))
-    return refuse('for Mermaid text, --out must name a file that ends in .mmd');
+    throw new UsageError('for Mermaid text, --out must name a file that ends in .mmd');
   if (kind !== 'mermaid' && out !== undefined && !/\.(?:svg|png)$/i.test(out))
-    return refuse('--out must name a file that ends in .svg or .png, unless you pass --as mermaid');
-  if (step === 'each' && out === undefined) return refuse('--step each needs --out, such as --out slide.svg');
-  if (positionals.length !== 1) return refuse('specify one link or file, or - for standard input');
+    throw new UsageError('--out must name a file that ends in .svg or .png, unless you pass --as mermaid');
+  if (step === 'each' && out === undefined) throw new UsageError('--step each needs --out, such as --out slide.svg');
+  if (positionals.length !== 1) throw new UsageError('specify one link or file, or - for standard input');
   const input = readLinkOrFile(positionals[0], 'the link');
-  if (!input.ok) return refuse(input.error);
   const length = readIntegerFlag(flags, 'for', 1, MAX_LENGTH_MS, 0);
-  if (!length.ok) return refuse(length.error);
 
-  const options: DrawOptions = { theme, language, width: flags.width === undefined ? undefined : width.value };
+  const options: DrawOptions = { theme, language, width: flags.width === undefined ? undefined : width };
   const format = kind === 'mermaid' ? kind : 'svg';
   const isForced = flags.force === true;
   const write = async (drawn: string) => {
@@ -89,17 +84,17 @@ export async function main(argv: string[]): Promise<number> {
     return 0;
   };
   try {
-    const { text } = input.value;
-    if (text.trim() === '') return refuse(`${input.value.name} is empty`);
-    const isRun = isRunText(text) || (length.value > 0 && !isScenarioText(text));
-    const given = isRun ? await readRunToDraw(input.value, length.value) : null;
+    const { text } = input;
+    if (text.trim() === '') throw new UsageError(`${input.name} is empty`);
+    const isRun = isRunText(text) || (length > 0 && !isScenarioText(text));
+    const given = isRun ? await readRunToDraw(input, length) : null;
     if (given?.lesson === null) {
       if (from !== undefined || step !== undefined)
-        return refuse('this run has no steps, so use --for MS instead of --step or --from');
+        throw new UsageError('this run has no steps, so use --for MS instead of --step or --from');
       return await write(await drawRun(given, { ...options, format: kind === 'cluster' ? kind : format }));
     }
     const lesson = given?.lesson ?? lessonIn(text, options);
-    if (length.value > 0) return refuse('--for works only with a link or a saved run; for a scenario, use --step');
+    if (length > 0) throw new UsageError('--for works only with a link or a saved run; for a scenario, use --step');
     // The picture of a story that loses nothing would suggest that fsync doesn't matter.
     for (const note of notesOfLesson(lesson, {}).filter(isAboutDisks))
       process.stderr.write(`${ASK_TEXTS[language].note(note)}\n`);
@@ -116,9 +111,9 @@ export async function main(argv: string[]): Promise<number> {
     return await write(drawn);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'MODULE_NOT_FOUND')
-      return refuse('a PNG requires an extra package: npm install @napi-rs/canvas');
-    if (error instanceof RangeError) return refuse(`${input.value.name}: ${error.message}`);
-    if (error instanceof Error && 'syscall' in error) return refuse(fileErrorMessage(error, out, 'write'));
+      throw new UsageError('a PNG requires an extra package: npm install @napi-rs/canvas');
+    if (error instanceof RangeError) throw new UsageError(`${input.name}: ${error.message}`);
+    if (error instanceof Error && 'syscall' in error) throw new UsageError(fileErrorMessage(error, out, 'write'));
     throw error;
   }
-}
+});

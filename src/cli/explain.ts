@@ -16,17 +16,10 @@ import {
   type UnpackedTextSink,
 } from '../diagnose/logs';
 import { formatRecordingParseError } from '../diagnose/recordings';
-import { errorResult, okResult, type Result } from '../engine/utils';
 import { formatLogTimestamp } from '../i18n';
 import { logReportTexts as words } from '../i18n/en/diagnose/log-report';
 import { bugOfMistake } from '../views/why/bug-of-mistake';
-import {
-  type InputFilePath,
-  listFilesRecursively,
-  parseCommandLine,
-  printHelpIfAsked,
-  printUsageError,
-} from './arguments';
+import { defineCommand, type InputFilePath, listFilesRecursively, parseCommandLine, UsageError } from './arguments';
 import { BufferedStdout } from './buffered-stdout';
 import { localSiteUrl } from './package-info';
 
@@ -44,22 +37,17 @@ It also looks for bugs in a recording of your own Raft (see "raftarium instrumen
   --json          print the report as JSON
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const chosen = choose(argv);
-  if (!chosen.ok) return printUsageError('explain', chosen.error);
-  const { files, isJson, showsLines } = chosen.value;
+export const main = defineCommand('explain', HELP, async (argv) => {
+  const { files, isJson, showsLines } = choose(argv);
   // Files are read twice to quote them, but a pipe can be read only once.
   const piped = showsLines ? new Map<string, Uint8Array[]>() : null;
   const reader = new LogFileReader();
-  const read = readFiles(files, reader, piped);
-  if (!read.ok) return printUsageError('explain', read.error);
+  readFiles(files, reader, piped);
   const report = buildLogReport(reader);
   const problem = report.groups.length > 0 ? null : problemOf(report);
   const sentences = [...report.findings, ...report.groups.flatMap(({ leaderships }) => leaderships)];
   const quote = new QuotedLogLineReader(showsLines ? sentences.flatMap(({ proof }) => proof) : []);
-  const quoted = quote.isDone ? read : readFiles(files, quote, piped);
-  if (!quoted.ok) return printUsageError('explain', quoted.error);
+  if (!quote.isDone) readFiles(files, quote, piped);
   const texts = new Map(quote.lines.map(({ file, line, text }) => [`${file} ${line}`, text]));
   const linesOf: LinesOf = ({ proof }) =>
     proof.map(({ file, line }) => ({ file: report.files[file].name, line, text: texts.get(`${file} ${line}`) }));
@@ -68,7 +56,7 @@ export async function main(argv: string[]): Promise<number> {
   else for (const line of textOf(report, problem, linesOf)) output.line(printable(line));
   output.flush();
   return problem === null ? 0 : 1;
-}
+});
 
 interface ExplainOptions {
   readonly files: readonly InputFilePath[];
@@ -82,16 +70,15 @@ type LinesOf = (sentence: Pick<ReportFinding, 'proof'>) => { file: string; line:
 /** Removes terminal escape sequences and control characters, which logs may contain. */
 const printable = (text: string): string => text.replace(/\p{Cc}\[[\d;]*[A-Za-z]|(?!\t)\p{Cc}/gu, '');
 
-function choose(argv: readonly string[]): Result<ExplainOptions> {
-  const read = parseCommandLine(argv, { json: { type: 'boolean' }, lines: { type: 'boolean' } });
-  if (!read.ok) return read;
-  const { flags, positionals } = read.value;
-  if (positionals.length === 0) return errorResult('specify the files or folders to explain, or - for standard input');
+function choose(argv: readonly string[]): ExplainOptions {
+  const { flags, positionals } = parseCommandLine(argv, { json: { type: 'boolean' }, lines: { type: 'boolean' } });
+  if (positionals.length === 0)
+    throw new UsageError('specify the files or folders to explain, or - for standard input');
   try {
     const files = listFilesRecursively(positionals);
-    return okResult({ files, isJson: flags.json === true, showsLines: flags.lines === true });
+    return { files, isJson: flags.json === true, showsLines: flags.lines === true };
   } catch (error) {
-    return errorResult(fileErrorMessage(error));
+    throw new UsageError(fileErrorMessage(error));
   }
 }
 
@@ -100,17 +87,16 @@ function readFiles(
   files: readonly InputFilePath[],
   sink: UnpackedTextSink,
   piped: Map<string, Uint8Array[]> | null,
-): Result<null> {
+): void {
   for (const { path, name } of files) {
     const unpacker = createArchiveUnpacker(name, sink);
     try {
       for (const bytes of piped?.get(path) ?? piecesOf(path, piped)) unpacker.push(bytes, false);
       unpacker.push(new Uint8Array(0), true);
     } catch (error) {
-      return errorResult(fileErrorMessage(error, path));
+      throw new UsageError(fileErrorMessage(error, path));
     }
   }
-  return okResult(null);
 }
 
 function* piecesOf(path: string, piped: Map<string, Uint8Array[]> | null): Generator<Uint8Array> {

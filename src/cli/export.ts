@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { EMBED_FILES, EMBED_INDEX_PAGE } from '../engine/share/embed-files';
-import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
+import { defineCommand, parseCommandLine, printUsageError, UsageError } from './arguments';
 import { writeExport } from './export-folder';
 import { PACKAGE_ROOT } from './package-info';
 
@@ -17,19 +17,16 @@ It updates an earlier export, but stops if it would replace a file that you wrot
   --site URL    the public URL of the folder, which enables preview images for chapter and scenario links
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, {
+export const main = defineCommand('export', HELP, async (argv) => {
+  const { flags, positionals } = parseCommandLine(argv, {
     site: { type: 'string' },
     embed: { type: 'boolean' },
     force: { type: 'boolean' },
   });
-  if (!read.ok) return printUsageError('export', read.error);
-  const { flags, positionals } = read.value;
   const site = typeof flags.site === 'string' ? flags.site : null;
-  if (positionals.length !== 1) return printUsageError('export', 'specify one folder to write to');
+  if (positionals.length !== 1) throw new UsageError('specify one folder to write to');
   if (site !== null && !/^https?:\/\/[^\s?#]+$/.test(site)) {
-    return printUsageError('export', `--site must be a URL such as https://your.host/path/, not "${site}"`);
+    throw new UsageError(`--site must be a URL such as https://your.host/path/, not "${site}"`);
   }
   const [folder] = positionals;
   try {
@@ -42,7 +39,7 @@ export async function main(argv: string[]): Promise<number> {
   }
   process.stdout.write(`The ${flags.embed ? 'embed' : 'page'} is in ${folder}\n`);
   return 0;
-}
+});
 
 const BUILT = join(PACKAGE_ROOT, 'dist');
 

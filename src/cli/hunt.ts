@@ -5,6 +5,7 @@
  * make timers expire early instead.
  */
 
+import { availableParallelism } from 'node:os';
 import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { findProtocolKit, loadAllProtocols } from '../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
@@ -12,7 +13,6 @@ import { encodeAnyRun } from '../engine/protocols/run-link';
 import { defaultRaftOptions, type RuleSwitch } from '../engine/raft';
 import { ruleNamed } from '../engine/scenario-text/syntax/rule-names';
 import { type AnyRun, MILLISECOND } from '../engine/sim';
-import { errorResult, okResult, type Result } from '../engine/utils';
 import {
   counterexampleLength,
   type FuzzInput,
@@ -21,15 +21,8 @@ import {
   type ViolatingRun,
 } from '../lab';
 import type { WorkerPool } from '../workers';
-import {
-  type CliFlags,
-  didYouMean,
-  parseCliFlags,
-  printHelpIfAsked,
-  printUsageError,
-  readIntegerFlag,
-} from './arguments';
-import { cpuCoreCount, createNodeWorkerPool } from './node-worker-pool';
+import { type CliFlags, defineCommand, didYouMean, parseCliFlags, readIntegerFlag, UsageError } from './arguments';
+import { createNodeWorkerPool } from './node-worker-pool';
 import { localSiteUrl } from './package-info';
 
 const FLAGS = {
@@ -100,26 +93,27 @@ ${PROTOCOLS.map(rulesOf).join('')}`;
 
 export async function main(argv: string[]): Promise<number> {
   await loadAllProtocols();
-  if (printHelpIfAsked(argv, help())) return 0;
+  return defineCommand('hunt', help(), perform)(argv);
+}
+
+async function perform(argv: string[]): Promise<number> {
   const file = argv.find((text) => /\.[cm]?js$/i.test(text));
   const flags = parseCliFlags(
     argv.filter((text) => text !== file),
     FLAGS,
   );
-  if (!flags.ok) return printUsageError('hunt', flags.error);
-  const hunt = readHunt(flags.value);
-  if (!hunt.ok) return printUsageError('hunt', hunt.error);
+  const hunt = readHunt(flags);
   if (file !== undefined) {
-    const { seed, runs } = hunt.value.trials;
+    const { seed, runs } = hunt.trials;
     return (await import('./fuzz-user-functions')).fuzzFunctionsFile(
       file,
       seed,
-      flags.value.runs === undefined ? 1000 : runs,
+      flags.runs === undefined ? 1000 : runs,
     );
   }
-  const pool = createNodeWorkerPool(hunt.value.jobs);
+  const pool = createNodeWorkerPool(hunt.jobs);
   try {
-    return await search(pool, hunt.value);
+    return await search(pool, hunt);
   } finally {
     pool.close();
   }
@@ -223,49 +217,36 @@ function startClock(): ProgressLog {
   };
 }
 
-function readHunt(flags: CliFlags): Result<Hunt> {
+function readHunt(flags: CliFlags): Hunt {
   const protocol = String(flags.protocol ?? DEFAULT_PROTOCOL);
   if (!PROTOCOLS.includes(protocol))
-    return errorResult(`unknown protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
+    throw new UsageError(`unknown protocol "${protocol}"; ${didYouMean(protocol, PROTOCOLS)}`);
   const off = readRules(flags, findProtocolKit(protocol)?.switches ?? []);
-  if (!off.ok) return off;
   const runs = readIntegerFlag(flags, 'runs', 0, 10_000_000, 100);
-  if (!runs.ok) return runs;
   const rounds = readIntegerFlag(
     flags,
     'rounds',
     0,
     1_000_000,
-    off.value.length > 0 || !supportsRandomFuzzing(protocol) ? DEFAULT_GUIDED_ROUNDS : 0,
+    off.length > 0 || !supportsRandomFuzzing(protocol) ? DEFAULT_GUIDED_ROUNDS : 0,
   );
-  if (!rounds.ok) return rounds;
   const seed = readIntegerFlag(flags, 'seed', 0, 0xffffffff, 1);
-  if (!seed.ok) return seed;
   const servers = readIntegerFlag(flags, 'servers', 3, 9, 5);
-  if (!servers.ok) return servers;
   const length = readIntegerFlag(flags, 'for', 1, 864_000_000, 60_000);
-  if (!length.ok) return length;
-  const jobs = readIntegerFlag(flags, 'jobs', 1, 64, cpuCoreCount());
-  if (!jobs.ok) return jobs;
-  const options = { ...defaultRaftOptions(), off: off.value as readonly RuleSwitch[] };
-  const trials = { runs: runs.value, seed: seed.value, servers: servers.value, options, wide: flags.plain !== true };
-  return okResult({
-    protocol,
-    off: off.value,
-    trials: { ...trials, length: length.value * MILLISECOND },
-    rounds: rounds.value,
-    jobs: jobs.value,
-  });
+  const jobs = readIntegerFlag(flags, 'jobs', 1, 64, availableParallelism());
+  const options = { ...defaultRaftOptions(), off: off as readonly RuleSwitch[] };
+  const trials = { runs, seed, servers, options, wide: flags.plain !== true };
+  return { protocol, off, trials: { ...trials, length: length * MILLISECOND }, rounds, jobs };
 }
 
 /** `--off` may be repeated, and may list several rules separated by commas. */
-function readRules(flags: CliFlags, rules: readonly string[]): Result<string[]> {
+function readRules(flags: CliFlags, rules: readonly string[]): string[] {
   const given = Array.isArray(flags.off) ? flags.off.flatMap((text) => text.split(',')) : [];
   const named = given.map((name) => rules.find((rule) => rule === ruleNamed(name)) ?? name);
   const unknown = named.find((rule) => !rules.includes(rule));
   if (unknown !== undefined) {
     const others = rules.length === 0 ? 'this protocol has no rules to turn off' : didYouMean(unknown, rules);
-    return errorResult(`unknown rule "${unknown}"; ${others}`);
+    throw new UsageError(`unknown rule "${unknown}"; ${others}`);
   }
-  return okResult([...new Set(named)]);
+  return [...new Set(named)];
 }

@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join, relative, resolve } from 'node:path';
 import { errorResult, okResult, type Result } from '../engine/utils';
-import { parseCommandLine, printHelpIfAsked, printUsageError } from './arguments';
+import { defineCommand, parseCommandLine, UsageError, valueOrUsageError } from './arguments';
 import tracer from './instrument/tracer.go?raw';
 
 const HELP = `
@@ -17,17 +17,13 @@ PATH is the checkout or its src folder. Then run:
   --undo    remove the tracer
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, { undo: { type: 'boolean' } });
-  if (!read.ok) return printUsageError('instrument', read.error);
-  const { flags, positionals } = read.value;
-  if (positionals.length !== 1) return printUsageError('instrument', 'specify the folder that contains your lab');
-  const changed = instrumentMitLab(positionals[0], flags.undo === true);
-  if (!changed.ok) return printUsageError('instrument', changed.error);
-  process.stdout.write(`${changed.value.join('\n')}\n`);
+export const main = defineCommand('instrument', HELP, async (argv) => {
+  const { flags, positionals } = parseCommandLine(argv, { undo: { type: 'boolean' } });
+  if (positionals.length !== 1) throw new UsageError('specify the folder that contains your lab');
+  const changed = valueOrUsageError(instrumentMitLab(positionals[0], flags.undo === true));
+  process.stdout.write(`${changed.join('\n')}\n`);
   return 0;
-}
+});
 
 /** Every inserted line ends with this, which tells a student where it came from. */
 const MARKER = '// raftarium';

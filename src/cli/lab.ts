@@ -1,6 +1,6 @@
 /** `npm run --silent lab -- ID`: runs an experiment of the lab and prints the results. */
+import { availableParallelism } from 'node:os';
 import { group } from 'd3';
-import { errorResult, okResult, type Result } from '../engine/utils';
 import { labTexts } from '../i18n/en/site/lab';
 import {
   EXPERIMENT_IDS,
@@ -11,16 +11,9 @@ import {
   splitIntoTrialBatches,
   type TrialOutcome,
 } from '../lab';
-import {
-  type CliFlags,
-  didYouMean,
-  parseCommandLine,
-  printHelpIfAsked,
-  printUsageError,
-  readIntegerFlag,
-} from './arguments';
+import { type CliFlags, defineCommand, didYouMean, parseCommandLine, readIntegerFlag, UsageError } from './arguments';
 import { BufferedStdout } from './buffered-stdout';
-import { cpuCoreCount, createNodeWorkerPool } from './node-worker-pool';
+import { createNodeWorkerPool } from './node-worker-pool';
 
 const FLAGS = {
   trials: { type: 'string' },
@@ -46,15 +39,11 @@ Runs an experiment on thousands of simulated clusters and prints the results.
   --jobs N        the number of threads
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, FLAGS);
-  if (!read.ok) return printUsageError('lab', read.error);
-  const { flags, positionals } = read.value;
-  if (positionals.length > 1) return printUsageError('lab', 'specify one experiment');
-  const request = readRequest(positionals[0] ?? '', flags);
-  return request.ok ? perform(request.value) : printUsageError('lab', request.error);
-}
+export const main = defineCommand('lab', HELP, async (argv) => {
+  const { flags, positionals } = parseCommandLine(argv, FLAGS);
+  if (positionals.length > 1) throw new UsageError('specify one experiment');
+  return perform(readRequest(positionals[0] ?? '', flags));
+});
 
 async function perform({ experiment, jobs, format }: Request): Promise<number> {
   const started = performance.now();
@@ -86,19 +75,16 @@ async function perform({ experiment, jobs, format }: Request): Promise<number> {
   return 0;
 }
 
-function readRequest(id: string, flags: CliFlags): Result<Request> {
+function readRequest(id: string, flags: CliFlags): Request {
   const found = findExperiment(id);
-  if (id === '') return errorResult(`specify one of the experiments: ${EXPERIMENT_IDS.join(', ')}`);
-  if (found === null) return errorResult(`unknown experiment "${id}"; ${didYouMean(id, EXPERIMENT_IDS)}`);
+  if (id === '') throw new UsageError(`specify one of the experiments: ${EXPERIMENT_IDS.join(', ')}`);
+  if (found === null) throw new UsageError(`unknown experiment "${id}"; ${didYouMean(id, EXPERIMENT_IDS)}`);
   const trials = readIntegerFlag(flags, 'trials', 1, 10_000, found.trials);
-  if (!trials.ok) return trials;
   const seed = readIntegerFlag(flags, 'seed', 0, 0xffffffff, found.seed);
-  if (!seed.ok) return seed;
-  const jobs = readIntegerFlag(flags, 'jobs', 1, 64, cpuCoreCount());
-  if (!jobs.ok) return jobs;
+  const jobs = readIntegerFlag(flags, 'jobs', 1, 64, availableParallelism());
   const { format = 'json' } = flags;
   if (format !== 'json' && format !== 'csv')
-    return errorResult(`--format must be json or csv, not "${String(format)}"`);
-  const experiment = { ...found, trials: trials.value, seed: seed.value };
-  return okResult({ experiment, jobs: jobs.value, format });
+    throw new UsageError(`--format must be json or csv, not "${String(format)}"`);
+  const experiment = { ...found, trials, seed };
+  return { experiment, jobs, format };
 }

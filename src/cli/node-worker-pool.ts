@@ -1,7 +1,3 @@
-/**
- * Uses Node's threads as workers. Each thread runs this same bundle again, and detects that it isn't the main thread.
- */
-import { availableParallelism } from 'node:os';
 import { fileURLToPath } from 'node:url';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
 import {
@@ -17,9 +13,6 @@ import { WORKER_TASKS } from '../workers/task-registry';
 export function createNodeWorkerPool(jobs: number): WorkerPool {
   return createWorkerPool(jobs, jobs === 1 ? createMainThreadWorkerPort : threadPort);
 }
-
-/** Default number of threads. */
-export const cpuCoreCount = (): number => availableParallelism();
 
 if (!isMainThread && parentPort !== null) {
   const port = parentPort;

@@ -7,12 +7,13 @@ import { compileLesson } from '../engine/scenario-text';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import {
+  defineCommand,
   listFilesRecursively,
   parseCommandLine,
-  printHelpIfAsked,
-  printUsageError,
   readIntegerFlag,
   readTextFile,
+  UsageError,
+  valueOrUsageError,
 } from './arguments';
 import { DEFAULT_PORT } from './package-info';
 import { serveSite } from './serve';
@@ -31,17 +32,13 @@ Opens a recording, cluster logs, a saved run, a scenario, or a link in your brow
 The files are read in your browser. Nothing is uploaded.
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCommandLine(argv, { port: { type: 'string' }, 'no-open': { type: 'boolean' } });
-  if (!read.ok) return printUsageError('open', read.error);
-  const { flags, positionals } = read.value;
+export const main = defineCommand('open', HELP, async (argv) => {
+  const { flags, positionals } = parseCommandLine(argv, { port: { type: 'string' }, 'no-open': { type: 'boolean' } });
   const port = readIntegerFlag(flags, 'port', 0, 65_535, DEFAULT_PORT);
-  if (!port.ok) return printUsageError('open', port.error);
-  if (positionals.length === 0) return printUsageError('open', 'specify the file to open, or - for standard input');
+  if (positionals.length === 0) throw new UsageError('specify the file to open, or - for standard input');
   const options = {
     command: 'raftarium open',
-    port: port.value,
+    port,
     host: '127.0.0.1',
     opensBrowser: flags['no-open'] !== true,
   };
@@ -52,10 +49,8 @@ export async function main(argv: string[]): Promise<number> {
   }
   // A scenario is only checked here. It's served like any file, because a link to it would print its speaker notes.
   if (positionals.length === 1 && /\.raft$/i.test(first)) {
-    const file = readTextFile(first);
-    if (!file.ok) return printUsageError('open', file.error);
-    const scenario = compileLesson(file.value);
-    if (!scenario.ok) return printUsageError('open', `${first}: ${scenarioErrorTexts.error(scenario.error)}`);
+    const scenario = compileLesson(valueOrUsageError(readTextFile(first)));
+    if (!scenario.ok) throw new UsageError(`${first}: ${scenarioErrorTexts.error(scenario.error)}`);
   }
   const files: OfferedFile[] = [];
   try {
@@ -64,13 +59,13 @@ export async function main(argv: string[]): Promise<number> {
       files.push({ name, source: path === '-' ? readFileSync(0) : path });
     }
   } catch (error) {
-    return printUsageError('open', fileErrorMessage(error));
+    throw new UsageError(fileErrorMessage(error));
   }
-  if (files.length === 0) return printUsageError('open', `there are no files in ${positionals.join(', ')}`);
+  if (files.length === 0) throw new UsageError(`there are no files in ${positionals.join(', ')}`);
   // An unguessable path, because other pages in this browser can send requests too.
   const folder = `opened/${randomUUID()}`;
   return serveSite(options, () => ({ hash: `#play&file=${folder}`, handler: offer(folder, files) }));
-}
+});
 
 interface OfferedFile {
   readonly name: string;

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import open from 'open';
 import { askLockHolder, isFileLocked, lockFile } from '../class-server/file-lock';
 import type { HttpRequestHandler } from '../class-server/request-handler';
-import { parseCliFlags, printHelpIfAsked, printUsageError, readIntegerFlag } from './arguments';
+import { defineCommand, parseCliFlags, readIntegerFlag } from './arguments';
 import { DEFAULT_PORT, PACKAGE_ROOT } from './package-info';
 import { createStaticFileHandler } from './static-files';
 
@@ -22,25 +22,22 @@ Serves the page and opens it in your browser. Press Ctrl+C to stop.
   --no-open     do not open a browser
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
-  const read = parseCliFlags(argv, {
+export const main = defineCommand('raftarium', HELP, async (argv) => {
+  const flags = parseCliFlags(argv, {
     port: { type: 'string' },
     host: { type: 'string' },
     'no-open': { type: 'boolean' },
   });
-  if (!read.ok) return printUsageError('raftarium', read.error);
-  const port = readIntegerFlag(read.value, 'port', 0, 65_535, DEFAULT_PORT);
-  if (!port.ok) return printUsageError('raftarium', port.error);
-  const host = typeof read.value.host === 'string' ? read.value.host : '127.0.0.1';
-  const opensBrowser = read.value['no-open'] !== true;
-  const site = siteUrl(host, port.value);
-  if (read.value.host !== undefined || !(await isFileLocked(lockOf(site))))
-    return serveSite({ command: 'raftarium', port: port.value, host, opensBrowser }, () => ({ hash: '' }));
+  const port = readIntegerFlag(flags, 'port', 0, 65_535, DEFAULT_PORT);
+  const host = typeof flags.host === 'string' ? flags.host : '127.0.0.1';
+  const opensBrowser = flags['no-open'] !== true;
+  const site = siteUrl(host, port);
+  if (flags.host !== undefined || !(await isFileLocked(lockOf(site))))
+    return serveSite({ command: 'raftarium', port, host, opensBrowser }, () => ({ hash: '' }));
   process.stdout.write(`Raftarium is at ${site}\nAnother command is already serving it.\n`);
   if (opensBrowser) openBrowser(site);
   return 0;
-}
+});
 
 export const siteUrl = (host: string, port: number): string => `http://${browserHostName(host)}:${port}/`;
 

@@ -19,8 +19,20 @@ import {
   withRecordedAction,
 } from '../engine/sim';
 import { exportTrace } from '../engine/trace/export/export-trace';
+import { errorResult, okResult } from '../engine/utils';
 import { createUserProtocolRun } from '../user-code/protocols';
+import { UsageError } from './arguments';
 import { runFromArguments } from './trace';
+
+/** The run that a command line chooses, or its usage error. */
+function choose(argv: readonly string[]) {
+  try {
+    return okResult(runFromArguments(argv));
+  } catch (error) {
+    if (error instanceof UsageError) return errorResult(error.message);
+    throw error;
+  }
+}
 
 const run: Run = withRecordedAction(createRaftRun(4127, defaultRunConfig(7)), 400_001, { type: 'crash', server: 2 });
 const code = encodeAnyRun(run);
@@ -38,7 +50,7 @@ function file(name: string, text: string | Buffer): string {
 }
 
 describe('--run accepts', () => {
-  const chosen = (given: string, ...more: string[]) => runFromArguments(['--run', given, ...more]);
+  const chosen = (given: string, ...more: string[]) => choose(['--run', given, ...more]);
   const choice = (until: number) => ({ ok: true, value: { run, until } });
 
   test('a file with the JSON of a run', () => {
@@ -99,14 +111,14 @@ test('--group chooses one of several groups', () => {
     group: 2,
     action: { type: 'compact', server: 1 },
   });
-  const chosen = (group: string) => runFromArguments(['--run', `#run=${encodeAnyRun(both)}`, '--group', group]);
+  const chosen = (group: string) => choose(['--run', `#run=${encodeAnyRun(both)}`, '--group', group]);
   expect(chosen('2')).toEqual({ ok: true, value: { run: runOfRaftGroup(both, 2), until: 60 * SECOND } });
   expect(chosen('3')).toEqual({ ok: false, error: '--group must be a whole number from 1 to 2, not "3"' });
-  expect(runFromArguments(['--group', '2'])).toEqual({ ok: false, error: '--group: this run has only one group' });
+  expect(choose(['--group', '2'])).toEqual({ ok: false, error: '--group: this run has only one group' });
 });
 
 test('in long runs with crashes, restarts do not apply the whole log again', () => {
-  const chosen = runFromArguments(['--chaos', '--for', '120000']);
+  const chosen = choose(['--chaos', '--for', '120000']);
   if (!chosen.ok) throw new Error(chosen.error);
   let most = 0;
   const { hosts } = simulateRaftRun(chosen.value.run as Run, 120 * SECOND, ({ at, events }) => {
@@ -118,7 +130,7 @@ test('in long runs with crashes, restarts do not apply the whole log again', () 
 
 test('a longer run continues the shorter one', () => {
   const digestOf = (seconds: string) => {
-    const chosen = runFromArguments(['--chaos', '--for', seconds]);
+    const chosen = choose(['--chaos', '--for', seconds]);
     return chosen.ok ? hashCluster(simulateRaftRun(chosen.value.run as Run, 60 * SECOND)) : '';
   };
   expect(digestOf('90000')).toBe(digestOf('60000'));
@@ -161,17 +173,17 @@ describe('the program', { timeout: 60_000 }, () => {
 
 describe('--protocol', () => {
   test('chooses another protocol', () => {
-    const found = runFromArguments(['--protocol', 'two-phase-commit', '--chaos', '--for', '9']);
+    const found = choose(['--protocol', 'two-phase-commit', '--chaos', '--for', '9']);
     expect(found).toMatchObject({ ok: true, value: { run: { protocol: 'two-phase-commit', seed: 7 }, until: 9000 } });
-    expect(runFromArguments(['--protocol', 'raft'])).toEqual(runFromArguments([]));
+    expect(choose(['--protocol', 'raft'])).toEqual(choose([]));
   });
 
   test('prints what a link of the page shows', () => {
     const { run } = nonRaftScenarioById('paxos', 'duel');
     const link = `https://example.org/#protocol=paxos&run=${encodeAnyRun(run)}&t=500`;
-    expect(runFromArguments(['--run', link])).toMatchObject({ ok: true, value: { run, until: 500_000 } });
-    const named = runFromArguments(['--run', 'https://example.org/#protocol=paxos&scenario=duel']);
-    expect(named).toEqual(runFromArguments(['--protocol', 'paxos', '--scenario', 'duel']));
+    expect(choose(['--run', link])).toMatchObject({ ok: true, value: { run, until: 500_000 } });
+    const named = choose(['--run', 'https://example.org/#protocol=paxos&scenario=duel']);
+    expect(named).toEqual(choose(['--protocol', 'paxos', '--scenario', 'duel']));
     expect(named).toMatchObject({ ok: true, value: { run } });
   });
 
@@ -182,6 +194,6 @@ describe('--protocol', () => {
     [['--run', '#protocol=own&run=BAZb'], expect.stringContaining('runs only in the browser')],
     [['--run', '#protocol=zab&run=BAM'], '--run: This link is damaged: a part of it is missing or was changed.'],
   ])('refuses %j', (argv, error) => {
-    expect(runFromArguments(argv)).toEqual({ ok: false, error });
+    expect(choose(argv)).toEqual({ ok: false, error });
   });
 });

@@ -16,13 +16,14 @@ import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import { chaosProtocolRun, faultFreeProtocolRun } from '../lab/random-protocol-runs';
 import {
   type CliFlags,
+  defineCommand,
   didYouMean,
   nameOfInput,
   parseCliFlags,
-  printHelpIfAsked,
-  printUsageError,
   readIntegerFlag,
   readTextFile,
+  UsageError,
+  valueOrUsageError,
 } from './arguments';
 import { BufferedStdout } from './buffered-stdout';
 
@@ -60,24 +61,21 @@ Prints a run as raft-trace/1 (protocol-trace/1 for other protocols), with one JS
   --protocol ID   ${BUILT_IN_PROTOCOL_IDS.join(', ')}; the first is the default
 `;
 
-export async function main(argv: string[]): Promise<number> {
-  if (printHelpIfAsked(argv, HELP)) return 0;
+export const main = defineCommand('trace', HELP, async (argv) => {
   await loadAllProtocols();
   const output = new BufferedStdout();
   const write = (line: string) => output.line(line);
-  const chosen = runFromArguments(argv);
-  if (!chosen.ok) return printUsageError('trace', chosen.error);
-  const { run, until } = chosen.value;
+  const { run, until } = runFromArguments(argv);
   try {
     checkBudget(run, until);
   } catch (error) {
-    if (error instanceof RangeError) return printUsageError('trace', error.message);
+    if (error instanceof RangeError) throw new UsageError(error.message);
     throw error;
   }
   createAnyTraceExporter(run, write)(until);
   output.flush();
   return 0;
-}
+});
 
 /** User code from a link is untrusted, so it runs only in the browser's sandbox. */
 export const USER_CODE_ERROR = 'this run uses custom code, which runs only in the browser; open the link there';
@@ -87,55 +85,48 @@ interface ChosenRun {
   readonly until: Microseconds;
 }
 
-/** The run and length that a command line asks for, or an error. */
-export function runFromArguments(argv: readonly string[]): Result<ChosenRun> {
-  const read = parseCliFlags(argv, FLAGS);
-  if (!read.ok) return read;
-  const flags = read.value;
+/** The run and length that a command line asks for. */
+export function runFromArguments(argv: readonly string[]): ChosenRun {
+  const flags = parseCliFlags(argv, FLAGS);
   if (flags.scenario !== undefined && flags.run !== undefined)
-    return errorResult('--scenario and --run cannot be used together');
+    throw new UsageError('--scenario and --run cannot be used together');
   const fixed = flags.scenario !== undefined || flags.run !== undefined;
   for (const name of ['servers', 'seed', 'chaos']) {
     if (fixed && flags[name] !== undefined)
-      return errorResult(`--${name} cannot be used with an existing run or scenario`);
+      throw new UsageError(`--${name} cannot be used with an existing run or scenario`);
   }
   // A link may name a scenario instead of a run.
   const link = new URLSearchParams(linkFragmentOf(String(flags.run ?? '')) ?? '');
   const protocol = String(link.get('protocol') ?? flags.protocol ?? 'raft');
-  if (protocol === 'own') return errorResult(USER_CODE_ERROR);
-  if (!PROTOCOLS.includes(protocol)) return unknownProtocol(protocol);
+  if (protocol === 'own') throw new UsageError(USER_CODE_ERROR);
+  if (!PROTOCOLS.includes(protocol)) throw new UsageError(unknownProtocol(protocol));
   const length = readIntegerFlag(flags, 'for', 1, 864_000_000, DEFAULT_LENGTH_MS);
-  if (!length.ok) return length;
-  const until = length.value * MILLISECOND;
+  const until = length * MILLISECOND;
   const scenario = link.has('run') ? null : (link.get('scenario') ?? flags.scenario);
   const chosen =
     typeof scenario === 'string'
-      ? chooseScenario(protocol, scenario, Number(link.get('t')) * MILLISECOND)
+      ? valueOrUsageError(chooseScenario(protocol, scenario, Number(link.get('t')) * MILLISECOND))
       : typeof flags.run === 'string'
         ? chooseGiven(flags.run, flags.protocol)
         : generate(flags, protocol, until);
-  if (!chosen.ok) return chosen;
-  const found = { ...chosen.value, ...(flags.for === undefined ? {} : { until }) };
-  return flags.group === undefined ? okResult(found) : chooseGroup(found, flags);
+  const found = { ...chosen, ...(flags.for === undefined ? {} : { until }) };
+  return flags.group === undefined ? found : chooseGroup(found, flags);
 }
 
-function chooseGroup({ run, until }: ChosenRun, flags: CliFlags): Result<ChosenRun> {
+function chooseGroup({ run, until }: ChosenRun, flags: CliFlags): ChosenRun {
   const { groups } = run.config;
-  if (groups === undefined) return errorResult('--group works only with Raft runs');
-  if (groups === 1 && flags.group !== '1') return errorResult('--group: this run has only one group');
-  const group = readIntegerFlag(flags, 'group', 1, groups, 1);
-  return group.ok ? okResult({ run: runOfRaftGroup(run, group.value), until }) : group;
+  if (groups === undefined) throw new UsageError('--group works only with Raft runs');
+  if (groups === 1 && flags.group !== '1') throw new UsageError('--group: this run has only one group');
+  return { run: runOfRaftGroup(run, readIntegerFlag(flags, 'group', 1, groups, 1)), until };
 }
 
-function generate(flags: CliFlags, protocol: string, until: Microseconds): Result<ChosenRun> {
+function generate(flags: CliFlags, protocol: string, until: Microseconds): ChosenRun {
   const servers = readIntegerFlag(flags, 'servers', 3, 9, 5);
-  if (!servers.ok) return servers;
   const seed = readIntegerFlag(flags, 'seed', 0, 0xffffffff, 7);
-  if (!seed.ok) return seed;
   const run = flags.chaos
-    ? withSnapshots(chaosProtocolRun(protocol, seed.value, servers.value, until))
-    : faultFreeProtocolRun(protocol, seed.value, servers.value);
-  return okResult({ run, until });
+    ? withSnapshots(chaosProtocolRun(protocol, seed, servers, until))
+    : faultFreeProtocolRun(protocol, seed, servers);
+  return { run, until };
 }
 
 /** Number of entries between snapshots in long runs. */
@@ -166,27 +157,20 @@ function chooseScenario(protocol: string, id: string, shown: Microseconds): Resu
 }
 
 /** The time in a link sets the length of the trace, unless it is 0. */
-function chooseGiven(given: string, protocol: CliFlags[string]): Result<ChosenRun> {
-  const found = readRunFromLinkOrFile(given, '--run');
-  if (!found.ok) return found;
-  const { run, time } = found.value;
-  if (run.protocol === 'own') return errorResult(USER_CODE_ERROR);
+function chooseGiven(given: string, protocol: CliFlags[string]): ChosenRun {
+  const { run, time } = runInInput(readLinkOrFile(given, '--run'));
+  if (run.protocol === 'own') throw new UsageError(USER_CODE_ERROR);
   if (protocol !== undefined && protocol !== protocolIdOf(run)) {
-    return errorResult(`--run: this is not a link to a ${protocol} run`);
+    throw new UsageError(`--run: this is not a link to a ${protocol} run`);
   }
-  return okResult({ run, until: time || DEFAULT_LENGTH_MS * MILLISECOND });
+  return { run, until: time || DEFAULT_LENGTH_MS * MILLISECOND };
 }
 
-/**
- * Reads the run in a link, or in a file that holds a link, a run as JSON, or a scenario.
- *
- * @param linkName how error messages refer to the link
- */
-function readRunFromLinkOrFile(given: string, linkName: string): Result<ParsedRunText> {
-  const input = readLinkOrFile(given, linkName);
-  if (!input.ok) return input;
-  const found = runInText(input.value.text);
-  return found.ok ? found : errorResult(`${input.value.name}: ${found.error}`);
+/** Reads the run in a link, a run as JSON, or a scenario. */
+export function runInInput({ text, name }: { readonly text: string; readonly name: string }): ParsedRunText {
+  const found = runInText(text);
+  if (!found.ok) throw new UsageError(`${name}: ${found.error}`);
+  return found.value;
 }
 
 /** Like `runFromAnyText`, but also accepts a link to a built-in scenario. */
@@ -194,17 +178,16 @@ export function runInText(text: string): Result<ParsedRunText> {
   const link = new URLSearchParams(linkFragmentOf(text) ?? '');
   const [protocol, id] = [link.get('protocol') ?? 'raft', link.get('scenario')];
   if (id === null || link.has('run')) return runFromAnyText(text, scenarioErrorTexts.error);
-  if (!PROTOCOLS.includes(protocol)) return unknownProtocol(protocol);
+  if (!PROTOCOLS.includes(protocol)) return errorResult(unknownProtocol(protocol));
   const found = chooseScenario(protocol, id, Number(link.get('t')) * MILLISECOND);
   return found.ok ? okResult({ run: found.value.run, time: found.value.until }) : found;
 }
 
-const unknownProtocol = (id: string) => errorResult(`unknown protocol "${id}"; ${didYouMean(id, PROTOCOLS)}`);
+const unknownProtocol = (id: string) => `unknown protocol "${id}"; ${didYouMean(id, PROTOCOLS)}`;
 
 /** The link itself or the file's contents, and how error messages should refer to it. */
-export function readLinkOrFile(given: string, linkName: string): Result<{ text: string; name: string }> {
-  if (linkFragmentOf(given) !== null && !existsSync(given)) return okResult({ text: given, name: linkName });
-  if (/^https?:\/\//.test(given)) return errorResult(`${given} isn't a link to a run or a scenario`);
-  const file = readTextFile(given);
-  return file.ok ? okResult({ text: file.value, name: nameOfInput(given) }) : file;
+export function readLinkOrFile(given: string, linkName: string): { text: string; name: string } {
+  if (linkFragmentOf(given) !== null && !existsSync(given)) return { text: given, name: linkName };
+  if (/^https?:\/\//.test(given)) throw new UsageError(`${given} isn't a link to a run or a scenario`);
+  return { text: valueOrUsageError(readTextFile(given)), name: nameOfInput(given) };
 }
