@@ -26,7 +26,6 @@ interface DotColumn {
 }
 
 export interface DotPlotLayout {
-  readonly box: PlotBox;
   readonly y: PlotAxis;
   readonly columns: readonly DotColumn[];
 }
@@ -51,7 +50,7 @@ export function dotPlotLayout(groups: readonly DotGroup[], box: PlotBox, y: Plot
     }
     return { id, x, width, path, median: Number.isFinite(median) ? y.of(median) : null };
   });
-  return { box, y, columns };
+  return { y, columns };
 }
 
 /**

@@ -26,11 +26,8 @@ interface TrendLine {
   readonly points: readonly TrendPoint[];
 }
 
-interface TrendMark {
-  readonly x: number;
-  readonly y: number;
-  readonly low: number;
-  readonly high: number;
+/** A point's position in pixels. */
+interface TrendMark extends TrendPoint {
   /** The index among the points of the line. */
   readonly index: number;
 }

@@ -6,25 +6,18 @@ import {
   experimentParameterOf,
   experimentSeriesOf,
   fixedExperimentParameters,
-  type SeriesResult,
   validateExperiment,
 } from '../../lab';
 import { Button } from '../../ui';
 import { CustomExperimentForm } from './CustomExperimentForm';
 import { CUSTOM_EXPERIMENT } from './lab-address';
 import { parameterUnitText, parameterValueText } from './plot-labels';
-import { RangeList } from './RangeList';
+import { RangeList, type RangeListProps } from './RangeList';
 import { applyTypedSettings, rejectionMessage, type TypedSettings } from './typed-settings';
 import { type TypedField, useTypedField } from './useTypedField';
 
-interface SetUpProps {
+interface SetUpProps extends RangeListProps {
   readonly preset: Experiment;
-  readonly experiment: Experiment;
-  readonly results: readonly SeriesResult[];
-  readonly panel: number;
-  /** Whether a run is in progress or paused, which locks the settings. */
-  readonly busy: boolean;
-  readonly onChange: (experiment: Experiment) => void;
   /** Called with whether all the typed values are valid. */
   readonly onSound: (isSound: boolean) => void;
 }

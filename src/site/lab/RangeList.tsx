@@ -5,10 +5,11 @@ import { Button, Icon, onSingleClick } from '../../ui';
 import { experimentPreset } from './lab-address';
 import { variantName, variantsInChart } from './plot-labels';
 
-interface RangeListProps {
+export interface RangeListProps {
   readonly experiment: Experiment;
   readonly results: readonly SeriesResult[];
   readonly panel: number;
+  /** Whether a run is in progress or paused, which locks the settings. */
   readonly busy: boolean;
   readonly onChange: (experiment: Experiment) => void;
 }
