@@ -2,8 +2,10 @@
  * The recorded behavior of a user protocol, as plain data. The protocol's code runs elsewhere (user-code/protocols), so
  * that a page can replay and rewind the run without it.
  */
+
 import type { ServerId } from '../../cluster-model';
 import type { ClientResponse, HostStatus, Microseconds, ServerHost, UserProtocolEvent, WorldContext } from '../../sim';
+import type { MessageEnvelope } from '../../sim/protocol-types';
 import type { NonRaftTypes, WriteRequest } from '../protocol-definition';
 
 /** What servers can remember and send. */
@@ -88,13 +90,7 @@ export interface UserProtocolTypes extends NonRaftTypes {
   readonly operation: WriteRequest;
   readonly server: { clock: number } & UserServerMemory;
   readonly durable: UserServerDisk;
-  readonly message: {
-    readonly type: string;
-    id: number;
-    readonly from: ServerId;
-    readonly to: ServerId;
-    readonly content: JsonLikeFields;
-  };
+  readonly message: MessageEnvelope & { readonly content: JsonLikeFields };
   readonly action: never;
   readonly event: UserProtocolEvent;
   readonly rule: 'ownSays' | 'ownRequest' | 'ownTimeout' | 'ownStart' | 'persistFirst';

@@ -227,16 +227,12 @@ export interface ZabServer extends InMemory<ZabDisk> {
   waiting: readonly ZabCommand[];
 }
 
-export interface ZabServerSummary {
+export interface ZabServerSummary extends Pick<ZabDisk, 'acceptedEpoch' | 'currentEpoch' | 'history' | 'delivered'> {
   readonly status: HostStatus;
   readonly isElect: boolean;
   readonly state: State;
   readonly phase: ZabPhase;
   readonly leader: ServerId | null;
-  readonly acceptedEpoch: number;
-  readonly currentEpoch: number;
-  readonly history: ZabTransaction | null;
-  readonly delivered: ZabTransaction | null;
   /** The votes and acknowledgments received so far, which the picture counts. */
   readonly counted: Pick<ZabServer, 'vote' | 'round' | 'votes' | 'followers'>;
 }
