@@ -57,10 +57,16 @@ export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOf
       const unsaved = unsavedIn(trace, frame, recorded);
       if (unsaved !== null) return unsaved;
       const now = standingOf(trace, frame);
+      // “Still has a majority” would mislead if the leader can't commit for some other reason.
+      const isAvailable = trace.leadership.findLast(({ from }) => from <= frame.time)?.leader !== null;
       const isNamed =
         now.type === 'tooFewUp' ||
         (now.type === 'leaderless' && serversOfMove(trace, frame, recorded).includes(now.fallen ?? 0)) ||
-        (now.type === 'away' && now.how === status && now.servers.length <= 3 && now.servers.includes(id));
+        (now.type === 'away' &&
+          isAvailable &&
+          now.how === status &&
+          now.servers.length <= 3 &&
+          now.servers.includes(id));
       return isNamed ? now : { type: 'stopped', server: id, isPaused: status === 'paused' };
     }
     case 'restart': {

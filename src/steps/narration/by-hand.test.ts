@@ -78,7 +78,7 @@ test('Figure 8', () => {
       "S1 runs in term 2, but S3 votes no because it already voted for S5.",
       "S3 votes for S1 in term 3. S1 has 2 of the 3 votes it needs.",
       "S1 wins term 3 with S2’s vote and learns that S2 has “jam”. It can’t commit an entry from an earlier term by counting replicas.",
-      "“jam” is on three of five servers but isn’t committed. It’s from term 1, and S1 only counts copies of entries from term 3.",
+      "“jam” is on three of five servers but isn’t committed. S1 only counts entries from its own term, not term 1.",
       "S1 has crashed.",
       "S5 has restarted with only what was saved on disk.",
       "S5 runs in term 3, but S3 votes no because it already voted for S1.",

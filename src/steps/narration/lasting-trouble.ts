@@ -75,7 +75,7 @@ function remedyForSlowness(frame: Frame, roundTrip: Microseconds): Action | unde
 /** @param jumps whether the reader jumps through the run instead of watching it play */
 export function troubleOrSituationAt(trace: Trace, frame: Frame, jumps = false): Usual | Trouble {
   const done = justDone(trace, frame);
-  if (done !== null) return oneMajority(frame, done) ?? stalledLeader(trace, frame, done) ?? done;
+  if (done !== null) return oneMajority(frame, done) ?? done;
   const usual = situationAt(trace, frame, jumps);
   if (usual.type === 'event' && usual.transition.action !== null) return usual;
   const lasting = isSymptom(usual) ? (totalLoss(trace, frame) ?? unrest(trace, frame, usual)) : null;

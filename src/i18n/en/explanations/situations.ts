@@ -145,7 +145,7 @@ export const situationSentences: SituationTexts['sentences'] = {
   overwriting: ({ write, index, leader }) =>
     `${write ?? `Entry ${index}`} reached a majority but was never committed, so ${server(leader)} can overwrite it.`,
   heldBack: ({ write, index, term, leader, copies, all }) =>
-    `${write ?? `Entry ${index}`} is on ${copies === all ? 'every server' : `${share(copies, all)} servers`} but isn’t committed. It’s from term ${term}, and ${server(leader.id)} only counts copies of entries from term ${leader.term}.`,
+    `${write ?? `Entry ${index}`} is on ${copies === all ? 'every server' : `${share(copies, all)} servers`} but isn’t committed. ${server(leader.id)} only counts entries from its own term, not term ${term}.`,
   reading: ({ server: id, isChecked }) =>
     isChecked
       ? `${server(id)} answers the read only after a majority has replied.`
