@@ -40,9 +40,14 @@ test('an engineer builds their own sites, adds a server, and moves the leader to
   for (const [i, name] of names.entries()) await page.getByRole('textbox', { name: words.site(i + 1) }).fill(name);
   await page.getByLabel(words.serversIn(names[0])).selectOption('2');
   const trip = page.getByLabel(sliders.roundTrip(names[0], names[2]));
-  await trip.fill('');
+  await trip.fill('38 s');
+  await expect(trip).toHaveAttribute('aria-invalid', 'true');
   await expect(page.getByRole('button', { name: words.create })).toBeDisabled();
   await trip.fill('３８');
+  await page.keyboard.press('Escape');
+  await expect(trip).toHaveCount(0);
+  await runPaletteCommand(page, en.commands.newCluster.label);
+  await expect(trip).toHaveValue('３８');
   expect(await accessibilityViolations(page)).toEqual([]);
   await page.getByRole('button', { name: words.create }).click();
   await expect(page.locator('[data-server]')).toHaveCount(4);

@@ -22,6 +22,9 @@ import { readSiteRows, rowsOfCluster, rowsOfPreset, SITE_PRESETS, type SiteRow, 
 const COUNTS = range(SERVER_COUNT_RANGE.min, SERVER_COUNT_RANGE.max + 1);
 const SEED_MAX = 2 ** 32 - 1;
 
+/** What the reader has typed survives closing the panel, for as long as the cluster stays. */
+const typedRows = new WeakMap<object, readonly SiteRow[]>();
+
 /** Creates a cluster, optionally from a seed. */
 export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const store = useAppStore();
@@ -32,7 +35,11 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
   const { config } = useAppState((state) => state.session.run);
   const { id: protocol, availableLeader } = useAppState(({ session }) => session.trace.kit);
   const [count, setCount] = useState(config.servers);
-  const [rows, setRows] = useState<readonly SiteRow[]>(() => rowsOfCluster(store.frame()));
+  const [rows, showRows] = useState(() => typedRows.get(config) ?? rowsOfCluster(store.frame()));
+  const setRows = (typed: readonly SiteRow[]) => {
+    typedRows.set(config, typed);
+    showRows(typed);
+  };
   const servers = serversIn(rows) || count;
   const [seed, setSeed] = useState('');
   const [setup, setSetup] = useState<Choices>({

@@ -4,6 +4,7 @@ import { pairsOf } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { SERVER_COUNT_RANGE } from '../../store';
 import { Button, Icon, NumberField, SelectField } from '../../ui';
+import { MILLISECONDS_INPUT_RANGE, parseNumberInput } from './number-input';
 import { type SiteRow, withoutRow } from './site-table';
 
 const SIZES = range(1, SERVER_COUNT_RANGE.max).map((value) => ({ value, label: String(value) }));
@@ -15,9 +16,11 @@ interface SiteTableProps {
 
 /** Each site's name and size, and the round trip between each two. */
 export function SiteTable({ rows, onChange }: SiteTableProps) {
-  const { newCluster: words, sliders } = useTexts(DIALOG_TEXTS).app;
+  const { newCluster: words, sliders, faults } = useTexts(DIALOG_TEXTS).app;
   const change = (at: number, part: Partial<SiteRow>) => onChange(rows.with(at, { ...rows[at], ...part }));
   const nameOf = (at: number) => rows[at].name.trim() || words.site(at + 1);
+  const faultOf = (text: string) =>
+    text === '' ? null : parseNumberInput(text, MILLISECONDS_INPUT_RANGE, faults).fault;
   return (
     <>
       <div className="site-table">
@@ -63,7 +66,7 @@ export function SiteTable({ rows, onChange }: SiteTableProps) {
             label={sliders.roundTrip(nameOf(one), nameOf(other))}
             unit="ms"
             text={rows[other].trips[one]}
-            fault={null}
+            fault={faultOf(rows[other].trips[one])}
             onChange={(text) => change(other, { trips: rows[other].trips.with(one, text) })}
           />
         ))}
