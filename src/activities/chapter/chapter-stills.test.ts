@@ -67,7 +67,7 @@ const labelOf = (kind: string, ...numbers: number[]) => LABELS[kind](numbers).jo
 
 test.each([
   ['two-phase-commit', 'ask', toFour(`${labelOf('canCommit')}, x=5`)],
-  ['paxos', 'report', ['', '', `${labelOf('promiseWith', 25)}, x=5`]],
+  ['paxos', 'report', ['', '', `${labelOf('promiseWith', 25, 11)}, x=5`]],
   ['paxos', 'adopt', toFour(`${labelOf('accept')}, x=5`)],
   ['zab', 'share', [`${labelOf('history')}, x=5`]],
   ['viewstamped-replication', 'logs', ['', `${labelOf('logForView', 1)}, x=5`]],
@@ -215,4 +215,8 @@ test.each([
 ])('on a phone, the Chinese tour’s step %s has the whole label “%s”', async (stepId, label) => {
   const [{ marks }] = await stillsOfChapter('tour', 'zh-CN', PHONE_STAGE, {}, stepId);
   expect(marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []))).toContain(label);
+});
+
+test.each(['vote', 'better'])('zab/%s shows the histories that the servers compare', async (step) => {
+  expect((await wordsAt('zab', step)).filter((text) => text === 'x=5')).toHaveLength(4);
 });

@@ -188,9 +188,14 @@ export const chapter: Chapter = {
         defineStep('slow', on.rule('giveUpCatchUp', 1), 'D§4.2.1', {
           facts: () => ({ slow: fact.servers(4), rounds: fact.number(10) }),
           focus: { servers: [1, 4] },
-          about: { servers: [1, 4], cells: [], catchUp: true },
+          about: { servers: [1, 4], cells: [logCells([1], 22)], catchUp: true },
           shows: ['verdicts'],
-          holds: (at) => at.server(1).catchUp === null && voters(at, 1).join() === '1,2,3' && at.ids.length === 4,
+          holds: (at) =>
+            at.server(1).catchUp === null &&
+            voters(at, 1).join() === '1,2,3' &&
+            at.ids.length === 4 &&
+            at.log(1).length === 22 &&
+            at.log(4).length === 21,
         }),
       ],
     },

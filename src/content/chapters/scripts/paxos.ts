@@ -123,7 +123,7 @@ export const chapter: Chapter = {
           when: on.rule('promise', 2),
           pause: 8000,
           section: PAPER,
-          facts: () => ({ late: fact.servers(5) }),
+          facts: (at) => ({ late: fact.servers(5), earlier: numberOf(at, 1) }),
           about: { servers: [5] },
           without: ['commit'],
           holds: (at) => at.flights('Promise', { to: 5 }).length === 3 && at.who('preparing').join() === '5',

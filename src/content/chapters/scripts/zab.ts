@@ -11,6 +11,7 @@ registerProtocolKit(ZAB);
 const PAPER = 'Junqueira et al. (2011)';
 const THESIS = 'Medeiros (2012)';
 const CLIENTS = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000, isTrick: true };
+const HISTORIES = { stage: 'logs', shows: ['logs'] } as const;
 
 export const chapter: Chapter = {
   id: 'zab',
@@ -72,8 +73,13 @@ export const chapter: Chapter = {
           when: on.rule('look', 4),
           pause: 9000,
           section: THESIS,
+          facts: () => ({ missed: fact.servers(4) }),
           about: { servers: [4] },
-          holds: (at) => at.flights('Notification').length > 0 && at.stateLabel(4).numbers[0] === 4,
+          ...HISTORIES,
+          holds: (at) =>
+            at.flights('Notification').length > 0 &&
+            at.stateLabel(4).numbers[0] === 4 &&
+            at.storedValues(4).length === 0,
         },
         {
           id: 'better',
@@ -85,7 +91,8 @@ export const chapter: Chapter = {
             best: fact.servers(Number(at.stateLabel(4).numbers[0])),
           }),
           about: { servers: [4, 3, 2] },
-          shows: ['verdicts'],
+          ...HISTORIES,
+          shows: ['logs', 'verdicts'],
           holds: (at) =>
             at.stateLabel(4).numbers[0] === 3 && [2, 3].every((id) => at.serversStoring('x=5').includes(id)),
         },

@@ -113,7 +113,8 @@ function labelOf(message: PaxosMessage): MessageLabel {
       return messageLabel('askPromise', message.ballot);
     case 'Promise': {
       const cells = [...message.chosen.map(chosenCell), ...message.accepted.map(acceptedCell)];
-      return { ...messageLabel(cells.length > 0 ? 'promiseWith' : 'promise', message.ballot), cells };
+      const earlier = cells.length === 1 ? message.accepted.map(({ ballot }) => ballot) : [];
+      return { ...messageLabel(cells.length > 0 ? 'promiseWith' : 'promise', message.ballot, ...earlier), cells };
     }
     case 'Accept':
       return { ...messageLabel('accept'), cells: [acceptedCell(message)] };

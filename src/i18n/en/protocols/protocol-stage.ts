@@ -64,7 +64,10 @@ export const nonRaftStageTexts = {
     askOutcome: () => ['commit or abort?'],
     askPromise: ([n]) => [`promise ${n}?`],
     promise: ([n]) => [`I promise ${n}`, 'accepted nothing'],
-    promiseWith: ([n]) => [`I promise ${n}`, 'but have accepted'],
+    promiseWith: ([n, earlier]) => [
+      `I promise ${n}`,
+      earlier ? `but in ballot ${earlier} I accepted` : 'but have accepted',
+    ],
     accept: () => ['accept?'],
     accepted: ([n]) => [`accepted ${n}`],
     refuse: ([n]) => [`no: promised ${n}`],

@@ -40,7 +40,7 @@ export const chapterCaptions = {
       say: 'Now both majorities have it, so it commits. Only then does {leader} append an entry with just the new configuration.',
     },
     'joint-leave': {
-      say: 'That entry commits too. {actor} isn’t in the new configuration, so it saw the change through without counting itself, and now it steps down.',
+      say: 'That entry commits too. {actor} counted itself in the old majority, but it isn’t in the new configuration, so now it steps down.',
     },
     'joint-lead': {
       say: 'The new configuration elects {leader}, though the removed {removed} runs too. At no point could the old and new ones both decide on their own.',
@@ -62,7 +62,7 @@ export const chapterCaptions = {
     },
     'slow-round': { say: 'Round after round, {slow} stays behind, because its link is too slow.' },
     slow: {
-      say: 'After {rounds} rounds, each longer than an election timeout, {leader} gives up on adding {slow}. A voter that slow could stall commits.',
+      say: '{slow} is only one entry behind, but all {rounds} rounds took longer than an election timeout. A voter that slow could stall commits, so {leader} gives up.',
     },
     'wait-early': {
       say: 'Sometimes a change has to wait. {leader} was just elected, and it refuses any change until it has committed an entry from its own term.',

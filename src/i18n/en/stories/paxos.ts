@@ -34,7 +34,9 @@ export const chapterCaptions = {
       say: 'Another client asks {late} to propose x=7. {late} picks a higher ballot, {number}, and starts its own prepare phase.',
       ask: 'Ask who knows that x=5 is chosen. No running server does. Then ask how S5 is going to find out.',
     },
-    report: { say: 'They promise, but each one also tells {late} that it has already accepted x=5.' },
+    report: {
+      say: 'They promise, but each one also tells {late} that it has already accepted x=5 in ballot {earlier}.',
+    },
     adopt: {
       say: 'That value may have been chosen, so {late} must propose it instead of x=7. If the replies differed, the highest ballot’s value would win.',
     },

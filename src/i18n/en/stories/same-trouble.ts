@@ -42,7 +42,7 @@ export const chapterCaptions = {
     },
     nobody: { say: 'None of them can. Without a majority, they stop rather than risk giving a wrong answer.' },
     return: {
-      say: 'The crashed servers restart with their disks intact. The pending writes go through, and x=1 was never in danger.',
+      say: 'The servers restart with x=1 safe on disk. Paxos, Zab, and Raft finish the pending write, which two-phase commit had already aborted.',
     },
     slow: {
       say: 'The last failure looks harmless. One follower has a slow disk. Which protocol would even notice?',

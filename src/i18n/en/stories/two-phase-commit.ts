@@ -51,7 +51,7 @@ export const chapterCaptions = {
     free: { say: 'Only S1’s return releases the locks. It had no decision in its log, so it aborted the write.' },
     impatient: { say: 'Why not just give up waiting? This time, {knows} alone receives “commit” before S1 crashes.' },
     torn: {
-      say: '{gave} aborts without asking anyone, but {has} has committed. The only safe options are to wait or to replicate the decision, as Paxos would.',
+      say: '{gave} aborts, but {has} has committed. {gave} could have asked {has}. If no one knows, it has to wait. Paxos avoids that by replicating the decision.',
       ask: 'Have the class vote on whether to wait, possibly for hours, or risk an inconsistency. Then ask what their bank should do.',
     },
   },

@@ -23,7 +23,7 @@ export const chapterCaptions = {
       ask: 'Ask for a show of hands: S4, which has the higher ID, or S3, which has stored more?',
     },
     vote: {
-      say: 'As each server finds that there’s no leader, it votes for itself and tells the others how recent its history is.',
+      say: 'A server that finds no leader votes for itself and tells the others how recent its history is. {missed}’s is empty, while the others have x=5.',
     },
     better: {
       say: 'Unlike in Raft, a server can switch its vote, and it backs the most recent history. {rival} and {best} are tied, so {changes} picks the higher ID.',

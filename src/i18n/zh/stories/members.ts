@@ -33,7 +33,7 @@ export const chapterCaptions: typeof en = {
     },
     'joint-half': { say: '新配置的多数派已经确认了联合条目，旧配置的多数派还没有，所以它还不能提交。' },
     'joint-commit': { say: '现在两个多数派都有了，联合条目提交。直到这时，{leader} 才追加只含新配置的条目。' },
-    'joint-leave': { say: '这个条目也提交了。{actor} 不在新配置里，它完成变更时不计入自己，现在退位。' },
+    'joint-leave': { say: '这个条目也提交了。{actor} 只在旧配置的多数派里算上自己；新配置里没有它，所以它现在退位。' },
     'joint-lead': {
       say: '已被移除的 {removed} 也在参选，但新配置选出了 {leader}。整个过程中，新旧两个配置从来不能同时各自作决定。',
     },
@@ -54,7 +54,7 @@ export const chapterCaptions: typeof en = {
     },
     'slow-round': { say: '一轮又一轮过去，{slow} 因为网络太慢，始终落在后面。' },
     slow: {
-      say: '连续 {rounds} 轮，每轮都超过一个选举超时，{leader} 只好放弃添加 {slow}。这么慢的节点要是参与投票，可能拖慢提交。',
+      say: '{slow} 只差一个条目，可是连续 {rounds} 轮，每轮都超过一个选举超时。这么慢的节点参与投票会拖慢提交，{leader} 只好放弃。',
     },
     'wait-early': { say: '有时变更必须等一等。{leader} 刚刚当选，在提交自己任期的条目之前，它拒绝任何变更。' },
     'wait-second': {

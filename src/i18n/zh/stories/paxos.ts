@@ -27,7 +27,7 @@ export const chapterCaptions: typeof en = {
       say: '另一个客户端请 {late} 提议 x=7。{late} 选了更大的编号 {number}，开始自己的准备阶段。',
       ask: '问听众：谁知道 x=5 已经选定？活着的节点都不知道。那 S5 怎样才能发现？',
     },
-    report: { say: '其他节点作出承诺，同时各自告诉 {late}，自己已经接受过 x=5。' },
+    report: { say: '其他节点作出承诺，同时各自告诉 {late}，自己已经接受过 x=5，当时的编号是 {earlier}。' },
     adopt: { say: '那个值也许已经选定，所以 {late} 必须提议它，而不是 x=7。如果回复里的值不同，就取编号最大的那个。' },
     again: { say: '选定的还是 x=5。任意两个多数派总有共同的节点，所以后来的提议者一定会发现它。这就是 Paxos 的核心。' },
     rivals: {

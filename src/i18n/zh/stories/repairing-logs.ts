@@ -13,7 +13,7 @@ export const chapterCaptions: typeof en = {
       ask: '给听众一分钟看日志：谁缺条目，谁多条目，谁的有冲突？再问怎么会变成这样。',
     },
     leader: {
-      say: '{leader} 在任期 {leaderTerm} 当选，和论文一样不追加空条目。它先假定各份日志都一致，**nextIndex** 一律从 {next} 开始。',
+      say: '{leader} 在任期 {leaderTerm} 当选，这里和图 7 一样略去了空条目。它先假定各份日志都一致，**nextIndex** 一律从 {next} 开始。',
     },
     probe: { say: '新领导者当选时并不了解跟随者的日志，所以先用心跳问一遍：你有任期 {prevTerm} 的条目 {prev} 吗？' },
     refused: {

@@ -35,7 +35,9 @@ export const chapterCaptions: typeof en = {
       ask: '先请大家猜一猜。很多人以为 Paxos 靠五个里的两个也行。',
     },
     nobody: { say: '都不能。没有多数派时，它们宁可停下，也不能给出错误的结果。' },
-    return: { say: '宕机的节点回来了，磁盘上的数据都在。等着的写入成功了，x=1 也始终没有丢。' },
+    return: {
+      say: '宕机的节点回来了，x=1 还在磁盘上。Paxos、ZAB 和 Raft 完成了等着的写入，两阶段提交则早已把它中止。',
+    },
     slow: { say: '最后一种故障看起来不要紧：有个跟随者的磁盘很慢。哪种协议会受影响？', next: '看看结果' },
     'not-waiting': { say: 'Paxos、ZAB 和 Raft 只需要多数派，不等那个慢节点就完成了。两阶段提交却必须等到它的那一票。' },
     last: {
