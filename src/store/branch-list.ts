@@ -116,12 +116,17 @@ export function branchesAfterUndo(core: StoreInternals, last: UndoRecord): Sessi
   const { session } = core.state.getState();
   const before = last.session;
   if (before.tree !== session.tree) return { branches: before.branches, current: before.current, savedAs: null };
-  const { branches, current, savedAs } = session;
+  const { branches, current } = session;
   const restored = temporaryBranchWith(branches, before.run);
   const isSwitch = core.opened !== last.opened;
+  const named = ({ saved }: RunSession, id: number | null) => saved.find((one) => one.id === id && !one.isAutomatic);
+  const followed = named(before, before.savedAs) && named(session, before.savedAs);
+  // A named branch follows an undo only as far back as where it was named, and follows again if the undo returns to it.
+  const follows = followed && (followed.id === session.savedAs || isSameRun(followed.run, before.run));
+  const savedAs = follows ? followed.id : named(session, session.savedAs) ? null : session.savedAs;
   if (isSwitch ? isSameRun(session.run, before.run) : session.run.actions === before.run.actions)
     return { branches, current, savedAs };
-  if (isSwitch) return branchesAfterSwitch(core, before.run, restored);
+  if (isSwitch) return { ...branchesAfterSwitch(core, before.run, restored), savedAs: follows ? savedAs : null };
   // Only the branch that the action itself saved is no longer needed.
   const made = before.branches.some(({ id }) => id === restored?.id) ? undefined : restored;
   const others = branches.filter((branch) => branch !== made);

@@ -116,7 +116,7 @@ export function keepOtherRun(core: StoreInternals, run: AnyRun): void {
   const branch = compared?.run === run ? compared : { ...(compared ?? session), ...UNNAMED, run, seen: 0 };
   openBranch(core, { ...branch, group: Math.min(session.group, run.config.groups ?? 1), leftAt: core.playhead.time });
   const left = branchLeftBehind(session, core.state.getState().session);
-  if (left !== undefined) showNotice(core, { type: 'branchKept', branch: left.id, name: left.name });
+  if (left !== undefined) showNotice(core, { type: 'branchKept', branch: left.id, name: left.title ?? left.name });
   else if (branch !== compared) patchAppState(core, 'view', { notice: null });
 }
 

@@ -42,12 +42,12 @@ export const savedBranches = storedRecord(
 );
 
 /** Adds a branch, or replaces the one with its ID. Returns whether the browser stored it. */
-export function putSavedBranch(branch: SavedBranch): boolean {
+export function putSavedBranch(branch: SavedBranch, isAskedFor = true): boolean {
   const isStored = savedBranches.change(({ branches }) => ({
     branches: [...branches.filter(({ id }) => id !== branch.id), branch].sort((a, b) => a.id - b.id),
   }));
-  // Bookmarks are saved with each keystroke, which mustn't bring back a warning that the reader has dismissed.
-  if (!isStored && !branch.isAutomatic) repeatSaveWarning();
+  // Saving after each action or keystroke mustn't bring back a warning that the reader has dismissed.
+  if (!isStored && isAskedFor) repeatSaveWarning();
   return isStored;
 }
 

@@ -168,7 +168,8 @@ function recordMove(
   // This action replaces the future that contained the climax.
   if (climax !== null && from < climax.from) patchAppState(core, 'playback', { climax: null });
   const branch = branchLeftBehind(session, kept);
-  if (branch !== undefined) showNotice(core, { type: 'branchKept', branch: branch.id, name: branch.name });
+  if (branch !== undefined)
+    showNotice(core, { type: 'branchKept', branch: branch.id, name: branch.title ?? branch.name });
   else if (!sequel) patchAppState(core, 'view', { notice: null });
   if (playback.playing) {
     syncStateWithPlayhead(core);
@@ -260,7 +261,8 @@ function restore(core: StoreInternals, last: UndoRecord): void {
   const before = last.session.run;
   const isBookmarkEdit =
     core.opened === last.opened && run.actions === before.actions && run.bookmarks !== before.bookmarks;
-  const branches = { ...branchesAfterUndo(core, last), ...(isBookmarkEdit && { savedAs: idForBookmarks(session) }) };
+  const kept = branchesAfterUndo(core, last);
+  const branches = isBookmarkEdit ? { ...kept, savedAs: idForBookmarks({ ...session, ...kept }) } : kept;
   // A compared branch would mistake the actions of an older run for new ones, and repeat them.
   const isOlder = view.comparison?.run !== last.comparison?.run && run.actions !== before.actions;
   const endsComparison = before.config !== run.config || (isOlder && view.comparison?.branch !== undefined);

@@ -102,13 +102,14 @@ test('a bookmark from before the code for branches had loaded is saved', () => {
   expect(savedBranches.getSaved().branches).toHaveLength(1);
 });
 
-test('a named branch stays as it is', async () => {
+test('a branch keeps following the reader after it’s named', async () => {
   const tab = await open();
   mark(tab, 'a');
   renameListedBranch(tab.store, tab.branches()[0], 'Mine');
   crash(tab);
   mark(tab, 'b');
-  expect(savedIn(tab)).toEqual(['a 0', 'b 1']);
+  expect(savedIn(tab)).toEqual(['b 1']);
+  expect(tab.session.saved).toMatchObject([{ title: 'Mine' }]);
 });
 
 test('a deleted branch doesn’t come back without another edit', async () => {

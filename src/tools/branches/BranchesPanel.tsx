@@ -8,7 +8,6 @@ import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { NOTICE_TEXTS, PLAYBACK_TOOL_TEXTS, useTexts } from '../../i18n';
 import { useScenarioName } from '../../i18n/scenario-text-hooks';
 import { BRANCH_TITLE_MAX, branchesOf, type RunBranch, useAppState, useAppStore } from '../../store';
-import { hasSameContents } from '../../store/branch-list';
 import { branchHere, type SavedBranch, savedBranches } from '../../store/saved-branches';
 import { Button, Icon, IconButton, onSingleClick } from '../../ui';
 import { useSandboxContext } from '../../views/useSandboxContext';
@@ -53,8 +52,7 @@ export function BranchesPanel() {
     ...(waiting.length > 0 ? [texts.queued(waiting.length)] : []),
     ...(other.bookmarks ? [texts.bookmarks(other.bookmarks.length)] : []),
   ];
-  const shown =
-    session.saved.findLast((branch) => branch.title !== null && hasSameContents(branch, session)) ?? current;
+  const shown = session.saved.find(({ id, isAutomatic }) => id === session.savedAs && !isAutomatic) ?? current;
   const forks = findForkPoints([run, ...branches.map((branch) => branch.run)]);
   const rows: readonly TreeRow[] = [
     {
@@ -74,7 +72,7 @@ export function BranchesPanel() {
     <div className="panel-stack branches-panel" ref={panel} tabIndex={-1}>
       {isImportedRecording(trace) ? null : (
         <ul className="branches">
-          <CurrentItem name={rows[0].name} />
+          <CurrentItem name={rows[0].name} title={shown?.title ?? null} />
         </ul>
       )}
       <ul className="branches" aria-label={texts.tree}>
@@ -97,7 +95,7 @@ export function BranchesPanel() {
 }
 
 /** The run on the stage, which the reader can save under a number or a name. */
-function CurrentItem({ name }: { readonly name: string }) {
+function CurrentItem({ name, title }: { readonly name: string; readonly title: string | null }) {
   const store = useAppStore();
   const texts = useTexts(PLAYBACK_TOOL_TEXTS).branches;
   const [naming, setNaming] = useState(false);
@@ -107,7 +105,7 @@ function CurrentItem({ name }: { readonly name: string }) {
     button.current?.focus();
   };
   if (naming)
-    return <Renaming name={name} was={null} onSave={(title) => nameCurrentBranch(store, title)} onDone={endNaming} />;
+    return <Renaming name={name} was={title} onSave={(text) => nameCurrentBranch(store, text)} onDone={endNaming} />;
   return (
     <li>
       <strong>{name}</strong>

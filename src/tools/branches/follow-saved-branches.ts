@@ -1,4 +1,4 @@
-/** Connects a store to the saved branches. It learns about its run's branches, and saves the run's bookmarks. */
+/** Connects a store to the saved branches. It learns about its run's branches, and updates the one that follows it. */
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { type AppStore, newlyOpened, type RunSession, type SavedRunBranch } from '../../store';
@@ -30,11 +30,10 @@ function needsSaving({ run, savedAs }: RunSession): boolean {
   return link !== undefined && !savedBranches.get().branches.some((one) => one.id !== savedAs && one.link === link);
 }
 
-/** Whether the run may still overwrite its saved branch. The reader or another tab may have named, edited, or deleted it. */
+/** Whether the run may still overwrite its saved branch. The reader or another tab may have edited or deleted it. */
 function ownsSavedBranch(session: RunSession): boolean {
   const branch = findSavedBranch(session.savedAs);
-  if (branch === undefined) return !needsSaving(session);
-  return branch.isAutomatic === true && branch.title === null && branch.link === encodeAnyRun(session.run);
+  return branch === undefined ? !needsSaving(session) : branch.link === encodeAnyRun(session.run);
 }
 
 /** @returns a function that stops it */
@@ -50,8 +49,11 @@ export function followSavedBranches(store: AppStore): () => void {
     const { session } = store.getState();
     const { savedAs } = session;
     if (savedAs === null) return;
-    if (needsSaving(session)) putSavedBranch({ ...toSavedBranch(session, store.time(), savedAs), isAutomatic: true });
-    else if (findSavedBranch(savedAs)) removeSavedBranch(savedAs);
+    const branch = findSavedBranch(savedAs);
+    const { title, isAutomatic } = branch ?? { title: null, isAutomatic: true };
+    if (!isAutomatic || needsSaving(session))
+      putSavedBranch({ ...toSavedBranch(session, store.time(), savedAs), title, isAutomatic }, false);
+    else if (branch) removeSavedBranch(savedAs);
   };
   // The reader may have added a bookmark while this code was loading.
   write();

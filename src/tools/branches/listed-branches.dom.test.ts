@@ -2,6 +2,7 @@ import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
+import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { type AppStore, isComparing, uiCommandById } from '../../store';
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { sendByHand } from '../../store/commands/send-by-hand';
@@ -194,4 +195,66 @@ test('naming the open run saves it once, however often it’s named', () => {
   nameCurrentBranch(store, 'First');
   nameCurrentBranch(store, ' Second ');
   expect(storedTitles()).toEqual(['Second']);
+});
+
+const storedActions = () =>
+  savedBranches.getSaved().branches.map(({ title, link }) => {
+    const run = decodeAnyRun(link);
+    return [title, run.ok && run.value.actions.length];
+  });
+
+test('a named branch follows the reader, and naming it again makes no twin', () => {
+  const store = open();
+  nameCurrentBranch(store, 'Plan');
+  crash(store, 1);
+  expect(storedActions()).toEqual([['Plan', 1]]);
+  renameListedBranch(store, listOf(store).here[0], 'Renamed');
+  crash(store, 2);
+  expect(storedActions()).toEqual([['Renamed', 2]]);
+  nameCurrentBranch(store, 'Again');
+  expect(storedActions()).toEqual([['Again', 2]]);
+});
+
+test('a named branch follows Undo only as far back as where it was named', () => {
+  const store = open();
+  crash(store, 1);
+  nameCurrentBranch(store, 'Plan');
+  crash(store, 2);
+  store.undo();
+  expect(storedActions()).toEqual([['Plan', 1]]);
+  store.undo();
+  crash(store, 3);
+  crash(store, 2);
+  expect(storedActions()).toEqual([['Plan', 1]]);
+});
+
+test('changing the past leaves a named branch whole and says so, and Undo returns to it', () => {
+  const store = open();
+  nameCurrentBranch(store, 'Plan');
+  crash(store, 1);
+  crash(store, 2);
+  store.seek(300_000);
+  crash(store, 3);
+  expect(store.getState().view.notice).toMatchObject({ type: 'branchKept', name: 'Plan' });
+  expect(storedActions()).toEqual([['Plan', 2]]);
+  store.undo();
+  store.seek(2_000_000);
+  crash(store, 3);
+  expect(storedActions()).toEqual([['Plan', 3]]);
+});
+
+test('a copy replaces its original only if it gets the same name', async () => {
+  const store = open();
+  const plan = saveAs(store, 'Plan');
+  await openListedBranch(store, plan);
+  nameCurrentBranch(store, 'Other');
+  crash(store, 1);
+  await openListedBranch(store, plan);
+  crash(store, 2);
+  crash(store, 3);
+  nameCurrentBranch(store, 'Plan');
+  expect(storedActions()).toEqual([
+    ['Plan', 2],
+    ['Other', 1],
+  ]);
 });

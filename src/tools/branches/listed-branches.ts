@@ -7,6 +7,7 @@ import { linkCodec } from '../../store/address/link-codec';
 import { navigate, updateHistoryState } from '../../store/address/url-writer';
 import { hasSameContents, newBranchId } from '../../store/branch-list';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
+import { isStartOf } from '../../store/run-relations';
 import {
   findSavedBranch,
   putSavedBranch,
@@ -47,19 +48,27 @@ export async function openListedBranch(store: AppStore, branch: ListedBranch, sa
 
 const titleOf = (text: string): string | null => text.replaceAll(/\s+/g, ' ').trim().slice(0, BRANCH_TITLE_MAX) || null;
 
-/** Saves the open run under a title. If it's already saved as it is, that branch gets the title. */
+/** Saves the open run under a title, in a branch that follows it from now on. It reuses one if that loses nothing. */
 export function nameCurrentBranch(store: AppStore, text: string): void {
   const { session } = store.getState();
-  const twin = session.saved.findLast((branch) => hasSameContents(branch, session));
-  if (twin !== undefined) renameListedBranch(store, twin, text);
-  else putSavedBranch({ ...toSavedBranch(session, store.time(), newBranchId()), title: titleOf(text) });
+  const title = titleOf(text);
+  const isReusable = (branch: RunBranch) =>
+    branch.title === null
+      ? hasSameContents(branch, session)
+      : branch.title === title && isStartOf(branch.run, session.run);
+  const id = (findSavedBranch(session.savedAs) ?? session.saved.findLast(isReusable))?.id ?? newBranchId();
+  putNamed(store, toSavedBranch(session, store.time(), id), title);
+  store.setSavedBranches(store.getState().session.saved, id);
 }
 
 /** Sets a branch's title, which also saves a temporary branch. With an empty title, the branch goes by its number. */
 export function renameListedBranch(store: AppStore, branch: ListedBranch, text: string): void {
-  const title = titleOf(text);
   const saved = findSavedBranch(branch.id) ?? ('run' in branch && toSavedBranch(branch, branch.leftAt, branch.id));
-  if (saved) putSavedBranch({ ...saved, title, isAutomatic: undefined });
+  if (saved) putNamed(store, saved, titleOf(text));
+}
+
+function putNamed(store: AppStore, branch: SavedBranch, title: string | null): void {
+  putSavedBranch({ ...branch, title, isAutomatic: undefined });
   // A notice about a branch may use the old name.
   if ('branch' in (store.getState().view.notice ?? {})) store.dismissNotice();
 }

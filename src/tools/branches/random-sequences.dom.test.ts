@@ -4,6 +4,7 @@ import { afterEach, expect, test } from 'vitest';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { type AnyRun, MILLISECOND, type Run } from '../../engine/sim';
 import type { RunBranch } from '../../store';
+import { isStartOf } from '../../store/run-relations';
 import { branchHere, savedBranches } from '../../store/saved-branches';
 import { rulesOf } from '../../testing/comparison/check-rules-panel';
 import { type FakeTab, openFakeTab } from '../../testing/fake-tab';
@@ -24,6 +25,8 @@ const RULES = ['noElectionRestriction', 'voteTwice'];
 class Reader {
   /** The link of the branch that has each title. */
   readonly titles = new Map<string, string>();
+  /** The run that each following branch had when it was named, by title. */
+  readonly following = new Map<string, AnyRun>();
   /** The links of named branches that had a twin in the list when they were named. */
   readonly twins = new Set<string>();
   readonly bookmarks = new Set<string>();
@@ -77,6 +80,8 @@ const STEPS = {
     renameListedBranch(tab.store, branch, title);
     reader.titles.delete(branch.title ?? '');
     reader.titles.set(title, linkOf(branch));
+    const first = reader.following.get(branch.title ?? '');
+    if (first || tab.session.savedAs === branch.id) reader.following.set(title, first ?? branch.run);
     expect(isComparing(tab), 'naming a branch leaves the comparison open').toBe(wasComparing);
   }),
   deleteAndUndo: withBranch(({ store }, _, branch) => {
@@ -138,6 +143,11 @@ const LEAVE_HOME: readonly StepName[] = ['act', 'undo', 'link', 'back', 'forward
 function checkSavedWork(tab: FakeTab, reader: Reader): void {
   const listed = tab.listed();
   expect(new Set(listed.map(({ id }) => id)).size, 'IDs are unique').toBe(listed.length);
+  const followed = tab.session.saved.find(({ id }) => id === tab.session.savedAs)?.title;
+  if (followed) {
+    expect(isStartOf(reader.following.get(followed)!, tab.session.run), 'a named branch only grows').toBe(true);
+    reader.titles.set(followed, linkOf(tab.session));
+  }
   for (const [title, link] of reader.titles) {
     expect(listed.filter((one) => one.title === title).map(linkOf), 'a named branch is listed once').toEqual([link]);
     const copies = tab.session.branches.filter((one) => linkOf(one) === link && !reader.twins.has(link));

@@ -114,7 +114,7 @@ export const playbackToolTexts = {
 
   branches: {
     intro:
-      'When you undo an action or change the past, the rest of the original run becomes a temporary branch, unless it was very short. Branches that you create or rename, and runs that you bookmark, stay in this browser until you delete them.',
+      'When you undo an action or change the past, the rest of the original run becomes a temporary branch, unless it was very short. Branches that you create or rename, and runs that you bookmark, stay in this browser until you delete them. If you name the current branch, it follows you until you change its past or leave it.',
     none: 'No branches yet. To create one, select “Branch here”, or rewind and change something.',
     tree: 'All branches and where they split',
     /** @param at when the runs diverge, or infinity if they haven't yet */
