@@ -1,5 +1,4 @@
-import { readFileSync } from 'node:fs';
-import type { Download, Page } from '@playwright/test';
+import type { Page } from '@playwright/test';
 import { runFromJson, runToJson } from '../src/engine/share/run-json';
 import { encodeRun } from '../src/engine/share/run-link';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run, SECOND } from '../src/engine/sim';
@@ -9,6 +8,7 @@ import { describeServer, en, inOrder, inState, matching, zh } from '../src/testi
 import { delayRequests } from './chunks.ts';
 import {
   displayedTime,
+  downloaded,
   expect,
   linkTo,
   openAt,
@@ -28,16 +28,6 @@ const notOpened = (name: string | null, code: Fault, detail = '', position?: { l
   en.notices.notOpened({ name, part: null, error: { code, detail, position } });
 
 test.use({ drawers: ['timeline'] });
-
-/** The file that a click downloads, as text. */
-async function downloaded(page: Page, press: () => Promise<void>): Promise<{ name: string; text: string }> {
-  const [download] = await Promise.all([page.waitForEvent('download'), press()]);
-  return { name: download.suggestedFilename(), text: await textOf(download) };
-}
-
-async function textOf(download: Download): Promise<string> {
-  return readFileSync(await download.path(), 'utf8');
-}
 
 /** The encoded run in the page's URL. */
 const runText = (page: Page) => /#run=([\w-]+)/.exec(page.url())?.[1];

@@ -1,5 +1,6 @@
 /** Helpers for browser tests: a page monitored for errors, links to exact times, and ways to read the state. */
-import { expect, type Locator, type Page } from '@playwright/test';
+import { readFileSync } from 'node:fs';
+import { type Download, expect, type Locator, type Page } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/run-link';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../src/engine/sim';
 import type { Drawer } from '../src/store/app-state';
@@ -267,4 +268,14 @@ export const clipboardText = async (page: Page): Promise<string> =>
 export async function openInspector(page: Page): Promise<Locator> {
   await runPaletteCommand(page, en.commands.inspector.label);
   return page.getByRole('region', { name: en.app.regions.inspector });
+}
+
+/** The file that a click downloads, as text. */
+export async function downloaded(page: Page, press: () => Promise<void>): Promise<{ name: string; text: string }> {
+  const [download] = await Promise.all([page.waitForEvent('download'), press()]);
+  return { name: download.suggestedFilename(), text: await textOf(download) };
+}
+
+export async function textOf(download: Download): Promise<string> {
+  return readFileSync(await download.path(), 'utf8');
 }

@@ -65,7 +65,7 @@ export interface RunSession extends OpenRun {
   readonly current: BranchName | null;
   /** The saved branches that are related to this run. `savedBranches` owns them, and the sandbox passes them on. */
   readonly saved: readonly SavedRunBranch[];
-  /** The ID of the saved branch that changes along with this run, because the reader edited its bookmarks, or null. */
+  /** The ID of the saved branch that changes along with this run, because the reader named or bookmarked it. */
   readonly savedAs: number | null;
   /** An identity token that a run shares with all of its branches. Opening an unrelated run makes a new one. */
   readonly tree: object;
@@ -309,7 +309,7 @@ export type NoticeContent =
     }
   /** The user tried to step past the end of a recording. */
   | { readonly type: 'recordingEnds' }
-  | { readonly type: 'saved'; readonly name: string }
+  | { readonly type: 'saved'; readonly name: string; readonly omitsNotes?: true }
   | { readonly type: 'notSaved' }
   /** A safety property was violated. */
   | { readonly type: 'broken'; readonly violation: Violation<string> }

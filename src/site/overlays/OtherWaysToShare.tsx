@@ -1,8 +1,10 @@
 import type { ReactNode } from 'react';
+import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { CurrentStateQrCode } from '../../presenting/qr/CurrentStateQrCode';
-import { type UiCommandId, uiCommandById, useAppStore } from '../../store';
+import { type UiCommandId, uiCommandById, useAppState, useAppStore } from '../../store';
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
+import { downloadRun } from '../../store/commands/download-run';
 import { ExportOptions } from '../../tools/export/ExportOptions';
 import { Button, Icon } from '../../ui';
 
@@ -18,6 +20,7 @@ export function OtherWaysToShare({ address, fileNote }: OtherWaysToShareProps) {
   const store = useAppStore();
   const { actions } = useTexts();
   const texts = useTexts(DIALOG_TEXTS).app;
+  const hasNotes = useAppState(({ session }) => hasSpeakerNotes(session.run));
   const run = (id: UiCommandId) => uiCommandById(id).run(uiCommandContextOf(store));
   return (
     <>
@@ -32,6 +35,11 @@ export function OtherWaysToShare({ address, fileNote }: OtherWaysToShareProps) {
         <Button icon={<Icon name="save" />} onClick={() => run('saveRun')}>
           {actions.saveRun.label}
         </Button>
+        {hasNotes && (
+          <Button icon={<Icon name="save" />} onClick={() => downloadRun(store, true)}>
+            {texts.share.saveWithNotes}
+          </Button>
+        )}
         <Button icon={<Icon name="save" />} onClick={() => run('saveTrace')}>
           {actions.saveTrace.label}
         </Button>

@@ -2,6 +2,7 @@
 
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { createAnyTraceExporter, serializeAnyRun } from '../../engine/protocols/serialize-any-run';
+import { forAudience, hasSpeakerNotes } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { downloadBlob } from '../../ui/download';
 import type { AppStore } from '..';
@@ -18,13 +19,15 @@ const PROGRESS_INTERVAL_MS = 200;
 
 let isSaving = false;
 
-export function downloadRun(store: AppStore): void {
+export function downloadRun(store: AppStore, withNotes = false): void {
   const { run } = store.getState().session;
+  const omitsNotes = !withNotes && hasSpeakerNotes(run);
   // The file format has no field for the play head's time, so it goes in the file name.
   downloadRunFile(
     store,
-    new Blob([serializeAnyRun(run)], { type: 'application/json' }),
+    new Blob([serializeAnyRun(omitsNotes ? forAudience(run) : run)], { type: 'application/json' }),
     `${formatLinkTime(store.time())}ms.run.json`,
+    omitsNotes,
   );
 }
 
@@ -72,10 +75,10 @@ async function writeTrace(store: AppStore): Promise<Blob | null> {
 }
 
 /** Downloads a file that's named after the current run, and shows a notice. */
-export function downloadRunFile(store: AppStore, blob: Blob, ending: string): void {
+export function downloadRunFile(store: AppStore, blob: Blob, ending: string, omitsNotes = false): void {
   const { run, scenario } = store.getState().session;
   const subject = scenario ?? qualifiedScenarioName(run.protocol, `seed-${run.seed}`);
   const name = `raftarium-${subject.replace('/', '-')}.${ending}`;
   downloadBlob(blob, name);
-  store.notify({ type: 'saved', name });
+  store.notify({ type: 'saved', name, ...(omitsNotes && { omitsNotes }) });
 }

@@ -163,7 +163,8 @@ export const noticeTexts = {
   },
   opened: (facts: { readonly name: string | null }): string =>
     `Opened ${facts.name ?? 'another run'}. Use Undo to return to the previous run.`,
-  saved: (facts: { readonly name: string }): string => `Saved as ${facts.name}.`,
+  saved: (facts: { readonly name: string; readonly omitsNotes?: true }): string =>
+    `Saved as ${facts.name}${facts.omitsNotes ? ', without your notes. To include them, use “Save run with notes” under Share' : ''}.`,
   oneFile: (facts: { readonly name: string }): string =>
     `Only ${facts.name} was opened. To view recordings from several servers, merge them into one file, sorted by time.`,
   notSaved: (): string => 'There is not enough memory for this file.',

@@ -162,6 +162,7 @@ export const toolPanelTexts = {
     qrTooLong: 'This run is too long for a QR code. Share the link instead.',
     files: 'As a file',
     embed: 'Embed it in a page',
+    saveWithNotes: 'Save run with notes',
     filesIntro:
       'The run file has everything needed for a replay: the seed, configuration, and actions. Its file name sets the moment it opens at. The trace lists every transition so far.',
   },

@@ -128,7 +128,8 @@ export const noticeTexts: typeof enNotices = {
     return part === null ? `${what}没有打开：无法读取。` : `${PARTS[part]}，因此什么也没有打开。`;
   },
   opened: ({ name }) => `已打开${name === null ? '' : ` ${name}`}。撤销即可回到之前打开的内容。`,
-  saved: ({ name }) => `已保存为 ${name}。`,
+  saved: ({ name, omitsNotes }) =>
+    `已保存为 ${name}${omitsNotes ? '，不含备注。要连备注一起保存，请在“分享与保存”中选择“保存运行记录（含备注）”' : ''}。`,
   oneFile: ({ name }) => `只打开了 ${name}。多个节点的日志须先按时间顺序合并为一个文件。`,
   notSaved: () => '内存不足，无法生成这个文件。',
   offerPlay: () => '系统要求减少动态效果，按“播放”才开始。',

@@ -157,6 +157,7 @@ export const toolPanelTexts: typeof en = {
     qrTooLong: '内容太多，放不进二维码。请分享它的地址。',
     files: '保存为文件',
     embed: '放进网页',
+    saveWithNotes: '保存运行记录（含备注）',
     filesIntro:
       '运行记录足以重现一切：随机种子、配置和操作；打开时停在哪一刻，写在文件名里。轨迹包含至今的每一次状态变化。',
   },
