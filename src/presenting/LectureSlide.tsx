@@ -124,7 +124,7 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   // Servers arranged in rows get the slide's full width, unless the slide has `lines` to show beside them or its
   // picture sets `words`.
   const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
-  const isWhole = isWide || !showsStage(step);
+  const layout = step.hasNoCluster ? ' has-only-words' : isWide || !showsStage(step) ? ' has-figure' : '';
   return (
     <Overlays quiet={quiet}>
       {step.inPart && step.heading !== step.inPart.title && (
@@ -133,10 +133,10 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
         </h2>
       )}
       {step.heading === undefined ? (
-        <div className={`slide__body${isWhole ? ' has-figure' : ''}`} lang={step.voice?.language}>
+        <div className={`slide__body${layout}`} lang={step.voice?.language}>
           {showsStage(step) ? (
             <SlideStage />
-          ) : (
+          ) : step.hasNoCluster ? null : (
             <div className="slide__figure">
               <ChapterFigures step={step} />
             </div>
