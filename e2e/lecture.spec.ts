@@ -452,3 +452,24 @@ test('opening a lecture’s link again returns to its slide', async ({ page }) =
   await page.goto(link);
   await expect(step(page)).toHaveText(first);
 });
+
+test('a poll without a cluster fills the middle of its slide, and opens again when it’s asked again', async ({
+  page,
+}) => {
+  const poll = { type: 'scenario', text: '? Would you trust one server?\n- [ ] Yes\n- [ ] No\n' } as const;
+  await page.goto(`./#lecture=named&steps=${encodeLecture({ name: '', steps: [poll, poll] })}`);
+  const [slide, words] = [
+    await page.locator('.slide').boundingBox(),
+    await page.locator('.slide__caption p').first().boundingBox(),
+  ];
+  expect(words!.x + words!.width / 2).toBeCloseTo(slide!.x + slide!.width / 2, -1);
+  expect(words!.y).toBeGreaterThan(slide!.y + slide!.height / 5);
+  expect(words!.height).toBeGreaterThan(slide!.height / 14);
+  await page.getByRole('button', { name: en.classPoll.hands }).click();
+  await page.getByRole('spinbutton').first().fill('12');
+  await page.getByRole('button', { name: en.classPoll.show }).click();
+  await expect(page.locator('.class-poll__bars')).toBeVisible();
+  await page.keyboard.press('End');
+  await expect(page.getByRole('button', { name: en.classPoll.hands })).toBeVisible();
+  await expect(page.locator('.class-poll__bars')).toHaveCount(0);
+});

@@ -13,7 +13,7 @@ import {
   withLinksOpened,
 } from '../src/testing/teaching/marked-notes';
 import { en } from '../src/testing/wording';
-import { clipboardText, emulateReducedMotion, expect, runPaletteCommand, test } from './helpers.ts';
+import { clipboardText, downloaded, emulateReducedMotion, expect, runPaletteCommand, test } from './helpers.ts';
 
 test.beforeEach(({ page }) => emulateReducedMotion(page));
 
@@ -74,6 +74,11 @@ test('a bookmark’s notes', async ({ page, context }) => {
   await runPaletteCommand(page, en.commands.share.label);
   await click(page, en.panels.share.withNotes);
   expect(await clipboard(page)).toContain(SECRET);
+  const bare = await downloaded(page, () => click(page, en.commands.saveRun.label));
+  expect(bare.text).toContain('Look.');
+  expect(bare.text).not.toContain(SECRET);
+  await expect(page.getByText(en.notices.saved({ name: bare.name, omitsNotes: true })).first()).toBeVisible();
+  expect((await downloaded(page, () => click(page, en.panels.share.saveWithNotes))).text).toContain(SECRET);
   await expectNoNotes(page);
   await page.keyboard.press('Escape');
   await page.keyboard.press('s');
@@ -147,4 +152,31 @@ test('both windows present the latest version of a lecture that another tab has 
   const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
   await expect(page.locator('.slide__caption')).toContainText('Reworded.');
   await expect(presenter.getByText(en.lecture.presenter.inStep)).toBeVisible();
+});
+
+test('the projector stays on its slide when another tab removes an earlier one', async ({ page, context }) => {
+  const steps = ['One', 'Two', 'Three', 'Four', 'Five'].map((title) => ({ type: 'text', title }) as const);
+  await openLectureFile(page, { name: '', steps });
+  const heading = (window: Page) => window.locator('.text-slide h2');
+  for (const title of ['One', 'Two', 'Three']) {
+    await expect(heading(page)).toHaveText(title);
+    await page.keyboard.press('PageDown');
+  }
+  await expect(heading(page)).toHaveText('Four');
+  const editor = await context.newPage();
+  await editor.goto(page.url().replace(/#lecture=saved&id=([^&]*).*/, '#teach=$1'));
+  const removeFirst = () =>
+    editor
+      .getByRole('button', { name: en.lectureEditor.removeStep(1), exact: true })
+      .first()
+      .click();
+  await removeFirst();
+  await page.reload();
+  await expect(page).toHaveURL(/cue=3&/);
+  await expect(heading(page)).toHaveText('Four');
+  await removeFirst();
+  const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await expect(page).toHaveURL(/cue=2&/);
+  await expect(presenter.getByText(en.lecture.presenter.inStep)).toBeVisible();
+  for (const window of [page, presenter]) await expect(heading(window)).toHaveText('Four');
 });

@@ -6,6 +6,7 @@
  * - `#lecture=saved&id=<id>&cue=<number>&t=<ms>` for a lecture that's saved in this browser
  *
  * The optional parameters are:
+ * - `slide`: the `key` of a saved lecture's slide, which overrides `cue`
  * - `now`: the current run, if the presenter has changed it
  * - `until`: when the generated steps end, for a run without bookmarks
  * - `of`: the scenario that the run started from
@@ -32,6 +33,7 @@ export interface LectureAddress {
    * if `time` is null too.
    */
   readonly stepId: string | null;
+  readonly key?: string;
   /** The playback position. Null means the step's own time. */
   readonly time: Microseconds | null;
   readonly now: string | null;
@@ -61,6 +63,7 @@ export function parseLectureAddress(hash: string): LectureAddress | null {
   return {
     source,
     stepId,
+    key: of('slide', NAME) ?? undefined,
     time: fields.has('t') ? parseLinkTime(fields.get('t')) : null,
     now: of('now', RUN),
     until: fields.has('until') ? parseLinkTime(fields.get('until')) : null,
@@ -102,10 +105,12 @@ const firstFieldOf = (source: LectureAddress['source']): string => {
   return source.type === 'named' ? `lecture=named&steps=${source.steps}` : lectureFieldsOfStory(source.id);
 };
 
-export function serializeLectureAddress({ source, stepId, time, now, until, channel, role }: LectureAddress): string {
+export function serializeLectureAddress(address: LectureAddress): string {
+  const { source, stepId, key, time, now, until, channel, role } = address;
   const fields = [
     firstFieldOf(source),
     stepId === null ? null : `cue=${stepId}`,
+    key === undefined ? null : `slide=${key}`,
     time === null ? null : `t=${formatLinkTime(time)}`,
     now === null ? null : `now=${now}`,
     until === null ? null : `until=${formatLinkTime(until)}`,

@@ -609,3 +609,18 @@ describe('the preview of Next', async () => {
     expect(session.nextMove()).toMatchObject({ type: 'slide', slide: { id, sentence } });
   });
 });
+
+test('playing a wrong answer never counts as leaving the lecture, in either window', async () => {
+  const plan = await chapterPlan('45-minutes');
+  for (const { id, question } of plan.steps) {
+    for (const [option, { run, time }] of Object.entries(question?.turn?.detours ?? {})) {
+      const [chooser, follower] = [1, 2].map(() => begin(plan, `#lecture=45-minutes&cue=${id}`, { reduced: true }));
+      let hasLeft = false;
+      for (const { session } of [chooser, follower]) session.subscribe(() => (hasLeft ||= session.state().improvised));
+      chooser.session.choose(Number(option));
+      // The other window can get the run before the position.
+      follower.store.show(run, time);
+      expect(hasLeft, id).toBe(false);
+    }
+  }
+});

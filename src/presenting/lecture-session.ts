@@ -13,7 +13,7 @@ import {
   withBookmarks,
 } from '../engine/sim';
 import { isRecord } from '../engine/utils';
-import { type StepPlayback, type StepPosition, showsStage } from '../steps/step';
+import { type Step, type StepPlayback, type StepPosition, showsStage } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
 import { type AppStore, type LectureControls, type LinkCodec, seekSynchronously } from '../store';
 import { storePlayback } from '../store/playback/store-playback';
@@ -208,10 +208,13 @@ export class LectureSession {
     return goal !== null && this.plan.steps[goal].run !== this.plan.steps[index].run;
   }
 
-  /** Any slide's run is on script, because a window can get the run before the position, or after it. */
+  /** Any slide's or answer's run is on script, because a window can get the run before the position, or after it. */
   private isImprovised(): boolean {
     const { run } = this.store.getState().session;
-    return !this.plan.steps.some((step) => this.runs.isSame(run, step.run));
+    const isScripted = ({ run: own, question }: Step): boolean =>
+      this.runs.isSame(run, own) ||
+      [...Object.values(question?.turn?.detours ?? {}), ...(question?.turn?.secondCase ?? [])].some(isScripted);
+    return !this.player.written.some(isScripted);
   }
 
   private put(fields: Partial<LectureState>): void {
@@ -243,6 +246,7 @@ export class LectureSession {
     return serializeLectureAddress({
       ...this.address,
       stepId: (destination ?? this.plan.steps[index]).id,
+      key: (destination ?? written).key,
       time: (destination ?? unchosen)?.time ?? this.store.time(),
       now: this.isImprovised() ? this.runs.textOf(this.store.getState().session.run) : null,
       channel: this.channel,

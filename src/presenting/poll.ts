@@ -7,6 +7,14 @@ export interface ClassPollQuestion {
   readonly parts: readonly PollPart[];
 }
 
+/** The ID of a question that a lecture asks for the nth time, as in `healing--2.7`. */
+export const repeatedPollId = (question: string, n: number): string => question.replace('.', `--${n}.`);
+
+export function challengeOfPoll(question: string): { readonly challenge: string; readonly variant: number } {
+  const [challenge, variant] = question.split(/(?:--\d+)?\./);
+  return { challenge, variant: Number(variant) };
+}
+
 export interface PollPhase {
   /** The latest round of voting by phone, or 0 if the phones haven't been asked. */
   readonly round: number;

@@ -13,6 +13,7 @@ import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace
 import { LANGUAGES, type Language } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { nonRaftProtocolTexts } from '../../i18n/en/protocols/protocols';
+import { stepsBehindTurn } from '../../steps/turns';
 import { EXAMPLE_LECTURE } from '../../testing/teaching/saved-lecture';
 import { ANY, en, facts, matching, startingWith, zh } from '../../testing/wording';
 import { USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
@@ -25,6 +26,7 @@ import {
   withEditedLectureStep,
 } from '../lecture-edits';
 import { createSavedLectureStore } from '../saved-lectures';
+import { parsePollQuestion } from '../sync/class-messages';
 import {
   lectureStepOfRun,
   lectureStepsOfBookmarks,
@@ -32,7 +34,7 @@ import {
   lectureStepsOfLinkOrText,
 } from './create-lecture-steps';
 import { loadCustomLecturePlan, splitLecturePart } from './custom-lecture-plan';
-import { countLectureSteps, slideNumberOf, withoutSolutions } from './lecture-plan';
+import { countLectureSteps, type SlideStep, slideNumberOf, withoutSolutions } from './lecture-plan';
 import { loadLecturePlan } from './load-plan';
 import { loadStoryPlan } from './story-plan';
 import { plannedMinutesUntil } from './timing';
@@ -424,4 +426,24 @@ test('a ready-made slide’s notes stay cleared', async () => {
   expect(await notesOf(lecture)).toContain(spoken?.speech);
   const cleared = withEditedLectureStep(lecture, 0, { notes: '' });
   expect(await notesOf(withEditedLectureStep(cleared, 0, { minutes: 2 }))).toBe('');
+});
+
+test.each<Lecture['steps'][number]>([
+  { type: 'challenge', challenge: 'healing', variant: 2 },
+  { type: 'part', chapter: 'tour', cue: 'lacks' },
+  { type: 'scenario', text: '? Ready?\n- [ ] Yes\n- [ ] No\n' },
+])('a $type that is asked twice gets new polls, and the first ones keep their IDs', async (step) => {
+  const pollsOf = async (steps: Lecture['steps']) => {
+    const slides = (await planIn('en', { name: '', steps })).steps;
+    const all = slides.flatMap((slide, i) => [
+      slide,
+      ...stepsBehindTurn(slides, i).map((one) => one.step as SlideStep),
+    ]);
+    return all.flatMap(({ poll }) => poll?.question ?? []);
+  };
+  const [once, twice] = [await pollsOf([step]), await pollsOf([step, step])];
+  expect(once).not.toEqual([]);
+  expect(twice).toEqual([...once, ...once.map((id) => id.replace('.', '--2.'))]);
+  for (const id of twice)
+    expect(parsePollQuestion({ id, parts: [2], round: 1, isOpen: true, isShown: false })).not.toBeNull();
 });

@@ -23,19 +23,20 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, formatInstant, type Language, LECTURE_TEXTS, type Texts } from '../../i18n';
 import { partsOf } from '../../steps/parts';
-import type { StepPicture } from '../../steps/step';
+import type { Step, StepPair, StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 import type { LinkCodec } from '../../store';
 import { mentionsInCaption } from '../../store/texts/caption-mentions';
 import { upgradeLectureStep } from '../../upgrade/lectures';
 import { exerciseOfChallengeId } from '../../user-code/rules/exercises';
 import type { LectureAddress } from '../lecture-address';
+import { repeatedPollId } from '../poll';
 import { getSavedLectureStore, savedIdOf } from '../saved-lectures';
 import { loadAutoCaptions } from './auto-captions';
 import { challengeStepTexts } from './challenge-step-texts';
 import { countLectureSteps, createSlideStep, type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 import { withFrameSlides, withOpeningsAndRules } from './part-slides';
-import { loadStoryPlan, planOfStory, withAnsweredQuestions } from './story-plan';
+import { hashOf, loadStoryPlan, planOfStory, withAnsweredQuestions } from './story-plan';
 
 interface PlanContext {
   readonly texts: Texts;
@@ -58,8 +59,13 @@ export function customLectureOf(source: CustomSource): LecturePlan['custom'] {
 export async function loadLinkedLecturePlan(source: CustomSource, context: PlanContext): Promise<LecturePlan | null> {
   const custom = customLectureOf(source);
   const plan = custom && (await loadCustomLecturePlan(custom.lecture, context));
-  return plan?.steps.length ? { ...plan, custom, home: custom?.id && `#teach=${custom.id}` } : null;
+  if (!plan?.steps.length) return null;
+  const steps = source.type === 'saved' ? plan.steps.map((slide) => ({ ...slide, key: keyOf(slide) })) : plan.steps;
+  return { ...plan, steps, custom, home: custom?.id && `#teach=${custom.id}` };
 }
+
+const keyOf = ({ origin, follows, name, time, isQuestion }: SlideStep): string =>
+  hashOf(String([isQuestion, origin?.story ? [origin.story, origin.stepId] : [follows?.stepId, name, time]]));
 
 /** Rejects when loading fails. */
 export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
@@ -67,7 +73,26 @@ export async function loadCustomLecturePlan({ name, steps }: Lecture, context: P
   const all = await Promise.all(steps.map(load));
   const groups = all.map((slides, i) => ({ slides, isWhole: ['part', 'scenario'].includes(steps[i].type) }));
   const framed = await withOpeningsAndRules(name, groups, context.texts.language);
-  return { title: name, steps: await withAnsweredQuestions(framed, context.texts.language) };
+  return { title: name, steps: withSeparatePolls(await withAnsweredQuestions(framed, context.texts.language)) };
+}
+
+/** Gives a question new votes each time it's asked. The first time keeps its ID, which class files refer to. */
+function withSeparatePolls(slides: readonly SlideStep[]): readonly SlideStep[] {
+  const asked = new Map<string, number>();
+  const separated = <S extends Step & Partial<SlideStep>>(slide: S): S => {
+    const { poll, question, isQuestion } = slide;
+    if (poll === undefined) return slide;
+    const n = (asked.get(poll.question) ?? 0) + (isQuestion ? 1 : 0);
+    asked.set(poll.question, n);
+    const turn = question?.turn && {
+      ...question.turn,
+      detours: Object.fromEntries(Object.entries(question.turn.detours).map(([i, step]) => [i, separated(step)])),
+      secondCase: question.turn.secondCase?.map((step) => separated(step)) as StepPair | undefined,
+    };
+    const own = { ...poll, question: repeatedPollId(poll.question, n) };
+    return n < 2 ? slide : { ...slide, poll: own, question: question && { ...question, turn } };
+  };
+  return slides.map(separated);
 }
 
 export const countSlidesOfLecture = async (lecture: Lecture, context: PlanContext): Promise<number> =>

@@ -11,6 +11,8 @@ import { mentionsInCaption } from '../../store/texts/caption-mentions';
 import type { ClassPollQuestion } from '../poll';
 
 export interface SlideStep extends Step {
+  /** Identifies a slide of a saved lecture by what it shows, because its ID is a position, which edits can shift. */
+  readonly key?: string;
   /** Marks the slide that introduces a part (`opening`) or the one that states its rule at the end (`rule`). */
   readonly frames?: 'opening' | 'rule';
   /** On a rule slide, the `origin` of the part's last slide, which identifies the part that the rule comes from. */

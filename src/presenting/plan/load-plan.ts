@@ -16,6 +16,7 @@ import {
   type LecturePlan,
   lecturePlanOfBookmarks,
   lecturePlanOfKeyMoments,
+  type SlideStep,
 } from './lecture-plan';
 import { withOpeningsAndRules } from './part-slides';
 import { loadStoryPlan, planOfStory } from './story-plan';
@@ -38,6 +39,17 @@ export async function loadLecturePlan(
   const protocols = new Set(found?.plan.steps.map(({ run }) => protocolIdOf(run)));
   await Promise.all([...protocols].map((protocol) => preloadProtocolPageTexts(texts.language, protocol)));
   return found;
+}
+
+/** Follows a slide that edits have moved since the URL was written. If it's gone, the one in its place starts afresh. */
+export function addressAfterEdits(address: LectureAddress, { steps }: LecturePlan): LectureAddress {
+  const { key, stepId } = address;
+  if (key === undefined) return address;
+  const distance = ({ id }: SlideStep) =>
+    id === stepId ? -1 : Math.abs((Number.parseInt(id, 10) || 0) - (Number.parseInt(stepId ?? '', 10) || 0));
+  const nearest = steps.toSorted((a, b) => distance(a) - distance(b));
+  const same = nearest.find((step) => step.key === key);
+  return same ? { ...address, stepId: same.id } : { ...address, stepId: nearest[0].id, time: null, now: null };
 }
 
 async function framed(plan: LecturePlan, { language }: Texts): Promise<LoadedPlan> {

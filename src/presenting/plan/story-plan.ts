@@ -122,6 +122,9 @@ const withLetters = (choices: readonly string[]): readonly string[] =>
     ? choices
     : choices.map((choice, i) => `${String.fromCharCode(65 + i)}. ${choice}`);
 
+export const hashOf = (text: string): string =>
+  ([...text].reduce((sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193), 1) >>> 0).toString(36);
+
 /**
  * The poll for a step's question. Its ID includes a hash of `story` (the story's ID, or a custom lesson's text),
  * because another story may ask the same question about different logs.
@@ -130,13 +133,8 @@ function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuest
   const options = question?.options ?? [];
   // Hash the step's name, because it may contain characters that aren't allowed in a poll ID.
   const isNumbered = /^\d+$/.test(id);
-  const hash =
-    [...(isNumbered ? story : story + id)].reduce(
-      (sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193),
-      1,
-    ) >>> 0;
   return {
-    question: `own-${hash.toString(36)}-${isNumbered ? id : 'named'}.1`,
+    question: isNumbered ? `own-${hashOf(story)}-${id}.1` : `own-${hashOf(story + id)}-named.1`,
     text: (question?.sentence ?? sentence).text,
     parts: [{ label: '', choices: withLetters(options.map(({ text }) => text)), answer: rightChoicesOf(options) }],
   };

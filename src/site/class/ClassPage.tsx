@@ -14,6 +14,7 @@ import {
   useTexts,
 } from '../../i18n';
 import { ClassConnectionWarning } from '../../presenting/ClassConnectionWarning';
+import { challengeOfPoll } from '../../presenting/poll';
 import { QrCode } from '../../presenting/qr/QrCode';
 import type { ActivePollQuestion, ClassSitting, PollBallot } from '../../presenting/sync/class-messages';
 import {
@@ -131,11 +132,11 @@ interface PollQuestionFormProps {
 }
 
 async function loadQuestion(language: Language, id: string): Promise<InlineChallengeProps | null> {
-  const [name, variant] = id.split('.');
-  const entry = findChallenge(name);
+  const { challenge, variant } = challengeOfPoll(id);
+  const entry = findChallenge(challenge);
   if (entry === null) return null;
   const [found] = await Promise.all([loadChallenge(entry, language), CHALLENGE_LIST_TEXTS.load(language)]);
-  return { ...found, variant: Number(variant) };
+  return { ...found, variant };
 }
 
 function PollQuestionForm({ question, look, words, undelivered, given, onAnswer }: PollQuestionFormProps) {

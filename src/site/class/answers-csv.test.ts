@@ -93,3 +93,10 @@ test('a group’s decision to commit is saved as its words, and graded', async (
     .map((row) => row.split(',').slice(4, 6).join());
   expect(answers).toEqual(['Nothing new yet,no', 'Commit up to entry 1,yes', 'Commit up to entry 4,no']);
 });
+
+test('a challenge that was asked twice is saved with its words both times', async () => {
+  const rows = ['question,round,phone,answer,class', 'first-candidate.1,1,7,3|1,1', 'first-candidate--2.1,1,7,3|1,1'];
+  const words = { words: classPollTexts, levels: levelTexts, texts: loadAllTextsSync('en') };
+  const table = await readableAnswersCsv(rows.join('\r\n'), words, links as unknown as LinkCodec);
+  for (const time of [1, 2]) expect(table).toContain(`${ask.ask.replace('{leader}', 'S3')} (${time})`);
+});

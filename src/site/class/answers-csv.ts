@@ -2,6 +2,7 @@
 import { csvFormatRow, csvParseRows } from 'd3';
 import { type ClassPollTexts, formatInstant, LEVEL_TEXTS, type LevelTexts, type Texts } from '../../i18n';
 import { createLectureStepLoader } from '../../presenting/plan/custom-lecture-plan';
+import { challengeOfPoll } from '../../presenting/poll';
 import type { PollCounts } from '../../presenting/sync/class-messages';
 import { loadClassAnswers } from '../../presenting/sync/lecturer-client';
 import { importLinkCodec, type LinkCodec } from '../../store';
@@ -66,8 +67,7 @@ export async function readableAnswersCsv(csv: string, all: AnswerTexts, links: L
         const { text, choices, answer = [] } = wordings[name];
         return { sentence: { text: text }, poll: { parts: [{ label: '', choices, answer }] } };
       }
-      const [challenge, variant] = name.split('.');
-      return (await load({ type: 'challenge', challenge, variant: Number(variant) }, 0)).at(0);
+      return (await load({ type: 'challenge', ...challengeOfPoll(name) }, 0)).at(0);
     }),
   );
   const { columns } = words;

@@ -22,7 +22,7 @@ import {
 import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../../presenting/lecture-session';
 import { exitLectureInClass, usePhoneMirroring } from '../../presenting/phone-mirroring';
 import type { LecturePlan, SlideStep } from '../../presenting/plan/lecture-plan';
-import { loadLecturePlan } from '../../presenting/plan/load-plan';
+import { addressAfterEdits, loadLecturePlan } from '../../presenting/plan/load-plan';
 import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppState, useAppStore } from '../../store';
@@ -104,7 +104,7 @@ export function LecturePage({ link }: { readonly link: { readonly address: strin
   if (found.type === 'lecture') {
     return (
       <LectureSessionProvider value={found.session}>
-        <Lecture address={found.address} isEditing={isEditing} onOutdated={() => setTries(tries + 1)} />
+        <Lecture address={found.address} isEditing={isEditing} />
         {isEditing && (
           <EditSlideDialog isProjected={found.address.role === 'audience'} onClose={() => setEditing(false)} />
         )}
@@ -152,7 +152,7 @@ async function open(first: string, store: AppStore, texts: Texts): Promise<Loade
   const found = await loadLecturePlan(address, texts, links);
   if (found === null) return { type: 'fault', fault: FAULTS[address.source.type] };
   const { plan, until } = found;
-  const begun = { ...address, until };
+  const begun = { ...addressAfterEdits(address, plan), until };
   return {
     type: 'opened',
     address: begun,
@@ -192,12 +192,10 @@ const allowsNothing = () => false;
 interface LectureProps {
   readonly address: LectureAddress;
   readonly isEditing: boolean;
-  /** Loads the saved lecture again. */
-  readonly onOutdated: () => void;
 }
 
 /** Shows the audience's view or the presenter view. */
-function Lecture({ address, isEditing, onOutdated }: LectureProps) {
+function Lecture({ address, isEditing }: LectureProps) {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS);
   const isIdle = useIdlePointer();
@@ -231,7 +229,7 @@ function Lecture({ address, isEditing, onOutdated }: LectureProps) {
     const latest = getSavedLectureStore()
       .refresh()
       .find(({ id }) => id === custom?.id);
-    if (latest && custom && !isSame(latest.lecture, custom.lecture)) onOutdated();
+    if (latest && custom && !isSame(latest.lecture, custom.lecture)) session.openEdited(currentHash());
   }, [isAlone, session]);
   // Mount the warning as soon as a class starts, because its texts couldn't be fetched during an outage. The projector
   // shows it only if there's no presenter view to do so.
