@@ -42,7 +42,7 @@ export function ClusterFigure({
         <ClusterStage player={player} language={language} />
         <LiveControls player={player} texts={texts} />
       </div>
-      <figcaption className="article__fallback">{caption}</figcaption>
+      <figcaption className={hasSites ? undefined : 'article__fallback'}>{caption}</figcaption>
     </>
   );
 }

@@ -5,6 +5,7 @@ import { nextStepOf } from '../../activities/progress/next-step';
 import { type Progress, useProgress } from '../../activities/progress/progress';
 import { isProgressSaved, useProgressValue } from '../../activities/progress/progress-store';
 import { isLastChapterStep } from '../../activities/progress/reading-progress';
+import { useNextStep } from '../../activities/progress/useNextStep';
 import { type CoursePart, partsOfTour, readingMinutesOf } from '../../content/course';
 import { isTour, TOURS } from '../../content/tours/catalog';
 import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
@@ -26,6 +27,7 @@ export function ContentsPage() {
   const progress = useProgress();
   const isSaved = useProgressValue(isProgressSaved);
   const mayLoseWork = useMayLoseWork();
+  const isTestNext = useNextStep().address === SELF_TEST_ADDRESS;
   return (
     <PageShell page="learn" className="contents-page">
       <main className="page-body contents">
@@ -35,9 +37,11 @@ export function ContentsPage() {
             <p>{nextStepOf(progress).type === 'finished' ? words.ending.title : words.course.about}</p>
             {!isSaved && <p role="status">{words.file.cannotSave}</p>}
             <div className="wrap">
-              <a className="button" href={SELF_TEST_ADDRESS}>
-                {words.course.test}
-              </a>
+              {!isTestNext && (
+                <a className="button" href={SELF_TEST_ADDRESS}>
+                  {words.course.test}
+                </a>
+              )}
               <ArticleLink />
             </div>
           </div>

@@ -1,12 +1,10 @@
 /** The reference material, grouped by what a visitor came to do. */
 import './reference.css';
-import { COURSE } from '../../content/course';
 import { CHAPTER_LIST_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 import { ALGORITHM_START_ADDRESS, practiceAddress, stepAddress, summaryAddress } from '../../store/route';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { CHAPTER_SUBJECTS } from '../../store/texts/listed-chapters';
-import { titleOfPart } from '../../store/texts/part-title';
 import { Icon, UnstyledButton } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -31,16 +29,16 @@ const FOR_IMPLEMENTERS = ['reads', 'snapshots', 'members'];
 export function ReferencePage() {
   const store = useAppStore();
   const { language, pages } = useTexts();
-  const { subjects, notes, search, article, algorithm, logs, debug, deeperThan } = useTexts(PROGRESS_TEXTS).reference;
+  const { subjects, notes, search, article, algorithm, logs, debug, about } = useTexts(PROGRESS_TEXTS).reference;
   const sandbox = useSandboxContext();
   const titles = useTexts(CHAPTER_LIST_TEXTS);
   usePageTitle(pages.titles.story(pages.reference));
   const chapters = (ids: readonly string[]) =>
-    ids.map((id) => {
-      const part = COURSE.find(({ deeper }) => deeper?.[0] === id);
-      const note = part ? deeperThan(titleOfPart(part, language)) : notes[id];
-      return { href: stepAddress(id), title: titles[id].title, note };
-    });
+    ids.map((id) => ({
+      href: stepAddress(id),
+      title: titles[id].title,
+      note: CHAPTER_SUBJECTS.deeper.includes(id) ? titles[id].about : notes[id],
+    }));
   const page = (id: 'questions' | 'lab' | 'example') => ({ href: `#${id}`, title: pages[id], note: notes[id] });
   const lists: Record<keyof typeof subjects, readonly (Entry | SharedEntry)[]> = {
     lookUp: [
@@ -74,6 +72,7 @@ export function ReferencePage() {
       <main className="page-body reference">
         <div className="sections">
           <PageHeading>{pages.reference}</PageHeading>
+          <p>{about}</p>
           <UnstyledButton
             className="reference__search row quiet"
             aria-haspopup="dialog"

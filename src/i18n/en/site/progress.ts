@@ -99,7 +99,7 @@ export const progressTexts = {
     algorithm: { title: 'The algorithm in pseudocode', read: 'Read it', run: 'Run it line by line' },
     logs: 'Read your cluster’s logs',
     debug: 'Debug your Raft lab',
-    deeperThan: (part: string) => `Goes deeper than the course’s introduction, “${part}”`,
+    about: 'These chapters go deeper than the course, so start there if Raft is new to you.',
     subjects: {
       lookUp: 'Look something up',
       implement: 'Implement Raft',

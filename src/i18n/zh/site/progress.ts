@@ -51,7 +51,7 @@ export const progressTexts: typeof en = {
     algorithm: { title: '算法的伪代码', read: '阅读全文', run: '逐行运行' },
     logs: '分析你的集群日志',
     debug: '调试你的 Raft 作业',
-    deeperThan: (part) => `入门见课程的“${part}”，这里讲得更深`,
+    about: '这里的章节比课程讲得更深。如果刚接触 Raft，建议先学课程。',
     subjects: { lookUp: '查阅知识点', implement: '实现 Raft', running: '运维集群', protocols: '对比其他协议' },
     notes: {
       summary: '全部规则，附术语表',
