@@ -195,6 +195,8 @@ test('Practice offers the test at first, and then every mistake, however many ro
   await expect(page.locator('.reader__place')).toContainText(en.progress.practice.place(6, 6));
   await button(page, en.progress.practice.notToday).click();
   await expect(page.getByRole('heading', { name: en.progress.practice.over })).toBeVisible();
+  await page.locator('.reader__place').tap();
+  await expect(main).toHaveText(en.practice.mistakes(6));
 });
 
 test('Learn checks off a finished chapter about running a cluster', async ({ page }) => {

@@ -8,7 +8,7 @@ import { giveEachTestADevice, goToDay, readParts } from '../../testing/teaching/
 import { loadTurnCase } from '../practice/load-case';
 import { COURSE_EXERCISES, type CourseExercise } from './exercises';
 import { getPractice, saveAttempt, saveFinishedRound } from './practice-record';
-import { drawExercise, dueRules, isPracticeFirst, nextRound, todaysRound } from './practice-round';
+import { drawExercise, dueRules, isPracticeFirst, nextRound, roundAfter, todaysRound } from './practice-round';
 import { getProgress } from './progress';
 import { saveSolvedPuzzle } from './solved-puzzles';
 
@@ -124,6 +124,20 @@ test('a solved puzzle never comes back, unless the hints gave away its moves', (
   saveSolvedPuzzle('two-votes', 2);
   saveAttempt('puzzle/two-votes', 'right');
   expect(drawExercise(oneVote, getProgress())?.key).toBe('written/tour/raft');
+});
+
+test('another round asks the remaining mistakes before it repeats any', () => {
+  const missed = ['healing', 'short-log', 'long-log', 'figure-8', 'twice', 'safe-read'].map((id) => `challenge/${id}`);
+  for (const key of missed) saveAttempt(key, 'wrong');
+  const first = nextRound(getProgress()).map(({ key }) => key);
+  const after = (asked: readonly string[]) =>
+    roundAfter(
+      getProgress(),
+      asked,
+      asked.map(() => 'wrong'),
+    ).map(({ key }) => key);
+  expect(after(first)).toEqual(['challenge/safe-read']);
+  expect(after(missed)).toEqual(first);
 });
 
 test.runIf(IS_FULL_TEST)(

@@ -12,7 +12,7 @@ import { seededRandomBetween } from '../../engine/utils';
 import { type CourseExercise, findExercise } from './exercises';
 import { attemptsOfRule } from './practice-record';
 import type { Progress } from './progress';
-import { type Attempts, daysAfter, daysUntil, isMissed, withAttempt } from './schedule';
+import { type AttemptResult, type Attempts, daysAfter, daysUntil, isMissed, withAttempt } from './schedule';
 
 /** Whether the reader last got this challenge wrong, at a time before practice attempts were recorded. */
 const wasMissedEarlier = ({ kind, id, key }: CourseExercise, { practice, answers }: Progress): boolean =>
@@ -114,16 +114,29 @@ export const mistakesOf = (progress: Progress, now = Date.now()): readonly Cours
   });
 
 /** Everything that's waiting to be practiced: the reader's mistakes, and then one exercise for each other due rule. */
-export function exercisesToPractice(progress: Progress, now = Date.now()): readonly CourseExercise[] {
+function exercisesToPractice(progress: Progress, now = Date.now()): readonly CourseExercise[] {
   const mistakes = mistakesOf(progress, now);
   const others = dueRules(progress, now).filter((rule) => !mistakes.some(({ key }) => ruleOfExercise(key) === rule));
   return [...mistakes, ...others.flatMap((rule) => drawExercise(rule, progress) ?? [])];
 }
 
+/** What still waits after these exercises and their results. Whatever the reader skipped is left for another time. */
+export const exercisesLeft = (progress: Progress, asked: readonly string[], results: readonly AttemptResult[]) =>
+  exercisesToPractice(progress).filter(({ key }) => results[asked.lastIndexOf(key)] !== 'skipped');
+
+/** The round that follows these exercises. It repeats one only if nothing else is waiting. */
+export function roundAfter(progress: Progress, asked: readonly string[], results: readonly AttemptResult[]) {
+  const left = exercisesLeft(progress, asked, results);
+  const fresh = left.filter(({ key }) => !asked.includes(key));
+  return roundOf(fresh.length > 0 ? fresh : left);
+}
+
+export const nextRound = (progress: Progress, now = Date.now()) => roundOf(exercisesToPractice(progress, now));
+
 /** As many of the waiting exercises as fit in five minutes. */
-export function nextRound(progress: Progress, now = Date.now()): readonly CourseExercise[] {
+function roundOf(waiting: readonly CourseExercise[]): readonly CourseExercise[] {
   let left = ROUND_SECONDS;
-  return exercisesToPractice(progress, now).filter(({ kind }) => {
+  return waiting.filter(({ kind }) => {
     const fits = SECONDS[kind] <= left;
     if (fits) left -= SECONDS[kind];
     return fits;

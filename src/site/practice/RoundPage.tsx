@@ -4,9 +4,11 @@ import { findExercise } from '../../activities/progress/exercises';
 import { saveAttempt, saveFinishedRound } from '../../activities/progress/practice-record';
 import {
   daysToNextRound,
-  exercisesToPractice,
+  exercisesLeft,
   hasPracticedToday,
+  mistakesOf,
   nextRound,
+  roundAfter,
 } from '../../activities/progress/practice-round';
 import { getProgress, useProgress } from '../../activities/progress/progress';
 import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
@@ -70,7 +72,9 @@ function PracticeRound({ exercises }: RoundLink) {
   /** Only the first result of an exercise counts. */
   const withResult = (result: AttemptResult) => (isOpen ? { ...round, results: [...results, result] } : round);
   const goOn = (result: AttemptResult) => {
-    if (isOpen) saveAttempt(exercise.key, result);
+    // Skipping a mistake doesn't fix it, so its last result stands.
+    const isPutOff = result === 'skipped' && mistakesOf(getProgress()).some(({ key }) => key === exercise?.key);
+    if (isOpen && !isPutOff) saveAttempt(exercise.key, result);
     setRound({ ...withResult(result), place: place + 1 });
     if (place + 1 < queue.length) return;
     if (!round.isNamed) saveFinishedRound();
@@ -79,7 +83,8 @@ function PracticeRound({ exercises }: RoundLink) {
   const skip = () => goOn('skipped');
   const addRound = () => {
     playthrough.set('isFinished', false);
-    setRound({ ...round, queue: [...queue, ...nextRound(getProgress()).map(({ key }) => key)], isNamed: false });
+    const more = roundAfter(getProgress(), queue, results).map(({ key }) => key);
+    setRound({ ...round, queue: [...queue, ...more], isNamed: false });
   };
   return (
     <PracticeFrame
@@ -130,7 +135,7 @@ function RoundEnd({ round: { queue, results }, onMore }: { readonly round: Round
   const missed = [
     ...new Set(queue.filter((_, i) => results[i] === 'wrong').flatMap((key) => findExercise(key)?.part ?? [])),
   ];
-  const left = exercisesToPractice(progress).length;
+  const left = exercisesLeft(progress, queue, results).length;
   const isDone = queue.length > 0 || hasPracticedToday(progress);
   return (
     <>
