@@ -33,9 +33,9 @@ const withAnswers = (...turns: string[]) => turns.flatMap((turn) => [turn, `${tu
 
 const PLANS = {
   'tour/server': { anchor: 'why-consensus', thumbnail: ['disagree'] },
-  'tour/raft': { anchor: 'leader-election', thumbnail: ['leader'] },
-  'tour/ready': { anchor: 'log-replication', thumbnail: ['replicate'] },
-  'tour/what-if': { anchor: 'leader-failure', thumbnail: ['down', 1] },
+  'tour/raft': { anchor: 'leader-election', thumbnail: ['only-one'] },
+  'tour/ready': { anchor: 'log-replication', thumbnail: ['enough'] },
+  'tour/what-if': { anchor: 'leader-failure', thumbnail: ['random'] },
   'tour/lacks': { anchor: 'who-can-be-leader', thumbnail: ['wins'] },
   'tour/five': { anchor: 'network-partitions', thumbnail: ['two-leaders'] },
   // The first tour has a single closing screen, which offers the exercises for all of its parts.
@@ -55,7 +55,7 @@ const PLANS = {
   },
   'tour-2/append': {
     anchor: 'consistency-check',
-    thumbnail: ['check', 1, 2],
+    thumbnail: ['prev-log', 1, 2],
     line: 'check',
     offered: [...challenges('possible-followers'), ...puzzles('just-append')],
   },
@@ -113,7 +113,7 @@ const PLANS = {
   },
   'tour-3/no-answer': {
     anchor: 'client-retries',
-    thumbnail: ['answer-lost', 1],
+    thumbnail: ['turn-retry-answer', 2],
     line: 'serial',
     offered: challenges('same-number', 'twice'),
     deeper: ['leader-crashes', 'before-crash'],

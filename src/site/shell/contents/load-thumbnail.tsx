@@ -12,9 +12,9 @@ import { stillOfStep } from '../../../steps/step-stage';
 const SIZES = { ringWithLogs: { width: 1000, height: 520 }, other: { width: 640, height: 360 } };
 
 /** The parts of the picture that would be too small to read in a thumbnail. */
-const LEFT_OUT: readonly StagePart[] = ['captions', 'indexes', 'clock', 'verdicts'];
+const LEFT_OUT: readonly StagePart[] = ['indexes', 'clock', 'verdicts'];
 
-/** Returns a function that draws the thumbnail of a part or of any other `TOUR/STEP`, without captions and emphasis. */
+/** Returns a function that draws the thumbnail of a part or of any other `TOUR/STEP`. */
 export async function loadThumbnail(language: Language, key: string) {
   const [tour, named] = key.split('/');
   const [stepId, ...servers] = findPart(key)?.thumbnail ?? ([named] as const);
@@ -29,13 +29,16 @@ export async function loadThumbnail(language: Language, key: string) {
 function thumbnailOf(step: Step, servers: readonly number[]) {
   const { picture, about } = step;
   if (picture === undefined) throw new Error(`The step ${step.id} has no picture.`);
-  // There's room for the client only if the thumbnail zooms in on specific servers.
-  const client = servers.length > 0 && about?.client === true;
+  // There's room for the client and for outlined entries only if the thumbnail zooms in on specific servers.
+  const isClose = servers.length > 0;
+  const client = isClose && about?.client === true;
   const without: StagePart[] = [...(picture.without ?? []), ...LEFT_OUT, ...(client ? [] : (['client'] as const))];
+  // Only a server's caption says what its disk holds.
+  if (!(isClose && about?.disk)) without.push('captions');
   const plain: Step = {
     ...step,
-    about: { ...about, servers: about?.disk ? about.servers : undefined, cells: undefined },
-    picture: { ...picture, without, focus: servers.length > 0 ? { servers, client } : null },
+    about: { ...about, servers: about?.disk ? about.servers : undefined, cells: isClose ? about?.cells : undefined },
+    picture: { ...picture, without, focus: isClose ? { servers, client } : null },
   };
   const still = stillOfStep(plain, [plain]);
   const size = picture.arrangement === 'ring' && !without.includes('logs') ? SIZES.ringWithLogs : SIZES.other;
