@@ -65,8 +65,9 @@ test('a story that was opened from Practice leads back to its rule, even after a
   await page.getByRole('slider').press('End');
   await expect(page).toHaveURL(/cue=vote-once-safe/);
   await page.reload();
-  await page.getByText(en.tour.backTo(en.pages.practice)).last().click();
+  await page.getByText(en.pages.backToList).click();
   await expect(page).toHaveURL(/#practice&rule=one-vote$/);
+  await expect(page.getByRole('link', { name: en.failures.stories.voteTwice.title })).toContainText(en.progress.done);
 });
 
 for (const [width, height] of [

@@ -125,9 +125,9 @@ test.describe('with reduced motion', () => {
   test('a reload stays on the level that the reader just passed', async ({ page }) => {
     await page.goto('./#server');
     await answersIn(page).first().click();
-    await expect(next(page)).toHaveText(en.levels.next);
+    await expect(next(page)).toHaveText(en.pages.nextExercise);
     await page.reload();
-    await expect(next(page)).toHaveText(en.levels.next);
+    await expect(next(page)).toHaveText(en.pages.nextExercise);
   });
 
   test('an exercise leads back to a chapter that was opened from a quiz', async ({ page }) => {

@@ -6,6 +6,7 @@ import {
   describeServer,
   en,
   facts,
+  inOrder,
   matching,
   puzzleGoalOf,
   puzzleTitleOf,
@@ -52,12 +53,10 @@ test('the first puzzle is won by dragging, replayed with the rule on, and marked
     'href',
     '#story=tour&cue=votes&from=lookup',
   );
-  await button(page, en.board.nextPuzzle).click();
+  await button(page, en.pages.nextExercise).click();
   await expect(sentence(page)).toContainText(puzzleGoalOf('anybody-leads'));
-  await page.getByRole('button', { name: startingWith(en.board.title) }).click();
-  await expect(
-    page.getByText(en.board.listed(1, puzzleTitleOf('two-votes'), en.progress.puzzleStatuses.solved)),
-  ).toBeVisible();
+  await page.getByRole('link', { name: startingWith(en.board.title) }).click();
+  await expect(page.getByRole('link', { name: inOrder(puzzleTitleOf('two-votes'), en.progress.done) })).toBeVisible();
 });
 
 test('giving up on the last puzzle replays a win, then offers a search that can be stopped @slow', async ({ page }) => {

@@ -46,7 +46,7 @@ test('a challenge by keyboard: answered, taken back, watched, explained, saved, 
       `${en.challenges.yours} ${en.challenges.choices.yes}; ${en.challenges.truth} ${en.challenges.choices.no}`,
     ),
   );
-  await expect(page.getByRole('button', { name: en.challenges.next })).toBeFocused();
+  await expect(page.getByRole('button', { name: en.pages.nextExercise })).toBeFocused();
   await page.getByRole('button', { name: en.challenges.more }).press('Enter');
   await expect(page.getByText(en.challenges.rule(en.challenges.ruleNames.refuseStaleLog))).toBeVisible();
   await waitForPaint(page);
@@ -101,7 +101,7 @@ test('a level of “Be a server” by keyboard: two votes break the term, taken 
   await page.getByRole('button', { name: en.levels.answers.grantVote[1] }).press('Enter');
   await expect(page.locator('#narration')).toContainText(matching(en.levels.passed(ANY_TEXT)));
   await expect(page.locator('.server.is-leader')).toHaveCount(1);
-  await page.getByRole('button', { name: en.levels.next }).press('Enter');
+  await page.getByRole('button', { name: en.pages.nextExercise }).press('Enter');
   await page.getByRole('link', { name: startingWith(en.levels.place(3, 10)) }).press('Enter');
   await expect(
     page.getByRole('link', { name: inOrder(en.levels.titles['second-candidate'], en.progress.done) }),

@@ -131,7 +131,7 @@ test('a level of “Be a server” stands still until the reader decides, and le
   );
   await embed.getByRole('button', { name: en.levels.takeBack }).click();
   await embed.getByRole('button', { name: en.levels.answers.grantVote[1] }).click();
-  await embed.getByRole('button', { name: en.levels.next }).click();
+  await embed.getByRole('button', { name: en.pages.nextExercise }).click();
   await expect(embed.getByRole('heading', { level: 1 })).toHaveText(en.levels.titles['stale-log']);
 });
 

@@ -28,6 +28,7 @@ test('the main button leads through the test and its mistakes to the end, and la
     Object.fromEntries(COURSE.map(({ key }) => [key, today.getTime()])),
   );
   await page.goto('./#learn');
+  await expect(page.getByRole('link', { name: en.progress.course.test })).toHaveCount(1);
   await follow(en.progress.course.test);
   for (let number = 1; number <= 10; number++) {
     await expect(heading).toHaveText(en.worksheet.quiz.step(number, 10));

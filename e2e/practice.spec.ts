@@ -1,6 +1,7 @@
 /** Follows a student who practices on a phone over several days and starts out believing that the longer log wins. */
 import type { Page } from '@playwright/test';
 import { TOUR_OUTLINE } from '../src/content/tour-outline.ts';
+import { chapterTitles } from '../src/i18n/en/stories/contents.ts';
 import {
   ANY,
   ANY_TEXT,
@@ -197,6 +198,30 @@ test('Practice offers the test at first, and then every mistake, however many ro
   await expect(page.getByRole('heading', { name: en.progress.practice.over })).toBeVisible();
   await page.locator('.reader__place').tap();
   await expect(main).toHaveText(en.practice.mistakes(6));
+});
+
+test('every exercise that is opened from a rule leads back to it, even after a reload', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./#practice&rule=own-term');
+  const rule = startingWith(en.practice.groups['own-term']?.[0] ?? '');
+  for (const kind of ['challenge', 'server', 'puzzle', 'write']) {
+    await page.locator(`.practice__exercise[href^="#${kind}="]`).first().tap();
+    await expect(page.locator('.reader__place')).toHaveAccessibleName(rule);
+    await page.reload();
+    await link(page, rule).tap();
+    await expect(page).toHaveURL(/#practice&rule=own-term$/);
+  }
+  await page.locator('.practice__exercise').first().tap();
+  await page.getByRole('slider').press('End');
+  await button(page, en.pages.nextExercise).tap();
+  await expect(page).toHaveURL(/#challenge=.*&from=rule-own-term$/);
+});
+
+test('Reference says what a chapter covers, and the data center figure says what to try', async ({ page }) => {
+  await page.goto('./#reference');
+  await expect(page.locator('main a[href="#story=earlier-terms"]')).toContainText(chapterTitles['earlier-terms'].about);
+  await page.goto('./book.html#sites');
+  await expect(page.locator('#sites ~ figure figcaption').first()).toBeVisible();
 });
 
 test('Learn checks off a finished chapter about running a cluster', async ({ page }) => {

@@ -25,14 +25,20 @@ test('the shortest way to break a rule opens by way of Practice, and stops at th
   const rules = page.getByRole('dialog', { name: en.panels.panels.rules });
   await rules.getByText(en.dialogs.rules.moreRules).click();
   await rules.getByRole('link', { name: inOrder(en.dialogs.rules.practice, en.ruleNames.quorumHalf) }).click();
-  await page.getByRole('link', { name: en.failures.runWithout('quorumHalf') }).click();
+  const [title, watch] = en.failures.examples.quorumHalf;
+  await page.getByRole('link', { name: title }).click();
   await expect(rules).toBeHidden();
   await expect(page.locator('.head__off')).toHaveText(en.app.header.rulesOff(1));
-  await expect(page.getByText(en.scenarioNames['break-quorumHalf']).first()).toBeVisible();
+  await expect(page.locator('.head__run')).toHaveText(title);
+  await page.reload();
+  await expect(page.locator('.told')).toContainText(watch);
   await playAtRealSpeed(page);
+  await page.keyboard.press('Space');
   await expect(page.locator('.slot__broken')).toHaveAccessibleName(
     inOrder(en.safety.rulesWereOff([en.ruleNames.quorumHalf])),
   );
   await expect.poll(() => timeInAddress(page)).toBe(broken.at / 1000);
   await expect(serversInState(page, 'leader')).toHaveCount(2);
+  await page.getByRole('link', { name: en.practice.groups.majority?.[0] }).click();
+  await expect(page.getByRole('link', { name: title })).toContainText(en.progress.done);
 });

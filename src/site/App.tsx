@@ -298,7 +298,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'summary':
       return <PAGES.summary link={route} />;
     case 'server':
-      return <PAGES.server id={route.level} />;
+      return <PAGES.server id={route.level} from={route.from} />;
     case 'lecture':
       return <PAGES.lecture link={route} />;
     case 'teach':
@@ -314,7 +314,7 @@ function PageOf({ route }: { readonly route: Route }) {
     case 'class':
       return <PAGES.class code={route.code} desk={route.desk} groups={route.groups} />;
     case 'write':
-      return <PAGES.write id={route.id} code={route.code} />;
+      return <PAGES.write id={route.id} code={route.code} from={route.from} />;
     case 'example':
       return <PAGES.example link={route} />;
     case 'play':

@@ -24,7 +24,7 @@ export interface ChallengeLink {
   readonly challenge: string;
   /** The 1-based variant number, or NaN if the link's value is invalid. */
   readonly variant: number;
-  /** Where the reader continues afterward: `STORY/STEP` or `summary`. */
+  /** See `PuzzleLink`. */
   readonly from?: string | undefined;
 }
 
@@ -35,7 +35,7 @@ export interface PuzzleLink {
   readonly run?: string | undefined;
   /** The moves played so far, which are parsed in engine/board/move-list-format.ts. */
   readonly moves?: string | undefined;
-  /** Where the reader continues afterward: `STORY/STEP` or `summary`. */
+  /** Where the reader continues afterward: `STORY/STEP`, `summary`, or `rule-ID` for a rule's exercises. */
   readonly from?: string | undefined;
 }
 
@@ -54,6 +54,7 @@ export interface PracticeLink {
 export interface RoundLink {
   /** Exercise keys from activities/progress/exercises.ts. If none is valid, the round asks whatever is due. */
   readonly exercises: readonly string[];
+  readonly from?: string | undefined;
 }
 
 /** Where the sandbox was opened from, for its back link. */
@@ -62,6 +63,7 @@ export type SandboxOrigin =
   | ChallengeLink
   | { readonly home: true }
   | { readonly level: string }
+  | { readonly example: string }
   | { readonly question: string }
   | { readonly room: string };
 
@@ -97,7 +99,7 @@ export type Route =
   /** "Raft on one page". `place` is the line or section to scroll to, or empty for the top. */
   | { readonly page: 'summary'; readonly place: string }
   /** A null `level` opens the first level that the reader hasn't passed. */
-  | { readonly page: 'server'; readonly level: string | null }
+  | { readonly page: 'server'; readonly level: string | null; readonly from?: string | undefined }
   /** `lecture` is the locally saved lecture to edit, or null for the list. */
   | { readonly page: 'teach'; readonly lecture: string | null }
   /** A syllabus for students: what to read, answer and try. */
@@ -117,7 +119,7 @@ export type Route =
    */
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }
   /** `id` is the function to write, or `own` for a whole protocol. `code` is source code packed into the link. */
-  | { readonly page: 'write'; readonly id: string; readonly code: string | null }
+  | { readonly page: 'write'; readonly id: string; readonly code: string | null; readonly from?: string | undefined }
   | ({ readonly page: 'example' } & ExampleLink)
   /** The sandbox. `back` is the place that it was opened from, or null. */
   | { readonly page: 'play'; readonly back: SandboxOrigin | null };
@@ -145,14 +147,14 @@ export function parseRoute(hash: string): Route | null {
       run: fields.get('run'),
       stepId: fields.get('cue') ?? undefined,
     };
-  const from = /^([\w-]+\/[\w-]+|summary)$/.exec(fields.get('from') ?? '')?.[0];
+  const from = /^([\w-]+\/[\w-]+|summary|rule-[\w-]+)$/.exec(fields.get('from') ?? '')?.[0];
   const puzzle = fields.get('puzzle');
   if (puzzle !== null) {
     const [run, moves] = ['run', 'moves'].map((name) => fields.get(name) ?? undefined);
     return { page: 'puzzle', puzzle, run, moves, from };
   }
   const exercises = fields.get('practice');
-  if (exercises) return { page: 'round', exercises: exercises.split(',') };
+  if (exercises) return { page: 'round', exercises: exercises.split(','), from };
   if (exercises === '') {
     const kind = EXERCISE_KINDS.find((one) => one === fields.get('kind'));
     const variant = variantOf(fields.get('v') ?? '') || undefined;
@@ -164,7 +166,7 @@ export function parseRoute(hash: string): Route | null {
   if (place !== null) return { page: 'summary', place };
   const challenge = fields.get('challenge');
   if (challenge !== null) return { page: 'challenge', challenge, variant: variantOf(fields.get('v') ?? '1'), from };
-  if (fields.has('server')) return { page: 'server', level: fields.get('server') || null };
+  if (fields.has('server')) return { page: 'server', level: fields.get('server') || null, from };
   const room = fields.get('class');
   if (room !== null)
     return {
@@ -174,7 +176,7 @@ export function parseRoute(hash: string): Route | null {
       groups: fields.has('groups'),
     };
   const written = fields.get('write');
-  if (written !== null) return { page: 'write', id: written, code: fields.get('code') };
+  if (written !== null) return { page: 'write', id: written, code: fields.get('code'), from };
   const question = fields.get('question');
   if (question !== null) return { page: 'questions', question };
   const made = fields.get('teach');
@@ -230,7 +232,10 @@ export function practiceAddress({ rule, kind, variant }: PracticeLink = {}): str
 
 export const roundAddress = (exercises: readonly string[] = ['due']): string => `#practice=${exercises.join()}`;
 
-const fromField = (from: string | undefined) => (from === undefined ? '' : `&from=${from}`);
+/** The Practice rule that a link's `from` names, if any. */
+export const ruleOfOrigin = (from = ''): string | undefined => /^rule-([\w-]+)$/.exec(from)?.[1];
+
+export const fromField = (from: string | undefined) => (from === undefined ? '' : `&from=${from}`);
 
 export const explainAddress = (part: string, from?: string): string => `#explain=${part}${fromField(from)}`;
 
@@ -287,6 +292,7 @@ export function sandboxOriginAddress(back: SandboxOrigin): string {
   if ('chapter' in back) return chapterAddress(back);
   if ('question' in back) return `#question=${back.question}`;
   if ('level' in back) return levelAddress(back.level);
+  if ('example' in back) return practiceAddress({ kind: 'story' });
   if ('room' in back) return `#class=${back.room}`;
   return challengeAddress(back);
 }
@@ -299,6 +305,7 @@ export function withSandboxOrigin(address: string, back: SandboxOrigin | null): 
 function nameOf(back: SandboxOrigin): string {
   if ('home' in back) return 'home';
   if ('level' in back) return `server:${back.level}`;
+  if ('example' in back) return `example:${back.example}`;
   if ('question' in back) return `question:${back.question}`;
   if ('room' in back) return `class:${back.room}`;
   if ('challenge' in back) return `challenge:${back.challenge}.${back.variant}`;
@@ -314,7 +321,7 @@ export function withoutSandboxOrigin(hash: string): string {
   });
 }
 
-const PLACE = /^(server:|challenge:|question:|class:)?([a-z0-9-]+)(?:\.([a-z0-9-]+))?(?:~([2-9]))?$/;
+const PLACE = /^(server:|challenge:|question:|class:|example:)?([a-zA-Z0-9-]+)(?:\.([a-z0-9-]+))?(?:~([2-9]))?$/;
 
 function backOf(text: string | null): SandboxOrigin | null {
   if (text === 'home') return { home: true };
@@ -323,6 +330,7 @@ function backOf(text: string | null): SandboxOrigin | null {
   const [, kind, id, rest, group] = match;
   if (kind === 'server:') return { level: id };
   if (kind === 'question:') return { question: id };
+  if (kind === 'example:') return { example: id };
   if (kind === 'class:') return { room: id };
   if (kind === 'challenge:') return { challenge: id, variant: variantOf(rest ?? '1') };
   return { chapter: id, stepId: rest ?? null, ...(group === undefined ? {} : { group: Number(group) }) };

@@ -6,11 +6,15 @@ import { exerciseKeysOf, PRACTICE_RULES, WHOLE_RAFT } from '../../content/practi
 import { PUZZLES } from '../../content/puzzles';
 import { resolveScenarioByName } from '../../content/scenario-registry';
 import { STEP_IDS } from '../../content/step-ids';
+import { failureKeyOf } from '../../content/tours/catalog';
 import { RULE_SWITCHES } from '../../engine/raft';
-import { parseRoute } from '../../store/route';
+import { EXERCISE_KINDS, parseRoute } from '../../store/route';
+import { giveEachTestADevice } from '../../testing/teaching/reader-device';
 import { en } from '../../testing/wording';
 import { USER_FUNCTION_IDS } from '../../user-code/rules';
-import { loadExerciseList } from './exercise-list';
+import { addressOf, loadExerciseList, loadPath } from './exercise-list';
+
+giveEachTestADevice();
 
 const listed = await loadExerciseList('en');
 const RULES = [...PRACTICE_RULES, WHOLE_RAFT];
@@ -28,17 +32,41 @@ test('every exercise is listed exactly once, in a group that the page shows', ()
   ];
   const groups = [...idsOf(RULES), ...PROTOCOL_CHALLENGE_TOPICS];
   const shown = groups.flatMap((id) => listed.filter(({ group }) => group === id));
-  expect(shown.map(({ kind, id }) => `${kind}/${id}`).sort()).toEqual(all.sort());
+  expect(shown.map(({ key }) => key).sort()).toEqual(all.sort());
   expect(Object.keys(en.practice.groups)).toEqual(groups);
   const ruled = RULES.flatMap(exerciseKeysOf).filter((key) => !/^(turn|written)\//.test(key));
   expect(ruled.sort()).toEqual(all.filter((key) => ruled.includes(key)));
 });
 
-test('a switch that has no story opens a run with that switch off', () => {
+test('a switch that has no story is an example, which opens paused with that switch off', () => {
   const runs = listed.filter(({ address }) => address.startsWith('#scenario='));
   expect(runs).toHaveLength(20);
-  for (const { id, address } of runs)
-    expect(resolveScenarioByName(address.split('=')[1])?.run.config.options.off).toContain(id);
+  for (const { id, kind, address } of runs) {
+    const fields = new URLSearchParams(address.slice(1));
+    expect([kind, fields.get('t')]).toEqual(['example', '0']);
+    expect(parseRoute(address)).toEqual({ page: 'play', back: { example: id } });
+    expect(resolveScenarioByName(fields.get('scenario') ?? '')?.run.config.options.off).toContain(id);
+  }
+});
+
+test.each(Object.keys(en.practice.groups))('each exercise under %s leads to the next', async (rule) => {
+  const { addressAfter } = await loadPath('en', rule);
+  const path = listed.filter(({ group }) => group === rule);
+  const addresses = path.map((one) => addressOf(one, rule));
+  expect(['', ...path.map(({ key }) => key)].map(addressAfter)).toEqual([...addresses, undefined]);
+  for (const [i, { kind, key }] of path.entries()) {
+    const route = parseRoute(addresses[i]);
+    if (kind !== 'example') expect(route).toMatchObject({ from: `rule-${rule}` });
+    if (route?.page === 'story') expect(failureKeyOf(route.chapter)).toBe(key);
+  }
+});
+
+test('a kind of exercise has the same name in Practice, in search, and on its own page', () => {
+  const { kinds } = en.practice;
+  for (const kind of EXERCISE_KINDS) expect(en.search.kinds[kind]).toBe(kinds[kind][0]);
+  expect(en.challenges.number(1, 2)).toContain(kinds.challenge[0]);
+  expect(en.levels.place(1, 2)).toContain(kinds.level[0]);
+  expect([en.board.title, en.pages.write]).toEqual([kinds.puzzle[0], kinds.code[0]]);
 });
 
 /** What the guides say about each URL that doesn't name its page by its first word. */

@@ -21,7 +21,7 @@ export interface Explanation {
 }
 
 export interface PracticeRecord {
-  /** When the reader first finished each part, keyed by its first step's `TOUR/STEP`; 0 if the time is unknown. */
+  /** When the reader first finished each part (`TOUR/STEP`) or story (`story/ID`); 0 if the time is unknown. */
   readonly read: Readonly<Record<string, number>>;
   /** Keyed by an exercise's `key`, or by `rule/ID` for a rule. */
   readonly attempts: Readonly<Record<string, Attempts>>;
@@ -89,6 +89,9 @@ export function saveTourStep(tour: string, place: ReadingPosition, isLookup = fa
   changePractice((record) => (isRead ? { ...record, read: { [part.key]: now, ...record.read } } : record));
   if (!isLookup) moveReadingPlace(tour, place);
 }
+
+export const saveWatched = (story: string): boolean =>
+  changePractice((record) => ({ ...record, read: { [story]: Date.now(), ...record.read } }));
 
 export function saveExplanation(part: string, explanation: Omit<Explanation, 'at'>): boolean {
   const dated = { ...explanation, at: Date.now() };

@@ -2,7 +2,7 @@ import type { MouseEvent } from 'react';
 import { findPart, partWithStep } from '../../content/course';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
-import { placeAddress } from '../../store/route';
+import { placeAddress, ruleOfOrigin } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { onSingleClick } from '../../ui';
 
@@ -24,11 +24,11 @@ function leavingTo(label: string, address: string): WayOnLink {
   return { label, address, go, onClick: onSingleClick(onClick) };
 }
 
-/** The links for finishing or skipping an exercise; null unless `from` says where the reader continues. */
+/** The links for finishing or skipping an exercise; null unless `from` is a place in the course. */
 export function useWayOn(from: string | undefined): Readonly<Record<'end' | 'skip', WayOnLink>> | null {
   const { language, pages } = useTexts();
   const words = useTexts(PROGRESS_TEXTS).next;
-  if (from === undefined) return null;
+  if (from === undefined || ruleOfOrigin(from)) return null;
   const [story, stepId] = from.split('/');
   const part = partWithStep(story, stepId);
   // The reader returns to where they left off, unless `from` is the start of a part or the summary.

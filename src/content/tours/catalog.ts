@@ -46,6 +46,10 @@ export const isReadyLecture = (id: string | null): id is LectureEdition => ready
 
 export const isFailureStory = (id: string | null): boolean => id?.startsWith('failure-') === true;
 
+/** The exercise key of a failure story, such as `story/voteTwice` for `failure-vote-twice`. */
+export const failureKeyOf = (id: string): string =>
+  id.replace('failure-', 'story/').replace(/-(.)/g, (_, first: string) => first.toUpperCase());
+
 /** The ID of the story that shows what goes wrong without a rule, such as `failure-vote-twice` for `voteTwice`. */
 export const failureStoryId = (rule: string): string =>
   `failure-${rule.replace(/[A-Z]/g, (capital) => `-${capital.toLowerCase()}`)}`;

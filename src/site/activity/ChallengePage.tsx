@@ -26,6 +26,7 @@ import {
 import { LazyNextStepLink } from '../../activities/progress/LazyNextStepLink';
 import { saveAttempt } from '../../activities/progress/practice-record';
 import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
+import { useRulePath } from '../../activities/progress/useRulePath';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { exerciseAddress } from '../../activities/progress/way-on';
 import { type Challenge, challengeInstanceOf, progressWithAnswer } from '../../content/challenges';
@@ -74,21 +75,22 @@ function saveAnswer({ challenge, variant }: ChallengeProps, { isRight, confidenc
 /** A challenge's title, and the default buttons to show after its result. */
 function useSurroundings({ challenge: { id }, variant }: ChallengeProps) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const { pages } = useTexts();
   const following = CHALLENGE_IDS.at(CHALLENGE_IDS.indexOf(id) + 1);
   const other = nextUnansweredVariant(id, variant, useChallengeProgress().answers);
   return {
     title: contents.titles[id as keyof typeof contents.titles],
     another: linkTo(contents.another, challengeAddress({ challenge: id, variant: other })),
     end: following
-      ? linkTo(contents.next, challengeAddress({ challenge: following, variant }))
-      : linkTo(contents.all, practiceAddress({ kind: 'challenge' })),
+      ? linkTo(pages.nextExercise, challengeAddress({ challenge: following, variant }))
+      : linkTo(pages.backToList, practiceAddress({ kind: 'challenge' })),
   };
 }
 
 export interface ChallengePageProps extends ChallengeProps {
   /** Whether the URL's variant is malformed. */
   readonly lost: boolean;
-  /** Where the reader continues after the challenge: `STORY/STEP` or `summary`. */
+  /** Where the reader continues after the challenge, as in `ChallengeLink`. */
   readonly from?: string | undefined;
 }
 
@@ -104,7 +106,8 @@ function PlayedPage(props: ChallengePageProps & Played) {
   const contents = useTexts(CHALLENGE_LIST_TEXTS);
   const { title, end, another } = useSurroundings(props);
   const playthrough = usePlaythrough();
-  const wayOn = useWayOn(from);
+  const path = useRulePath(`challenge/${id}`, from);
+  const wayOn = useWayOn(from) ?? path;
   const { answers } = useChallengeProgress();
   const exercise = useChallenge({
     ...props,

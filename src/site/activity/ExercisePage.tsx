@@ -1,16 +1,15 @@
 /** The page for an exercise, with the same header as a tour. */
-import type { ComponentProps, MouseEventHandler, ReactNode } from 'react';
+import type { ComponentProps, ReactNode } from 'react';
 import { ExerciseControls, ExerciseScene, type ExerciseView } from '../../activities/exercise/ExerciseFrame';
-import { Icon, type MenuItem } from '../../ui';
+import type { MenuItem } from '../../ui';
 import { layoutClassNames, usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { ReaderHeader } from '../shell/ReaderHeader';
+import { ExerciseTitle, type ExerciseTitleProps, ReaderHeader } from '../shell/ReaderHeader';
 import { type ChallengeVariant, useLectureItems } from './useLectureItems';
 
-interface ExerciseHeaderProps extends Omit<ComponentProps<typeof ReaderHeader>, 'children' | 'items'> {
-  readonly title: string;
-  /** The link before the title. It leads out of the exercise, usually to the list that the exercise is in. */
-  readonly list: { readonly label: string; readonly address: string; readonly onClick?: MouseEventHandler };
+interface ExerciseHeaderProps
+  extends Omit<ComponentProps<typeof ReaderHeader>, 'children' | 'items'>,
+    ExerciseTitleProps {
   /** Identifies the exercise when the reader adds it to a lecture. */
   readonly place: ChallengeVariant;
   readonly items: readonly MenuItem[];
@@ -21,16 +20,7 @@ export function ExerciseHeader({ title, list, place, items, ...frame }: Exercise
 
   return (
     <ReaderHeader {...frame} items={() => [...items, ...lecture.items]}>
-      <a
-        className="button button--plain reader__place"
-        href={list.address}
-        onClick={list.onClick}
-        aria-label={`${list.label} / ${title}`}
-      >
-        <Icon name="previous" size={12} />
-        <span className="reader__title">{`${list.label} / `}</span>
-        <span>{title}</span>
-      </a>
+      <ExerciseTitle title={title} list={list} />
       <div className="head__space" />
 
       {lecture.dialog}

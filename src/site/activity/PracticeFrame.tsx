@@ -11,6 +11,8 @@ interface PracticeFrameProps {
   readonly title: string;
   /** Shown beside the title. */
   readonly place?: string;
+  /** Where the title leads. */
+  readonly back?: string | undefined;
   /** Shown at the end of the header. */
   readonly action?: ReactNode;
   /** Items to list first in the menu. */
@@ -19,8 +21,16 @@ interface PracticeFrameProps {
   readonly children: ReactNode;
 }
 
-/** The same layout as a tour, with a header whose title links back to the course or to the Practice page. */
-export function PracticeFrame({ page, title, place, action, items = [], children }: PracticeFrameProps) {
+/** The same layout as a tour, with a header whose title links back, by default to the Practice page. */
+export function PracticeFrame({
+  page,
+  title,
+  place,
+  back = practiceAddress(),
+  action,
+  items = [],
+  children,
+}: PracticeFrameProps) {
   const layout = useMeasuredPageLayout();
 
   usePageTitle(`${title} · Raftarium`);
@@ -28,7 +38,7 @@ export function PracticeFrame({ page, title, place, action, items = [], children
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour ${page}`}>
         <ReaderHeader page={page} items={() => items}>
-          <a className="button button--plain reader__place" href={page === 'explain' ? '#learn' : practiceAddress()}>
+          <a className="button button--plain reader__place" href={back}>
             {place && <span className="reader__title">{`${title} / `}</span>}
             <span>{place ?? title}</span>
           </a>

@@ -5,6 +5,7 @@ import { createLevelPlayer, type LevelPlayer } from '../../activities/level/leve
 import { useLevel } from '../../activities/level/useLevel';
 import { changeChallengeProgress, getChallengeProgress } from '../../activities/progress/challenge-record';
 import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
+import { useRulePath } from '../../activities/progress/useRulePath';
 import { progressWithCompletedTask } from '../../content/challenges';
 import { levelChallengeId } from '../../content/levels/catalog';
 import type { BeAServerLevel } from '../../content/levels/level-types';
@@ -24,10 +25,11 @@ import { usePagePlaythrough } from '../activity/page-playthrough';
 interface ServerPageProps {
   /** The level's ID, or null for the first level that the reader hasn't passed. */
   readonly id: string | null;
+  readonly from: string | undefined;
 }
 
 /** "Be a server": the reader decides for S3, and the simulator plays the others. */
-export function BeAServerPage({ id }: ServerPageProps) {
+export function BeAServerPage({ id, from }: ServerPageProps) {
   const layout = useMeasuredPageLayout();
   const [open] = useState(() => LEVELS.find((level) => !passedLevels(getChallengeProgress()).has(level.id)));
   const level = findLevel(id ?? '') ?? (id === null ? open : undefined) ?? LEVELS[0];
@@ -37,12 +39,12 @@ export function BeAServerPage({ id }: ServerPageProps) {
   }, [id, level]);
   return (
     <PageLayoutProvider value={layout}>
-      <PlayedLevel key={level.id} level={level} isLost={id !== null && level.id !== id} />
+      <PlayedLevel key={level.id} level={level} from={from} isLost={id !== null && level.id !== id} />
     </PageLayoutProvider>
   );
 }
 
-interface LevelProps {
+interface LevelProps extends Pick<ServerPageProps, 'from'> {
   readonly level: BeAServerLevel;
   /** Whether the URL names an unknown level. */
   readonly isLost: boolean;
@@ -55,22 +57,18 @@ function PlayedLevel(props: LevelProps) {
   return player && <LevelPage {...props} player={player} playthrough={playthrough} />;
 }
 
-function LevelPage({
-  level,
-  isLost,
-  player,
-  playthrough,
-}: LevelProps & { readonly player: LevelPlayer; readonly playthrough: Playthrough }) {
+function LevelPage(props: LevelProps & { readonly player: LevelPlayer; readonly playthrough: Playthrough }) {
+  const { level, from, isLost, player, playthrough } = props;
+  const { pages } = useTexts();
   const words = useTexts(LEVEL_TEXTS);
+  const path = useRulePath(`level/${level.id}`, from);
   const title = words.titles[level.id];
   usePageTitle(`${title} · ${words.title}`);
   const number = LEVELS.indexOf(level) + 1;
   const next = LEVELS.at(number);
-  const end =
-    next === undefined
-      ? linkTo(words.all, practiceAddress({ kind: 'level' }))
-      : linkTo(words.next, levelAddress(next.id));
-  const exercise = useLevel(level, player, end);
+  const list = practiceAddress({ kind: 'level' });
+  const end = next ? linkTo(pages.nextExercise, levelAddress(next.id)) : linkTo(pages.backToList, list);
+  const exercise = useLevel(level, player, path?.end ?? end);
   const { phase, due, consequence, run } = player.state();
   const link = due === null ? runAddress({ run, time: level.from }) : null;
   const challenge = levelChallengeId(level.id);
@@ -88,7 +86,7 @@ function LevelPage({
     <ExercisePage
       page="server"
       title={title}
-      list={{ label: words.place(number, LEVELS.length), address: practiceAddress({ kind: 'level' }) }}
+      list={path?.skip ?? { label: words.place(number, LEVELS.length), address: list }}
       place={{ challenge, variant: 1 }}
       exercise={{ ...exercise, items: [...exercise.items, ...open] }}
       fault={isLost ? words.lost : null}

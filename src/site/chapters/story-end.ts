@@ -50,12 +50,7 @@ export function waysAfterPart(part: CoursePart, words: Words): { readonly end: W
 
 /** Links back to the step or list that the reader came from; undefined if there isn't one. */
 export function wayBackTo(from: string | undefined, words: Words): WayOn | undefined {
-  const rule = from?.match(/^rule-([\w-]+)$/)?.[1];
-  if (rule !== undefined || from === 'failures')
-    return {
-      label: words.texts.backTo(words.pages.practice),
-      address: practiceAddress(rule ? { rule } : { kind: 'story' }),
-    };
+  if (from === 'failures') return { label: words.pages.backToList, address: practiceAddress({ kind: 'story' }) };
   const title = from && titleAt(from, words);
   return title ? { label: words.texts.backTo(title), address: placeAddress(from) } : undefined;
 }

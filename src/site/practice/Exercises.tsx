@@ -1,20 +1,14 @@
 /** The Practice page's lists of exercises, for one rule or of one kind. */
+
+import type { ReactNode } from 'react';
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
-import { type ListedExercise, loadExerciseList } from '../../activities/progress/exercise-list';
+import { addressOf, type ListedExercise, loadExerciseList } from '../../activities/progress/exercise-list';
 import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
-import { challengeScoreOf, firstUnansweredVariant } from '../../content/challenges/challenge-progress';
+import { challengeScoreOf } from '../../content/challenges/challenge-progress';
 import { findPart } from '../../content/course';
 import { exerciseKeysOf, PRACTICE_RULES } from '../../content/practice-rules';
 import { CHALLENGE_LIST_TEXTS, createLazyCache, PRACTICE_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import {
-  challengeAddress,
-  EXERCISE_KINDS,
-  LOOKUP,
-  type PracticeLink,
-  practiceAddress,
-  roundAddress,
-  stepAddress,
-} from '../../store/route';
+import { fromField, LOOKUP, type PracticeLink, practiceAddress, roundAddress, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -45,7 +39,7 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
               <a className="button" href={stepAddress(part.key, LOOKUP)}>
                 {texts.learn(titleOfPart(part, language))}
               </a>
-              <a className="button" href={roundAddress(questions)}>
+              <a className="button" href={`${roundAddress(questions)}${fromField(`rule-${id}`)}`}>
                 {texts.questions}
               </a>
             </div>
@@ -53,46 +47,40 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
         </div>
         {part && <Thumbnail pictures={PART_THUMBNAILS} id={part.key} />}
       </div>
-      {EXERCISE_KINDS.filter((kind) => exercises.some((one) => one.kind === kind)).map((kind) => (
-        <section key={kind} className="contents__tour practice__kind">
-          <header className="contents__tile">
-            <h2 className="voice">{texts.kinds[kind].task}</h2>
-            <p>{texts.kinds[kind].name}</p>
-          </header>
+      {[...new Set(exercises.map(({ kind }) => kind))].map((kind) => (
+        <Kind key={kind} kind={kind}>
           <ul>
             {exercises
               .filter((one) => one.kind === kind)
               .map((one) => (
-                // A story ends with a link back to where the reader opened it.
-                <Row key={one.id} {...one} address={one.address.replace('from=failures', `from=rule-${id}`)} />
+                <Row key={one.id} exercise={one} href={addressOf(one, id)} />
               ))}
           </ul>
-        </section>
+        </Kind>
       ))}
     </>
   );
 }
 
-export function ExercisesOfKind({ kind = 'story', variant }: PracticeLink) {
-  const { kinds, groups } = useTexts(PRACTICE_TEXTS);
-  const exercises = useTexts(EXERCISES).filter((one) => one.kind === kind);
-  return (
-    <section className="contents__tour practice__kind">
-      <header className="contents__tile">
-        <h2 className="voice">{kinds[kind].task}</h2>
-        <p>{kinds[kind].about}</p>
-      </header>
+export function ExercisesOfKind({ kind: chosen = 'story', variant }: PracticeLink) {
+  const { groups } = useTexts(PRACTICE_TEXTS);
+  const exercises = useTexts(EXERCISES);
+  // Clearing the answers changes the variants that the links open.
+  useChallengeProgress();
+  return (chosen === 'story' ? ([chosen, 'example'] as const) : [chosen]).map((kind) => (
+    <Kind key={kind} kind={kind}>
       <div className="stack">
         <ol>
-          {exercises.map((one, i) => (
-            <Row
-              key={one.id}
-              {...one}
-              number={i + 1}
-              variant={variant}
-              about={one.about || (groups[one.group]?.[0] ?? '')}
-            />
-          ))}
+          {exercises
+            .filter((one) => one.kind === kind)
+            .map((one, i) => (
+              <Row
+                key={one.id}
+                exercise={{ ...one, about: one.about || (groups[one.group]?.[0] ?? '') }}
+                href={addressOf(one, undefined, variant)}
+                number={i + 1}
+              />
+            ))}
         </ol>
         {kind === 'challenge' && (
           <>
@@ -101,28 +89,38 @@ export function ExercisesOfKind({ kind = 'story', variant }: PracticeLink) {
           </>
         )}
       </div>
+    </Kind>
+  ));
+}
+
+function Kind({ kind, children }: { readonly kind: ListedExercise['kind']; readonly children: ReactNode }) {
+  const [name, about] = useTexts(PRACTICE_TEXTS).kinds[kind];
+  return (
+    <section className="contents__tour practice__kind">
+      <header className="contents__tile">
+        <h2 className="voice">{name}</h2>
+        <p>{about}</p>
+      </header>
+      {children}
     </section>
   );
 }
 
-interface RowProps extends ListedExercise {
+interface RowProps {
+  readonly exercise: ListedExercise;
+  readonly href: string;
   readonly number?: number;
-  /** The variant that a challenge opens with. By default, it's the first one that the reader hasn't answered. */
-  readonly variant?: number | undefined;
 }
 
-function Row({ kind, id, address, title, about, number, variant }: RowProps) {
+function Row({ exercise: { kind, id, key, title, about }, href, number }: RowProps) {
   const { done, puzzleStatuses } = useTexts(PROGRESS_TEXTS);
   const { score } = useTexts(CHALLENGE_LIST_TEXTS);
   const progress = useChallengeProgress();
-  const isDone = useIsDone()(`${kind}/${id}`);
+  const isDone = useIsDone()(key);
   const { right, answered } = challengeScoreOf(progress, id);
   const isChallenge = kind === 'challenge';
   const isHinted = kind === 'puzzle' && puzzleStatusOf(id) === 'hinted';
   const mark = isChallenge && answered > 0 ? score(right, answered) : isHinted ? puzzleStatuses.hinted : isDone && done;
-  const href = isChallenge
-    ? challengeAddress({ challenge: id, variant: variant ?? firstUnansweredVariant(id, progress.answers) })
-    : address;
   return (
     <li>
       <a className="practice__exercise" href={href}>

@@ -24,7 +24,7 @@ export function ExplainPage({ part: key, from }: ExplainPageProps) {
   const wayOn = useWayOn(from);
   const { label, address } = useNextStep();
   return (
-    <PracticeFrame page="explain" title={texts.title} place={part && titleOfPart(part, language)}>
+    <PracticeFrame page="explain" back="#learn" title={texts.title} place={part && titleOfPart(part, language)}>
       {part === undefined ? (
         <main className="practice-end">
           <PageHeading className="tour__sentence">{texts.noPart}</PageHeading>

@@ -36,7 +36,7 @@ export function PracticePage({ link: { rule = '', kind, variant } }: { readonly 
             <nav className="practice__kinds wrap" aria-label={texts.filter}>
               {[undefined, ...EXERCISE_KINDS].map((one) => (
                 <a key={one ?? ''} href={practiceAddress({ kind: one })} aria-current={one === kind || undefined}>
-                  {one ? texts.kinds[one].name : texts.byRule}
+                  {one ? texts.kinds[one][0] : texts.byRule}
                 </a>
               ))}
             </nav>

@@ -14,6 +14,7 @@ import { getProgress, useProgress } from '../../activities/progress/progress';
 import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
 import type { AttemptResult } from '../../activities/progress/schedule';
 import { useNextStep } from '../../activities/progress/useNextStep';
+import { useRulePath } from '../../activities/progress/useRulePath';
 import { isRecord } from '../../engine/utils';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { isCount, PlaythroughContext, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
@@ -54,12 +55,13 @@ export function RoundPage({ link }: { readonly link: RoundLink }) {
   const playthrough = usePagePlaythrough(roundAddress(link.exercises), link);
   return (
     <PlaythroughContext key={`${link.exercises} ${playthrough.visit}`} value={playthrough}>
-      <PracticeRound exercises={link.exercises} />
+      <PracticeRound {...link} />
     </PlaythroughContext>
   );
 }
 
-function PracticeRound({ exercises }: RoundLink) {
+function PracticeRound({ exercises, from }: RoundLink) {
+  const path = useRulePath('', from);
   const texts = useTexts(PROGRESS_TEXTS).practice;
   const { next } = useTexts().pages.story;
   const playthrough = usePlaythrough();
@@ -90,6 +92,7 @@ function PracticeRound({ exercises }: RoundLink) {
     <PracticeFrame
       page="round"
       title={texts.title}
+      back={path?.skip.address}
       place={exercise && texts.place(place + 1, queue.length)}
       action={
         isOpen &&
@@ -102,7 +105,7 @@ function PracticeRound({ exercises }: RoundLink) {
     >
       <HasNavigatedProvider value={true}>
         {exercise === undefined ? (
-          <RoundEnd round={round} onMore={addRound} />
+          <RoundEnd round={round} next={path?.end} onMore={addRound} />
         ) : (
           <PlaythroughPart name={`${place}/${exercise.key}`}>
             {exercise.kind === 'written' ? (
@@ -125,8 +128,15 @@ function PracticeRound({ exercises }: RoundLink) {
   );
 }
 
+interface RoundEndProps {
+  readonly round: Round;
+  /** The way on through a rule, which takes the place of another round. */
+  readonly next: { readonly label: string; readonly address: string } | undefined;
+  readonly onMore: () => void;
+}
+
 /** Offers another round or says when to come back, and names the parts to reread. */
-function RoundEnd({ round: { queue, results }, onMore }: { readonly round: Round; readonly onMore: () => void }) {
+function RoundEnd({ round: { queue, results }, next, onMore }: RoundEndProps) {
   const { language } = useTexts();
   const texts = useTexts(PROGRESS_TEXTS).practice;
   const progress = useProgress();
@@ -135,18 +145,18 @@ function RoundEnd({ round: { queue, results }, onMore }: { readonly round: Round
   const missed = [
     ...new Set(queue.filter((_, i) => results[i] === 'wrong').flatMap((key) => findExercise(key)?.part ?? [])),
   ];
-  const left = exercisesLeft(progress, queue, results).length;
+  const left = next ? 0 : exercisesLeft(progress, queue, results).length;
   const isDone = queue.length > 0 || hasPracticedToday(progress);
   return (
     <>
       <main id="narration" className="practice-end" tabIndex={-1}>
         <PageHeading className="tour__sentence">
-          {left > 0 ? texts.roundOver : isDone ? texts.over : texts.nothing}
+          {left > 0 || next ? texts.roundOver : isDone ? texts.over : texts.nothing}
         </PageHeading>
         <p>
           {left > 0
             ? texts.left(left)
-            : `${isDone ? '' : texts.about}${days === undefined ? '' : texts.comesBack(days)}`}
+            : `${isDone ? '' : texts.about}${days === undefined || next ? '' : texts.comesBack(days)}`}
         </p>
         {!isDone && left === 0 && <a href={SELF_TEST_ADDRESS}>{texts.testInstead}</a>}
         {missed.length > 0 && (
@@ -166,8 +176,8 @@ function RoundEnd({ round: { queue, results }, onMore }: { readonly round: Round
             {texts.goOn}
           </Button>
         ) : (
-          <a className="button button--primary controls__next" href={nextStep.address}>
-            {nextStep.label}
+          <a className="button button--primary controls__next" href={(next ?? nextStep).address}>
+            {(next ?? nextStep).label}
           </a>
         )}
       </Buttons>

@@ -4,11 +4,13 @@ import { useProgress } from '../../activities/progress/progress';
 import { challengeScoreOf } from '../../content/challenges/challenge-progress';
 import { passedLevels } from '../../content/levels/passed-levels';
 
-/** Returns a function that tells from an exercise's key whether the reader has solved it. Stories don't count. */
+/** Returns a function that tells from an exercise's key whether the reader has finished it. */
 export function useIsDone(): (key: string) => boolean {
   const challenges = useChallengeProgress();
+  const { puzzles, practice } = useProgress();
   const done = [
-    ...Object.keys(useProgress().puzzles).map((id) => `puzzle/${id}`),
+    ...Object.keys(practice.read),
+    ...Object.keys(puzzles).map((id) => `puzzle/${id}`),
     ...[...passedLevels(challenges)].map((id) => `level/${id}`),
     ...Object.entries(loadCodeDrafts()).flatMap(([id, { isRight }]) => (isRight ? `code/${id}` : [])),
   ];

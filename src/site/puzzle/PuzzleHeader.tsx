@@ -1,42 +1,28 @@
-/** A puzzle's header: its title, which opens the puzzle list, and a menu to save the game or open it elsewhere. */
+/** A puzzle's header: its title, which leads back to a list, and a menu to save the game or open it elsewhere. */
 
 import type { PuzzleState } from '../../activities/board/puzzle-state';
-import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
 import type { WayOnLink } from '../../activities/progress/useWayOn';
-import { PUZZLES, puzzleTitleOf } from '../../content/puzzles';
 import { positionOf, textOfGame } from '../../engine/board';
 import { encodeRun } from '../../engine/share/run-link';
-import { BOARD_TEXTS, PROGRESS_TEXTS, PUZZLE_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
+import { BOARD_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { currentUrl } from '../../store/address/url-writer';
-import { exampleAddress, type PuzzleLink, puzzleAddress } from '../../store/route';
-import { MenuButton, type MenuItem, menuItem } from '../../ui';
+import { exampleAddress } from '../../store/route';
+import { type MenuItem, menuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
-import { ReaderHeader } from '../shell/ReaderHeader';
+import { ExerciseTitle, type ExerciseTitleProps, ReaderHeader } from '../shell/ReaderHeader';
 import { linkItem } from '../shell/site-menu';
 
-interface PuzzleHeaderProps {
-  readonly link: PuzzleLink;
+interface PuzzleHeaderProps extends ExerciseTitleProps {
   readonly state: PuzzleState;
-  readonly title: string;
   /** A link back to the course, if the puzzle was opened from there. */
   readonly skip?: WayOnLink | undefined;
   readonly onStartOver: () => void;
 }
 
-export function PuzzleHeader({ link, state: { puzzle, game }, title, skip, onStartOver }: PuzzleHeaderProps) {
+export function PuzzleHeader({ list, state: { puzzle, game }, title, skip, onStartOver }: PuzzleHeaderProps) {
   const texts = useTexts(BOARD_TEXTS);
   const tour = useTexts(TOUR_TEXTS);
-  const all = useTexts(PUZZLE_TEXTS);
-  const statuses = useTexts(PROGRESS_TEXTS).puzzleStatuses;
-
-  const puzzles = (): MenuItem[] =>
-    PUZZLES.map(({ id }, i) => {
-      const status = puzzleStatusOf(id);
-      const label = texts.listed(i + 1, puzzleTitleOf(all[id]), status && statuses[status]);
-      return { ...linkItem(id, label, puzzleAddress({ puzzle: id })), checked: id === link.puzzle };
-    });
-
   const saveMoves = () => {
     const moves = game.map(({ outcome }, i) => `${i + 1}. ${texts.outcome(outcome)}`);
     const text = [title, puzzle.task.sentence.text, '', ...moves, '', currentUrl(), ''].join('\n');
@@ -51,10 +37,7 @@ export function PuzzleHeader({ link, state: { puzzle, game }, title, skip, onSta
   ];
   return (
     <ReaderHeader page="puzzle" items={others}>
-      <MenuButton className="button button--plain reader__place" label={`${texts.title} / ${title}`} items={puzzles}>
-        <span className="reader__title">{`${texts.title} / `}</span>
-        <span>{title}</span>
-      </MenuButton>
+      <ExerciseTitle title={title} list={list} />
       <div className="head__space" />
       {skip && (
         <a className="button" href={skip.address} onClick={skip.onClick}>

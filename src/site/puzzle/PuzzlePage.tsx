@@ -6,6 +6,7 @@ import { useSavedGame } from '../../activities/board/saved-game';
 import { gradePuzzle } from '../../activities/progress/grade-puzzle';
 import { finishPlaythrough } from '../../activities/progress/saved-playthroughs';
 import { saveWonGame, solutions, solvedPuzzles } from '../../activities/progress/solved-puzzles';
+import { useRulePath } from '../../activities/progress/useRulePath';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
 import { formatMoves, movesOf, type Puzzle, parseMoves, puzzleOfText } from '../../engine/board';
@@ -14,7 +15,7 @@ import { hashText } from '../../engine/utils';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
 import type { Playthrough } from '../../steps/playthrough';
 import { navigate, replaceUrl } from '../../store/address/url-writer';
-import { LOOKUP, type PuzzleLink, puzzleAddress, stepAddress } from '../../store/route';
+import { LOOKUP, type PuzzleLink, practiceAddress, puzzleAddress, stepAddress } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { layoutClassNames, PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -57,6 +58,7 @@ interface PlayedPuzzleProps {
 }
 
 function PlayedPuzzle({ link, puzzle, playthrough, firstMoves, onMoves }: PlayedPuzzleProps) {
+  const { pages } = useTexts();
   const texts = useTexts(BOARD_TEXTS);
   const layout = useMeasuredPageLayout();
   const [state, dispatch] = useSavedGame(playthrough, puzzle, firstMoves, (won) => {
@@ -75,13 +77,16 @@ function PlayedPuzzle({ link, puzzle, playthrough, firstMoves, onMoves }: Played
     replaceUrl(puzzleAddress({ ...link, moves }));
   }, [game, link, onMoves]);
   const wayOn = useWayOn(link.from);
+  const path = useRulePath(`puzzle/${link.puzzle}`, link.from);
   const next = link.run === undefined ? nextPuzzleOf(solvedPuzzles(), link.puzzle) : undefined;
-  const end = wayOn?.end ?? (next && { label: texts.nextPuzzle, go: () => navigate(puzzleAddress({ puzzle: next })) });
+  const end =
+    (wayOn ?? path)?.end ??
+    (next && { label: pages.nextExercise, go: () => navigate(puzzleAddress({ puzzle: next })) });
   return (
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} ${layoutClassNames(layout, 'reader')} tour`}>
         <PuzzleHeader
-          link={link}
+          list={path?.skip ?? { label: texts.title, address: practiceAddress({ kind: 'puzzle' }) }}
           state={state}
           title={title}
           skip={layout.form === 'narrow' || win !== null ? wayOn?.skip : wayOn?.end}

@@ -10,14 +10,7 @@ import { currentSelfTest, variantToPractice } from '../../activities/progress/se
 import { findChallenge } from '../../content/challenges';
 import { progressWithQuizResult, type SavedAnswers } from '../../content/challenges/challenge-progress';
 import { parseWorksheet, type WorksheetItem, worksheetQuizAddress } from '../../content/challenges/worksheet-items';
-import {
-  CHALLENGE_LIST_TEXTS,
-  type Language,
-  PROGRESS_TEXTS,
-  useLocalizedResource,
-  useTexts,
-  WORKSHEET_TEXTS,
-} from '../../i18n';
+import { type Language, PROGRESS_TEXTS, useLocalizedResource, useTexts, WORKSHEET_TEXTS } from '../../i18n';
 import { isCount, PlaythroughContext, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
 import { navigate } from '../../store/address/url-writer';
 import { PageLoadingFallback } from '../../store/loading/lazy-component';
@@ -69,7 +62,7 @@ function OwnQuiz({ items }: { readonly items: readonly WorksheetItem[] }) {
 
 function LoadedQuiz({ items, review }: QuizPageProps) {
   const texts = useTexts(WORKSHEET_TEXTS).quiz;
-  const contents = useTexts(CHALLENGE_LIST_TEXTS);
+  const { pages } = useTexts();
   const { data: questions, failed, retry } = useLocalizedResource(loadQuestions, items);
   if (questions?.length) {
     // Each screen's heading takes the focus, because the focused button has disappeared.
@@ -86,7 +79,7 @@ function LoadedQuiz({ items, review }: QuizPageProps) {
       ) : (
         <main className="page-body">
           <PageHeading>{texts.none}</PageHeading>
-          <a href={practiceAddress({ kind: 'challenge' })}>{contents.all}</a>
+          <a href={practiceAddress({ kind: 'challenge' })}>{pages.practice}</a>
         </main>
       )}
     </PageShell>

@@ -9,16 +9,18 @@ import { Icon } from '../../ui';
 export function SandboxBackLink({ back }: { readonly back: SandboxOrigin }) {
   const texts = useTexts().pages;
   const exercise = useExerciseAddress();
+  const origin = sandboxOriginAddress(back);
+  const isSame = 'challenge' in back || exercise?.startsWith(`${origin}&`);
   const others = 'home' in back ? texts.home : 'room' in back ? texts.backToClass : texts.backToChallenges;
   return (
-    <a className="button head__back" href={('challenge' in back && exercise) || sandboxOriginAddress(back)}>
+    <a className="button head__back" href={(isSame && exercise) || origin}>
       <Icon name="previous" />
       {'chapter' in back ? texts.backToStory : 'question' in back ? texts.backToQuestion : others}
     </a>
   );
 }
 
-/** The URL names only the challenge, which may have been part of a quiz or of practice. The history entry keeps that page. */
+/** The URL names only the exercise, which may have been part of a quiz or of practice. The history entry keeps that. */
 function useExerciseAddress(): string | null {
   const [exercise] = useState(() => {
     const saved = historyState().exercise;

@@ -22,12 +22,13 @@ export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null })
   const { label } = useTexts().app.tools;
   const views = useViewItems();
   const isNarrow = form === 'narrow';
+  const example = back !== null && 'example' in back && back.example;
   return (
     <HeaderFrame page="play" content="stage">
       {!isNarrow && back === null && <PageLinks page="play" />}
-      {back !== null && <SandboxBackLink back={back} />}
+      {example ? <ExampleHeading id={example} /> : back !== null && <SandboxBackLink back={back} />}
       <div className="head__space" />
-      {(!isNarrow || back === null) && <RunName />}
+      {(!isNarrow || back === null) && !example && <RunName />}
       <RulesOff />
       {!isNarrow && (
         <MenuButton className="button button--plain" label={label} items={views}>
@@ -40,6 +41,11 @@ export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null })
     </HeaderFrame>
   );
 }
+
+const ExampleHeading = lazyComponent<{ id: string }>(
+  async () => (await import('./ExampleHeading')).ExampleHeading,
+  () => null,
+);
 
 /** A button that warns that rules are off and opens the rules panel. Its tooltip names the rules. */
 function RulesOff() {

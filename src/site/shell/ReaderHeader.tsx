@@ -1,6 +1,6 @@
-import type { ComponentProps } from 'react';
+import type { ComponentProps, MouseEventHandler } from 'react';
 import { useTexts } from '../../i18n';
-import { IconMenuButton, joinMenus, type MenuItem } from '../../ui';
+import { Icon, IconMenuButton, joinMenus, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { HeaderFrame } from './PageHeader';
 import { LanguageButton } from './PreferenceButtons';
@@ -19,3 +19,17 @@ export function ReaderHeader({ items, children, ...frame }: ReaderHeaderProps) {
     </HeaderFrame>
   );
 }
+
+export interface ExerciseTitleProps {
+  readonly title: string;
+  /** The link before the title. It leads out of the exercise, usually to the list that the exercise is in. */
+  readonly list: { readonly label: string; readonly address: string; readonly onClick?: MouseEventHandler };
+}
+
+export const ExerciseTitle = ({ title, list: { label, address, onClick } }: ExerciseTitleProps) => (
+  <a className="button button--plain reader__place" href={address} onClick={onClick} aria-label={`${label} / ${title}`}>
+    <Icon name="previous" size={12} />
+    <span className="reader__title">{`${label} / `}</span>
+    <span>{title}</span>
+  </a>
+);

@@ -4,6 +4,7 @@ import { saveVerdict } from '../../activities/code-editor/code-drafts';
 import { useCodeDraft } from '../../activities/code-editor/useRestorableDraft';
 import { sourceIn, userFunctionAddress } from '../../activities/code-editor/user-function-link';
 import { itemOfAction } from '../../activities/exercise/ExerciseFrame';
+import { useRulePath } from '../../activities/progress/useRulePath';
 import { USER_FUNCTION_TEXTS, useTexts } from '../../i18n';
 import type { StageView } from '../../picture/stage/stage-view';
 import { navigate } from '../../store/address/url-writer';
@@ -22,6 +23,7 @@ export interface CodeExercisePageProps {
   readonly className: string;
   readonly exercise: UserFunctionExercise;
   readonly code: string | null;
+  readonly from: string | undefined;
 }
 
 /**
@@ -39,7 +41,7 @@ const viewOf = ({ given }: UserFunctionExercise): Partial<StageView> => ({
 });
 
 /** A coding exercise: the function's inputs, an editor, and a cluster that runs the reader's code. */
-export function CodeExercisePage({ className, exercise, code }: CodeExercisePageProps) {
+export function CodeExercisePage({ className, exercise, code, from }: CodeExercisePageProps) {
   const { id } = exercise;
   const texts = useTexts(USER_FUNCTION_TEXTS);
   const words = texts.exercises[id];
@@ -48,6 +50,10 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
   const { source } = draft;
   usePageTitle(`${words.title} · Raftarium`);
   const next = USER_FUNCTION_EXERCISES[USER_FUNCTION_EXERCISES.indexOf(exercise) + 1];
+  const { pages } = useTexts();
+  const path = useRulePath(`code/${id}`, from);
+  const end =
+    path?.end ?? (next && { label: texts.next(texts.exercises[next.id].title), address: userFunctionAddress(next.id) });
   const [shared, setShared] = useState<string | null>(null);
   const items = [
     { label: texts.share, go: () => copyAddress(userFunctionAddress(id, source), () => setShared(source)) },
@@ -60,7 +66,7 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
       content="question"
       sandbox
       title={words.title}
-      list={{ label: texts.all, address: practiceAddress({ kind: 'code' }) }}
+      list={path?.skip ?? { label: pages.write, address: practiceAddress({ kind: 'code' }) }}
       place={{ challenge: exerciseChallengeId(id), variant: 1 }}
       items={items.map(itemOfAction)}
     />
@@ -89,9 +95,9 @@ export function CodeExercisePage({ className, exercise, code }: CodeExercisePage
             </>
           }
           next={
-            next === undefined ? null : (
-              <a className="button button--primary" href={userFunctionAddress(next.id)}>
-                {texts.next(texts.exercises[next.id].title)}
+            end && (
+              <a className="button button--primary" href={end.address}>
+                {end.label}
               </a>
             )
           }

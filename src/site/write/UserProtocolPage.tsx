@@ -3,6 +3,7 @@ import { showStage } from '../../activities/code-editor/CodeExercise';
 import { UserCodeConsole } from '../../activities/code-editor/UserCodeConsole';
 import { useCodeRun } from '../../activities/code-editor/useCodeRun';
 import { userCodeWorkerFaultOf } from '../../activities/code-editor/user-code-worker';
+import { useRulePath } from '../../activities/progress/useRulePath';
 import {
   allowUserCode,
   isUserCodeAllowed,
@@ -45,6 +46,7 @@ export interface UserProtocolPageProps {
   readonly className: string;
   /** The compressed source code from the link. */
   readonly code: string | null;
+  readonly from: string | undefined;
 }
 
 const RUNS = 1000;
@@ -62,8 +64,10 @@ type Result =
   | { readonly type: 'fault'; readonly fault: UserProtocolFault };
 
 /** A user protocol: its code, the cluster that runs it, and the fuzzer. */
-export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
+export function UserProtocolPage({ className, code, from }: UserProtocolPageProps) {
   const texts = useTexts(USER_PROTOCOL_TEXTS);
+  const { write } = useTexts().pages;
+  const list = useRulePath('code/own', from)?.skip ?? { label: write, address: practiceAddress({ kind: 'code' }) };
   const sent = useMemo(() => (code === null ? null : decompressUserCode(code)), [code]);
   const examples = (Object.keys(texts.names) as ExampleProtocolId[]).map((id) => exampleProtocolSource(texts, id));
   const draft = useProtocolDraft(exampleProtocolSource(texts, 'copying'), sent, examples);
@@ -85,7 +89,7 @@ export function UserProtocolPage({ className, code }: UserProtocolPageProps) {
   return (
     <EditorAndClusterLayout className={className} title={texts.title}>
       <p className="quiet">
-        <BackToListLink href={practiceAddress({ kind: 'code' })}>{texts.all}</BackToListLink>
+        <BackToListLink href={list.address}>{list.label}</BackToListLink>
       </p>
       <PageHeading className="write__ask">
         <span className="unseen">{texts.title} </span>

@@ -15,21 +15,22 @@ export interface WriteCodePageProps {
   readonly id: string;
   /** The compressed source code from the link. */
   readonly code: string | null;
+  readonly from: string | undefined;
 }
 
 /** Shows one coding exercise, or the editor for a whole protocol. */
-export function WriteCodePage({ id, code }: WriteCodePageProps) {
+export function WriteCodePage({ id, code, from }: WriteCodePageProps) {
   const layout = useMeasuredPageLayout();
   const exercise = USER_FUNCTION_EXERCISES.find((one) => one.id === id) ?? null;
   const className = layoutClassNames(layout, 'learn');
   return (
     <PageLayoutProvider value={layout}>
       {id === 'own' ? (
-        <OwnPage key={code} className={className} code={code} />
+        <OwnPage key={code} {...{ className, code, from }} />
       ) : exercise === null ? (
         <NotFoundPage kind="code" />
       ) : (
-        <CodeExercisePage key={`${exercise.id} ${code}`} className={className} exercise={exercise} code={code} />
+        <CodeExercisePage key={`${exercise.id} ${code}`} {...{ className, exercise, code, from }} />
       )}
     </PageLayoutProvider>
   );

@@ -8,10 +8,11 @@ export function rememberPreviousPage(hash: string): void {
   previous = hash;
 }
 
-/** The URL hash of the page that the reader came from, if it's one that asks questions. */
+/** The URL hash of the page that the reader came from, if it asks questions or belongs to a rule. */
 export function previousExerciseAddress(): string | null {
   const page = parseRoute(previous)?.page;
-  return page === 'challenge' || page === 'quiz' || page === 'round' ? previous : null;
+  const asks = page === 'challenge' || page === 'quiz' || page === 'round';
+  return asks || previous.includes('&from=rule-') ? previous : null;
 }
 
 /** Whether the reader is coming back from a sandbox that another page opened. */

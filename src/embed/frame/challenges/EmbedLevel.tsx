@@ -15,10 +15,11 @@ interface LevelProps {
 
 /** A level of "Be a server", with a button that loads the next level. */
 export function EmbedLevel({ embed, level, player }: LevelProps) {
+  const { pages } = useTexts();
   const words = useTexts(LEVEL_TEXTS);
   const next = LEVELS.at(LEVELS.indexOf(level) + 1);
   const end = next && {
-    label: words.next,
+    label: pages.nextExercise,
     go: () => void embed.loadChallenge(levelChallengeId(next.id), 1).catch(embed.fail),
   };
   return <EmbedExercise title={words.titles[level.id]} exercise={useLevel(level, player, end)} />;

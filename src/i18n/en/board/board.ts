@@ -13,7 +13,7 @@ const TAPS = { restart: 'restart it', read: 'read from it', wipe: 'wipe its disk
 export const boardTexts = {
   ...moveTexts,
   unwinnable: unwinnableTexts,
-  title: 'Puzzles',
+  title: 'Break it yourself',
   notRaft: 'Not Raft',
   firstGesture: (from: string, to: string): string => `Drag from ${from} to ${to}, or tap one and then the other.`,
   gesture: (canWrite: boolean, actions: readonly ServerAction[]): string =>
@@ -57,13 +57,10 @@ export const boardTexts = {
   picked: (own: number, right: number): string =>
     own === right ? `That’s right, it’s move ${right}.` : `You chose move ${own}, but it’s move ${right}.`,
   seeInTour: 'See it in the tour',
-  nextPuzzle: 'Next puzzle',
   playAgain: 'Play again',
   saveMoves: 'Save your moves as text',
   openInEditor: 'Open in the editor',
   openInFreePlay: 'Open in the sandbox',
-  listed: (number: number, title: string, status?: string): string =>
-    `${number}. ${title}${status ? ` (${status})` : ''}`,
   /** What the editor tells the author of a puzzle. */
   check: {
     searching: 'Searching for a solution…',

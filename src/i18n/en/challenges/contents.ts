@@ -70,8 +70,7 @@ export const challengeListTexts = {
   fresh: 'Not tried yet',
   noVariant: 'That variant doesn’t exist, so here’s the first one.',
 
-  number: (number: number, count: number) => `Challenge ${number} of ${count}`,
-  all: 'All challenges',
+  number: (number: number, count: number) => `Predict (${number} of ${count})`,
   /** The words that stand for the values 1, 2, 3, and so on, as in the tours. */
   values: ['tea', 'milk', 'cake', 'jam', 'bread', 'rice', 'soup', 'egg', 'pie'],
   timeLeft: (ms: number) => `${ms} ms left`,
@@ -156,14 +155,13 @@ export const challengeListTexts = {
   watch: (choice: string) => `See how this happens: ${choice}`,
   again: 'Watch again',
   another: 'Try another variant',
-  next: 'Next challenge',
 
   progress: {
     title: 'Your progress',
     kept: 'Stored only in this browser.',
     notKept: 'This browser can’t save your progress, so it will be lost when you close the page.',
     clear: 'Clear',
-    sure: 'Clear your answers to the challenges?',
+    sure: 'Clear all your predictions?',
     yes: 'Yes, clear them',
     no: 'No',
   },

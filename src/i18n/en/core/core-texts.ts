@@ -17,13 +17,13 @@ export const pageTexts = {
   article: { whole: 'Read it as an article', section: 'Read more in the article' },
   accessibility: 'Accessibility statement',
   play: 'Sandbox',
-  puzzles: 'Puzzles',
+  puzzles: 'Break it yourself',
   lab: 'Experiments',
   questions: 'FAQ',
   embed: 'Embed',
   summary: 'Raft on one page',
   example: 'Your own example',
-  write: 'Write a rule',
+  write: 'Code it',
   teach: 'Teach',
   menu: 'Menu',
   titles: {
@@ -38,7 +38,9 @@ export const pageTexts = {
   seeTerm: 'See it in action',
   backToQuestion: 'Back to the question',
   backToClass: 'Back to the class',
-  backToChallenges: 'Back to the challenges',
+  backToChallenges: 'Back to the exercise',
+  backToList: 'Back to the list',
+  nextExercise: 'Next exercise',
 
   /** The caption of the picture at the top of each of these pages. */
   openings: {

@@ -97,7 +97,7 @@ export const dialogTexts = {
     needs: (option: string): string => `This has no effect while “${option}” is off.`,
     allOn: 'All rules on',
     fresh: 'New cluster with these rules',
-    seeItBreak: 'See it break',
+    seeItBreak: 'Watch it break',
     practice: 'Practice this rule',
   },
 

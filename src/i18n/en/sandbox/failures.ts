@@ -1,6 +1,4 @@
-import { type RuleName, ruleNames } from './option-names';
-
-/** The stories behind "See it break." Most of their captions come from lessons, as `content/failure-stories.ts` lists. */
+/** The stories behind "Watch it break." Most of their captions come from lessons, as `content/failure-stories.ts` lists. */
 interface FailureText {
   readonly title: string;
   /** What goes wrong, for the list of stories. */
@@ -14,8 +12,29 @@ interface FailureText {
 const stories = <Rule extends string>(all: Record<Rule, FailureText>) => all;
 
 export const failureTexts = {
-  runWithout: (rule: RuleName): string => `Without “${ruleNames[rule]}”`,
-  inSandbox: 'A prepared run that opens in the sandbox.',
+  /** The switches that have a prepared run instead of a story. */
+  examples: {
+    sameTermClearsVote: ['Clearing a vote too soon', 'Watch S3’s vote when the first heartbeat arrives.'],
+    quorumHalf: ['Settling for half', 'Watch how many leaders the partition produces.'],
+    countSentAsAcked: ['Counting what was only sent', 'Watch when S1 commits, although it’s cut off.'],
+    timerOnAnyRpc: ['Resetting on every message', 'Watch the timers on S2 and S3 as others ask for votes.'],
+    noPreVote: ['A disruptive return', 'Watch S5’s term, and what happens to S1 when S5 returns.'],
+    preVoteIgnoresLowerTerm: ['Endless pre-votes', 'Watch whether S1 and S3 ever learn each other’s term.'],
+    noCheckQuorum: ['A leader that can’t hear', 'Watch the client wait while S1 keeps sending heartbeats.'],
+    acceptStaleLeader: ['Obeying an old leader', 'Watch what S3 does with an entry from term 1.'],
+    noConsistencyCheck: ['Appending without checking', 'Watch where S3 stores entry 2.'],
+    matchWholeLog: ['Acknowledging too much', 'Watch which of S1’s entries S2 counts as a replica.'],
+    overTruncate: ['Deleting without a conflict', 'Watch S3’s log when the slow heartbeat arrives.'],
+    noDedup: ['Applying a retry twice', 'Watch the value of x after the client retries.'],
+    readLocal: ['Answering without checking', 'Watch what S1 answers after it’s been replaced.'],
+    readNoNoop: ['Answering too soon', 'Watch what S2 answers right after it’s elected.'],
+    leaseDrift: ['Trusting a slow clock', 'Watch what S1 answers after S2 has written 2.'],
+    snapshotRules: ['Keeping a stale entry', 'Watch S3’s entry 2 when the snapshot arrives.'],
+    configJump: ['Switching all at once', 'Watch two majorities form with no server in common.'],
+    configBeforeNoop: ['Changing members too soon', 'Watch two leaders each remove a different server.'],
+    configOverlap: ['Two changes at once', 'Watch how few servers S1 needs to commit.'],
+    removeSelfEarly: ['Leaving too soon', 'Watch S2 try to win an election after S1 has left.'],
+  } as Readonly<Record<string, readonly [title: string, watch: string]>>,
   replay: 'Replay with the line on',
   stories: stories({
     countStaleReplies: {

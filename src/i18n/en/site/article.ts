@@ -9,7 +9,7 @@ export const articleTexts = {
   contents: 'Contents',
   inPaper: (section: string) => `In the paper: ${section}`,
   stepThrough: 'Step through it',
-  puzzle: 'Try the puzzle',
+  puzzle: 'Break it yourself',
   exercise: 'Try the exercise',
   rule: 'The rule',
   note: 'For implementers',

@@ -22,9 +22,8 @@ const sends = (from: number, first: number, last: number): string =>
 /** "Be a server": the reader decides for S3. */
 export const levelTexts = {
   title: 'Be a server',
-  place: (level: number, count: number) => `Level ${level} of ${count}`,
-  all: 'All levels',
-  lost: 'That level doesn’t exist, so here’s the first one.',
+  place: (level: number, count: number) => `Be a server (${level} of ${count})`,
+  lost: 'That exercise doesn’t exist, so here’s the first one.',
   titles: {
     'first-vote': 'First come, first served',
     'second-candidate': 'Two candidates',
@@ -150,7 +149,7 @@ export const levelTexts = {
       `You would have known at ${formatInstant(usual)} that entry ${index} is committed. Now ${late === null ? 'you never find out' : `it takes until ${formatInstant(late)}`}, because ${because}.`,
     none: (because: string) => `You got lucky. Nothing broke this time, even though ${because}.`,
   },
-  passed: (learnt: string): string => `Level passed. ${learnt}`,
+  passed: (learnt: string): string => `You passed. ${learnt}`,
   learnt: {
     'first-vote': 'Your vote gives S1 three out of five, so it becomes the leader.',
     'second-candidate': 'Each server votes once per term, so a term has at most one leader.',
@@ -164,6 +163,5 @@ export const levelTexts = {
     members: 'S1 and S2 could still elect their own leader, and they did.',
   },
   takeBack: 'Try again',
-  next: 'Next level',
   open: 'Open this run in the sandbox',
 };

@@ -4,7 +4,7 @@ type Described = readonly [title: string, about: string];
 const groups: Readonly<Record<string, Described | undefined>> = {
   'one-vote': ['One vote per term', 'If servers could vote twice, one term could have two leaders.'],
   majority: ['Wait for a majority', 'Any two majorities overlap, so two sides of a partition can’t both commit.'],
-  timeouts: ['Randomized timeouts', 'Servers that time out together split the vote, and no leader emerges.'],
+  timeouts: ['Election timeouts', 'Random timeouts prevent split votes, but needless ones unseat a healthy leader.'],
   'log-behind': ['Only up-to-date logs win', 'A leader that’s missing a committed entry would erase it.'],
   'newer-term': ['The higher term wins', 'Terms stop a replaced leader from overwriting its successor’s entries.'],
   check: ['The consistency check', 'Checking the previous entry keeps logs from diverging unnoticed.'],
@@ -43,33 +43,19 @@ export const practiceTexts = {
   allRules: 'All rules',
   learn: (part: string) => `Learn it: ${part}`,
   questions: 'Quick questions',
-  /** Each kind of exercise: what the reader does, what it's called, and how it works. */
+  /** Each kind of exercise has one name, which says what the reader does. */
   kinds: {
-    story: {
-      task: 'Watch it break',
-      name: 'Stories',
-      about: 'Each story changes one line of Raft, shows what goes wrong, and then replays with the correct line.',
-    },
-    challenge: {
-      task: 'Predict',
-      name: 'Challenges',
-      about: 'Each challenge pauses a cluster and asks what happens next. Make a prediction before you watch.',
-    },
-    level: {
-      task: 'Decide',
-      name: 'Levels',
-      about:
-        'You’re one server, and you decide how to handle each message. If you make a mistake, you see what breaks.',
-    },
-    puzzle: {
-      task: 'Break it yourself',
-      name: 'Puzzles',
-      about: 'One of Raft’s rules is off, and you control the network. Can you break the cluster?',
-    },
-    code: {
-      task: 'Code it',
-      name: 'Coding',
-      about: 'You write one function, and we supply the rest of the server. Then test it on a thousand clusters.',
-    },
-  },
+    story: [
+      'Watch it break',
+      'Step through what goes wrong with one line of Raft changed, and then see it done right.',
+    ],
+    example: ['Examples', 'These runs open in the sandbox with one rule off. Press Play to see what goes wrong.'],
+    challenge: ['Predict', 'A cluster is paused. Say what happens next, and then watch to see if you were right.'],
+    level: ['Be a server', 'You decide how to handle each message. If you make a mistake, you see what breaks.'],
+    puzzle: [
+      'Break it yourself',
+      'One of Raft’s rules is off, and you control the network. Can you break the cluster?',
+    ],
+    code: ['Code it', 'You write one function, and we supply the rest. Then test it on a thousand clusters.'],
+  } satisfies Record<string, Described>,
 };

@@ -16,9 +16,10 @@ export const siteSearchTexts = {
     scenario: 'Scenario',
     rule: 'Rule',
     summary: 'Summary',
-    story: 'See it break',
-    challenge: 'Challenge',
-    puzzle: 'Puzzle',
+    story: 'Watch it break',
+    challenge: 'Predict',
+    puzzle: 'Break it yourself',
+    code: 'Code it',
     level: 'Be a server',
     experiment: 'Experiment',
     page: 'Page',
@@ -72,8 +73,9 @@ export const siteSearchTexts = {
   /** Search entries for pages that aren't otherwise indexed, keyed by URL fragment. */
   exercises: {
     story: 'see it break, failure stories',
-    challenge: 'predict, then watch',
-    level: 'be a server',
+    challenge: 'challenges, predict, then watch',
+    level: 'levels',
+    puzzle: 'puzzles',
   } as Readonly<Record<string, string>>,
   pages: {
     'story=tour': {

@@ -6,7 +6,7 @@ export const summaryTexts = {
     'The Raft paper sums up its rules in its Figure 2. Here they are in plain English, plus what later sections add. Select a rule to see it run.',
   inFigure2: 'Figure 2',
   notInFigure2: 'not in Figure 2',
-  puzzle: 'Solve the puzzle',
+  puzzle: 'Break it yourself',
   write: 'Write it as a function',
   hadBug: (project: string, year: number) => `${project} had this bug in ${year}:`,
   own: {

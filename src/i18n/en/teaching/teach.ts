@@ -72,7 +72,7 @@ export const teachPageTexts = {
   courseNames: { lecture: 'One lecture, 90 minutes', weeks: 'Two weeks of self-study' },
   minutes: (count: number) => `${count} min`,
   day: (number: number) => `Day ${number}`,
-  kinds: { part: 'Tour', challenge: 'Predict', puzzle: 'Puzzle', quiz: 'Quiz' },
+  kinds: { part: 'Tour', challenge: 'Predict', puzzle: 'Break it yourself', quiz: 'Quiz' },
   quizOf: (count: number) => `${count} questions`,
   cite: 'How to cite',
   copyLine: 'Copy',

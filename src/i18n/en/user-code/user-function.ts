@@ -204,11 +204,10 @@ export const userFunctionTexts = {
   hunt: 'Test my code',
   stop: 'Stop',
   reset: 'Start over',
+  next: (title: string): string => `Next: ${title}`,
   share: 'Copy link',
   shared: 'Link copied',
   save: 'Save to a file',
-  next: (title: string): string => `Next: ${title}`,
-  all: 'All functions',
   badCode: 'Couldn’t read the code in this link, so here’s the starter code instead.',
   fromLink: 'This code came from a link or a file. It won’t run until you press a button.',
   drafts: {

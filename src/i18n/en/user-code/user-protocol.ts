@@ -48,7 +48,6 @@ export const userProtocolTexts = {
   shared: 'Link copied',
   save: 'Save to a file',
   open: 'Open a file',
-  all: 'All exercises',
   playing: 'The servers are running your code. Select one to crash it.',
   searching: (done: number, all: number): string =>
     done >= all

@@ -7,7 +7,7 @@ const TAPS = { restart: '重启', read: '读取', wipe: '清空磁盘' };
 export const boardTexts: typeof english = {
   ...moveTexts,
   unwinnable: unwinnableTexts,
-  title: '谜题',
+  title: '亲手让它出错',
   notRaft: '不是 Raft',
   firstGesture: (from, to) => `从 ${from} 拖到 ${to}，或者先点一个，再点另一个。`,
   gesture: (canWrite, actions) =>
@@ -44,12 +44,10 @@ export const boardTexts: typeof english = {
   pick: '加上这条规则，你的哪一步最先走不一样？',
   picked: (own, right) => (own === right ? `对，是第 ${right} 步。` : `你选了第 ${own} 步，其实是第 ${right} 步。`),
   seeInTour: '去导览里看看',
-  nextPuzzle: '下一题',
   playAgain: '再玩一次',
   saveMoves: '把走法存为文本',
   openInEditor: '在编辑器中打开',
   openInFreePlay: '在沙盒中打开',
-  listed: (number, title, status) => `${number}. ${title}${status ? `（${status}）` : ''}`,
   check: {
     searching: '正在搜索赢法……',
     fewest: (count) => `这道题能赢，最少要 ${count} 步。`,

@@ -70,8 +70,7 @@ export const challengeListTexts: typeof en = {
   fresh: '先猜第一题？',
   noVariant: '链接中的变体不存在，这里是第一个变体。',
 
-  number: (number, count) => `挑战 ${number}，共 ${count} 个`,
-  all: '全部挑战',
+  number: (number, count) => `做预测（${number}/${count}）`,
   values: ['茶', '牛奶', '蛋糕', '果酱', '面包', '米饭', '汤', '鸡蛋', '馅饼'],
   timeLeft: (ms) => `剩 ${ms} 毫秒`,
   roundTrip: (ms) => `往返 ${ms} 毫秒`,
@@ -153,14 +152,13 @@ export const challengeListTexts: typeof en = {
   watch: (choice) => `看看它是怎样产生的：${choice}`,
   again: '再看一遍',
   another: '换一个变体',
-  next: '下一个挑战',
 
   progress: {
     title: '你的进度',
     kept: '只保存在当前浏览器中。',
     notKept: '这个浏览器不保存数据，进度只在本页打开期间有效。',
     clear: '清除',
-    sure: '清除所有挑战的答题记录？',
+    sure: '清除你做过的所有预测？',
     yes: '是，清除',
     no: '否',
   },

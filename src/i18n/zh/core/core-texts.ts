@@ -19,13 +19,13 @@ const pages: typeof enPages = {
   article: { whole: '阅读文章版', section: '到文章里细读' },
   accessibility: '无障碍声明',
   play: '沙盒',
-  puzzles: '谜题',
+  puzzles: '亲手让它出错',
   lab: '模拟实验',
   questions: '问题',
   embed: '嵌入',
   summary: '一页 Raft',
   example: '你自己的例子',
-  write: '自己写规则',
+  write: '写代码',
   teach: '教学',
   menu: '菜单',
   titles: {
@@ -40,7 +40,9 @@ const pages: typeof enPages = {
   seeTerm: '在场景中查看',
   backToQuestion: '回到这个问题',
   backToClass: '回到课堂',
-  backToChallenges: '回到挑战',
+  backToChallenges: '回到练习',
+  backToList: '回到列表',
+  nextExercise: '下一个练习',
 
   openings: {
     lab: '平票了。这种事有多常见？',

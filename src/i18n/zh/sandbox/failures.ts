@@ -1,9 +1,28 @@
 import type { failureTexts as en } from '../../en/sandbox/failures';
-import { ruleNames } from './option-names';
 
 export const failureTexts: typeof en = {
-  runWithout: (rule) => `关掉“${ruleNames[rule]}”`,
-  inSandbox: '一次准备好的运行，在沙盒中打开。',
+  examples: {
+    sameTermClearsVote: ['过早清空投票记录', '留意第一次心跳到达时 S3 的投票记录。'],
+    quorumHalf: ['一半就算多数', '留意分区之后选出了几个领导者。'],
+    countSentAsAcked: ['发出去就算数', '留意被隔离的 S1 什么时候提交。'],
+    timerOnAnyRpc: ['收到消息就重置定时器', '留意别人来拉票时 S2 和 S3 的定时器。'],
+    noPreVote: ['一回来就捣乱', '留意 S5 的任期，以及它回来时 S1 会怎样。'],
+    preVoteIgnoresLowerTerm: ['没完没了的预投票', '留意 S1 和 S3 能否得知对方的任期。'],
+    noCheckQuorum: ['收不到回复的领导者', '留意 S1 不停地发心跳时，客户端等了多久。'],
+    acceptStaleLeader: ['听从旧领导者', '留意 S3 怎样处理任期 1 的条目。'],
+    noConsistencyCheck: ['不检查就追加', '留意 S3 把条目 2 存到了哪里。'],
+    matchWholeLog: ['确认得太多', '留意 S2 把 S1 的哪个条目算作了副本。'],
+    overTruncate: ['没有冲突也删除', '留意那条慢心跳到达时 S3 的日志。'],
+    noDedup: ['重试被执行了两次', '留意客户端重试之后 x 的值。'],
+    readLocal: ['不确认就回答', '留意 S1 被取代之后回答了什么。'],
+    readNoNoop: ['回答得太早', '留意 S2 刚当选时回答了什么。'],
+    leaseDrift: ['轻信走慢的时钟', '留意 S2 写入 2 之后，S1 回答了什么。'],
+    snapshotRules: ['快照后留下旧条目', '留意快照到达时 S3 的条目 2。'],
+    configJump: ['一下子全部切换', '留意两个互不相交的多数派怎样形成。'],
+    configBeforeNoop: ['过早变更成员', '留意两个领导者各移除了哪个节点。'],
+    configOverlap: ['同时进行两次变更', '留意 S1 只靠几个节点就提交了。'],
+    removeSelfEarly: ['走得太早', '留意 S1 离开之后，S2 还能不能当选。'],
+  },
   replay: '打开这一行再看一遍',
   stories: {
     countStaleReplies: {

@@ -8,7 +8,7 @@ export const articleTexts: typeof en = {
   contents: '目录',
   inPaper: (section) => `对应论文：${section}`,
   stepThrough: '逐步观看',
-  puzzle: '去解谜题',
+  puzzle: '亲手让它出错',
   exercise: '去做练习',
   rule: '规则',
   note: '实现细节',

@@ -9,9 +9,8 @@ const sends = (from: number, first: number, last: number): string =>
 
 export const levelTexts: typeof en = {
   title: '你来当节点',
-  place: (level, count) => `第 ${level} 关，共 ${count} 关`,
-  all: '所有关卡',
-  lost: '没有链接里说的这一关，这里是第一关。',
+  place: (level, count) => `你来当节点（${level}/${count}）`,
+  lost: '没有链接里说的这个练习，这里是第一个。',
   titles: {
     'first-vote': '谁先来，投给谁',
     'second-candidate': '两个候选人',
@@ -133,6 +132,5 @@ export const levelTexts: typeof en = {
     members: 'S1 和 S2 仍然能选出自己的领导者，而且真的选了。',
   },
   takeBack: '收回这一步',
-  next: '下一关',
   open: '在沙盒中打开这次运行',
 };

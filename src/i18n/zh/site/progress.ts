@@ -39,7 +39,7 @@ export const progressTexts: typeof en = {
     atTheEnd: '读完之后',
     summary: '所有规则都在这里，自测前后都可以拿来复习。',
     anyTime: '随时可玩',
-    practice: '每条规则都有对应的故事、谜题和问题。',
+    practice: '每条规则都可以看它如何出错、做预测，再亲手让它出错。',
     afterCourse: '学完课程之后',
     running: '七个选读章节，讲生产环境里会出什么问题，以及怎么应对。',
     begun: '读到一半的章节：',
@@ -71,7 +71,7 @@ export const progressTexts: typeof en = {
     backTo: (part) => `回到“${part}”`,
     skip: '跳过',
     review: '回顾错题',
-    puzzles: '去解谜题',
+    puzzles: '亲手让它出错',
     finishTest: (question) => `继续自测：第 ${question} 题`,
   },
   cases: {

@@ -18,8 +18,9 @@ export const siteSearchTexts: typeof en = {
     rule: '规则',
     summary: '一页 Raft',
     story: '看它如何出错',
-    challenge: '挑战',
-    puzzle: '谜题',
+    challenge: '做预测',
+    puzzle: '亲手让它出错',
+    code: '写代码',
     level: '你来当节点',
     experiment: '实验',
     page: '页面',
@@ -65,7 +66,7 @@ export const siteSearchTexts: typeof en = {
     'voted-for': 'votedFor 没有持久化, votedFor 不持久化, 重启丢失投票',
     'on-disk': '持久化状态, 落盘, fsync',
   },
-  exercises: { challenge: '先预测，再观察', level: '你来当节点' },
+  exercises: { challenge: '挑战, 先预测，再观察', level: '关卡', puzzle: '谜题' },
   pages: {
     'story=tour': {
       title: '15 分钟看懂 Raft',

@@ -6,7 +6,7 @@ export const summaryTexts: typeof en = {
   about: 'Raft 论文把规则汇总在图 2 里。这里用大白话讲一遍，再加上其他章节的补充。点任意一条，看它怎样运行。',
   inFigure2: '图 2',
   notInFigure2: '图 2 之外',
-  puzzle: '去解它的谜题',
+  puzzle: '亲手让它出错',
   write: '把它写成函数',
   hadBug: (project, year) => `${project} 在 ${year} 年出过这个错：`,
   own: {

@@ -72,7 +72,7 @@ export const teachPageTexts: typeof english = {
   courseNames: { lecture: '一堂 90 分钟的课', weeks: '两周自学' },
   minutes: (count: number) => `${count} 分钟`,
   day: (number: number) => `第 ${number} 天`,
-  kinds: { part: '导览', challenge: '预测', puzzle: '谜题', quiz: '测验' },
+  kinds: { part: '导览', challenge: '做预测', puzzle: '亲手让它出错', quiz: '测验' },
   quizOf: (count: number) => `${count} 道题`,
   cite: '如何引用',
   copyLine: '复制',

@@ -169,11 +169,10 @@ export const userFunctionTexts: typeof en = {
   hunt: '找出我的错误',
   stop: '停止',
   reset: '重新开始',
+  next: (title) => `下一个：${title}`,
   share: '复制链接',
   shared: '已复制链接',
   save: '保存为文件',
-  next: (title) => `下一个：${title}`,
-  all: '全部函数',
   badCode: '链接里的代码读不出来，所以显示原来的开头。',
   fromLink: '这段代码来自链接或文件，按下按钮才会运行。',
   drafts: {

@@ -46,7 +46,6 @@ export const userProtocolTexts: typeof en = {
   shared: '已复制链接',
   save: '保存为文件',
   open: '打开文件',
-  all: '全部练习',
   playing: '节点都按你的代码行动。点一个节点，可以让它宕机。',
   searching: (done, all) =>
     done >= all ? '找到了，正在找最短的经过……' : `已试 ${formatNumber(done)} 个集群，共 ${formatNumber(all)} 个`,

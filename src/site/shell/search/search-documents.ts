@@ -56,6 +56,7 @@ export type SearchDocumentKind =
   | 'challenge'
   | 'puzzle'
   | 'level'
+  | 'code'
   | 'experiment'
   | 'page'
   | 'command';
@@ -211,22 +212,15 @@ export async function loadSearchDocuments(language: Language): Promise<readonly 
       }),
     ),
     // A rule's prepared run is found as that rule.
-    ...exercises
-      .filter(({ id, address }) => id !== 'own' && !address.startsWith('#scenario='))
-      .map(({ kind, id, address, title, about }) =>
-        kind === 'code'
-          ? made('challenge', `write-${id}`, address, title, practice.kinds.code.task)
-          : made(kind, id, address, title, kind === 'challenge' ? '' : about),
-      ),
+    ...exercises.flatMap(({ kind, id, address, title, about }) => {
+      if (kind === 'example' || id === 'own') return [];
+      return made(kind, id, address, title, kind === 'challenge' || kind === 'code' ? '' : about);
+    }),
     ...Object.entries(lab.experiments as TitlesById).map(([id, { title, about }]) =>
       made('experiment', id, `#lab=${id}`, title, about, namesIn(search.experiments, id)),
     ),
     ...EXERCISE_KINDS.filter((kind) => kind !== 'code').map((kind) => {
-      const { name, task, about } = practice.kinds[kind];
-      return made('page', kind, practiceAddress({ kind }), name, about, [
-        task,
-        ...(namesIn(search.exercises, kind) ?? []),
-      ]);
+      return made('page', kind, practiceAddress({ kind }), ...practice.kinds[kind], namesIn(search.exercises, kind));
     }),
     made('page', 'questions', '#questions', pages.questions, reference.notes.questions ?? ''),
     made('page', 'lab', '#lab', pages.lab, reference.notes.lab ?? ''),

@@ -1,0 +1,34 @@
+import { useEffect } from 'react';
+import { saveWatched } from '../../activities/progress/practice-record';
+import { useRulePath } from '../../activities/progress/useRulePath';
+import { ruleOfExercise } from '../../content/practice-rules';
+import { FAILURE_TEXTS, useTexts } from '../../i18n';
+import { useAppState, useAppStore } from '../../store';
+import { Icon } from '../../ui';
+import { usePageLayout } from '../../views/layout/layout-hooks';
+
+/** The links and the title of an example from Practice. Until it plays, the caption says what to watch. */
+export function ExampleHeading({ id }: { readonly id: string }) {
+  const store = useAppStore();
+  const { back, next } = useTexts().pages.story;
+  const [title, watch = null] = useTexts(FAILURE_TEXTS).examples[id] ?? [];
+  const key = `story/${id}`;
+  const path = useRulePath(key, `rule-${ruleOfExercise(key)?.id ?? 'raft'}`)!;
+  const isNarrow = usePageLayout().form === 'narrow';
+  const isAtStart = useAppState(({ playback }) => playback.time === 0 && !playback.playing);
+  const isWatched = useAppState(({ playback: { climax, time } }) => climax !== null && time >= climax.at);
+  useEffect(() => store.setTask(isAtStart ? watch : null), [store, isAtStart, watch]);
+  useEffect(() => void (isWatched && saveWatched(key)), [isWatched, key]);
+  return (
+    <>
+      <a className="button head__back" href={path.skip.address}>
+        <Icon name="previous" />
+        {isNarrow ? back : path.skip.label}
+      </a>
+      {!isNarrow && <span className="head__run">{title}</span>}
+      <a className="button head__back" href={path.end.address}>
+        {isNarrow ? next : path.end.label}
+      </a>
+    </>
+  );
+}
