@@ -195,7 +195,6 @@ export const WHOLE_RAFT: PracticeRule = {
   more: ['challenge/many-groups', 'puzzle/raft', 'code/own'],
 };
 
-/** The exercise keys for a rule's cases. */
 export const caseKeysOf = ({ cases }: PracticeRule): string[] => Object.keys(cases).map((turn) => `turn/${turn}`);
 
 export const exerciseKeysOf = (rule: PracticeRule): string[] => [...caseKeysOf(rule), ...rule.others, ...rule.more];

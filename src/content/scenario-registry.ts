@@ -1,4 +1,3 @@
-/** The scenarios of all protocols. */
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-registry';
 import { parseScenarioName, qualifiedScenarioName } from '../engine/protocols/scenario-name';
 import type { AnyRun, Microseconds } from '../engine/sim';

@@ -46,7 +46,6 @@ export const SYLLABI = {
   ],
 } as const satisfies Readonly<Record<string, readonly SyllabusItem[]>>;
 
-/** An item's URL fragment. */
 export function syllabusItemAddress({ kind, id }: SyllabusItem): string {
   if (kind === 'puzzle') return `#puzzle=${id}`;
   if (kind === 'quiz') return `#quiz=${id}`;

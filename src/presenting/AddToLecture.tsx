@@ -21,7 +21,6 @@ interface AddToLectureProps {
   readonly onClose: () => void;
 }
 
-/** Offers to add the current step or its whole chapter. */
 export function AddChapterStepToLecture({ chapter, onClose }: AddToLectureProps & { readonly chapter: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const [stepId] = useState(stepOfPage);
@@ -57,7 +56,6 @@ export function AddScenarioToLecture({ text, onClose }: AddToLectureProps & { re
   return <AddToLectureDialog offers={[{ label: texts.thisExample, steps }]} onClose={onClose} />;
 }
 
-/** Offers to add the sandbox's current moment or all of its bookmarks. */
 export function AddRunToLecture({ onClose }: AddToLectureProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const store = useAppStore();

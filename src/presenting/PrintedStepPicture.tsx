@@ -1,4 +1,3 @@
-/** Draws a static picture of a lecture's step, for handouts, thumbnails, and exports. */
 import { lazy } from 'react';
 import { ChapterFigures } from '../activities/chapter/ChapterFigures';
 import { protocolIdOf } from '../engine/protocols/kit-registry';

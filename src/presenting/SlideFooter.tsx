@@ -13,7 +13,6 @@ import {
 import { countLectureSteps } from './plan/lecture-plan';
 import { useNextMove } from './useNextMove';
 
-/** A slide's footer, with the progress bar, keyboard hints, and lecture title. */
 export function SlideFooter({ quiet }: { readonly quiet: boolean }) {
   const { plan } = useLectureSession();
   const { improvised, timer } = useLectureState();

@@ -5,7 +5,6 @@ import { useEventListener } from '../ui/useEventListener';
 /** The pointer hides after this many milliseconds without movement. */
 const IDLE = 2500;
 
-/** Whether the pointer has neither moved nor tapped for a while. */
 export function useIdlePointer(): boolean {
   const [isIdle, setIdle] = useState(true);
   const timer = useRef(0);

@@ -1,4 +1,3 @@
-/** Finds and names an instructor's copies of a lecture. */
 import { type ReadyLectureId, readyLectureOf } from '../content/tours/catalog';
 import { LECTURE_LIMITS, type Lecture } from '../engine/share/lecture-file';
 import type { LectureEditorTexts } from '../i18n';

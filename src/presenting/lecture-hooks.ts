@@ -1,5 +1,3 @@
-/** React hooks for a lecture's session, current step, and keyboard shortcuts. */
-
 import { createContext, useContext, useLayoutEffect, useSyncExternalStore } from 'react';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
 import { lectureCommandForKey, useAppStore } from '../store';
@@ -23,7 +21,6 @@ export function useLectureState(): LectureState {
   return useSyncExternalStore(session.subscribe, session.state);
 }
 
-/** The step at the play head. */
 interface CurrentStep {
   /** Null before the first step of the run. */
   readonly step: SlideStep | null;
@@ -43,7 +40,6 @@ export function useCurrentStep(): CurrentStep {
   return { step: isAhead ? null : plan.steps[place.index], reached: place.index + (isAhead ? 0 : 1), isPast: side > 0 };
 }
 
-/** The step whose caption is on the slide. */
 export function useStepOfShownCaption(): CurrentStep {
   const { steps } = useLectureSession().plan;
   const index = announcedIndex(steps, useLectureState().place);
@@ -70,7 +66,6 @@ const AllowsContext = createContext<(id: string) => boolean>(always);
 
 export const LecturePermissionsProvider = AllowsContext.Provider;
 
-/** Returns a function that says whether an action is allowed here. */
 export const useLecturePermissions = () => useContext(AllowsContext);
 
 /**

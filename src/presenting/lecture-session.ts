@@ -87,9 +87,7 @@ export interface LectureEnvironment {
   readonly onEnd?: (direction: -1 | 1) => void;
   /** Opens another chapter or an edited lecture in this window, passing along the history state. */
   readonly openLecture?: (address: string, state: Record<string, unknown>, replace: boolean) => void;
-  /** Opens the Edit slide dialog in this window. */
   readonly openEditor?: () => void;
-  /** Moves the keyboard focus to the lecture's other window. */
   readonly focusOther?: () => void;
   /** Adds a listener for leaving or reloading the page, and returns a function that removes it. */
   readonly onLeave: (listener: () => void) => () => void;

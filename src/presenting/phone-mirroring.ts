@@ -1,4 +1,3 @@
-/** Mirrors the projector to the phones in a class. */
 import { useEffect, useLayoutEffect } from 'react';
 import { formatLinkTime } from '../engine/share/link-time-format';
 import { type AnyRun, type Microseconds, withBookmarks } from '../engine/sim';
@@ -23,7 +22,6 @@ export interface ProjectedStep extends Pick<Step, 'sentence' | 'voice' | 'hasNoC
   readonly view: StageView;
 }
 
-/** What is on the projector. */
 export interface ProjectedRunState {
   readonly run: AnyRun;
   readonly time: Microseconds;

@@ -12,7 +12,6 @@ const WAIT_MS = 1500;
 export interface PhoneOwnership {
   /** The window that the phones follow, or null if this one doesn't need to know or doesn't know yet. */
   readonly owner: 'here' | 'elsewhere' | null;
-  /** Takes the phones from any other window. */
   readonly take: () => void;
 }
 

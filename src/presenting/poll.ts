@@ -1,4 +1,3 @@
-/** A lecture's question that the class can vote on. */
 export interface ClassPollQuestion {
   /** The question's ID. For a challenge, that's the challenge's ID and variant, as in `healing.2`. */
   readonly question: string;
@@ -30,7 +29,6 @@ export interface PollPhase {
 interface PollPart {
   readonly label: string;
   readonly choices: readonly string[];
-  /** The indexes of the right choices. */
   readonly answer: readonly number[];
 }
 

@@ -41,9 +41,7 @@ interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'get
    */
   append(id: string, steps: readonly LectureStep[]): boolean;
   remove(id: string): void;
-  /** Undoes the latest removal. */
   restore(): void;
-  /** Whether the last change was saved. */
   isSaved(): boolean;
 }
 
@@ -164,13 +162,11 @@ function readKept(item: unknown): SavedLecture | null {
   return { id: item.id, lecture: found.value, changed, origin };
 }
 
-/** The ID of a saved lecture that's equal to this one. */
 export const savedIdOf = (lecture: Lecture, shelf = getSavedLectureStore()): string | undefined =>
   shelf.refresh().find((saved) => isSame(saved.lecture, lecture))?.id;
 
 let shared: SavedLectureStore | null = null;
 
-/** The store shared by the page. */
 export function getSavedLectureStore(): SavedLectureStore {
   if (shared === null) {
     const storage = browserStorage('localStorage');

@@ -5,7 +5,6 @@ import { useLectureSession, useLectureState } from './lecture-hooks';
 import type { NextMove } from './next-move';
 import { useWhatIf } from './what-if/useWhatIf';
 
-/** What Next would do now, with a description. */
 export function useNextMove(): NextMove & { readonly text: string } {
   const session = useLectureSession();
   const { presenter, moves } = useTexts(LECTURE_TEXTS);

@@ -76,14 +76,12 @@ export interface RunInstant<R extends AnyRun = AnyRun> {
   readonly time: Microseconds;
 }
 
-/** A part of a run to watch. */
 export interface RunSegment<R extends AnyRun = AnyRun> {
   readonly run: R;
   readonly from: Microseconds;
   readonly until: Microseconds;
 }
 
-/** One question of a challenge. */
 export interface ChallengeQuestionPart {
   readonly id: string;
   /** `one` has exactly one right choice, `several` has any number, and `each` asks for a yes or no on every choice. */
@@ -98,7 +96,6 @@ export type ChosenAnswerIndexes = readonly number[];
 
 export type AnswerChoice =
   | { readonly type: 'server'; readonly id: ServerId }
-  /** A number in digits. */
   | { readonly type: 'number'; readonly value: number }
   /** A range of numbers, where a null `to` means "or more". */
   | { readonly type: 'range'; readonly from: number; readonly to: number | null }
@@ -198,7 +195,6 @@ export const whichValueQuestion = (
     (choice) => (choice.type === 'text' ? choice.text === right : right === null),
   );
 
-/** A question with any number of right choices. */
 export function multipleChoiceQuestion(
   id: string,
   choices: readonly AnswerChoice[],

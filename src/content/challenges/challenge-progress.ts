@@ -94,7 +94,6 @@ export function challengeScoreOf({ answers }: ChallengeProgress, id: string | nu
   return { answered: own.length, right: right(own), certain: certain.length, certainRight: right(certain) };
 }
 
-/** The valid parts of saved progress. */
 export const challengeProgressOf = (saved: unknown): ChallengeProgress =>
   isRecord(saved)
     ? { answers: validEntries(saved.answers, isAnswer), tasks: validEntries(saved.tasks, isLink) }

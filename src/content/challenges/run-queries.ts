@@ -1,4 +1,3 @@
-/** Reads states and events from runs. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { RaftOptions } from '../../engine/raft';
 import {
@@ -65,12 +64,10 @@ export function withExtraAction(run: Run, time: Microseconds, action: Action): R
   return { ...run, actions };
 }
 
-/** The run with some of its initial options changed. */
 export function withRaftOptions(run: Run, options: Partial<RaftOptions>): Run {
   return { ...run, config: { ...run.config, options: { ...run.config.options, ...options } } };
 }
 
-/** The servers from S1 to S`count`, except for those in `without`. */
 export function serversExcept(count: number, ...without: readonly ServerId[]): ServerId[] {
   return Array.from({ length: count }, (_, i) => i + 1).filter((id) => !without.includes(id));
 }

@@ -123,7 +123,6 @@ function majorityOf(run: Run): number[] {
   return last?.type === 'partition' ? last.groups[0].slice().sort((a, b) => a - b) : [];
 }
 
-/** Length of the common prefix of two logs. */
 function commonPrefixLength(a: readonly number[], b: readonly number[]): number {
   const differ = a.findIndex((term, i) => term !== b[i]);
   return differ < 0 ? a.length : differ;

@@ -1,7 +1,6 @@
 import { seededRandom, seededRandomBetween } from '../../engine/utils';
 import { MAX_CHALLENGE_VARIANTS, SELF_TESTS } from './variant-numbers';
 
-/** A reproducible sequence of random numbers. */
 export class SeededRandom {
   private readonly seed: number;
   private readonly variant: number;

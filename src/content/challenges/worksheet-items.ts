@@ -10,7 +10,6 @@ import {
 } from './challenge-builders';
 
 export interface WorksheetItem {
-  /** The challenge's ID. */
   readonly id: string;
   /** The variant's number, counting from 1. */
   readonly variant: number;
@@ -28,14 +27,12 @@ export function parseWorksheet(text: string): readonly WorksheetItem[] {
   return [...items.values()];
 }
 
-/** Whether the text names a challenge that doesn't exist. */
 export const worksheetHasUnknownChallenge = (text: string): boolean =>
   text.split(',').some((part) => parseWorksheet(part).length === 0);
 
 export const serializeWorksheet = (items: readonly WorksheetItem[]): string =>
   items.map(({ id, variant }) => `${id}.${variant}`).join(',');
 
-/** The URL hash of an online quiz with a worksheet's questions. */
 export const worksheetQuizAddress = (items: readonly WorksheetItem[]): string => `#quiz=${serializeWorksheet(items)}`;
 
 /** @param place the ID of a missed question, or `done` for the screen that follows the review */

@@ -33,7 +33,6 @@ export interface Chapter extends ChapterLook {
   readonly basics?: PartKey;
   /** Whether values are drawn as the words in the chapter's texts, without keys, indexes, or no-ops. */
   readonly words?: boolean;
-  /** The chapter's runs, in order. */
   readonly acts: readonly ChapterAct[];
 }
 
@@ -101,7 +100,6 @@ export interface ChapterStep extends ChapterLook {
   readonly showsVerdicts?: true;
 }
 
-/** Whether a transition is the one to find, given the cluster right after it. */
 export type StepMatcher = (transition: Transition, cluster: SimulatedCluster) => boolean;
 
 type Pause =
@@ -110,7 +108,6 @@ type Pause =
   /** This many microseconds later, or earlier if it's negative. */
   | Microseconds;
 
-/** The value of a placeholder. */
 export type StepCaptionValue =
   | { readonly servers: readonly ServerId[] }
   /** A number written in digits, such as a term or an index. */

@@ -19,14 +19,12 @@ import type { ProtocolKit } from '../../engine/trace/protocol-kit';
 
 /** Access to the other groups and runs that are shown at the same time. */
 interface SiblingClusters {
-  /** The number of Raft groups in the run. */
   readonly groups: number;
   group(group: number): ClusterAtStep;
   /** The state of another protocol's run that's shown beside this one. */
   of(protocol: string): ClusterAtStep;
 }
 
-/** A value that a server has stored. */
 interface StoredValue extends StoredStateView {
   readonly text: string;
 }
@@ -95,7 +93,6 @@ export class ClusterAtStep {
     }));
   }
 
-  /** The servers that have stored this value. */
   serversStoring(text: string, look?: StoredStateView['look']): ServerId[] {
     const isIt = (value: StoredValue) => value.text === text && (look === undefined || value.look === look);
     return this.ids.filter((id) => this.storedValues(id).some(isIt));
@@ -116,7 +113,6 @@ export class ClusterAtStep {
     return this.ids.filter((id) => this.host(id).status === 'crashed');
   }
 
-  /** The highest term that any server knows. */
   get term(): Term {
     return Math.max(...this.ids.map((id) => this.view(id).term));
   }
@@ -139,7 +135,6 @@ export class ClusterAtStep {
     return this.ids.filter((id) => this.host(id).status === 'up' && this.server(id).role === 'candidate');
   }
 
-  /** The terms of a server's entries. */
   log(id: ServerId): Term[] {
     const { log } = this.view(id);
     return entriesBetween(log, 1, log.index).map(({ term }) => term);
@@ -174,7 +169,6 @@ export class ClusterAtStep {
     return this.cluster.clients[client - 1].recent.at(-1)?.value ?? '';
   }
 
-  /** The value of a key in a server's state machine. */
   value(id: ServerId, key: string): string | null {
     return this.host(id).store.values.get(key) ?? null;
   }

@@ -19,12 +19,9 @@ import { fact, on } from '../vocabulary';
 import type { Chapter, ChapterAct, ChapterStep, SideBySideRun, StepCaptionValues, StepMatcher } from './chapter-types';
 import { ClusterAtStep, EMPTY_TRANSITION } from './cluster-at-step';
 
-/** A step with its position in the chapter and its time in the run. */
 export interface LocatedStep {
   readonly step: ChapterStep;
-  /** The step's index in the chapter. */
   readonly index: number;
-  /** The index of the step's act. */
   readonly act: number;
   readonly time: Microseconds;
   /** The time of the transition that the step matched. In an act with several runs, it equals `time`. */
@@ -183,7 +180,6 @@ export function captionValuesAt(step: ChapterStep, at: ClusterAtStep): StepCapti
   return { ...commonFacts(at), ...step.facts?.(at) };
 }
 
-/** Values for the placeholders of a step's suggestion of what to try. */
 export function tryItValuesAt(
   chapter: Chapter,
   positions: readonly LocatedStep[],

@@ -1,4 +1,3 @@
-/** Shorthand for writing a chapter's steps. */
 import type { LogIndex, ServerId } from '../../engine/cluster-model';
 import type { LogCellRange } from '../../engine/trace/step-subject';
 import type { ChapterStep, StepMatcher } from './chapter-types';

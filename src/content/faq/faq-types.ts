@@ -21,14 +21,12 @@ export interface FaqQuestion {
   readonly bug?: RealBug;
 }
 
-/** A bug that a real project had. */
 export interface RealBug {
   /** The rule to disable to reproduce the bug. */
   readonly rule: RuleSwitch;
   /** The summary line that the bug violates. */
   readonly line: SummaryLineId;
   readonly project: string;
-  /** The year of the report. */
   readonly year: number;
   /** Whether we know of a fix that references the report. */
   readonly isFixed: boolean;
@@ -51,13 +49,11 @@ interface ScenarioMoment extends Pick<ChapterStep, 'about' | 'stage' | 'without'
 
 export type FaqIllustration = ChapterStepRef | ScenarioMoment;
 
-/** A page of third-party documentation. */
 interface Reference {
   readonly title: string;
   readonly url: string;
 }
 
-/** Questions under one heading. */
 export interface FaqTopic {
   readonly id: string;
   readonly questions: readonly FaqQuestion[];

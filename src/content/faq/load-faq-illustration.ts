@@ -1,9 +1,7 @@
-/** Opens a question's run at the moment that shows the answer. */
 import { assert } from '../../engine/utils';
 import { type Chapter, findChapter, type LocatedStep, locateSteps } from '../chapters';
 import type { FaqIllustration } from './faq-types';
 
-/** A chapter with a single run, and the step at which it stops. */
 export interface LoadedFaqIllustration {
   readonly chapter: Chapter;
   readonly position: LocatedStep;

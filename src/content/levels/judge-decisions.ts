@@ -10,7 +10,6 @@ export type PendingLevelDecision = {
   readonly [D in LevelDecisionKind]: DueDecision<D> & { readonly choices: readonly DecisionAnswerOf<D>[] };
 }[LevelDecisionKind];
 
-/** A decision that the reader has made. */
 export interface JudgedLevelDecision {
   readonly due: PendingLevelDecision;
   readonly answer: DecisionAnswer['answer'];
@@ -27,7 +26,6 @@ export function levelRunWithAnswers({ run }: Pick<BeAServerLevel, 'run'>, answer
   return { ...run, actions: [...run.actions, ...answers].sort((a, b) => a.at - b.at) };
 }
 
-/** Adds an answer to the reader's answers. */
 export function withLevelAnswer(
   answers: LevelAnswers,
   { decision, at, by }: PendingLevelDecision,
@@ -78,7 +76,6 @@ function choicesOf({ decision, raftAnswer, server, message }: DueDecision): read
   return [true, false];
 }
 
-/** What the reader has decided, in order. */
 export function judgedLevelDecisions(level: BeAServerLevel, answers: LevelAnswers): readonly JudgedLevelDecision[] {
   return answers.flatMap(({ action }, i) => {
     const due = nextPendingLevelDecision(level, answers.slice(0, i));

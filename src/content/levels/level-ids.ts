@@ -1,6 +1,5 @@
 export type LevelId = (typeof LEVEL_IDS)[number];
 
-/** The levels' IDs, in order. */
 export const LEVEL_IDS = [
   'first-vote',
   'second-candidate',

@@ -3,7 +3,6 @@ import type { ServerId } from '../../engine/cluster-model';
 import type { Microseconds, Run } from '../../engine/sim';
 import type { LevelId } from './level-ids';
 
-/** The kinds of decisions that readers make in a level. */
 export type LevelDecisionKind =
   'grantVote' | 'standForElection' | 'countVotes' | 'acceptEntries' | 'keepEntries' | 'commitEntries';
 

@@ -74,7 +74,6 @@ function lastSightOf({ at: broken, servers }: Violation, run: Run): Microseconds
 }
 
 interface Progress {
-  /** The next leader. */
   leader: { readonly at: Microseconds; readonly server: ServerId } | null;
   /** When each further entry is first committed by any server (`commit`), and by the reader's server (`behind`). */
   readonly commit: Map<LogIndex, Microseconds>;

@@ -7,7 +7,6 @@ import { initialRunOfPlan, performPlanSteps, type ScenarioPlan } from './scenari
 /** How long after the last action a chapter may go on. */
 const TIME_AFTER_LAST_ACTION = 2000 * MILLISECOND;
 
-/** The run of a plan, for an act. */
 export function chapterActRunOfPlan(
   protocol: NonRaftProtocolId,
   plan: Pick<ScenarioPlan, 'seed' | 'config' | 'steps'>,
@@ -17,7 +16,6 @@ export function chapterActRunOfPlan(
   return { id: null, run: done.trace.run, until: done.time + TIME_AFTER_LAST_ACTION };
 }
 
-/** How a client's last request went. */
 export interface LastClientRequest {
   readonly value: string;
   readonly status: 'waits' | 'done' | 'refused';

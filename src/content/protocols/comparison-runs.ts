@@ -33,7 +33,6 @@ export type ComparedProtocol = (typeof COMPARED_PROTOCOLS)[number];
 const FAILURE_IDS = ['leader-dies', 'split', 'majority-gone', 'slow-disk'] as const;
 export type ComparedFailure = (typeof FAILURE_IDS)[number];
 
-/** The run of a protocol with one failure. */
 interface TroubledRun {
   readonly run: AnyRun;
   /** When the failure or the pending write begins, whichever is first. */
@@ -126,7 +125,6 @@ const withClients = (clients: typeof CLIENTS, run: AnyRun): AnyRun => ({
 
 interface CrashConditions extends Pick<RunConfig, 'servers' | 'timing' | 'network' | 'disk'> {
   readonly seed: number;
-  /** How long the leader is down. */
   readonly downtime: Microseconds;
 }
 

@@ -1,4 +1,3 @@
-/** The scenarios for protocols other than Raft. */
 import type { NonRaftProtocolId } from '../../engine/protocols/protocol-definition';
 import { COUNTEREXAMPLE_PLANS } from './counterexamples';
 import { NAIVE_REPLICATION_SCENARIO_PLANS } from './naive-replication';
@@ -18,7 +17,6 @@ export const SCENARIO_PLANS: Readonly<Record<NonRaftProtocolId, readonly Scenari
   'viewstamped-replication': VIEWSTAMPED_SCENARIO_PLANS,
 };
 
-/** Whether this is a protocol other than Raft that has scenarios. */
 export const hasScenarioPlans = (id: string): id is NonRaftProtocolId => Object.hasOwn(SCENARIO_PLANS, id);
 
 /** A protocol's demonstrations, followed by its counterexamples. */

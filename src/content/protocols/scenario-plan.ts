@@ -57,7 +57,6 @@ export function scenarioFromPlan(id: NonRaftProtocolId, plan: ScenarioPlan): Non
   return { id: plan.id, protocol: id, ...carriedOut, start: startOf(carriedOut) };
 }
 
-/** A plan's run before any of its actions. */
 export const initialRunOfPlan = (
   protocol: string,
   { seed = 1, config }: Pick<ScenarioPlan, 'seed' | 'config'>,
@@ -127,7 +126,6 @@ export function nextMatchingTransition(
   return null;
 }
 
-/** A step that drops a message in flight between two servers. */
 export function loseMessagePlanStep(type: string, from: ServerId, to: ServerId): ScenarioPlan['steps'][number] {
   const sentBy = ({ events }: AnyTransition) =>
     events

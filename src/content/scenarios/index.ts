@@ -39,7 +39,6 @@ export const SCENARIOS: readonly Scenario[] = [
   ...RULE_COUNTEREXAMPLES,
 ];
 
-/** The counterexample that shows why a rule exists. */
 export function counterexampleScenarioFor(rule: RuleSwitch): Scenario {
   const found = SCENARIOS.find(({ breaking }) => breaking?.rule === rule);
   assert(found !== undefined, 'every rule has a scenario that breaks it');

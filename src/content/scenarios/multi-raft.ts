@@ -1,4 +1,3 @@
-/** The scenario for the chapter on multiple Raft groups. */
 import { MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
 import { randomTimeoutConfig, type Scenario, scriptedRun } from './scenario-builders';

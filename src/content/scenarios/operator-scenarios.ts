@@ -1,4 +1,3 @@
-/** Scenarios about operating a cluster. */
 import { defaultRunConfig, type LinkQuality, MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
 import { randomTimeoutConfig, type Scenario, scriptedRun, type TimedAction } from './scenario-builders';
@@ -20,7 +19,6 @@ export const addBeforeRemoveScenario: Scenario = {
   until: 800 * MILLISECOND,
 };
 
-/** A cluster of two servers loses one. */
 export const twoServersScenario: Scenario = {
   id: 'two-servers',
   topic: 'elections',

@@ -19,7 +19,6 @@ import { ms } from '../vocabulary';
 export type ScenarioTopic =
   'works' | 'elections' | 'log' | 'members' | 'snapshots' | 'calm' | 'clients' | 'groups' | 'shortest';
 
-/** A named run with its length. */
 export interface Scenario {
   readonly id: string;
   /** One line in English about what the scenario shows. Readers see the text from `i18n` instead. */
@@ -35,7 +34,6 @@ export interface Scenario {
   readonly breaking?: BrokenRule;
 }
 
-/** The broken rule and its consequence. */
 interface BrokenRule {
   readonly rule: RuleSwitch;
   /** The property that ends up violated, or null if the only cost is time or an election. */
@@ -64,7 +62,6 @@ export function toRecordedActions(...steps: TimedAction[]): RecordedAction[] {
     });
 }
 
-/** A Raft run that follows a script. */
 export const scriptedRun = (seed: number, config: RunConfig, steps: readonly TimedAction[]): Run => ({
   ...createRaftRun(seed, config),
   actions: toRecordedActions(...steps),

@@ -7,7 +7,6 @@ export interface SummaryLine {
   readonly id: string;
   /** The tour and the name of the step that teaches this line. */
   readonly step: readonly [tour: string, name: string];
-  /** The figure that illustrates this line. */
   readonly figure: SummaryFigureId;
   /** The engine's rules that this line states. */
   readonly rules?: readonly RuleId[];

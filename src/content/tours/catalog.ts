@@ -3,7 +3,6 @@ export interface Tour {
   readonly id: string;
 }
 
-/** The tours, in reading order. */
 export const TOURS: readonly Tour[] = [{ id: 'tour' }, { id: 'tour-2' }, { id: 'tour-3' }];
 
 export const isTour = (id: string | null): boolean => TOURS.some((tour) => tour.id === id);

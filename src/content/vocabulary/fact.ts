@@ -1,4 +1,3 @@
-/** Values for the placeholders of a caption. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { StepCaptionValue } from '../chapters/chapter-types';
 

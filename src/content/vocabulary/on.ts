@@ -24,25 +24,21 @@ export const action =
   ({ action }) =>
     action?.type === type && fits(server, 'server' in action ? action.server : null);
 
-/** A rule of the run's protocol fires. */
 export const rule =
   (id: string, server?: ServerId): TransitionMatcher =>
   (step) =>
     step.rules.includes(id) && fits(server, step.server);
 
-/** A server learns a decision. */
 export const decision =
   (server?: ServerId): TransitionMatcher =>
   (step) =>
     step.events.some(({ type }) => type === 'decide') && fits(server, step.server);
 
-/** A disk write is done. */
 export const diskWrite =
   (server?: ServerId): TransitionMatcher =>
   (step) =>
     step.kind === 'diskWrite' && fits(server, step.server);
 
-/** A client's operation ends with this status. */
 export const clientResponse =
   (status: 'ok' | 'unknown' = 'ok'): TransitionMatcher =>
   ({ events }) =>
@@ -73,7 +69,6 @@ export const send =
         fits(to, event.flight.packet.to),
     );
 
-/** A server handles a message of this type. */
 export const receive =
   (type: PacketType, to?: number, from?: number): StepMatcher =>
   ({ kind, flight }) =>

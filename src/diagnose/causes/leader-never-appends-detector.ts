@@ -1,5 +1,3 @@
-/** Detects a leader that never appends an entry. */
-
 import type { ServerId, Term } from '../../engine/cluster-model';
 import type { Microseconds, Transition } from '../../engine/sim';
 import { isMitLabRecording } from '../recordings';

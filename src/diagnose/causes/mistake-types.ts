@@ -109,7 +109,6 @@ export abstract class MistakeDetector {
 
   abstract see(transition: Transition, cluster: SimulatedCluster): void;
 
-  /** Called at the end of the recording. */
   end?(at: Microseconds, cluster: SimulatedCluster): void;
 }
 
@@ -130,14 +129,11 @@ export class MistakeDetectorContext {
   readonly messages = new Map<number, Message>();
   /** The messages that the current transition sends to other servers. */
   sent: readonly Message[] = [];
-  /** When each message was sent. */
   readonly sentAt = new Map<number, Microseconds>();
   /** The receiver's state around the latest delivery of each RequestVote and AppendEntries, by message ID. */
   readonly receipts = new Map<number, Receipt>();
-  /** The known candidates in each term. */
   readonly stood = new Map<Term, Set<ServerId>>();
   readonly name: (server: ServerId) => string;
-  /** Which kinds of events the recording includes. */
   readonly coverage: RecordingCoverage;
   readonly recording: Recording;
   /** How long a lack of progress may last before it's a stall. */
@@ -191,12 +187,10 @@ export class MistakeDetectorContext {
     this.stood.set(term, (this.stood.get(term) ?? new Set()).add(server));
   }
 
-  /** Whether a server was a candidate in a term. */
   hasStood(server: ServerId, term: Term): boolean {
     return this.stood.get(term)?.has(server) ?? false;
   }
 
-  /** Whether a server led a term, or may have. */
   mayHaveLed(server: ServerId, term: Term): boolean {
     return this.hasStood(server, term) || this.leaders.get(term) === server;
   }

@@ -24,11 +24,9 @@ interface LeaderlessPeriod {
   isDisturbed: boolean;
 }
 
-/** A denied vote. */
 interface Refusal extends Candidacy {
   readonly voter: ServerId;
   readonly votedFor: ServerId | null;
-  /** Whether the candidate's log was behind the voter's. */
   readonly isBehind: boolean;
   readonly at: Microseconds;
 }

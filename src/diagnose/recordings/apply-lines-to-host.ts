@@ -1,5 +1,3 @@
-/** Applies lines of a recording to a server and its disk. */
-
 import {
   EMPTY_CONFIGURATION,
   EMPTY_LOG,
@@ -32,7 +30,6 @@ import type { ServerStatePatch } from './recorded-step';
 
 const NEVER = Number.POSITIVE_INFINITY;
 
-/** Updates a server to the state in a line. */
 export function applyServerStatePatch(
   host: ServerHost,
   patch: ServerStatePatch,

@@ -1,4 +1,3 @@
-/** Counts what a recording leaves out or contradicts. */
 import type { RecordingCaveat, RecordingCaveatType } from '../../engine/trace/trace-types';
 
 export class RecordingCaveatCounter {

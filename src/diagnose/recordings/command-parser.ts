@@ -14,7 +14,6 @@ const OPERATIONS = ['put', 'append', 'get', 'inc', 'cas'] as const;
 
 const NOOP: Command = { type: 'noop' };
 
-/** The command of an entry that the recording does not describe. */
 export const UNKNOWN_COMMAND: Command = { type: 'opaque', text: '' };
 
 interface Parts {

@@ -21,7 +21,6 @@ export type RecordingDecodeResult =
 /** An unfinished line is rejected once it grows longer than this. */
 const MAX_LINE_CHARS = 16_000_000;
 
-/** Decodes a complete text. */
 export function decodeRecording(text: string): RecordingDecodeResult {
   const decoder = new RecordingDecoder();
   decoder.feed(text);

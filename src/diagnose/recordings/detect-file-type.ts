@@ -1,5 +1,3 @@
-/** Detects whether a file is a recording from its beginning. */
-
 /** How much is inspected to detect the type of a file (in bytes) or of a text (in characters). */
 export const FILE_SNIFF_LENGTH = 200_000;
 

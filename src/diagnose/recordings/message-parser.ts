@@ -9,7 +9,6 @@ import type { JsonFieldReader, JsonObject } from './json-field-reader';
 import type { NodeIdRegistry } from './node-id-registry';
 import type { RecordedStateParser } from './state-parser';
 
-/** The fields that all messages share. */
 type Envelope = Pick<Message, 'id' | 'from' | 'to' | 'term'>;
 
 interface Parts {

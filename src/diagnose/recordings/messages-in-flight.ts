@@ -27,13 +27,11 @@ export class RecordedMessagesInFlight {
   private readonly copies = new Map<number, Copy[]>();
   private readonly all: Copy[] = [];
   private readonly latencies: Microseconds[] = [];
-  /** Counter for the keys of message copies. */
   private keys = 0;
   private firstSent: number | null = null;
   /** The IDs of messages that were received but never recorded as sent. */
   private readonly unsent = new Set<number>();
 
-  /** How many messages are recorded as sent. */
   get sent(): number {
     return this.copies.size;
   }

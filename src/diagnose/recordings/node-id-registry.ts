@@ -1,10 +1,7 @@
-/** Assigns numeric IDs to the server and client names in a recording. */
-
 import { type Configuration, EMPTY_CONFIGURATION, type ServerId } from '../../engine/cluster-model';
 import { isRecord } from '../../engine/utils';
 import type { JsonFieldReader } from './json-field-reader';
 
-/** The most servers that a cluster can have. */
 export const MAX_RECORDED_SERVERS = 9;
 
 export class NodeIdRegistry {

@@ -38,7 +38,6 @@ export type ExpectedFieldValue =
 
 const MAX_LISTED_VALUES = 12;
 
-/** A short form of a value, for error messages. */
 export function abbreviateValue(value: unknown): string {
   const text = JSON.stringify(value) ?? '';
   return text.length > 60 ? `${text.slice(0, 57)}…` : text;

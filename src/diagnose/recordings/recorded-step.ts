@@ -1,4 +1,3 @@
-/** Types for the steps of a recording, as they were parsed. */
 import type { Entry, Log, LogIndex, Operation, Role, ServerId, Term } from '../../engine/cluster-model';
 import type { Snapshot } from '../../engine/raft';
 import type {
@@ -26,7 +25,6 @@ export interface RecordedStep {
   readonly items: readonly RecordedStepItem[];
 }
 
-/** What a line adds to a step. */
 export type RecordedStepItem =
   | { readonly type: 'state'; readonly patch: ServerStatePatch }
   | { readonly type: 'send'; readonly flight: Flight }
@@ -64,6 +62,5 @@ export interface ServerStatePatch {
   /** Indexed by `ServerId`. */
   nextIndex?: LogIndex[];
   matchIndex?: LogIndex[];
-  /** When the election timer fires. */
   electionAt?: Microseconds;
 }

@@ -82,7 +82,6 @@ export class RecordingCoverage {
     return this.has(server, 'log') || (this.senders.has(server) && !this.owners.has(server));
   }
 
-  /** The properties that cannot be checked, even if no line is missing. */
   get unproven(): readonly PropertyId[] {
     const hasLogs = [...this.leaders].every((server) => this.hasLog(server));
     return [

@@ -1,5 +1,3 @@
-/** Turns a recording into a trace, like that of a simulated run. */
-
 import { entriesBetween } from '../../engine/cluster-model';
 import { RAFT_KIT } from '../../engine/protocols/raft';
 import {

@@ -15,7 +15,6 @@ export interface Recording {
   /** The initial state of each server, or null if it starts empty. Index 0 is S1. */
   readonly initial: readonly (ServerStatePatch | null)[];
   readonly features: RecordingFeatures;
-  /** Bounds of the election timeout, if known. */
   readonly electionTimeout: { readonly min: Microseconds; readonly max: Microseconds } | null;
   /** The file's own time at the start of the recording, in milliseconds. */
   readonly zero: number;

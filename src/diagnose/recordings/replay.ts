@@ -49,7 +49,6 @@ export function nextRecordedStepTime({ steps }: Recording, { transitions }: Simu
   return transitions < steps.length ? steps[transitions].at : Number.POSITIVE_INFINITY;
 }
 
-/** Applies one step to the cluster. */
 class StepApplier {
   private readonly cluster: SimulatedCluster;
   private readonly step: RecordedStep;

@@ -15,7 +15,6 @@ type StepHeader = Pick<RecordedStep, 'kind'> & Partial<Omit<RecordedStep, 'at' |
 
 export class RecordedStepBuilder {
   readonly all: UnfinishedRecordedStep[] = [];
-  /** The current line number. */
   line = 0;
   /** The time that the open step's lines have, before `timeOf` made it unique. */
   private time: Microseconds = Number.NEGATIVE_INFINITY;
@@ -28,7 +27,6 @@ export class RecordedStepBuilder {
     return Math.max(last + 1, time);
   }
 
-  /** The sequence number of the open step. */
   get sequence(): TransitionNumber {
     return this.all.length;
   }

@@ -42,7 +42,6 @@ export function SequenceNames({ layout }: LayoutProps) {
   ];
 }
 
-/** Draws the part of the diagram between `top` and `bottom`. */
 export function SequenceFigure({
   layout,
   top = 0,

@@ -113,7 +113,6 @@ function belowLastTally(rows: readonly SequenceRow[], { kind, events }: Sequence
   return rows.findLastIndex((row) => row.events.some(isTally)) + 1;
 }
 
-/** The diagram of what has happened by a time. */
 export function sequenceAt(planned: Sequence, until: Microseconds): Sequence {
   const rows = planned.rows
     .filter(({ from }) => from <= until)

@@ -1,4 +1,3 @@
-/** Partitions and cut links, as the sequence diagram shows them. */
 import { type AnyCluster, directedLinkIndex } from '../../engine/sim';
 import type { Connectivity, SequenceNote, SequenceWording } from './sequence-types';
 import { trafficChanges } from './setting-changes';

@@ -1,4 +1,3 @@
-/** Why a leader can't commit an entry or answer a read. */
 import { type Configuration, entryAt, highestValueOnQuorum, isQuorum } from '../../engine/cluster-model';
 import { type AnyCluster, type AnyTransition, isLinkCut } from '../../engine/sim';
 import type { CommitHistory } from './commit-history';

@@ -1,4 +1,3 @@
-/** The labels on the sequence diagram's arrows. */
 import { type Entry, type Operation, termAt } from '../../engine/cluster-model';
 import { isCandidateUpToDate, type Message as RaftMessage, type RaftServer } from '../../engine/raft';
 import {
@@ -43,7 +42,6 @@ export function entriesLabel(entries: readonly Entry[], wording: SequenceWording
 export const valuesLabel = (values: readonly string[], { texts }: SequenceWording): string =>
   values.length > MAX_LISTED ? texts.message.values(values.length) : texts.parts(values);
 
-/** The index of the last entry in an AppendEntries request. */
 export function lastIndexIn(packet: Flight<AnyProtocolTypes>['packet'], { kit }: SequenceWording): number | undefined {
   const request = isServerToServerPacket(packet) ? kit.summarizeRequest?.(packet) : null;
   return request?.type === 'append' ? request.entries.at(-1)?.index : undefined;

@@ -1,4 +1,3 @@
-/** Texts that sum up a row or a whole sequence diagram. */
 import { rollup } from 'd3';
 import type { Microseconds } from '../../engine/sim';
 import { formatInstant } from '../../i18n/format-numbers';

@@ -1,4 +1,3 @@
-/** Places the columns, rows, and labels of a sequence diagram, in pixels. */
 import { breakLines, fitName, wrapText } from '../marks/fit-text';
 import { type Box, estimateTextWidth } from '../primitives/geometry';
 import { arrowsSentIn, endsIn, isShortStub } from './arrange-rows';

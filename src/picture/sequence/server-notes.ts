@@ -1,4 +1,3 @@
-/** The notes on the servers' lifelines. */
 import { entriesBetween } from '../../engine/cluster-model';
 import { type AnyServerSummary, type AnyTransition, isLinkCut } from '../../engine/sim';
 import * as change from '../../engine/trace/explain/detect-server-changes';

@@ -1,4 +1,3 @@
-/** Says which rules, options, and network conditions have changed. */
 import { cross, groups } from 'd3';
 import { type Action, directedLinkIndex, halfOf, type LinkQuality, qualityOfLink, type Run } from '../../engine/sim';
 import { optionChanges } from '../../engine/trace/explain/quorum-facts';

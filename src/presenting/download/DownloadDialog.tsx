@@ -1,4 +1,3 @@
-/** The dialog that offers every download of a lecture or lesson, grouped by purpose. */
 import './download.css';
 import type { Lesson } from '../../engine/scenario-text';
 import { DOWNLOAD_TEXTS, PLAYBACK_TOOL_TEXTS, SEQUENCE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';

@@ -1,4 +1,3 @@
-/** Exports a range of a lesson's steps as a sequence diagram. */
 import { useMemo, useState } from 'react';
 import type { Lesson } from '../../engine/scenario-text';
 import { stepsOfFigure } from '../../figure/figure-content';

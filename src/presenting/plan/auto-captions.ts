@@ -1,5 +1,3 @@
-/** Generates captions for the moments in a run that have none. */
-
 import { findProtocolViolations } from '../../engine/protocols/find-violations';
 import { protocolIdOf, protocolKitOf } from '../../engine/protocols/kit-registry';
 import { RUN_LIMITS } from '../../engine/share/run-limits';

@@ -1,5 +1,3 @@
-/** Creates lecture steps from a run, a Raftarium link, or a file. */
-
 import { loadStory } from '../../activities/chapter/load-story';
 import { findChallenge } from '../../content/challenges/catalog';
 import { levelChallengeId } from '../../content/levels/catalog';

@@ -1,5 +1,3 @@
-/** Turns a saved lecture into the plan that the lecture view plays. */
-
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { serverNoteValues } from '../../activities/challenge/server-notes';
 import { storyKeyOf } from '../../activities/chapter/load-story';

@@ -17,13 +17,11 @@ export interface SlideStep extends Step {
   readonly frames?: 'opening' | 'rule';
   /** On a rule slide, the `origin` of the part's last slide, which identifies the part that the rule comes from. */
   readonly follows?: SlideStep['origin'];
-  /** On a rule slide, the pseudocode of each of its rules. */
   readonly ruleCode?: readonly RuleCode[];
   /** On a text slide, shows the lines of the sentence as a list. */
   readonly isList?: true;
   /** Marks a text slide of pseudocode or its notation, which is set in small type and keeps its indentation. */
   readonly isCode?: true;
-  /** The presenter's notes; may be empty. */
   readonly notes: string;
   /** The part of the lecture that this slide belongs to. */
   readonly inPart?: { readonly title: string; readonly notes: string };
@@ -48,7 +46,6 @@ export interface SlideStep extends Step {
   readonly task?: Sentence;
   /** Lines shown below the caption, such as the answer options, the correct answer, or an exercise's starter code. */
   readonly lines?: readonly string[];
-  /** What the class can vote on. */
   readonly poll?: ClassPollQuestion;
   /** Marks a slide that poses a question or an exercise, which the next slide answers. */
   readonly isQuestion?: true;
@@ -115,7 +112,6 @@ export function withoutSolutions(steps: readonly SlideStep[]): readonly SlideSte
   });
 }
 
-/** Whether the step is a part's title slide. */
 export const opensPart = ({ heading, part }: SlideStep): boolean => heading !== undefined && part !== undefined;
 
 /** Whether a step's printed picture marks a safety violation, which needs a monitor on its trace. */
@@ -140,7 +136,6 @@ export function withSpeechInCaption(step: SlideStep): SlideStep {
   return { ...step, speech: undefined, sentence: { text: sentence.text + text, spans: [...sentence.spans, { text }] } };
 }
 
-/** The lines of a sentence, for a slide that lists them. */
 export function listItemsOf({ spans }: Sentence): Sentence[] {
   const lines: SentenceSpan[][] = [[]];
   for (const span of spans) {
@@ -210,7 +205,6 @@ export const textSlideOf = (id: string, heading: string): SlideStep => ({
   heading,
 });
 
-/** The plan of a run with bookmarks, in their order. */
 export function lecturePlanOfBookmarks(
   run: AnyRun,
   title: string,

@@ -1,5 +1,3 @@
-/** The moments that a lecture on a scenario always stops at. */
-
 import { resolveScenarioByName } from '../../content/scenario-registry';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import type { AnyRun, AnyTransition, Microseconds } from '../../engine/sim';

@@ -27,7 +27,6 @@ const HARM_ROOM = 110;
 const MAX_IN_ONE_COLUMN = 3;
 const MARGIN = 20;
 const GAP = 32;
-/** The space for a step's number. */
 const INDENT = 30;
 const SERIF = "'Source Serif 4', 'Raftarium Arrows', 'Noto Serif CJK SC', 'Songti SC', SimSun, serif";
 const VOICE = { font: 18, leading: 25 };
@@ -53,7 +52,6 @@ const stacked = (blocks: readonly Block[]): Block =>
     NOTHING,
   );
 
-/** A block of caption text, wrapped to `width`. */
 function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--ink)'): Block {
   const text = spans.map((span) => span.text).join('');
   const isBold = spans.flatMap((span) => Array<boolean>(span.text.length).fill(span.bold === true));

@@ -1,4 +1,3 @@
-/** Turns a post's steps into captioned stills, video frames, and alt text. */
 import type { SentenceSpan } from '../../engine/scenario-text';
 import type { Still } from '../../figure/draw-stills';
 import { describeInLines } from '../../picture/stage/describe-marks';
@@ -14,7 +13,6 @@ import { keyStepsOfPost, type PostPart, violationOf } from './post-steps';
 
 export interface Post {
   readonly part: PostPart;
-  /** The steps of `part` to include. */
   readonly steps: readonly SlideStep[];
   readonly texts: StageTexts;
   /** Whether this is a short looping clip, which skips the introduction and pauses less. */

@@ -3,7 +3,6 @@ import { encode } from 'uqr';
 
 interface QrCodeProps {
   readonly text: string;
-  /** Shown when the text is too long for a code. */
   readonly tooLong: string;
 }
 

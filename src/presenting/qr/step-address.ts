@@ -1,4 +1,3 @@
-/** Builds the link that opens a lecture's step for the audience. */
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson } from '../../engine/scenario-text';
 import { joinExcerpts } from '../../engine/scenario-text/excerpt';

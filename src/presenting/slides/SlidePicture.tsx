@@ -23,11 +23,9 @@ interface SlidePictureProps {
   readonly still: StepStill;
   /** Whether to draw only the picture, for a program that lays out the text itself. */
   readonly isBare?: boolean;
-  /** Called when everything has rendered. */
   readonly onDrawn?: () => void;
 }
 
-/** A step laid out as a slide, for print or export. */
 export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePictureProps) {
   const section = step.inPart?.title;
   const title = section && section !== step.heading && <div className="slide-picture__title">{section}</div>;

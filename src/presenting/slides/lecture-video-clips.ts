@@ -8,7 +8,6 @@ import type { SlideStep } from '../plan/lecture-plan';
 
 export interface LectureVideoClip {
   readonly step: SlideStep;
-  /** How many video frames the clip lasts. */
   readonly frames: number;
   /** The progress of the animation to the step, or undefined while the step is held. */
   readonly motion?: StepMotion<SlideStep> | null;

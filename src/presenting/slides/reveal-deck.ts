@@ -17,7 +17,6 @@ import {
 } from '../plan/lecture-plan';
 import template from './deck.html?raw';
 
-/** The path of a slide's picture in the deck's folder. */
 export const slideImageName = (place: number): string => `pictures/${String(place + 1).padStart(2, '0')}.png`;
 
 /** Whether a caption is long enough to need smaller type. A CJK character counts as two. */

@@ -1,4 +1,3 @@
-/** Zips a lecture's slides and pictures for use on the instructor's own computer. */
 import { type ZipEntry, zipFiles } from '../../engine/share/zip';
 import type { Language } from '../../i18n';
 import sans from '../../ui/fonts/source-sans-3.woff2?url';

@@ -13,7 +13,6 @@ export interface CustomPollWording {
 /** In characters. Longer texts are truncated on phones and in the table of answers. */
 export const CUSTOM_POLL_LIMITS = { text: 1000, choice: 200 } as const;
 
-/** A question to the class. */
 export interface ActivePollQuestion {
   /** The question's ID. For a challenge, that's the challenge's ID and variant, as in `healing.2`. */
   readonly id: string;
@@ -31,7 +30,6 @@ export interface ActivePollQuestion {
   readonly sitting?: number;
 }
 
-/** What the phones show. */
 export interface PhoneDisplayState {
   readonly question: ActivePollQuestion | null;
   /**
@@ -49,7 +47,6 @@ export type PollBallot = readonly (readonly number[])[];
 /** The vote count for each option of each part. */
 export type PollTally = readonly (readonly number[])[];
 
-/** The result of one round of voting. */
 export interface PollRoundResult {
   readonly answered: number;
   /** How many phones were connected at some point during the round, including any that have been locked since. */
@@ -116,7 +113,6 @@ export interface ServerToLecturerMessage extends PollCounts {
   readonly trouble: StorageTrouble | null;
 }
 
-/** A key that identifies one round of one question in one sitting. */
 export const pollRoundKey = (question: ActivePollQuestion | null): string | null =>
   question && `${question.id} ${question.round}${question.sitting === undefined ? '' : ` ${question.sitting}`}`;
 

@@ -73,7 +73,6 @@ async function textOf(request: Promise<Response>): Promise<string> {
 const command = async (what: string, value: unknown): Promise<string | null> =>
   connection && state && textOf(postWithin(SEND_TIMEOUT_MS, addressOf(connection.key, what), value));
 
-/** Sets what the phones show. */
 export const sendPhoneDisplayState = (steering: PhoneDisplayState): Promise<unknown> => command('steer', steering);
 
 /** Resolves to the ID of the sitting after the change. */

@@ -23,7 +23,6 @@ export interface SyncedPlayhead {
   readonly playing: boolean;
   /** The playback speed, as virtual time divided by real time. */
   readonly rate: number;
-  /** Whether automatic speed is on. */
   readonly auto: boolean;
 }
 
@@ -76,7 +75,6 @@ export interface StoreSync {
   end(): void;
 }
 
-/** A digest of the cluster's state at the play head. */
 export function hashStoreState(store: AppStore): string {
   return String(clusterHashAt(store.getState().session.trace, store.time()));
 }

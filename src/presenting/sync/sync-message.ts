@@ -1,4 +1,3 @@
-/** The messages between synced windows, and their validation. */
 import { isRecord } from '../../engine/utils';
 
 /** A logical timestamp: a growing counter, with the writer's name to break ties. */
@@ -7,7 +6,6 @@ export interface LamportTimestamp {
   readonly writer: string;
 }
 
-/** A shared value: the last write wins. */
 export interface LastWriteWinsValue {
   readonly stamp: LamportTimestamp;
   readonly value: unknown;
@@ -68,7 +66,6 @@ export function parseSyncMessage(data: unknown): SyncMessage | null {
   }
 }
 
-/** Whether the first stamp is newer. */
 export function isNewerTimestamp(a: LamportTimestamp, b: LamportTimestamp | undefined): boolean {
   if (b === undefined) return true;
   return a.count !== b.count ? a.count > b.count : a.writer > b.writer;

@@ -10,7 +10,6 @@ import type { WindowChannel } from './window-channel';
 
 export interface SyncPeer {
   readonly role: SyncRole;
-  /** A digest of what the peer shows. */
   readonly digest: string;
   /** The time of its last heartbeat, in real milliseconds. */
   readonly at: number;
@@ -30,7 +29,6 @@ export interface WindowSync {
    * leaves, or reports a different digest or role.
    */
   subscribe(listener: (changed: readonly string[]) => void): () => void;
-  /** The other windows, by ID. */
   peers(): ReadonlyMap<string, SyncPeer>;
   /** Announces again what this window shows. */
   announce(): void;
@@ -44,7 +42,6 @@ interface SyncOptions {
   readonly role: SyncRole;
   readonly wire: WindowChannel;
   readonly readers: Readonly<Record<string, SyncValueParser>>;
-  /** The digest of what is shown now. */
   readonly digest: () => string;
   readonly now: () => number;
 }

@@ -172,7 +172,6 @@ interface LookProps {
   readonly words: ClassPollTexts;
 }
 
-/** The run on the projector. */
 function ProjectorMirror({ code, address, words }: LookProps) {
   const shown = useProjectedRunState(address);
   const links = loadedLinkCodec();

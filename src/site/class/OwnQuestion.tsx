@@ -9,7 +9,6 @@ interface OwnQuestionProps {
   readonly voice?: Voice;
   readonly isOpen: boolean;
   readonly given: PollBallot | null;
-  /** The status of the student's answer. */
   readonly message: string;
   readonly onAnswer: (ballot: PollBallot) => void;
   /** The picture, shown above the question. */

@@ -1,4 +1,3 @@
-/** What the projector shows, on a phone. */
 import { useEffect, useMemo, useRef, useState } from 'react';
 import { MILLISECOND, SECOND } from '../../engine/sim';
 import {

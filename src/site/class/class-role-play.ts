@@ -26,10 +26,8 @@ const STUDENT_DECISIONS: BeAServerLevel['decides'] = [
   'commitEntries',
 ];
 
-/** How far to look for the next decision. */
 const DECISION_HORIZON = 2 * SECOND;
 
-/** The next decision that is up to one of these servers. */
 export const nextDecisionForServers = (
   run: Run,
   from: Microseconds,

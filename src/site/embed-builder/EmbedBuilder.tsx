@@ -265,7 +265,6 @@ interface PreviewProps {
   readonly onReady: (shown: LoadedPreview) => void;
 }
 
-/** How long to wait for the author to stop typing. */
 const DEBOUNCE_MS = 250;
 
 /** The embed in a frame of its real size, scaled down only if the window is too small. */

@@ -56,7 +56,6 @@ interface ChoicesProps {
   readonly onTake: () => void;
 }
 
-/** All options of an embed. */
 export function EmbedOptionsForm(props: ChoicesProps) {
   return (
     <form className="builder__choices" onSubmit={(event) => event.preventDefault()}>
@@ -431,7 +430,6 @@ interface SeveralProps<Value extends string> {
   readonly all: readonly Value[];
   readonly chosen: readonly Value[];
   readonly names: Readonly<Record<Value, string>>;
-  /** The minimum number of selected options. */
   readonly least: number;
   readonly onChange: (chosen: readonly Value[]) => void;
 }

@@ -61,7 +61,6 @@ const textOfPart = (part: TourPart) =>
 
 const isAllSelected = (field: HTMLTextAreaElement) => coversAll(field.value, field.selectionStart, field.selectionEnd);
 
-/** A figure's preview, next to the steps that put it in a post. */
 export function FigureBuilder({ given, place }: { readonly given: string | null; readonly place: FilesPlace }) {
   const { figure: texts, files, part: partLabel } = useTexts(EMBED_BUILDER_TEXTS);
   const figureTexts = useTexts(FIGURE_TEXTS);

@@ -12,7 +12,6 @@ interface InstallStepsProps {
   readonly code: string | null;
 }
 
-/** The numbered steps that put a figure in a post. */
 export function InstallSteps({ kind, base, code }: InstallStepsProps) {
   const { figure: texts, copy } = useTexts(EMBED_BUILDER_TEXTS);
   const setting = kind === 'React' ? undefined : BLOG_TOOLS[kind].setting;

@@ -22,7 +22,6 @@ interface PartFieldsProps {
 
 const SEVERAL = ' ';
 
-/** Which part of a story is embedded, and at which step it opens. */
 export function PartFields({ draft, onChange }: PartFieldsProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
   const { story, part } = useChosenStory(draft);

@@ -34,7 +34,6 @@ interface FigureCodeParts {
   /** The URL of the folder that holds `figure.js`, or empty for the blog tool's default folder. */
   readonly base: string;
   readonly language: string;
-  /** Whether the figure links to the sandbox. */
   readonly sandbox: boolean;
   /** The room to reserve while the script loads, in pixels. */
   readonly height: number;

@@ -194,7 +194,6 @@ interface LectureProps {
   readonly isEditing: boolean;
 }
 
-/** Shows the audience's view or the presenter view. */
 function Lecture({ address, isEditing }: LectureProps) {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS);

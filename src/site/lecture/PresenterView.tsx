@@ -21,7 +21,6 @@ interface EditingProps {
   readonly onUndo?: () => void;
 }
 
-/** The presenter view: the current slide, the next step, notes, timer and explanations. */
 export function PresenterView(editing: EditingProps) {
   return (
     <main className="presenter">
@@ -171,7 +170,6 @@ function Tools({ onEdit, onUndo }: EditingProps) {
   );
 }
 
-/** Shows whether the audience sees the same thing as the presenter. */
 function AudienceSyncStatus() {
   const { controls } = useLectureSession();
   const { others } = useLectureState();

@@ -15,9 +15,7 @@ import { Button, SelectField, TextField } from '../../ui';
 import { lectureFileErrorText } from './LectureList';
 
 interface AddStepsProps {
-  /** How many steps there is room for. */
   readonly room: number;
-  /** The number of steps in the lecture. */
   readonly count: number;
   /** The index at which to insert new steps, or null to append them. */
   readonly place: number | null;

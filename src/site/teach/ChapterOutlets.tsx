@@ -4,7 +4,6 @@ import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import { Icon, IconButton } from '../../ui';
 
-/** Links to each chapter as a lecture, and its downloads. */
 export function ChapterOutlets() {
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const chapters = useTexts(CHAPTER_LIST_TEXTS);

@@ -5,7 +5,6 @@ import { Button, Icon } from '../../ui';
 import { downloadBlob } from '../../ui/download';
 import { CopyText } from '../../views/CopyLink';
 
-/** A citation to copy, and a file for reference managers. */
 export function CiteThisProject({ texts }: { readonly texts: TeachPageTexts }) {
   const line = texts.citation(2026, publicPageUrl() ?? '').trim();
 

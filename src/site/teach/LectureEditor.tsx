@@ -54,7 +54,6 @@ import { markdownOf, parseSentence } from '../../engine/scenario-text/syntax/sen
 import { editableNotesOf } from '../../presenting/plan/slide-edits';
 import { useEventListener } from '../../ui/useEventListener';
 
-/** Edits a saved lecture: its steps in order, with times, captions and notes. */
 export function LectureEditor({ id }: { readonly id: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const lecture = useStoreSelector(getSavedLectureStore()).find((kept) => kept.id === id)?.lecture;
@@ -352,7 +351,6 @@ function ToTakeAway({ lecture, address, tools }: ToTakeAwayProps) {
   );
 }
 
-/** Names where a step comes from. */
 function useSources(): (step: LectureStep) => string {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app, common } = useTexts();
@@ -370,7 +368,6 @@ function useSources(): (step: LectureStep) => string {
   };
 }
 
-/** A step that is being dragged, and the row that it is over. */
 interface Drag {
   readonly from: number;
   readonly over: number;
@@ -381,7 +378,6 @@ interface MoveToProps {
   readonly place: number;
   readonly count: number;
   readonly onMove: (to: number) => void;
-  /** Additional buttons for the step. */
   readonly children: ReactNode;
 }
 

@@ -14,7 +14,6 @@ async function countSlides(lecture: Lecture, texts: Texts): Promise<number> {
   return plans.countSlidesOfLecture(lecture, { texts, links });
 }
 
-/** The planned time and the number of slides, as the slide counter will show it. */
 export function LectureSize({ lecture }: Pick<SavedLecture, 'lecture'>) {
   const texts = useTexts();
   const { size } = useTexts(LECTURE_EDITOR_TEXTS);

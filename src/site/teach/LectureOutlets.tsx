@@ -9,7 +9,6 @@ interface LectureOutletsProps {
   readonly name: string;
   readonly isEmpty?: boolean;
   readonly hasOurNotes?: boolean;
-  /** Whether Present is the page's primary button. */
   readonly isMain?: boolean;
   readonly isEmbeddable?: boolean;
   /** Returns the lecture's URLs, or null if it can't be presented. Called lazily because it may compile a lesson. */
@@ -22,11 +21,9 @@ interface LectureOutletsProps {
   readonly edit?: () => string;
   /** Whether the buttons act on the instructor's copy of a ready-made lecture. */
   readonly isCopy?: boolean;
-  /** Further items for the menu. */
   readonly more?: readonly MenuItem[];
 }
 
-/** The buttons and menu for presenting, editing, and exporting a lecture. */
 export function LectureOutlets(props: LectureOutletsProps) {
   const { name, isEmpty, hasOurNotes, isMain, isEmbeddable = true, open, onInvalid, file, edit, isCopy } = props;
   const texts = useTexts(TEACH_PAGE_TEXTS);

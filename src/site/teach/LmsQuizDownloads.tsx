@@ -1,4 +1,3 @@
-/** Exports a worksheet's questions for learning management systems. */
 import { useRef, useState } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts, type WorksheetTexts } from '../../i18n';
 import { challengeStepTexts } from '../../presenting/plan/challenge-step-texts';

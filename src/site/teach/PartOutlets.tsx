@@ -12,7 +12,6 @@ interface PartOutletsProps {
   readonly puzzles?: readonly PuzzleId[];
 }
 
-/** The lecture actions for a selection of tour parts and puzzles. */
 export function PartOutlets({ name, parts, puzzles = [] }: PartOutletsProps) {
   const puzzleTexts = useTexts(PUZZLE_TEXTS);
   const lecture = lectureOfParts(name, parts, Object.fromEntries(puzzles.map((id) => [id, puzzleTexts[id]])));

@@ -1,4 +1,3 @@
-/** Edits a lecture's scenario step, either as text or by clicking its log table. */
 import '../../activities/code-editor/code-editor.css';
 import { useState } from 'react';
 import { LazyScenarioEditor } from '../../activities/example/LazyScenarioEditor';

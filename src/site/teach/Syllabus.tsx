@@ -14,7 +14,6 @@ import { lectureOfParts } from './chosen-parts';
 
 interface SyllabusProps {
   readonly id: keyof typeof SYLLABI;
-  /** Whether the syllabus is shown on its own page. */
   readonly alone?: boolean;
 }
 

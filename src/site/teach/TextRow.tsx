@@ -10,7 +10,6 @@ import { downloadBlobWithSafeName } from '../../ui/download';
 import { PrivateLink } from '../../views/PrivateLink';
 import { LectureOutlets } from './LectureOutlets';
 
-/** A saved lesson in the list of the instructor's lectures. */
 export function TextRow({ text, title, onRemove }: { text: string; title: string; onRemove: () => void }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const open = () => {

@@ -166,7 +166,6 @@ const choiceOf = (items: readonly WorksheetItem[], shown: readonly SheetPart[]):
 
 const VARIANTS = Array.from({ length: MAX_CHALLENGE_VARIANTS }, (_, i) => ({ value: i + 1, label: `${i + 1}` }));
 
-/** The form for choosing challenges, each with its variant. */
 function Chooser({ chosen, shown, onChoose }: Omit<SheetsProps, 'lacks'>) {
   const texts = useTexts(WORKSHEET_TEXTS);
   const contents = useTexts(CHALLENGE_LIST_TEXTS);

@@ -30,7 +30,6 @@ const BESIDE_LOGS: readonly StagePart[] = [
   'verdicts',
   'clock',
 ];
-/** How many of the clients' latest operations to show. */
 const OPERATIONS = 2;
 
 interface RowProps {

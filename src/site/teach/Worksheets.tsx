@@ -122,7 +122,6 @@ interface PartProps {
   readonly texts: WorksheetTexts;
 }
 
-/** One part of the question, with boxes to check. */
 function Part({ part, label, wording, texts }: PartProps) {
   const { choices } = useTexts(CHALLENGE_LIST_TEXTS);
   return (
@@ -193,7 +192,6 @@ export function SolutionWorksheet({ texts, questions, written, sheet, site }: So
 /** The longest URL whose QR code prints legibly. If a run's URL is longer, the code links to the challenge instead. */
 const CODE_MOST = 300;
 
-/** What happened and why, with a link to the run. */
 function Solution({ texts, question, sheet, number, site }: ExerciseProps & Pick<SolutionSheetProps, 'site'>) {
   const { challenge, words } = question;
   const { situation, variant, address, wording } = usePosed(question, sheet);

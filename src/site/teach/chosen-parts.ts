@@ -1,5 +1,3 @@
-/** Builds a lecture or an embed from selected parts of the tours. */
-
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import type { TourPart } from '../../activities/chapter/tour-parts';
 import { COURSE, partWithStep } from '../../content/course';

@@ -9,7 +9,6 @@ export interface LmsQuizItem {
   readonly question: string;
   /** The cluster at the moment of the question, or null if there's nothing to show. `width` is in CSS pixels. */
   readonly picture: { readonly png: Uint8Array; readonly width: number; readonly description: string } | null;
-  /** The parts of the question, each with its choices. */
   readonly parts: readonly QuizPart[];
   /** Why the answer is right, shown after answering. */
   readonly why: string;

@@ -1,5 +1,3 @@
-/** Actions to download a lecture, duplicate it, or copy its link. */
-
 import { useState } from 'react';
 import { type Lecture, lectureToJson, withoutSpeakerNotes } from '../../engine/share/lecture-file';
 import { RUN_LIMITS } from '../../engine/share/run-limits';

@@ -1,5 +1,3 @@
-/** Loads a worksheet's questions, with everything that their pages need. */
-
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { runAddress } from '../../activities/challenge/run-address';
 import { type Challenge, type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../content/challenges';
@@ -14,7 +12,6 @@ import { importLinkCodec } from '../../store';
 /** Neighboring students get different versions. */
 export type WorksheetVersion = 'a' | 'b';
 
-/** A challenge as it appears in one version of the worksheet. */
 export interface WorksheetQuestionVariant {
   readonly variant: number;
   readonly situation: ChallengeInstance;
@@ -56,7 +53,6 @@ function pose(challenge: Challenge, variant: number): WorksheetQuestionVariant {
   return { variant, situation, address: runAddress({ run, time: from }) };
 }
 
-/** The free-response questions for a lecture's parts. */
 export interface WrittenQuestions {
   readonly title: string;
   readonly language?: string;

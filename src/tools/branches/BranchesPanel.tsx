@@ -196,7 +196,6 @@ function BranchItem({ branch, facts, onRemoved }: BranchItemProps) {
   );
 }
 
-/** Focuses the field when renaming starts. */
 const takeFocus = (field: HTMLElement | null) => field?.focus();
 
 /** The second half of a double-click on Rename would take the focus, and the reader's typing would run shortcuts. */

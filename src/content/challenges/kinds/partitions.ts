@@ -174,7 +174,6 @@ function commandsOf(state: ReturnType<typeof runStateAt>, id: number): (string |
   );
 }
 
-/** Time allowed to recover from one crash. */
 const RECOVERY_MS = 1500;
 
 /** Servers crash one after another. */

@@ -33,7 +33,6 @@ const ONE = {
 
 type Steps = ScenarioPlan['steps'];
 
-/** The proposal number of a server's first Prepare. */
 const firstNumber = (id: number): number => 10 + id;
 
 /** A proposer sends Prepare, and some acceptors have already made a promise to another proposal. */

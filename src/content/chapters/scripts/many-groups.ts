@@ -4,7 +4,6 @@ import type { Chapter } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
 import { defineStep } from '../step-builders';
 
-/** The groups α, β and γ. */
 const [ALPHA, BETA, GAMMA] = [1, 2, 3];
 const leads = (at: ClusterAtStep, group: number) => at.group(group).leaders.join();
 const running = (at: ClusterAtStep) => at.ids.filter((id) => at.host(id).status === 'up');

@@ -17,7 +17,6 @@ const one = (off: readonly string[] = []) => ({
   options: { off, mode: 'one' },
 });
 
-/** The proposal number that a server uses. */
 const numberOf = (at: ClusterAtStep, id: number) => fact.number(Number(at.stateLabel(id).numbers[0]));
 
 const RIVALS = [

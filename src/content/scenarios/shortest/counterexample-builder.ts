@@ -1,4 +1,3 @@
-/** Builds counterexample scenarios from their schedules. */
 import type { PropertyId } from '../../../engine/invariants/safety-property';
 import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../../engine/raft';
 import {

@@ -33,7 +33,6 @@ const cause = (by: readonly ServerId[], actions: readonly Action[], counts = 1):
   after: null,
 });
 
-/** Election timers expire, possibly on several servers at once. */
 export const electionTimeoutStep = (...servers: ServerId[]): CounterexampleStep =>
   cause(servers, servers.map(act.expireTimer), servers.length);
 /** Other servers handle a candidate's vote request, and it handles their responses. */
@@ -44,7 +43,6 @@ export const deliverRequestVoteStep = (from: ServerId, ...to: ServerId[]): Count
 });
 /** Other servers handle a leader's AppendEntries request, and it handles their responses. */
 export const deliverAppendEntriesStep = deliverRequestVoteStep;
-/** A client asks the server to set x. */
 export const clientWriteStep = (server: ServerId, value: string): CounterexampleStep =>
   cause([server], [act.put('x', value, { to: server })]);
 export const restartServerStep = (server: ServerId): CounterexampleStep =>

@@ -1,4 +1,3 @@
-/** Short runs that break the rules of replication and commitment. */
 import { MILLISECOND } from '../../../engine/sim';
 import { act } from '../../vocabulary';
 import type { Scenario } from '../scenario-builders';

@@ -1,4 +1,3 @@
-/** Short runs that break the rules of membership changes and reads. */
 import { MILLISECOND } from '../../../engine/sim';
 import { act } from '../../vocabulary';
 import type { Scenario } from '../scenario-builders';

@@ -57,7 +57,6 @@ export function checkRecordedRuns(runs: readonly Recording[], file: number): Che
   return { group: { program: 'trace', name: null, isCounted: false, runs: happenings, servers }, broken, mistakes };
 }
 
-/** The servers that a violation's proof shows voting twice. */
 function doubleVotersIn(proof: Violation['proof']): number[] {
   const voters = proof.flatMap(({ role, server }) => (role === 'voted' && server !== null ? [server] : []));
   return [...new Set(voters.filter((server, i) => voters.indexOf(server) !== i))];

@@ -1,8 +1,6 @@
-/** Finds terms in which Election Safety may be broken. */
 import type { LoggedEvent } from './logged-event';
 import { type AnalyzedTerm, analyzeTerms } from './term-leaders';
 
-/** A term with two leaders. */
 interface DoubleLeaderTerm {
   readonly term: AnalyzedTerm;
   /** Servers known to have voted for both. */

@@ -56,7 +56,6 @@ interface Search {
   readonly requests: LoggedEvent[];
   /** The candidate's step-down just before its first request. It has had no leader since then. */
   readonly stepDown: LoggedEvent | null;
-  /** The line of the last request. */
   last: LogFilePosition;
   end: LoggedEvent | null;
   /** Whether the log shows that the candidate still had no leader after its last request. */

@@ -1,4 +1,3 @@
-/** Works out from the logs who was the leader when, and for how long. */
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
 import {

@@ -1,4 +1,3 @@
-/** Finds the servers that were removed from the cluster. */
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
 import { isSameStep, type LoggedEvent } from './logged-event';
 import type { ServerIdentities } from './server-identities';

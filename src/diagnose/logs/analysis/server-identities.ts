@@ -330,7 +330,6 @@ function partOf(text: string, id: string): number {
   return isPart ? host.length : 0;
 }
 
-/** Whether an ID stands for the unknown writer of a file or container. */
 export const isUnknownWriterId = (id: string): boolean => id.startsWith('?');
 
 /** Identifies a log stream, which is the lines from one container, pod, or host in one file. */

@@ -13,7 +13,6 @@ export type LogFactKind =
   /** A process printed its startup banner, which may come after its first election. */
   | 'banner'
   | 'stopped'
-  /** The process exited with a fatal error. */
   | 'crashed'
   /** The writer deleted its copy of a group, with its term and its log. */
   | 'deleted'
@@ -24,7 +23,6 @@ export type LogFactKind =
   | 'follows'
   /** The server started a pre-vote. */
   | 'probed'
-  /** The server's election timer ran out. */
   | 'timedOut'
   /** The writer granted a peer's pre-vote request. */
   | 'grantedPreVote'

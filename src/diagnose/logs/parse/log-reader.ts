@@ -93,7 +93,6 @@ export class LogFileReader implements UnpackedTextSink {
   /** Reads the rest of the file once a recording begins. */
   private runs: MultiRunRecordingReader | null = null;
 
-  /** Starts a file. The text fed next belongs to it. */
   open(name: string): void {
     this.close();
     this.files.push(newFile(name, null));
@@ -122,7 +121,6 @@ export class LogFileReader implements UnpackedTextSink {
     this.read(whole, file);
   }
 
-  /** Finishes reading the current file. */
   close(): void {
     const file = this.files.at(-1);
     const { rest } = this;

@@ -8,7 +8,6 @@ import { parseLogTableHeader } from './unwrap-log-lines';
 
 /** Matches the start of a JSON array of objects, or of an object that continues on the next line. */
 const DOCUMENT = /^\s*(?:\[\s*\{\s*"|\[\s*\n\s*\{|\{\s*\n)/;
-/** How much of a file is inspected to detect its format. */
 const DETECTION_CHARS = 1000;
 /** A quoted cell with more line breaks than this is assumed to be missing its closing quote. */
 const MAX_BREAKS_IN_CELL = 1000;

@@ -20,7 +20,6 @@ interface Unpacker {
   push(bytes: Uint8Array, isLast: boolean): void;
 }
 
-/** How many bytes are needed to identify a file's type. */
 const DETECTION_BYTES = 1024;
 
 export const createArchiveUnpacker = (name: string, sink: UnpackedTextSink): Unpacker => new File(name, sink);

@@ -108,7 +108,6 @@ export class LogLineUnwrapper {
     this.columns ??= parseLogTableHeader(line);
   }
 
-  /** Extracts the program's log lines from one line of the file. */
   read(raw: string): readonly UnwrappedLogLine[] {
     const row = this.columns === null ? null : cellsIn(raw, this.columns.between);
     if (row === null || row.length < 2)

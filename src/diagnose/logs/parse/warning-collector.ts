@@ -91,7 +91,6 @@ const WINDOW_AFTER_MS = 5000;
 /** To limit memory use, warnings further than this from every leader change in their file may be dropped. */
 const KEEP_WINDOW_MS = 60_000;
 const BURST_MS = 2000;
-/** This many lines count as the end of a log. */
 const LAST_LINES = 20;
 const MAX_RECENT = 200;
 const MAX_KEPT = 20_000;

@@ -1,4 +1,3 @@
-/** Lists the caveats of a report, which say what its files can't show. */
 import { groupBy } from '../../../engine/utils';
 import { isMitLabRecording, type RecordingDecodeResult, type ServerStatePatch } from '../../recordings';
 import type { ParsedLogFile } from '../parse/log-reader';
@@ -26,7 +25,6 @@ export type ReportCaveat =
     }
   | { readonly type: 'noEntries'; readonly isLab: boolean }
   | { readonly type: 'passedOver'; readonly lines: number }
-  /** Files that have no lines about Raft. */
   | { readonly type: 'noRaft'; readonly files: readonly string[] }
   | { readonly type: 'unread'; readonly file: string; readonly why: UnsupportedFileKind };
 

@@ -1,5 +1,3 @@
-/** References to the log lines that a finding cites as evidence. */
-
 /** A line in a file, where `file` is the file's index in the report. */
 export interface LogLineReference {
   readonly file: number;
@@ -14,7 +12,6 @@ export interface LogFilePosition extends LogLineReference {
 /** The lines that a finding cites. Every finding has at least one. */
 export type EvidenceLines = readonly [LogLineReference, ...LogLineReference[]];
 
-/** Maximum number of lines that a finding cites. */
 const MAX_PROOF_LINES = 24;
 
 /**
@@ -33,7 +30,6 @@ export function toEvidenceLines(
   return [head, ...tail];
 }
 
-/** Truncates a list to the number of log lines that a finding can quote. */
 export const limitEvidenceLines = <T>(lines: readonly T[]): readonly T[] => lines.slice(0, MAX_PROOF_LINES);
 
 export const logFilePositionOf = ({ file, line, at }: LogFilePosition): LogFilePosition => ({ file, line, at });

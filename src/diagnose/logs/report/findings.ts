@@ -92,10 +92,8 @@ export type ReportFinding = LogFilePosition & {
       }
   );
 
-/** A finding before its group is known. */
 type Ungrouped<T = ReportFinding> = T extends unknown ? Omit<T, 'group'> : never;
 
-/** The maximum number of findings about ended leaderships. */
 const MAX_LISTED_ENDINGS = 200;
 
 export function reportFindings(groups: readonly RaftGroupReport[], sums: readonly TroubleSummary[]): ReportFinding[] {

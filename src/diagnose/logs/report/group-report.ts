@@ -1,5 +1,3 @@
-/** What the logs say about one Raft group. */
-
 import type { PropertyId } from '../../../engine/invariants/safety-property';
 import type { MessageType } from '../../../engine/raft';
 import { countLeadingMatches } from '../../../engine/utils';
@@ -22,7 +20,6 @@ interface FailedElection extends LogFilePosition {
   readonly proof: EvidenceLines;
 }
 
-/** The message that a server in a recording was handling. */
 export interface HandledMessageRef {
   readonly type: MessageType | 'heartbeat';
   readonly from: string;
@@ -41,7 +38,6 @@ export interface ReportedViolation extends LogFilePosition {
   readonly proof: EvidenceLines;
 }
 
-/** A mistake that a server made in a recording. */
 export interface ReportedMistake extends LogFilePosition {
   readonly mistake: ImplementationMistake;
   readonly message: HandledMessageRef | null;
@@ -70,7 +66,6 @@ export interface RaftGroupReport {
   readonly elections: number;
   /** Terms that had a candidate but no known leader. */
   readonly failed: readonly FailedElection[];
-  /** Violations of safety properties. */
   readonly broken: readonly ReportedViolation[];
   /** Implementation mistakes, which can only be found in recordings. */
   readonly mistakes: readonly ReportedMistake[];

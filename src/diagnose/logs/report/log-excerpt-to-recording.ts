@@ -17,7 +17,6 @@ interface LogExcerpt {
   readonly blindSpots: readonly BlindSpot[];
 }
 
-/** How much time to show before and after the requested log line. */
 const EXCERPT_BEFORE_MS = 15_000;
 const EXCERPT_AFTER_MS = 10_000;
 /** The latency to draw for a message if the logs show only when it was sent or only when it arrived. */
@@ -85,7 +84,6 @@ export function recordingAroundLine(
   return { decoded, blindSpots, at: steps.findLast((step) => step.at <= end)?.at ?? 0 };
 }
 
-/** What a server is known to have on its disk. */
 interface DurableState {
   readonly currentTerm: number;
   readonly votedFor: string | null;
@@ -95,7 +93,6 @@ const INITIAL_STATE: DurableState = { currentTerm: 0, votedFor: null };
 
 /** Writes events as lines of a recording. A vote becomes a request and a response. */
 class Writer {
-  /** The time of the last line. */
   latest: number;
   private readonly call: (server: string) => string;
   private readonly nodes: readonly string[];

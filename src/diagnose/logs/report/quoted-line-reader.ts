@@ -23,7 +23,6 @@ export class QuotedLogLineReader implements UnpackedTextSink {
     this.wanted = new Set(wanted.map(({ file, line }) => `${file} ${line}`));
   }
 
-  /** Whether all wanted lines have been read. */
   get isDone(): boolean {
     return this.wanted.size === 0;
   }

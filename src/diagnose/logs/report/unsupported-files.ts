@@ -8,7 +8,6 @@ export type UnsupportedFileKind =
   /** A log from a supported program that contains no elections. */
   | { readonly type: 'noElection'; readonly program: string }
   | { readonly type: 'program'; readonly program: OtherProgram }
-  /** A recording with an error. */
   | { readonly type: 'recording'; readonly problem: RecordingParseError };
 
 /** A program whose elections can't be read from its logs, at least with its default settings. */

@@ -1,5 +1,3 @@
-/** Saved lectures: the list, the editor, and adding steps from other pages. */
-
 import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import { formatInstant } from '../../format-numbers';
 
@@ -19,7 +17,6 @@ export const lectureEditorTexts = {
   own: 'Write your own example',
   part: 'Part of a tour',
   split: 'Split into slides',
-  /** The default name of a new lecture. */
   unnamed: (number: number) => `Lecture ${number}`,
   copyOf: (name: string, number = 1) => `${name} (copy${number === 1 ? '' : ` ${number}`})`,
   list: 'Lectures on this device',

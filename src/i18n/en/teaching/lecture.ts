@@ -1,4 +1,3 @@
-/** A lecture: what the audience sees, and what only the instructor sees. */
 import { whatIfTexts } from './what-if';
 
 export const lectureTexts = {

@@ -1,4 +1,3 @@
-/** The page for instructors, and printed handouts. */
 export const teachPageTexts = {
   pageTitle: 'Teach Raft · Raftarium',
   title: 'Teach Raft',
