@@ -44,7 +44,7 @@ export const embedTexts = {
     run: 'The run in this link can’t be read, so here’s a new cluster instead.',
     code: 'This run includes custom code, which only works on the full site. Here’s a new cluster instead.',
     scenario: 'That scenario doesn’t exist, so here’s a new cluster instead.',
-    challenge: 'That challenge doesn’t exist, so here’s a new cluster instead.',
+    challenge: 'That prediction doesn’t exist, so here’s a new cluster instead.',
     story: 'That chapter doesn’t exist, so here’s a new cluster instead.',
     step: 'That step doesn’t exist, so we’re starting from the beginning.',
   },

@@ -52,8 +52,8 @@ export const lectureEditorTexts = {
     damaged: 'This link is damaged. Part of it is missing or has been changed.',
     tooLong: 'This is too large to open as a lecture. A file can hold 8 million characters, and a link 200,000.',
     invalid: (detail: string) => `This lecture can’t be read: ${detail}.`,
-    nothing: 'This isn’t a link to a step, challenge, or run.',
-    unknown: 'This link points to a chapter, challenge, or scenario that doesn’t exist.',
+    nothing: 'This isn’t a link to a step, prediction, or run.',
+    unknown: 'This link points to a chapter, prediction, or scenario that doesn’t exist.',
     full: (most: number) => `A lecture can have at most ${most} steps.`,
   },
 
@@ -80,7 +80,7 @@ export const lectureEditorTexts = {
   notesHint: 'Shown only in the presenter window',
   hasNotes: 'With your notes',
   question: 'Question',
-  challenge: 'Challenge',
+  challenge: 'Prediction',
   scenario: 'Your own example',
   faultyScenario: 'This scenario has an error, so its slide has no picture.',
   textStep: 'Text slide',
@@ -115,7 +115,7 @@ S1 times out
     addedTitle: 'Title of the new slide',
     about: (name: string) => `Changes are saved to “${name}”, which you’ll find on the Teach page.`,
     generated:
-      'This slide can’t be edited on its own, because it’s generated from other steps, a challenge, or a scenario.',
+      'This slide can’t be edited on its own, because it’s generated from other steps, a prediction, or a scenario.',
     reworded: (caption: string) =>
       `In your saved copy, this caption has been changed to “${caption}”. Save again to replace it with yours.`,
     renoted: (notes: string) =>
@@ -136,12 +136,12 @@ S1 times out
   chapter: 'From a chapter',
   whole: 'All steps',
   addMarked: (count: number) => (count === 0 ? 'Choose steps' : `Add ${steps(count)}`),
-  chooseChallenge: 'Challenge',
+  chooseChallenge: 'Prediction',
   variant: 'Variant',
-  addChallenge: 'Add the challenge',
-  linkLabel: 'Link to a run, step, challenge, or lecture',
+  addChallenge: 'Add the prediction',
+  linkLabel: 'Link to a run, step, prediction, or lecture',
   addLink: 'Add',
-  elsewhere: 'You can also choose “Add to a lecture” in the sandbox, in a chapter, or in a challenge.',
+  elsewhere: 'You can also choose “Add to a lecture” in the sandbox, in a chapter, or in a prediction.',
 
   /** The "Add to a lecture" form, which other pages offer. */
   addTo: 'Add to a lecture',
@@ -151,7 +151,7 @@ S1 times out
   thisMoment: (at: number) => `This moment, ${formatInstant(at)}`,
   allBookmarks: (count: number) => (count === 1 ? 'The bookmark' : `All ${count} bookmarks`),
   thisExample: 'Every step of this scenario',
-  thisChallenge: 'This challenge',
+  thisChallenge: 'This prediction',
   where: 'Which lecture?',
   toNew: 'A new lecture',
   added: (name: string) => `Added to “${name}”.`,

@@ -47,7 +47,7 @@ export const classPollTexts: typeof en = {
     title: '你的课堂',
     join: '学生扫码，或者输入地址。',
     phones: (count) => (count === 0 ? '还没有人加入' : `已有 ${formatNumber(count)} 台手机加入`),
-    begin: '在这个浏览器里讲课。每到一个挑战或你自己出的题，都可以向全班提问，题目会显示在手机上。',
+    begin: '在这个浏览器里讲课。每到一道预测题或你自己出的题，都可以向全班提问，题目会显示在手机上。',
     connecting: '正在连接课堂…',
     missing: '这里还没有课堂。请启动“raftarium class”，再打开它给你的地址。',
     notOpened: '没能载入这节课，请带上课程文件重新启动“raftarium class”。',
