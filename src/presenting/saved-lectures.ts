@@ -1,5 +1,5 @@
 /** The lectures saved on this device, in localStorage if available. Never throws. */
-import { createStore, type StoreApi } from 'zustand/vanilla';
+import { createStore } from 'zustand/vanilla';
 import {
   encodeLecture,
   LECTURE_LIMITS,
@@ -25,25 +25,7 @@ export interface SavedLecture {
   readonly origin: string | null;
 }
 
-interface SavedLectureStore extends Pick<StoreApi<readonly SavedLecture[]>, 'getState' | 'subscribe'> {
-  /** Picks up what other tabs have saved. */
-  refresh(): readonly SavedLecture[];
-  /** Puts a new lecture first, and returns its id. */
-  add(lecture: Lecture, origin?: SavedLecture['origin']): string;
-  /** Adds the lectures that differ from every saved one, each under its own ID if that's free. Returns `isSaved()`. */
-  addMissing(lectures: readonly SavedLecture[]): boolean;
-  /** Every lecture in its stored form, including those that couldn't be saved or parsed. */
-  records(): unknown[];
-  change(id: string, change: (lecture: Lecture) => Lecture): void;
-  /**
-   * Appends steps and moves the lecture to the top, making it the default next time. Returns false if the lecture is
-   * gone or the steps don't fit.
-   */
-  append(id: string, steps: readonly LectureStep[]): boolean;
-  remove(id: string): void;
-  restore(): void;
-  isSaved(): boolean;
-}
+type SavedLectureStore = ReturnType<typeof createSavedLectureStore>;
 
 const changedNow = ({ id, origin }: Pick<SavedLecture, 'id' | 'origin'>, lecture: Lecture): SavedLecture => ({
   id,
@@ -54,7 +36,7 @@ const changedNow = ({ id, origin }: Pick<SavedLecture, 'id' | 'origin'>, lecture
 
 const stored = storedJson(KEY, readShelf);
 
-export function createSavedLectureStore(storage: StorageArea): SavedLectureStore {
+export function createSavedLectureStore(storage: StorageArea) {
   const load = () => storage && stored.load(storage);
   const first = load();
   let saved = first !== null;
@@ -86,13 +68,16 @@ export function createSavedLectureStore(storage: StorageArea): SavedLectureStore
   return {
     getState: store.getState,
     subscribe: store.subscribe,
+    /** Picks up what other tabs have saved. */
     refresh,
-    add: (lecture, origin = null) => {
+    /** Puts a new lecture first, and returns its id. */
+    add: (lecture: Lecture, origin: SavedLecture['origin'] = null) => {
       const id = randomWindowId();
       set((all) => [changedNow({ id, origin }, lecture), ...all]);
       return id;
     },
-    addMissing: (lectures) => {
+    /** Adds the lectures that differ from every saved one, each under its own ID if that's free. Returns `isSaved()`. */
+    addMissing: (lectures: readonly SavedLecture[]) => {
       set((all) => [
         ...all,
         ...lectures
@@ -101,10 +86,15 @@ export function createSavedLectureStore(storage: StorageArea): SavedLectureStore
       ]);
       return saved;
     },
+    /** Every lecture in its stored form, including those that couldn't be saved or parsed. */
     records: () => writeShelf({ lectures: refresh(), others: load()?.others ?? [] }),
-    change: (id, change) =>
+    change: (id: string, change: (lecture: Lecture) => Lecture) =>
       set((all) => all.map((kept) => (kept.id === id ? changedNow(kept, change(kept.lecture)) : kept))),
-    append: (id, steps) => {
+    /**
+     * Appends steps and moves the lecture to the top, making it the default next time. Returns false if the lecture is
+     * gone or the steps don't fit.
+     */
+    append: (id: string, steps: readonly LectureStep[]) => {
       const found = refresh().find((kept) => kept.id === id);
       if (found === undefined || found.lecture.steps.length + steps.length > LECTURE_LIMITS.steps) return false;
       set((all) => {
@@ -113,7 +103,7 @@ export function createSavedLectureStore(storage: StorageArea): SavedLectureStore
       });
       return true;
     },
-    remove: (id) =>
+    remove: (id: string) =>
       set((all) => {
         const place = all.findIndex((kept) => kept.id === id);
         if (place >= 0) removed = { place, kept: all[place] };

@@ -77,17 +77,9 @@ export function progressWithCompletedTask(progress: ChallengeProgress, id: strin
   return { ...progress, tasks: { ...progress.tasks, [id]: link } };
 }
 
-export interface ChallengeScore {
-  /** How many variants were answered. `right` counts those that were right on the first try. */
-  readonly answered: number;
-  readonly right: number;
-  /** Like `answered` and `right`, but only counting answers that the user was certain of. */
-  readonly certain: number;
-  readonly certainRight: number;
-}
-
 /** The score across one challenge's variants, or across all challenges if `id` is null. */
-export function challengeScoreOf({ answers }: ChallengeProgress, id: string | null = null): ChallengeScore {
+/** Counts the variants answered and those right on the first try, overall and where the user was certain. */
+export function challengeScoreOf({ answers }: ChallengeProgress, id: string | null = null) {
   const own = Object.entries(answers).filter(([name]) => id === null || name.startsWith(`${id}.`));
   const certain = own.filter(([, { confidence }]) => confidence === 'certain');
   const right = (list: typeof own) => list.filter(([, answered]) => answered.right).length;

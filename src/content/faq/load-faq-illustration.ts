@@ -2,13 +2,8 @@ import { assert } from '../../engine/utils';
 import { type Chapter, findChapter, type LocatedStep, locateSteps } from '../chapters';
 import type { FaqIllustration } from './faq-types';
 
-export interface LoadedFaqIllustration {
-  readonly chapter: Chapter;
-  readonly position: LocatedStep;
-}
-
 /** Loads a question's illustration. Rejects if the chapter or the scenarios can't be fetched. */
-export async function loadFaqIllustration(at: FaqIllustration): Promise<LoadedFaqIllustration> {
+export async function loadFaqIllustration(at: FaqIllustration): Promise<{ chapter: Chapter; position: LocatedStep }> {
   if ('scenario' in at) {
     const [{ findScenario }, { findScenarioClimaxTransition }] = await Promise.all([
       import('../scenarios'),

@@ -33,12 +33,6 @@ export type ComparedProtocol = (typeof COMPARED_PROTOCOLS)[number];
 const FAILURE_IDS = ['leader-dies', 'split', 'majority-gone', 'slow-disk'] as const;
 export type ComparedFailure = (typeof FAILURE_IDS)[number];
 
-interface TroubledRun {
-  readonly run: AnyRun;
-  /** When the failure or the pending write begins, whichever is first. */
-  readonly since: Microseconds;
-}
-
 /**
  * The equivalent events in each protocol, for when a leader is established and when it knows that a write is committed.
  */
@@ -90,7 +84,7 @@ const FAILURE_ACTIONS: Readonly<Record<ComparedFailure, FailureActions>> = {
   },
 };
 
-export function protocolComparisonRun(id: ComparedProtocol, trouble: ComparedFailure): TroubledRun {
+export function protocolComparisonRun(id: ComparedProtocol, trouble: ComparedFailure) {
   const { inCharge, decided } = MILESTONES[id];
   const first = withClients(CLIENTS, emptyRun(id, TYPICAL_SEED, 5));
   const { begin, end } = FAILURE_ACTIONS[trouble];
@@ -114,6 +108,7 @@ export function protocolComparisonRun(id: ComparedProtocol, trouble: ComparedFai
     ...(end === undefined ? [] : [{ when: 'then' as const, after: end[0], act: () => end[1](leader) }]),
   ];
   const { run } = executeScenarioPlan(first, { id: trouble, steps, climax: () => true });
+  // `since` is when the failure or the pending write begins, whichever is first.
   return { run, since: run.actions[1].at };
 }
 

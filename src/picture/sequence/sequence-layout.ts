@@ -12,18 +12,7 @@ import {
   type SequenceState,
 } from './sequence-types';
 
-export interface SequenceGrid {
-  readonly width: number;
-  /** The width of the margin for times, which narrow diagrams don't have. */
-  readonly gutter: number;
-  readonly pitch: number;
-  readonly font: number;
-  readonly leading: number;
-  /** A fraction means halfway between the columns on either side of it. */
-  readonly x: (column: number) => number;
-  /** Rows are measured only once, because playback lays out the same rows many times. */
-  readonly measured: WeakMap<SequenceRow, RowLabels>;
-}
+export type SequenceGrid = ReturnType<typeof sequenceGrid>;
 
 /** Its `y` is relative to the row's line. */
 export interface SequenceLabel extends Box {
@@ -59,15 +48,18 @@ export interface SequenceLayout {
   readonly height: number;
 }
 
-export function sequenceGrid(width: number, columns: readonly number[], hidesTimes = false): SequenceGrid {
+export function sequenceGrid(width: number, columns: readonly number[], hidesTimes = false) {
+  /** The width of the margin for times, which narrow diagrams don't have. */
   const gutter = width >= 560 && !hidesTimes ? 64 : 0;
   // Nothing is drawn to the left of the clients, so they usually need less than a whole column.
   const lead = columns[0] === CLIENTS && columns.length < 8 ? 0.35 : 0.5;
   const pitch = (width - gutter - 8) / (columns.length - 0.5 + lead);
   const font = pitch >= 84 ? 14 : 12;
   const place = (column: number) => columns.filter((id) => id < column).length - (columns.includes(column) ? 0 : 0.5);
+  /** A fraction means halfway between the columns on either side of it. */
   const x = (column: number) => Math.round(gutter + 4 + (place(column) + lead) * pitch);
-  return { width, gutter, pitch, font, leading: font + 2, x, measured: new WeakMap() };
+  // Rows are measured only once, because playback lays out the same rows many times.
+  return { width, gutter, pitch, font, leading: font + 2, x, measured: new WeakMap<SequenceRow, RowLabels>() };
 }
 
 export const isBanner = (look: SequenceLabel['look'] | undefined): boolean => look === 'caption' || look === 'opening';

@@ -6,19 +6,10 @@ import { parseLectureAddress } from '../lecture-address';
 import type { LecturePlan } from '../plan/lecture-plan';
 import { loadLecturePlan } from '../plan/load-plan';
 import { printablePlanOf } from '../plan/printable-plan';
-import { type PostPart, postPartsOf } from '../post/post-steps';
-
-export interface DownloadPlans {
-  readonly lecture: LecturePlan;
-  readonly parts: readonly PostPart[];
-  /** Whether the lecture is a built-in tour or chapter, whose notes aren't private. */
-  readonly isOurs: boolean;
-  /** The lesson that an author wrote, if that's what the lecture is. */
-  readonly lesson: Lesson | null;
-}
+import { postPartsOf } from '../post/post-steps';
 
 /** Rejects if the lecture does not exist, or cannot be loaded. */
-export async function loadDownloadPlans(language: Language, address: string): Promise<DownloadPlans> {
+export async function loadDownloadPlans(language: Language, address: string) {
   const place = parseLectureAddress(address);
   const [texts, links] = await Promise.all([loadTexts(language), loadPageLinks()]);
   const loaded = place && (await loadLecturePlan(place, texts, links));
@@ -26,8 +17,10 @@ export async function loadDownloadPlans(language: Language, address: string): Pr
   const plan = await printablePlanOf(loaded.plan, language);
   const text = place.source.type === 'own' ? plan.steps.find(({ run }) => run.text !== undefined)?.run.text : undefined;
   const compiled = text === undefined ? null : compileLesson(text);
+  /** Null unless the lecture is a lesson that an author wrote. */
   const lesson = compiled?.ok ? compiled.value : null;
   const parts = postPartsOf(lesson === null ? plan : asFigure(plan, lesson));
+  // The notes of a built-in tour or chapter aren't private.
   return { lecture: plan, parts, isOurs: place.source.type === 'chapter', lesson };
 }
 

@@ -65,15 +65,7 @@ const INTERVAL = 80;
 const TOLERANCE = 40;
 /** Take over the lead when the playing window has been silent for this long, in real milliseconds. */
 const TAKEOVER_TIMEOUT_MS = 300;
-export interface StoreSync {
-  /** Whether this window drives playback, as opposed to following another. */
-  drivesPlayback(): boolean;
-  /** Everything shown here, as sent to other windows. */
-  shown(): Readonly<Record<'run' | 'time' | 'selection', unknown>>;
-  /** Runs a function without sending its changes. Afterward, the store returns to the shared state. */
-  quietly(work: () => void): void;
-  end(): void;
-}
+export type StoreSync = ReturnType<typeof syncStoreAcrossWindows>;
 
 export function hashStoreState(store: AppStore): string {
   return String(clusterHashAt(store.getState().session.trace, store.time()));
@@ -90,7 +82,7 @@ export function syncStoreAcrossWindows(
   sync: WindowSync,
   isHidden: () => boolean,
   known: () => readonly AlreadyLoadedRun[] = () => [],
-): StoreSync {
+) {
   const texts = new WeakMap<AnyRun, string>();
   let isApplying = false;
   let receivedAt = Number.NEGATIVE_INFINITY;
@@ -170,9 +162,12 @@ export function syncStoreAcrossWindows(
     () => stopSending(),
   ];
   return {
+    /** Whether this window drives playback, as opposed to following another. */
     drivesPlayback,
+    /** Everything shown here, as sent to other windows. */
     shown: () => ({ run: runNow(), time: timeNow(), selection: store.getState().view.selection }),
-    quietly: (work) => {
+    /** Runs a function without sending its changes. Afterward, the store returns to the shared state. */
+    quietly: (work: () => void) => {
       isApplying = true;
       try {
         work();

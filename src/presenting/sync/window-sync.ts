@@ -15,27 +15,9 @@ export interface SyncPeer {
   readonly at: number;
 }
 
-export interface WindowSync {
-  readonly id: string;
-  value(name: string): unknown;
-  /** Writes registers and sends them at once. */
-  set(values: Readonly<Record<string, unknown>>): void;
-  /** Like `set`, but for changes that the user didn't make, such as the passing of time. */
-  update(values: Readonly<Record<string, unknown>>): void;
-  /** Like `set`, but only for unknown registers and with the lowest priority. */
-  offer(values: Readonly<Record<string, unknown>>): void;
-  /**
-   * Calls the listener with the registers that other windows changed. It gets an empty list when a window joins,
-   * leaves, or reports a different digest or role.
-   */
-  subscribe(listener: (changed: readonly string[]) => void): () => void;
-  peers(): ReadonlyMap<string, SyncPeer>;
-  /** Announces again what this window shows. */
-  announce(): void;
-  /** Announces that this window is gone, until it announces itself again. */
-  leave(): void;
-  close(): void;
-}
+export type WindowSync = ReturnType<typeof createWindowSync>;
+
+type Registers = Readonly<Record<string, unknown>>;
 
 interface SyncOptions {
   readonly id: string;
@@ -64,7 +46,7 @@ function missingProtocol(data: unknown): string | null {
   return protocol === 'own' || findProtocolKit(protocol) !== null ? null : protocol;
 }
 
-export function createWindowSync({ id, role, wire, readers, digest, now }: SyncOptions): WindowSync {
+export function createWindowSync({ id, role, wire, readers, digest, now }: SyncOptions) {
   const replica = new LastWriteWinsRegisters(id, readers);
   const listeners = new Set<(changed: readonly string[]) => void>();
   const peers = new Map<string, SyncPeer>();
@@ -104,16 +86,24 @@ export function createWindowSync({ id, role, wire, readers, digest, now }: SyncO
   wire.post(replica.have());
   return {
     id,
-    value: (name) => replica.value(name),
-    set: (values) => wire.post(replica.set(values)),
-    update: (values) => wire.post(replica.update(values)),
-    offer: (values) => wire.post(replica.offer(values)),
-    subscribe: (listener) => {
+    value: (name: string) => replica.value(name),
+    /** Writes registers and sends them at once. */
+    set: (values: Registers) => wire.post(replica.set(values)),
+    /** Like `set`, but for changes that the user didn't make, such as the passing of time. */
+    update: (values: Registers) => wire.post(replica.update(values)),
+    /** Like `set`, but only for unknown registers and with the lowest priority. */
+    offer: (values: Registers) => wire.post(replica.offer(values)),
+    /**
+     * Calls the listener with the registers that other windows changed. It gets an empty list when a window joins,
+     * leaves, or reports a different digest or role.
+     */
+    subscribe: (listener: (changed: readonly string[]) => void): (() => void) => {
       listeners.add(listener);
       return () => listeners.delete(listener);
     },
-    peers: () => peers,
+    peers: (): ReadonlyMap<string, SyncPeer> => peers,
     announce: here,
+    /** Announces that this window is gone, until it announces itself again. */
     leave,
     close: () => {
       isOpen = false;

@@ -42,14 +42,7 @@ export interface ClassRolePlayState {
   readonly last: JudgedLevelDecision | null;
 }
 
-export interface ClassRolePlay {
-  state(): ClassRolePlayState;
-  subscribe(listener: () => void): () => void;
-  start(): void;
-  /** Continues with the option that the group chose, given by its index. With null, Raft decides for them. */
-  decide(place: number | null): void;
-  dispose(): void;
-}
+export type ClassRolePlay = ReturnType<typeof createClassRolePlay>;
 
 /**
  * @param players returns the servers that currently have a group. Raft decides for the others.
@@ -59,7 +52,7 @@ export function createClassRolePlay(
   store: AppStore,
   players: () => readonly ServerId[],
   before: ProjectedRunState | null,
-): ClassRolePlay {
+) {
   const {
     getState: state,
     setState: set,
@@ -106,7 +99,8 @@ export function createClassRolePlay(
       set({ isStarted: true });
       store.play();
     },
-    decide: (place) => {
+    /** Continues with the option that the group chose, given by its index. With null, Raft decides for them. */
+    decide: (place: number | null) => {
       const { due } = state();
       if (due === null) return;
       const answer = place === null ? due.raftAnswer.answer : due.choices[place];

@@ -16,27 +16,14 @@ import { subscribeAcrossTabs } from '../../presenting/sync/shared-subscription';
 import { useEventListener } from '../../ui/useEventListener';
 import { usePhoneStorage } from './usePhoneStorage';
 
-export interface PhoneConnection {
-  readonly steering: PhoneDisplayState | null;
-  readonly connection: 'connecting' | 'connected' | DisconnectReason;
-  /** The Raft server that this phone plays, or 0 if it has none. */
-  readonly server: number;
-  readonly chooseServer: (server: number) => void;
-  /** This phone's answer to the question, even if it was given in another tab or before a reload. */
-  readonly given: PollBallot | null;
-  /** Whether the class server has confirmed that answer. */
-  readonly isDelivered: boolean;
-  /** Whether this phone answered the open question before the instructor started a new class, and hasn't since. */
-  readonly isSetAside: boolean;
-  readonly answer: (ballot: PollBallot) => void;
-}
+export type PhoneConnection = ReturnType<typeof usePhoneConnection>;
 
 const addressOf = (code: string, route: string): string => new URL(`./class/${code}/${route}`, document.baseURI).href;
 
-export function usePhoneConnection(code: string): PhoneConnection {
+export function usePhoneConnection(code: string) {
   const [{ name, server, answer }, remember] = usePhoneStorage(code);
   const [steering, setSteering] = useState<PhoneDisplayState | null>(null);
-  const [connection, setConnection] = useState<PhoneConnection['connection']>('connecting');
+  const [connection, setConnection] = useState<'connecting' | 'connected' | DisconnectReason>('connecting');
   const stream = useRef<Subscription | null>(null);
   useEffect(() => {
     const onMessage = (message: unknown) => {
@@ -76,12 +63,15 @@ export function usePhoneConnection(code: string): PhoneConnection {
   return {
     steering,
     connection,
+    /** The Raft server that this phone plays, or 0 if it has none. */
     server,
-    chooseServer: (chosen) => remember(() => ({ server: chosen })),
+    chooseServer: (chosen: number) => remember(() => ({ server: chosen })),
+    /** This phone's answer to the question, even if it was given in another tab or before a reload. */
     given: current?.ballot ?? null,
     isDelivered: current?.isDelivered ?? false,
+    /** Whether this phone answered the open question before the instructor started a new class, and hasn't since. */
     isSetAside: question?.isOpen === true && current === null && isFromEarlierSitting(answer?.round, question),
-    answer: (ballot) => {
+    answer: (ballot: PollBallot) => {
       if (round !== null && question?.isOpen) remember(() => ({ answer: { round, ballot, isDelivered: false } }));
     },
   };

@@ -9,16 +9,12 @@ import { folderAddressOf } from './folder-address';
 
 const KEY = 'raftarium.embed-folder';
 
-export interface FilesPlace {
-  readonly typed: string;
-  /** The files' URL, with a trailing slash. Defaults to this site. */
-  readonly base: string;
-  type(text: string): void;
-}
+export type FilesPlace = ReturnType<typeof useFilesPlace>;
 
 const siteFolder = (): string => new URL('.', window.location.href).href;
 
-export function useFilesPlace(): FilesPlace {
+/** `base` is the files' URL, with a trailing slash. It defaults to this site. */
+export function useFilesPlace() {
   const [typed, setTyped] = useState(() => loadText(KEY) ?? '');
   const type = (text: string) => {
     setTyped(text);

@@ -6,20 +6,16 @@ import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import {
   type Language,
   LECTURE_TEXTS,
-  type LectureTexts,
   LISTING_TEXTS,
-  type ListingTexts,
   loadTexts,
   TEACH_PAGE_TEXTS,
-  type TeachPageTexts,
   useLocalizedResource,
 } from '../../i18n';
-import { type LectureAddress, parseLectureAddress, serializeLectureAddress } from '../../presenting/lecture-address';
+import { parseLectureAddress, serializeLectureAddress } from '../../presenting/lecture-address';
 import { PrintedStepPicture, type StepStill, stillOfSlide } from '../../presenting/PrintedStepPicture';
 import {
   hasNothingToReveal,
   keyStepsOf,
-  type LecturePlan,
   opensPart,
   type SlideStep,
   slideNumberOf,
@@ -43,16 +39,10 @@ import { Button, Checkbox } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PrivateLink } from '../../views/PrivateLink';
 
-interface HandoutContent {
-  readonly texts: TeachPageTexts;
-  readonly lecture: LectureTexts;
-  readonly listing: ListingTexts;
-  readonly source: LectureAddress['source'] | null;
-  /** Null if the URL doesn't name a valid lecture. */
-  readonly plan: LecturePlan | null;
-}
+type HandoutContent = Awaited<ReturnType<typeof loadContent>>;
 
-async function loadContent(language: Language, address: string): Promise<HandoutContent> {
+/** `plan` is null if the URL doesn't name a valid lecture. */
+async function loadContent(language: Language, address: string) {
   const found = parseLectureAddress(address);
   const [texts, lecture, listing, all, links] = await Promise.all([
     TEACH_PAGE_TEXTS.load(language),

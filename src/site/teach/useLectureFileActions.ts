@@ -6,24 +6,16 @@ import { namedCopyOf } from '../../presenting/lecture-copies';
 import { getSavedLectureStore, lectureAddress, type SavedLecture } from '../../presenting/saved-lectures';
 import { downloadBlobWithSafeName } from '../../ui/download';
 
-export interface LectureFileActions {
-  /** The latest action's status message, or an empty string. */
-  readonly statusMessage: string;
-  say(text: string): void;
-  copyLink(lecture: Lecture, withNotes: boolean): void;
-  save(lecture: Lecture): void;
-  /** Returns the id of the copy. */
-  duplicate(lecture: Lecture, origin: SavedLecture['origin']): string;
-}
+export type LectureFileActions = ReturnType<typeof useLectureFileActions>;
 
-export function useLectureFileActions(): LectureFileActions {
+export function useLectureFileActions() {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const [said, say] = useState('');
   const shelf = getSavedLectureStore();
   return {
     statusMessage: said,
     say,
-    copyLink: (lecture, withNotes) => {
+    copyLink: (lecture: Lecture, withNotes: boolean) => {
       const link = lectureAddress(withNotes ? lecture : withoutSpeakerNotes(lecture));
       if (link.length > RUN_LIMITS.link) {
         say(texts.tooLong);
@@ -37,12 +29,14 @@ export function useLectureFileActions(): LectureFileActions {
         () => say(texts.notCopied),
       );
     },
-    save: (lecture) =>
+    save: (lecture: Lecture) =>
       downloadBlobWithSafeName(
         new Blob([lectureToJson(lecture)], { type: 'application/json' }),
         lecture.name,
         'lecture.json',
       ),
-    duplicate: (lecture, origin) => shelf.add(namedCopyOf(lecture, shelf.refresh(), texts), origin),
+    /** Returns the id of the copy. */
+    duplicate: (lecture: Lecture, origin: SavedLecture['origin']) =>
+      shelf.add(namedCopyOf(lecture, shelf.refresh(), texts), origin),
   };
 }

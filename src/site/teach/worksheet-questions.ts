@@ -1,6 +1,6 @@
 import { loadChallenge } from '../../activities/challenge/load-challenge';
 import { runAddress } from '../../activities/challenge/run-address';
-import { type Challenge, type ChallengeInstance, challengeInstanceOf, findChallenge } from '../../content/challenges';
+import { type Challenge, challengeInstanceOf, findChallenge } from '../../content/challenges';
 import { variantForNeighboringStudent, type WorksheetItem } from '../../content/challenges/worksheet-items';
 import { protocolIdOf } from '../../engine/protocols/kit-registry';
 import type { PartTeaching } from '../../engine/scenario-text';
@@ -12,12 +12,7 @@ import { importLinkCodec } from '../../store';
 /** Neighboring students get different versions. */
 export type WorksheetVersion = 'a' | 'b';
 
-export interface WorksheetQuestionVariant {
-  readonly variant: number;
-  readonly situation: ChallengeInstance;
-  /** The URL hash that opens the run at the start of the segment that shows the answer. */
-  readonly address: string;
-}
+export type WorksheetQuestionVariant = ReturnType<typeof pose>;
 
 export interface WorksheetQuestion {
   readonly challenge: Challenge;
@@ -47,9 +42,10 @@ export async function loadWorksheetQuestions(
   return questions;
 }
 
-function pose(challenge: Challenge, variant: number): WorksheetQuestionVariant {
+function pose(challenge: Challenge, variant: number) {
   const situation = challengeInstanceOf(challenge, variant);
   const { run, from } = situation.play;
+  // The link opens the run at the start of the segment that shows the answer.
   return { variant, situation, address: runAddress({ run, time: from }) };
 }
 

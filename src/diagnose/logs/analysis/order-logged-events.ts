@@ -28,18 +28,9 @@ interface WrongClock {
   readonly cause: LoggedEvent;
 }
 
-export interface LoggedEventOrder {
-  readonly happenings: readonly LoggedEvent[];
-  /** The clocks that differ from most others. */
-  readonly clocks: readonly WrongClock[];
-  /** Servers that led a one-server group and later deleted it. The events of such groups are left out. */
-  readonly ledAlone: readonly string[];
-  clockOf(writer: string): string;
-  /** Corrects a timestamp from this section for clock skew. */
-  timeOf(section: LogFileSection, at: number): number;
-}
+export type LoggedEventOrder = ReturnType<typeof orderLoggedEvents>;
 
-export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIdentities): LoggedEventOrder {
+export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIdentities) {
   const shifts = shiftsOf(evidence.sections);
   const directions = directionsOf(evidence);
   const known = withoutNamelessCopies(evidence.facts, servers)
@@ -57,10 +48,13 @@ export function orderLoggedEvents(evidence: LogFactCollector, servers: ServerIde
   const corrected = (one: LoggedEvent) => moved(one, -(one.section === null ? 0 : (sections.get(one.section) ?? 0)));
   return {
     happenings: sortByTime(complete.map(corrected)),
+    /** The clocks that differ from most others. */
     clocks: clocks.map((clock) => ({ ...clock, effect: corrected(clock.effect) })),
+    /** Servers that led a one-server group and later deleted it. The events of such groups are left out. */
     ledAlone: [...new Set([...discarded].flatMap(({ kind, server }) => (kind === 'led' ? server : [])))],
     clockOf,
-    timeOf: (section, at) => at + (shifts.get(section) ?? 0) - (sections.get(section) ?? 0),
+    /** Corrects a timestamp from this section for clock skew. */
+    timeOf: (section: LogFileSection, at: number) => at + (shifts.get(section) ?? 0) - (sections.get(section) ?? 0),
   };
 }
 
@@ -385,15 +379,8 @@ function offsetsOf(gaps: readonly CauseEffectGap[]): ReadonlyMap<string, number>
   return offsets;
 }
 
-interface Clocks {
-  readonly clocks: readonly WrongClock[];
-  /** How far ahead each server's clock is, for the clocks that need correcting. */
-  readonly ahead: ReadonlyMap<string, number>;
-  /** How far ahead each section's timestamps are. */
-  readonly sections: ReadonlyMap<LogFileSection, number>;
-}
-
-function clocksOf(happenings: readonly LoggedEvent[], gaps: readonly CauseEffectGap[]): Clocks {
+/** Finds the wrong clocks, and how far ahead they put each server (`ahead`) and each section of a file. */
+function clocksOf(happenings: readonly LoggedEvent[], gaps: readonly CauseEffectGap[]) {
   const wrong = gaps.filter(isWrong).sort((a, b) => Math.abs(b.by) - Math.abs(a.by));
   const ahead = new Map([...offsetsOf(gaps)].filter(([, offset]) => Math.abs(offset) > CLOCK_SKEW_TOLERANCE_MS));
   const proofs = new Set(

@@ -2,20 +2,13 @@
 
 import type { BlindSpot } from '../../../engine/trace/trace-types';
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
-import { type RecordingDecodeResult, RecordingDecoder } from '../../recordings';
+import { RecordingDecoder } from '../../recordings';
 import type { LeadershipPeriod } from '../analysis/leadership-periods';
 import type { LoggedEvent } from '../analysis/logged-event';
 import type { LogFactKind, LoggedLastEntry } from '../parse/log-facts';
 import { EXITS, isSignOfLife, type Period, silencesOf, timedEventsOf, unknownLogEndsOf } from './blind-spots';
 import type { LogFilePosition } from './evidence-lines';
 import type { RaftGroupReport } from './group-report';
-
-interface LogExcerpt {
-  readonly decoded: RecordingDecodeResult;
-  /** The time of the requested log line within the recording, in microseconds. */
-  readonly at: number;
-  readonly blindSpots: readonly BlindSpot[];
-}
 
 const EXCERPT_BEFORE_MS = 15_000;
 const EXCERPT_AFTER_MS = 10_000;
@@ -36,11 +29,7 @@ type TraceLine = Readonly<Record<string, unknown>>;
  * @returns null if there are no events, or if `isWhole` is set and the group has several runs, too many servers, or too
  * many events
  */
-export function recordingAroundLine(
-  group: RaftGroupReport,
-  { at, file, line }: LogFilePosition,
-  isWhole = false,
-): LogExcerpt | null {
+export function recordingAroundLine(group: RaftGroupReport, { at, file, line }: LogFilePosition, isWhole = false) {
   const runs = group.happenings;
   const run =
     runs.find((all) => all.some((one) => one.file === file && one.line === line)) ?? runs[runs.length - 1] ?? [];
@@ -81,6 +70,7 @@ export function recordingAroundLine(
   const decoded = decoder.end();
   const end = (mark - zero) * 1000 + 1;
   const steps = decoded.ok ? decoded.recording.steps : [];
+  // `at` is the time of the requested log line within the recording, in microseconds.
   return { decoded, blindSpots, at: steps.findLast((step) => step.at <= end)?.at ?? 0 };
 }
 
