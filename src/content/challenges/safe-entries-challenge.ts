@@ -1,6 +1,6 @@
 /** The challenge about which entries are safe. It plays the election that keeps the fewest entries (§5.4). */
 import { fatesOf, searchToEnd, tableOfLogs } from '../../engine/log-questions';
-import type { Microseconds, Run } from '../../engine/sim';
+import type { Run } from '../../engine/sim';
 import { paperFigureConfig, scriptedRun, type TimedAction } from '../scenarios';
 import { act, fact, ms, on } from '../vocabulary';
 import { type AnswerChoice, type Challenge, multipleChoiceQuestion } from './challenge-builders';
@@ -13,15 +13,10 @@ import {
 } from './run-queries';
 import type { SeededRandom } from './seeded-random';
 
-interface SafetyStart {
-  readonly run: Run;
-  readonly instant: Microseconds;
-}
-
 /**
  * A run in which servers become the leader, are cut off, and crash. At the end, all are running and there's no leader.
  */
-function randomLeaderlessRun(random: SeededRandom): SafetyStart {
+function randomLeaderlessRun(random: SeededRandom) {
   const empty = serversExcept(5).map(() => ({ currentTerm: 0, votedFor: null, log: [] }));
   const steps: TimedAction[] = [];
   let time = 10;
@@ -52,7 +47,7 @@ function majoritiesWith(server: number): number[][] {
 }
 
 /** Ways for a server to win an election from now on with two other votes, and the run that follows. */
-function elections({ run, instant }: SafetyStart) {
+function elections({ run, instant }: ReturnType<typeof randomLeaderlessRun>) {
   return serversExcept(5).flatMap((server) =>
     majoritiesWith(server).flatMap((group) => {
       let tried = withExtraAction(run, instant + ms(1), act.partition(group));

@@ -17,14 +17,10 @@ import type { HandledMessageRef, ReportedMistake, ReportedViolation } from '../r
 import type { LoggedEvent } from './logged-event';
 import type { LoggedRaftGroup } from './split-raft-groups';
 
-export interface CheckedRecordedRuns {
-  readonly group: LoggedRaftGroup;
-  readonly broken: readonly ReportedViolation[];
-  readonly mistakes: readonly ReportedMistake[];
-}
+export type CheckedRecordedRuns = ReturnType<typeof checkRecordedRuns>;
 
 /** @param runs the runs in one file, in order */
-export function checkRecordedRuns(runs: readonly Recording[], file: number): CheckedRecordedRuns {
+export function checkRecordedRuns(runs: readonly Recording[], file: number) {
   const broken: ReportedViolation[] = [];
   const mistakes: ReportedMistake[] = [];
   const happenings = runs.map((recording) => {
@@ -54,7 +50,8 @@ export function checkRecordedRuns(runs: readonly Recording[], file: number): Che
     return loggedEventsOf(trace, recording, place);
   });
   const servers = [...new Set(runs.flatMap(({ nodes }) => nodes))];
-  return { group: { program: 'trace', name: null, isCounted: false, runs: happenings, servers }, broken, mistakes };
+  const group: LoggedRaftGroup = { program: 'trace', name: null, isCounted: false, runs: happenings, servers };
+  return { group, broken, mistakes };
 }
 
 function doubleVotersIn(proof: Violation['proof']): number[] {
