@@ -1,7 +1,6 @@
 /** The state at a step, with the queries that captions need. */
 
-import type { Command } from '../../engine/cluster-model';
-import { entriesBetween, type ServerId, type Term } from '../../engine/cluster-model';
+import { type Command, entriesBetween, type ServerId, type Term } from '../../engine/cluster-model';
 import type { RaftServer } from '../../engine/raft';
 import {
   type AnyCluster,
@@ -135,9 +134,13 @@ export class ClusterAtStep {
     return this.ids.filter((id) => this.host(id).status === 'up' && this.server(id).role === 'candidate');
   }
 
-  log(id: ServerId): Term[] {
+  entries(id: ServerId) {
     const { log } = this.view(id);
-    return entriesBetween(log, 1, log.index).map(({ term }) => term);
+    return entriesBetween(log, 1, log.index);
+  }
+
+  log(id: ServerId): Term[] {
+    return this.entries(id).map(({ term }) => term);
   }
 
   /** Servers that store an entry with this index and term. */

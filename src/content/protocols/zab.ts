@@ -3,6 +3,13 @@ import { CONSTANT_LATENCY_CONFIG, type ScenarioPlan } from './scenario-plan';
 
 const CLIENT = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000, isTrick: true };
 
+const S4_FALLS_BEHIND: ScenarioPlan['steps'] = [
+  { when: on.rule('activate'), after: 80, act: act.crash(4) },
+  { when: on.rule('ping'), after: 20, act: act.put('x', '5', { to: 2 }) },
+  { when: on.rule('deliver', 2), after: 40, act: act.crash(5) },
+  { when: on.rule('leaderSilent'), after: 1, act: act.restart(4) },
+];
+
 export const ZAB_SCENARIO_PLANS: readonly ScenarioPlan[] = [
   { id: 'first-leader', steps: [], climax: on.rule('activate') },
   {
@@ -23,12 +30,7 @@ export const ZAB_SCENARIO_PLANS: readonly ScenarioPlan[] = [
   {
     id: 'latest-history',
     config: { clients: CLIENT },
-    steps: [
-      { when: on.rule('activate'), after: 80, act: act.crash(4) },
-      { when: on.rule('ping'), after: 20, act: act.put('x', '5', { to: 2 }) },
-      { when: on.rule('deliver', 2), after: 40, act: act.crash(5) },
-      { when: on.rule('leaderSilent'), after: 1, act: act.restart(4) },
-    ],
+    steps: S4_FALLS_BEHIND,
     climax: on.rule('elected'),
   },
   {
@@ -70,13 +72,7 @@ export const ZAB_SCENARIO_PLANS: readonly ScenarioPlan[] = [
   {
     id: 'highest-id',
     config: { clients: CLIENT, options: { off: ['latestHistory'], mode: null } },
-    steps: [
-      { when: on.rule('activate'), after: 80, act: act.crash(4) },
-      { when: on.rule('ping'), after: 20, act: act.put('x', '5', { to: 2 }) },
-      { when: on.rule('deliver', 2), after: 40, act: act.crash(5) },
-      { when: on.rule('leaderSilent'), after: 1, act: act.restart(4) },
-      { when: on.rule('activate'), after: 60, act: act.put('x', '7', { to: 3 }) },
-    ],
+    steps: [...S4_FALLS_BEHIND, { when: on.rule('activate'), after: 60, act: act.put('x', '7', { to: 3 }) }],
     climax: on.rule('deliver', 3),
   },
 ];

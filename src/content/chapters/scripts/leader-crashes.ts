@@ -16,13 +16,8 @@ const flying = (at: ClusterAtStep, type: 'ClientRequest' | 'ClientResponse') =>
   allMessagesInFlight(at.cluster).filter(({ packet }) => packet.type === type).length;
 const isWaiting = (at: ClusterAtStep) => at.client.pending.length === 1;
 /** How many times a server's log contains the command that appends to x. */
-const times = (at: ClusterAtStep, id: number) => {
-  let count = 0;
-  for (let entry = at.server(id).log; entry.previous !== null; entry = entry.previous) {
-    if (entry.command.type === 'client' && entry.command.operation.type === 'append') count++;
-  }
-  return count;
-};
+const times = (at: ClusterAtStep, id: number) =>
+  at.entries(id).filter(({ command }) => command.type === 'client' && command.operation.type === 'append').length;
 const isDoneOnce = (at: ClusterAtStep) => at.client.pending.length === 0 && at.value(2, 'x') === 'a';
 
 const ALL = [1, 2, 3, 4, 5];

@@ -7,12 +7,7 @@ import { defineStep, logCells } from '../step-builders';
 const everywhere = (at: ClusterAtStep, value: string) => at.ids.every((id) => at.value(id, 'x') === value);
 const status = (at: ClusterAtStep) => at.client.recent.at(-1)?.status;
 /** How many client commands are in the leader's log. */
-const times = (at: ClusterAtStep) => {
-  let count = 0;
-  for (let entry = at.server(1).log; entry.previous !== null; entry = entry.previous)
-    if (entry.command.type === 'client') count++;
-  return count;
-};
+const times = (at: ClusterAtStep) => at.entries(1).filter(({ command }) => command.type === 'client').length;
 const hasRefused: StepMatcher = ({ events }) =>
   events.some((event) => event.type === 'return' && event.status === 'fail');
 
