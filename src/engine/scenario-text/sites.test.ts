@@ -60,6 +60,12 @@ test.each([
   expect(reasonOf(scene, leader).replaceAll('\u00a0', ' ')).toBe(`x committed in ${milliseconds} ms. ${reason}`);
 });
 
+test('a site that’s down isn’t blamed if the commit would have gone just as far with it', () => {
+  const scene = compiled(`servers 7\nsite A: S1\nsite B: S2 S3\nsite C: S4 S5 S6 S7
+round trip A B 27 ms\nround trip A C 38 ms\nround trip B C 11 ms\nelect S1\ncrash B\nwrite x=1 at S1`);
+  expect(reasonOf(scene, 1)).toMatch(/38\sms. S1 needs three copies outside A, and the fourth copy had to come from C/);
+});
+
 const TWO_SITES = 'servers 5\nsite East: S1 S2 S3\nsite West: S4 S5\nround trip East West 12 ms\n';
 
 test('of two sites, the smaller can’t commit without the larger', () => {

@@ -34,7 +34,10 @@ export function commitAcrossSites(
   if (!nearer.every(({ servers }) => servers.every((id) => !voters.includes(id) || hasCopy(id) || isLost(id))))
     return null;
   const majority = Math.floor(voters.length / 2) + 1;
-  const lost = nearer.filter(({ servers }) => servers.every((id) => isLost(id) && !hasCopy(id)));
+  const votersIn = (some: typeof sites) => some.flatMap(({ servers }) => servers).filter((id) => voters.includes(id));
+  const gone = nearer.filter((site) => site.servers.every((id) => isLost(id) && !hasCopy(id)) && votersIn([site])[0]);
+  // Lost sites delayed the commit only if they would have completed a nearer majority.
+  const lost = votersIn(nearer).filter(hasCopy).length + votersIn(gone).length >= majority ? gone : [];
   return {
     home: home.name,
     last: last.name,
