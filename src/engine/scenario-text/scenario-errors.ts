@@ -99,6 +99,8 @@ export type ScenarioProblem =
         | 'lateRoundTrip'
         | 'roundTripLine'
         | 'siteLine'
+        | 'siteFirst'
+        | 'siteWord'
         | 'strayOption'
         | 'strayDetail'
         | 'twoQuestions'

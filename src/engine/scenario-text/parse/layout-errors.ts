@@ -14,6 +14,11 @@ const ENDS_IN_TIME = /\b\d+ ?(?:ms|毫秒)?[\s|]*$/;
 /** Finds the name at the start of a row of numbers, of which at least one is too large to be a likely term. */
 const LABEL = /^[|*\s]*(\p{L}.*?)[*\s|,:]+(?=[-–—\d])(?<=[\s|,]).*?\d\.?\d/u;
 
+function siteMistakeIn(text: string) {
+  if (/^\p{L}/u.test(SITE_LINE.exec(text)?.[2] ?? '')) return 'siteFirst';
+  return /^[^:]+: ?S\d/i.test(text) && !SITE.test(text.split(':')[0]) ? 'siteWord' : 'siteLine';
+}
+
 /** The error to report instead of `error`, or null. */
 export function layoutErrorIn(typed: readonly string[], error: ScenarioError): ScenarioError | null {
   const { type, line } = error;
@@ -29,7 +34,8 @@ export function layoutErrorIn(typed: readonly string[], error: ScenarioError): S
     return new Set(below.flatMap((row) => LABEL.exec(row)?.[1] ?? []).filter((name) => top.includes(name))).size > 1;
   });
   const sites = lines.flatMap((one) => SITE_LINE.exec(inEnglish(one))?.[1] ?? []);
-  if (header < 0 && SITE.test(text)) return type === 'lateSetup' ? null : { type: 'siteLine', line };
+  if (header < 0 && SITE.test(text))
+    return type === 'lateSetup' ? null : { type: siteMistakeIn(inEnglish(text)), line };
   const isTrip =
     ROUND_TRIP.test(text) || (ENDS_IN_TIME.test(text) && sites.some((name) => name.length > 1 && text.includes(name)));
   return header >= 0 || isTrip ? { type: 'roundTripLine', line: header + 1 || line } : null;

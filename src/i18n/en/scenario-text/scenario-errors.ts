@@ -194,7 +194,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'roundTripLine':
       return 'Write the round trip between each pair of sites on its own line, as in “round trip Ohio Oregon 50 ms”.';
     case 'siteLine':
-      return 'A site lists its servers by name, as in “site Ohio: S1 S2”. Put the servers above it, as “servers 5” or as rows like “etcd1:”.';
+      return 'A site lists its servers by name, as in “site Ohio: S1 S2”.';
+    case 'siteFirst':
+      return 'Put the servers above the sites, as “servers 5” or as rows like “etcd1:”.';
+    case 'siteWord':
+      return 'To name a site, start the line with the word “site”, as in “site Ohio: S1 S2”.';
     case 'aboveTable':
       return `“${problem.text}” comes before the servers. If it’s a heading, start it with “#”. If it’s an action, move it below them.`;
     case 'allIncludes':

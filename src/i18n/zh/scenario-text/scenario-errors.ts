@@ -180,7 +180,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'roundTripLine':
       return '每两个机房之间的往返时间要单独写一行，例如“往返 北京 上海 30 毫秒”。';
     case 'siteLine':
-      return '机房要列出节点的名字，例如“机房 北京：S1 S2”。节点要写在它前面，可以写“5 个节点”，或每个节点一行，例如“etcd1:”。';
+      return '机房要列出节点的名字，例如“机房 北京：S1 S2”。';
+    case 'siteFirst':
+      return '请先写节点，再写机房。可以写“5 个节点”，或每个节点一行，例如“etcd1:”。';
+    case 'siteWord':
+      return '如果这是机房，请在行首加上“机房”，例如“机房 北京：S1 S2”。';
     case 'aboveTable':
       return `“${problem.text}”写在了节点前面。如果是标题，请以“#”开头；如果是要发生的事，请移到节点后面。`;
     case 'allIncludes':
