@@ -54,6 +54,7 @@ interface SituationFacts {
     readonly leader: ServerId;
     readonly isNew: boolean;
     readonly length: Microseconds;
+    readonly withTransfer?: Microseconds;
     readonly isAfterTie: boolean;
   };
   deposed: { readonly server: ServerId; readonly term: Term };
@@ -118,6 +119,7 @@ interface SituationFacts {
     readonly status: HostStatus;
     /** Whether the write is committed, although its client doesn't know that. */
     readonly isCommitted: boolean;
+    readonly metTransfer?: boolean;
     readonly remedy?: Action;
   };
   /** `write` was sent before `after`, but comes after it in the log. */

@@ -9,8 +9,8 @@ import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, reachesMajority, talksTo } from '../../engine/trace/reach';
 import { hasAvailability, outageAt } from '../../engine/trace/service-record';
-import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
-import type { Trace } from '../../engine/trace/trace-types';
+import { clusterAt, transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { frameBeforeSpan } from './per-action';
 
@@ -245,5 +245,11 @@ export function recovery(trace: Trace, frame: Frame, since: Microseconds): Situa
   const isNew = after.term > before.term;
   const isAfterTie = isNew && followsTie(trace, leader);
   const decidedAt = isNew ? firstSpan(trace, leader, 'leader')?.from : undefined;
-  return { type: 'recovered', leader: leader.id, isNew, length: after.from - from, isAfterTie, decidedAt };
+  // A leader counts as available during a transfer, although it rejects writes.
+  const wasHandingOver =
+    before.leader && clusterAt(trace as RaftTrace, from - 1).hosts[before.leader - 1].server.transfer;
+  const lately = wasHandingOver ? transitionsBetween(trace, from - 2 * frame.timing.electionMax, from) : [];
+  const began = lately.findLast(({ server, rules }) => server === before.leader && rules.includes('beginTransfer'));
+  const lengths = { length: after.from - from, ...(began && { withTransfer: after.from - began.at }) };
+  return { type: 'recovered', leader: leader.id, isNew, ...lengths, isAfterTie, decidedAt };
 }

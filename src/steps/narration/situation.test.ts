@@ -52,6 +52,26 @@ const once = (at: number, value: string, to: number): ActionAt => [
   { type: 'clientRequest', client: 1, operation: { type: 'put', key: 'x', value }, to, once: true },
 ];
 
+const TRANSFER: ActionAt = [200, { type: 'transfer', server: 1, to: 2 }];
+
+test('an outage after a transfer also says how long writes were blocked', () => {
+  const trace = ledTrace(TRANSFER);
+  extendTrace(trace, SECOND);
+  const blocked = trace.spans[1].find(({ role }) => role === 'leader')!.from - 200 * MILLISECOND;
+  expect(situationIn(trace, 260)).toMatchObject({ type: 'recovered', withTransfer: blocked });
+  expect(said(trace, 260)).toMatch(/unavailable for \d+\sms, or \d+\sms counting the transfer, which blocks writes/);
+});
+
+test('a write that a transfer rejected says so, and can be sent to the new leader', () => {
+  const trace = ledTrace(TRANSFER, once(201, '9', 1));
+  extendTrace(trace, SECOND);
+  const { at } = transitionsBetween(trace, 0, SECOND).find(({ rules }) => rules.includes('holdForTransfer'))!;
+  for (const time of [at / MILLISECOND + 0.5, 240, 900])
+    expect(said(trace, time)).toBe('S1 rejected x←9 because it was transferring leadership.');
+  expect(situationIn(trace, at / MILLISECOND + 0.5)).not.toHaveProperty('remedy');
+  expect(situationIn(trace, 900)).toMatchObject({ remedy: { to: 2 } });
+});
+
 test('a reader who jumps to the end of a partition’s election is told about both leaders', () => {
   const trace = ledTrace(...CUT);
   const frame = frameAt(trace, 340 * MILLISECOND);

@@ -136,7 +136,8 @@ const RULES: Readonly<Record<string, Rule>> = {
   futileAction: ({ ofAction }) => ofKind(ofAction, 'lostMessage', 'staleTerm'),
   requestInProgress({ trace, frame, since, hasJustAsked, voting, leaderChange }) {
     if (!hasJustAsked && (voting || leaderChange)) return null;
-    return writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since);
+    const waiting = hasJustAsked ? openRequest(trace, frame) : null;
+    return waiting?.metTransfer ? waiting : (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since));
   },
   // An action that no situation describes, such as a changed setting, keeps its priority only until a role changes.
   otherAction(context) {

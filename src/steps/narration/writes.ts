@@ -148,20 +148,33 @@ function timingOf(trace: RaftTrace, { time }: Frame, leader: ServerId, record: W
   };
 }
 
-/** The reader's latest request, while its client is waiting for a server that isn't a running leader. */
-export function openRequest(trace: Trace, frame: Frame): Situation | null {
+/** The reader's latest request, while its client is waiting for a server that isn't a running leader or rejected it. */
+export function openRequest(trace: Trace, frame: Frame): SituationOf<'unanswered'> | null {
   const latest = latestRequest(trace, frame);
   if (latest?.open === undefined) return null;
   const { client, write, open } = latest;
   // Under a steady load, the client has moved on to newer requests.
   if (frame.clients[client - 1].serial > open.serial || frame.clients[client - 1].crashed) return null;
   const { id: server, role, status } = frame.servers[open.target - 1];
-  if (role === 'leader' && status === 'up') return null;
+  const arrival = (open.once ? transitionsBetween(trace as RaftTrace, open.invokedAt, frame.time) : []).findLast(
+    ({ kind, flight }) =>
+      kind === 'deliver' && flight?.packet.type === 'ClientRequest' && flight.packet.from === client,
+  );
+  const metTransfer = arrival?.server === server && arrival.rules.includes('holdForTransfer');
+  if (role === 'leader' && status === 'up' && !metTransfer) return null;
   const isCommitted =
     write !== null && committedEntries(trace, frame).some((log) => logIndexOfOperation(log, client, open.serial) > 0);
-  const waiting = { type: 'unanswered', write, server, status, isCommitted } as const;
+  const waiting = {
+    type: 'unanswered',
+    write,
+    server,
+    status,
+    isCommitted,
+    ...(metTransfer && { metTransfer }),
+  } as const;
   if (!open.once && !(open.pinned && status !== 'up')) return waiting;
   const leader = ableLeaderOf(frame);
+  if (metTransfer && (leader === undefined || leader.leaderActivity?.transferTo)) return waiting;
   return leader === undefined ? null : { ...waiting, remedy: { type: 'retryRequest', client, to: leader.id } };
 }
 

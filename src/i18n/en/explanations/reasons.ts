@@ -89,8 +89,10 @@ export const reasonTexts: ReasonTexts = {
     'A write isn’t committed until a majority stores it, because only then is it sure to survive a change of leader.',
   stuck: () =>
     'An entry is committed only once a majority stores it. Until then, it has a dashed outline, and a later leader may overwrite it.',
-  unanswered: () =>
-    'A client can’t tell a lost request from a slow one, so all it can do is wait or retry. A retried write keeps its serial number, so it isn’t applied twice.',
+  unanswered: ({ metTransfer }) =>
+    metTransfer
+      ? 'The next leader needs every entry before it takes over, and new entries would keep it behind.'
+      : 'A client can’t tell a lost request from a slow one, so all it can do is wait or retry. A retried write keeps its serial number, so it isn’t applied twice.',
   lateWrite: () => 'The writes were concurrent, so either order is correct. The log determines which comes first.',
   overwriting: () => 'Counting replicas commits an entry only during the term in which it was created.',
   heldBack: () =>

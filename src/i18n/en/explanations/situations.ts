@@ -89,8 +89,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     isAfterTie
       ? `After the split vote, ${server(id)} wins term ${term} and becomes the leader.`
       : `${server(id)} wins the election and becomes the leader in term ${term}.`,
-  recovered: ({ leader, isNew, isAfterTie, length }) =>
-    `${isAfterTie ? 'After a split vote, ' : ''}${server(leader)} ${isNew ? 'is the new leader' : 'has a majority again'}. The cluster was ${unavailable(length)}.`,
+  recovered: ({ leader, isNew, isAfterTie, length, withTransfer }) =>
+    `${isAfterTie ? 'After a split vote, ' : ''}${server(leader)} ${isNew ? 'is the new leader' : 'has a majority again'}. The cluster was ${unavailable(length)}${withTransfer ? `, or ${formatDuration(withTransfer)} counting the transfer, which blocks writes` : ''}.`,
   deposed: ({ server: id, term }) => `${server(id)} learns about term ${term} and steps down.`,
   heartbeats: ({ leader }) => `${server(leader)} is the leader. Its heartbeats (the dots) reset the followers’ timers.`,
   alone: ({ leader }) => `${server(leader)} is the leader and the only voter.`,
@@ -136,10 +136,12 @@ export const situationSentences: SituationTexts['sentences'] = {
     if (sites && !waited) return `${timed}. ${acrossSites(id, sites)}`;
     return `${timed}${by && !waited ? `, when ${server(by)}’s acknowledgment made a majority` : ''}.${total}`;
   },
-  unanswered: ({ write, server: id, status, isCommitted }) =>
+  unanswered: ({ write, server: id, status, isCommitted, metTransfer }) =>
     isCommitted && write !== null
       ? `${write} is committed, but the client hasn’t gotten a reply, so it’s still waiting.`
-      : `The client is still waiting on ${write ?? 'its read'}. It last tried ${server(id)}, which ${STATUS[status]}.`,
+      : metTransfer
+        ? `${server(id)} rejected ${write ?? 'the read'} because it was transferring leadership.`
+        : `The client is still waiting on ${write ?? 'its read'}. It last tried ${server(id)}, which ${STATUS[status]}.`,
   lateWrite: ({ write, after }) =>
     `${write} was sent before ${after} but reached the log later, so it took effect later.`,
   overwriting: ({ write, index, leader }) =>

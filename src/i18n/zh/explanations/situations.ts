@@ -84,8 +84,8 @@ export const situationSentences: SituationTexts['sentences'] = {
     isAfterTie
       ? `上一轮选票被瓜分，这一轮 ${server(id)} 当选，成为任期 ${term} 的领导者。`
       : `${server(id)} 赢得选举，成为任期 ${term} 的领导者。`,
-  recovered: ({ leader, isNew, isAfterTie, length }) =>
-    `${isAfterTie ? '选票一度被瓜分，' : ''}${server(leader)} ${isNew ? '成为新的领导者' : '又有了多数派'}。集群${unavailable(length)}。`,
+  recovered: ({ leader, isNew, isAfterTie, length, withTransfer }) =>
+    `${isAfterTie ? '选票一度被瓜分，' : ''}${server(leader)} ${isNew ? '成为新的领导者' : '又有了多数派'}。集群${unavailable(length)}${withTransfer ? `；移交期间不接受写入，算上这段时间共 ${formatChineseDuration(withTransfer)}` : ''}。`,
   deposed: ({ server: id, term }) => `${server(id)} 得知已经到了任期 ${term}，于是退位。`,
   heartbeats: ({ leader }) => `${server(leader)} 是领导者。它的心跳（小圆点）会重置跟随者的定时器。`,
   alone: ({ leader }) => `${server(leader)} 是领导者，也是唯一有投票权的节点。`,
@@ -124,10 +124,12 @@ export const situationSentences: SituationTexts['sentences'] = {
     if (sites && !waited) return `${timed}。${acrossSites(id, sites)}`;
     return `${by && !waited ? `${server(by)} 的确认凑够了多数派，` : ''}${timed}。${total}`;
   },
-  unanswered: ({ write, server: id, status, isCommitted }) =>
+  unanswered: ({ write, server: id, status, isCommitted, metTransfer }) =>
     isCommitted && write !== null
       ? `${write} 已经提交，但客户端没有收到回复，还在等待。`
-      : `客户端还在等${write === null ? '读请求' : ` ${write} `}的结果。它最后找的是 ${server(id)}，可 ${server(id)} ${STATUS[status]}。`,
+      : metTransfer
+        ? `${server(id)} 当时正在移交领导权，所以拒绝了${write === null ? '读请求' : ` ${write}`}。`
+        : `客户端还在等${write === null ? '读请求' : ` ${write} `}的结果。它最后找的是 ${server(id)}，可 ${server(id)} ${STATUS[status]}。`,
   lateWrite: ({ write, after }) => `${write} 比 ${after} 先发出，却后进日志，所以也后生效。`,
   overwriting: ({ write, index, leader }) =>
     `${write ?? `条目 ${index}`} 曾在多数节点上，却没提交过，${server(leader)} 可以覆盖它。`,
