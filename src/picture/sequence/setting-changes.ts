@@ -1,6 +1,7 @@
 import { cross, groups } from 'd3';
 import { type Action, directedLinkIndex, halfOf, type LinkQuality, qualityOfLink, type Run } from '../../engine/sim';
 import { optionChanges } from '../../engine/trace/explain/quorum-facts';
+import { isolated } from '../../ui/text-direction';
 import type { Connectivity, SequenceNote, SequenceWording } from './sequence-types';
 import { namesOfLinks } from './site-names';
 
@@ -48,7 +49,10 @@ export function trafficChanges(before: Connectivity, after: Connectivity, wordin
   const trips = roundTrips
     .filter((trip) => !old.roundTrips?.includes(trip))
     .map(({ one, other, time }) =>
-      ofLatency({ latency: halfOf(time) }, words.where([words.link(sites[one].name, sites[other].name, true)])),
+      ofLatency(
+        { latency: halfOf(time) },
+        words.where([words.link(isolated(sites[one].name), isolated(sites[other].name), true)]),
+      ),
     );
   const qualities = aspects.flatMap((say) => {
     const text = (traffic: typeof now, from: number, to: number) => say(qualityOfLink(traffic, from, to), '');

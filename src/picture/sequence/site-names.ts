@@ -1,10 +1,12 @@
 /** Names a site instead of its servers, wherever the same goes for all of them. */
+
 import { siteOf } from '../../engine/sim';
+import { isolated } from '../../ui/text-direction';
 import type { Connectivity, SequenceWording } from './sequence-types';
 
 export function nameAmong(ids: readonly number[], id: number, { traffic }: Connectivity, { nameOf }: SequenceWording) {
   const site = siteOf(traffic.sites, id);
-  return site?.servers.every((one) => ids.includes(one)) ? site.name : nameOf(id);
+  return site?.servers.every((one) => ids.includes(one)) ? isolated(site.name) : nameOf(id);
 }
 
 /** The two directions of a link are named once. */

@@ -6,6 +6,7 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { clusterAt } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { CommitAcrossSites, Situation } from '../../i18n/situation-text-params';
+import { isolated } from '../../ui/text-direction';
 
 /** A commit that took this much longer than its round trip also waited for something else, such as an earlier request. */
 const SLACK = { share: 1.2, microseconds: 3000 };
@@ -39,8 +40,8 @@ export function commitAcrossSites(
   // Lost sites delayed the commit only if they would have completed a nearer majority.
   const lost = votersIn(nearer).filter(hasCopy).length + votersIn(gone).length >= majority ? gone : [];
   return {
-    home: home.name,
-    last: last.name,
+    home: isolated(home.name),
+    last: isolated(last.name),
     majority,
     outside: Math.max(0, majority - home.servers.filter((id) => voters.includes(id) && hasCopy(id)).length),
     isNearest:
@@ -50,7 +51,7 @@ export function commitAcrossSites(
           tripTo,
         ) ?? home,
       ) === tripTo(last),
-    lost: lost.map(({ name }) => name),
+    lost: lost.map(({ name }) => isolated(name)),
     areLostDown: lost.every(({ servers }) => servers.every((id) => cluster.hosts[id - 1].status === 'crashed')),
   };
 }
@@ -60,14 +61,14 @@ export function namingSites({ servers, network }: Frame, situation: Situation): 
   const { sites } = network;
   const downWith = (id: ServerId | null) => {
     const site = siteOf(sites, id ?? 0);
-    return site?.servers.every((one) => servers[one - 1].status === 'crashed') ? site.name : undefined;
+    return site?.servers.every((one) => servers[one - 1].status === 'crashed') ? isolated(site.name) : undefined;
   };
   if (sites === undefined) return situation;
   if (situation.type === 'stopped' || situation.type === 'unsaved')
     return { ...situation, site: downWith(situation.server) };
   if (situation.type === 'leaderless') return { ...situation, site: downWith(situation.fallen) };
   const siteOfAll = (ids: readonly ServerId[]) =>
-    sites.find((site) => String(site.servers.toSorted()) === String(ids))?.name;
+    sites.filter((site) => String(site.servers.toSorted()) === String(ids)).map(({ name }) => isolated(name))[0];
   if (situation.type === 'back' || situation.type === 'away' || situation.type === 'cutOff')
     return { ...situation, site: siteOfAll(situation.servers) };
   if (situation.type === 'leaderCutOff') {
@@ -80,5 +81,5 @@ export function namingSites({ servers, network }: Frame, situation: Situation): 
   const [one, other] = [siteOf(sites, situation.from), siteOf(sites, situation.to)];
   const isWhole =
     one && other && one !== other && linksBetween(one, other).every(({ from, to }) => isLinkCut(network, from, to));
-  return isWhole ? { ...situation, sites: [one.name, other.name] } : situation;
+  return isWhole ? { ...situation, sites: [isolated(one.name), isolated(other.name)] } : situation;
 }

@@ -1,5 +1,6 @@
 import { frameAt } from '../../engine/trace/frame-at';
 import { nextTurn } from '../../store/next-turn';
+import { isolated } from '../../ui/text-direction';
 import './share.css';
 import { useCallback, useMemo, useState } from 'react';
 import type { Violation } from '../../engine/invariants/safety-property';
@@ -65,7 +66,7 @@ function useTitle(): (time: number) => string {
   const name = useScenarioName(useAppState((state) => state.session.scenario));
   const seed = useAppState((state) => state.session.run.seed);
   const sites = useFrameSelector(({ network }) => network.sites);
-  const layout = sites?.map((site) => `${site.name} (${site.servers.length})`).join(' + ');
+  const layout = sites?.map((site) => `${isolated(site.name)} (${site.servers.length})`).join(' + ');
   const isChanged = useIsScenarioModified();
   const run =
     isChanged && name !== null

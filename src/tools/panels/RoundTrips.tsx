@@ -2,6 +2,7 @@ import { exactly, pairsOf, roundTripBetween } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 import { changeSettings } from '../../store/setting-moves';
+import { isolated } from '../../ui/text-direction';
 import { NumberSetting } from './NumberSetting';
 import { MILLISECONDS_INPUT_RANGE } from './number-input';
 import type { Settings } from './useSettings';
@@ -18,7 +19,7 @@ export function RoundTrips({ network }: { readonly network: Settings }) {
         return (
           <NumberSetting
             key={`${one} ${other}`}
-            label={words.roundTrip(sites[one].name, sites[other].name)}
+            label={words.roundTrip(isolated(sites[one].name), isolated(sites[other].name))}
             unit="ms"
             value={(min + max) / 2}
             range={MILLISECONDS_INPUT_RANGE}

@@ -1,6 +1,7 @@
 /** Draws sites: a quiet shape behind each one's servers, its name, and the round trips between them. */
 import { greatest } from 'd3';
 import { isLinkCut, pairsOf, type Site, siteOf } from '../../../engine/sim';
+import { isolated } from '../../../ui/text-direction';
 import { textMark } from '../../marks/label';
 import { boxMark, LAYER, type Mark, pathMark } from '../../marks/mark-types';
 import { distance, estimateTextWidth, interpolatePoint, toward } from '../../primitives/geometry';
@@ -48,7 +49,7 @@ export function siteMarks(scene: StageScene): Mark[] {
     const { x, y, lines: room } = layout.trips;
     const site = siteOf(sites, serverOfInterest(scene)) ?? sites[0];
     const list = (one: Site, others: readonly Site[]) =>
-      texts.sites.roundTrips(one.name, tripsFrom(scene, one, others));
+      texts.sites.roundTrips(isolated(one.name), tripsFrom(scene, one, others));
     const each = sites.slice(0, -1).map((one, i) => list(one, sites.slice(i)));
     const every = linesOfTrips(each.join(' · '), layout);
     const lines = every.length <= room ? every : linesOfTrips(list(site, sites), layout);
