@@ -77,8 +77,10 @@ function rowsIn(room: number, needs: LayoutNeeds, sizes: Sizes) {
   // Reserve room for the tallies' labels whenever they can appear, so that no row moves when one does.
   const lines = room / count < 2.4 * sizes.line ? 1 : 2;
   const words = needs.strips > 0 || needs.hasNote ? sizes.rowSeat + 5 + lines * sizes.line : 0;
+  // The tallies' titles reach the clock's corner, so it gets a line above them, or goes above the sites' names.
+  const clock = needs.hasClock && needs.strips > 0 && !needs.headings ? sizes.line : 0;
   const marginsOf = ({ above, below, top }: ReturnType<typeof rowOfHeight>) => [
-    Math.max(above + 1, words, needs.hasIndexes || needs.hasMachines || needs.variables ? top : 0),
+    Math.max(above + 1, words + clock, needs.hasIndexes || needs.hasMachines || needs.variables ? top : 0),
     Math.max(below + 1, needs.hasNote && needs.strips === 0 ? words - sizes.line : words),
   ];
   const most = Math.min(sizes.rowPitch, room / count);
@@ -110,7 +112,8 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   // On a phone with two tallies, shrink the margins so that the entries' text still fits.
   const isTight = needs.width < PHONE_WIDTH && entries !== null && needs.strips > 1;
   // Sites' names go left of the lane, which narrows so that they stay near their rows.
-  const names = Math.max(0, ...headings.map(({ name }) => roomForName(name, width, sizes)));
+  const hasClockAtLeft = needs.hasClock && needs.strips > 0 && headings.length > 0;
+  const names = Math.max(hasClockAtLeft ? 5 * font : 0, ...headings.map(({ name }) => roomForName(name, width, sizes)));
   const nameFont = Math.min(...headings.map(({ name }) => fontOfName(name, names, sizes)));
   const lane = needs.hasLane || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) / (names ? 2 : 1) : font;
   // The distance from a server's disc to its log.
@@ -227,6 +230,9 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     hub: null,
     note,
     trips,
+    clock: hasClockAtLeft
+      ? { x: x - r - lane - names + 6, y: Math.max(font * 0.7, first - Math.max(r, pitch / 2) - line / 2) }
+      : undefined,
     logs: { width: columns, hasCommands, column, spare, cellHeight, table },
     machines: needs.hasMachines
       ? { left: left + columns, start: left + columns + sizes.arrow, width: machine }

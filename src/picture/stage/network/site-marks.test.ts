@@ -113,6 +113,31 @@ test('rows list every round trip if they fit on one line', () => {
   ]);
 });
 
+test('right-to-left names are isolated from the round trips around them', () => {
+  const { marks } = pictureOf(runOf([1, 1, 1], ['elect S1'], ['תל אביב', 'دبي', 'Paris']), { arrangement: 'rows' });
+  expect(wordsOf(marks, /^round trip/)[0].replace(/\u2068[^\u2069]+\u2069\u200e/g, 'NAME')).toBe(
+    'RTT from NAME: 20 ms to NAME, 40 ms to Paris · RTT from NAME: 60 ms to Paris',
+  );
+});
+
+test.each(['1+1+1', '2+2+1', '1+1+1+1+1', '3+3+3', 'no'])('the clock covers nothing, with %s sites', (layout) => {
+  const sizes = layout === 'no' ? [] : layout.split('+').map(Number);
+  const lines = ['S1 times out', 'write x=1 at S1'];
+  const plain = compileScenario(['servers 5', 'delay S1 S2 9 ms', ...lines].join('\n'));
+  if (!plain.ok) throw new Error(JSON.stringify(plain.error));
+  const runs = sizes.length
+    ? [CITIES, [...'ABCDE'], REGIONS].map((names) => runOf(sizes, lines, names))
+    : [{ trace: createTrace(plain.value.run as AnyRun), time: plain.value.end }];
+  const claim = { type: 'copies', server: 1, index: 1 } as const;
+  const problems = cross(runs, Object.entries(PLACES)).flatMap(([run, [place, [size, view]]]) =>
+    (['ring', 'rows'] as const).flatMap((arrangement) => {
+      const picture = pictureOf(run, { ...view, arrangement, isTimed: true, subject: { claim } }, { size });
+      return findCoveredMarks(picture).flatMap((one) => (/clock/.test(one) ? `${place}, ${arrangement}: ${one}` : []));
+    }),
+  );
+  expect(problems).toEqual([]);
+});
+
 test('in an image, every time says what it is', () => {
   const [size, view] = PLACES.image;
   const timesIn = (more: Partial<StageView>) =>

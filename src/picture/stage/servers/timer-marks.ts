@@ -63,5 +63,6 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
     x + across - font / 2,
     layout.logs === null && layout.clients.length === 0 ? x + across / 2 + 22 * font : Infinity,
   );
-  return [...marks, textMark({ key: 'clock', text, look: 'strong' }, right, y + font * 0.7, font, 'end')];
+  const at = layout.clock ?? { x: right, y: y + font * 0.7 };
+  return [...marks, textMark({ key: 'clock', text, look: 'strong' }, at.x, at.y, font, layout.clock ? 'start' : 'end')];
 }
