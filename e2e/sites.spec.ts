@@ -109,3 +109,16 @@ test('a cluster keeps its sites when its logs are opened as text', async ({ page
   await page.getByRole('link', { name: en.example.answers.edit }).click();
   await expect(page.getByRole('textbox', { name: en.example.editor })).toContainText(`site ${ohio}: S3, S4`);
 });
+
+test('the hint about dragging leaves its place to the round trips', async ({ page }) => {
+  await openPage(page, link);
+  await expect(page.locator('.stage-line.is-site')).toHaveCount(3);
+  await expect(page.getByText(en.app.byHand.hint)).toHaveCount(0);
+});
+
+test('the article’s two rows of moves don’t touch', async ({ page }) => {
+  await page.goto('article.html#sites');
+  const rows = page.locator('.live:has(.live__actions + .live__actions) .live__actions');
+  const [upper, lower] = [(await rows.first().boundingBox())!, (await rows.last().boundingBox())!];
+  expect(lower.y - upper.y - upper.height).toBeGreaterThan(2);
+});
