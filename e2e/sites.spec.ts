@@ -112,12 +112,13 @@ test('a cluster keeps its sites when its logs are opened as text', async ({ page
 
 test('the hint about dragging leaves its place to the round trips', async ({ page }) => {
   await openPage(page, link);
-  await expect(page.locator('.stage-line.is-site')).toHaveCount(3);
+  await expect(page.getByRole('button', { name: ohio, exact: true })).toBeVisible();
   await expect(page.getByText(en.app.byHand.hint)).toHaveCount(0);
 });
 
 test('the article’s two rows of moves don’t touch', async ({ page }) => {
-  await page.goto('article.html#sites');
+  await page.goto('book.html');
+  await page.locator('figure', { hasText: `crash ${ohio}` }).first().scrollIntoViewIfNeeded();
   const rows = page.locator('.live:has(.live__actions + .live__actions) .live__actions');
   const [upper, lower] = [(await rows.first().boundingBox())!, (await rows.last().boundingBox())!];
   expect(lower.y - upper.y - upper.height).toBeGreaterThan(2);

@@ -111,7 +111,7 @@ export function estimateTextWidth(text: string, fontSize: number): number {
 }
 
 function charWidth(char: string): number {
-  if (/\p{Cf}/u.test(char)) return 0;
+  if (/\p{Bidi_Control}/u.test(char)) return 0;
   if (IDEOGRAPH.test(char)) return 1;
   if (NARROW.test(char)) return 0.3;
   if (WIDE.test(char)) return 0.84;
