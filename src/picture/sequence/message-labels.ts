@@ -180,7 +180,7 @@ function otherProtocolLabel(message: Message, wording: SequenceWording): string 
   if (says === 'heartbeat' || says === 'yes' || says === 'no') return texts.message[says];
   if (candidate !== undefined) return texts.labeled(message.type, nameOf(candidate));
   if (positive && cells.length === 0 && 'ballot' in message) return message.type;
-  const details = numbers.length === 0 && 'ballot' in message ? [message.ballot] : numbers;
+  const details = 'ballot' in message ? [numbers[0] ?? message.ballot] : numbers;
   // In a reader's own protocol, the first detail is the message's type.
   const name = (says === 'own' ? details : [message.type, ...details]).join(' ').trim();
   const values = cells.map(({ text }) => text);
