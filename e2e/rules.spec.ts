@@ -42,3 +42,15 @@ test('the shortest way to break a rule opens by way of Practice, and stops at th
   await page.getByRole('link', { name: en.practice.groups.majority?.[0] }).click();
   await expect(page.getByRole('link', { name: title })).toContainText(en.progress.done);
 });
+
+test.describe('on a phone in Chinese', () => {
+  test.use({ drawers: [], viewport: { width: 390, height: 664 }, hasTouch: true, locale: 'zh-CN' });
+
+  test('an example’s header fits, so Play stays in view', async ({ page }) => {
+    await page.goto('./#practice&rule=timeouts');
+    await page.locator('a[href*="back=example:noPreVote"]').click();
+    await expect(page.locator('.head__back, .head__off')).toHaveCount(3);
+    await page.evaluate(() => document.fonts.ready);
+    expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+  });
+});

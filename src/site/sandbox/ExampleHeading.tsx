@@ -10,7 +10,6 @@ import { usePageLayout } from '../../views/layout/layout-hooks';
 /** The links and the title of an example from Practice. Until it plays, the caption says what to watch. */
 export function ExampleHeading({ id }: { readonly id: string }) {
   const store = useAppStore();
-  const { back, next } = useTexts().pages.story;
   const [title, watch = null] = useTexts(FAILURE_TEXTS).examples[id] ?? [];
   const key = `story/${id}`;
   const path = useRulePath(key, `rule-${ruleOfExercise(key)?.id ?? 'raft'}`)!;
@@ -21,13 +20,13 @@ export function ExampleHeading({ id }: { readonly id: string }) {
   useEffect(() => void (isWatched && saveWatched(key)), [isWatched, key]);
   return (
     <>
-      <a className="button head__back" href={path.skip.address}>
+      <a className="button head__back" href={path.skip.address} aria-label={path.skip.label}>
         <Icon name="previous" />
-        {isNarrow ? back : path.skip.label}
+        {!isNarrow && path.skip.label}
       </a>
       {!isNarrow && <span className="head__run">{title}</span>}
-      <a className="button head__back" href={path.end.address}>
-        {isNarrow ? next : path.end.label}
+      <a className="button head__back head__next" href={path.end.address}>
+        <span>{path.end.label}</span>
       </a>
     </>
   );

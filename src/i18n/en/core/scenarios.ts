@@ -167,7 +167,8 @@ export const scenarioDescriptions = {
     readLocal: 'S1 doesn’t know that it has been replaced, so it returns 1 when x is really 2.',
     readNoNoop: 'S2 has the write but can’t tell that it’s committed, so it answers that x is empty.',
     leaseDrift: 'S1’s slow clock makes its lease last too long, so it still returns 1 after S2 has written 2.',
-    noDedup: 'The client retries after the crash, so the increment is in the log twice and x ends up as 2.',
+    noDedup:
+      'The client retries after the crash, and the servers apply both copies of the increment, so x ends up as 2.',
     noPreVote: 'S5’s term climbs while it’s cut off. When it returns, S1 has to step down even though it’s healthy.',
     timerOnAnyRpc: 'S4 and S5 can’t win, but each of their vote requests resets the timers on S2 and S3.',
     snapshotRules: 'The snapshot replaces S3’s entry 1, but its stale entry 2 from term 1 stays in the log.',

@@ -37,7 +37,7 @@ export const practiceTexts = {
   byRule: 'By rule',
   groups,
   otherProtocols: 'Other protocols',
-  missed: 'Missed',
+  missed: 'Has mistakes',
   due: 'Due',
   doneCount: (count: number) => `${count} done`,
   allRules: 'All rules',

@@ -40,7 +40,7 @@ export const chapterCaptions = {
       say: 'Now both majorities have it, so it commits. Only then does {leader} append an entry with just the new configuration.',
     },
     'joint-leave': {
-      say: 'That entry commits too. {actor} counted itself in the old majority, but it isn’t in the new configuration, so now it steps down.',
+      say: 'That entry needs only the new majority. {actor} isn’t part of it, so it doesn’t count itself this time, and steps down once the entry commits.',
     },
     'joint-lead': {
       say: 'The new configuration elects {leader}, though the removed {removed} runs too. At no point could the old and new ones both decide on their own.',

@@ -165,7 +165,7 @@ export const scenarioDescriptions: typeof enNotes = {
     readLocal: '留意最后一次读取：S1 已被取代却不知道，x 已是 2，它仍回复 1。',
     readNoNoop: '留意对 S2 的读取：它有那次写入，却不知道已经提交，于是回复 x 为空。',
     leaseDrift: '留意 S1 的时钟：租约结束得太晚，S2 已写入 2，S1 仍回复 1。',
-    noDedup: '留意宕机后客户端重试：命令在日志里有两份，结果加了两次。',
+    noDedup: '留意宕机后客户端重试：日志里的两份命令都被执行，结果加了两次。',
     noPreVote: '留意 S5 被隔离期间的任期；它回来时，正常工作的 S1 只好退位。',
     timerOnAnyRpc: '留意 S4 和 S5：它们赢不了，但每次请求都让 S2 和 S3 重新等待。',
     snapshotRules: '留意 S3 的日志：快照取代了条目 1，任期 1 的条目 2 却留在它后面。',

@@ -33,7 +33,9 @@ export const chapterCaptions: typeof en = {
     },
     'joint-half': { say: '新配置的多数派已经确认了联合条目，旧配置的多数派还没有，所以它还不能提交。' },
     'joint-commit': { say: '现在两个多数派都有了，联合条目提交。直到这时，{leader} 才追加只含新配置的条目。' },
-    'joint-leave': { say: '这个条目也提交了。{actor} 只在旧配置的多数派里算上自己；新配置里没有它，所以它现在退位。' },
+    'joint-leave': {
+      say: '这个条目只需要新配置的多数派。{actor} 不在新配置里，所以这一次不把自己算进去，条目一提交就退位。',
+    },
     'joint-lead': {
       say: '已被移除的 {removed} 也在参选，但新配置选出了 {leader}。整个过程中，新旧两个配置从来不能同时各自作决定。',
     },
