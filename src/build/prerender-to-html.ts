@@ -3,6 +3,7 @@ import { act, createElement } from 'react';
 import { createRoot } from 'react-dom/client';
 import { startEmbed } from '../embed/frame/start-embed';
 import type { Size } from '../picture/primitives/geometry';
+import { TimelinePainter } from '../picture/timeline/timeline-painter';
 import { App, preloadApp } from '../site';
 import { layoutClassNames, pageLayoutFor } from '../views/layout/window-layout';
 
@@ -11,6 +12,9 @@ const SETTLE_MS = 10;
 
 // Within `act`, React shows what has loaded at once. Otherwise it keeps each fallback for 300 ms.
 Object.assign(globalThis, { IS_REACT_ACT_ENVIRONMENT: true });
+
+// happy-dom can't paint on a canvas, and a prerendered page leaves its canvases out anyway.
+for (const name of ['clear', 'paint', 'paintOverview'] as const) TimelinePainter.prototype[name] = () => undefined;
 
 /** happy-dom has no layout, so every element reports the size of the stage. */
 function setSizes({ width, height }: Size): void {
@@ -59,6 +63,8 @@ async function settled(root: HTMLElement): Promise<HTMLElement> {
     before = now;
   }
   endFrames();
+  const failure = root.querySelector('.failure__message');
+  if (failure) throw new Error(`Prerendering ${location.href} failed: ${failure.textContent}`);
   const drawn = root.cloneNode(true) as HTMLElement;
   simplify(drawn);
   return drawn;
