@@ -118,7 +118,10 @@ test('the hint about dragging leaves its place to the round trips', async ({ pag
 
 test('the article’s two rows of moves don’t touch', async ({ page }) => {
   await page.goto('book.html');
-  await page.locator('figure', { hasText: `crash ${ohio}` }).first().scrollIntoViewIfNeeded();
+  await page
+    .locator('figure', { hasText: `crash ${ohio}` })
+    .first()
+    .scrollIntoViewIfNeeded();
   const rows = page.locator('.live:has(.live__actions + .live__actions) .live__actions');
   const [upper, lower] = [(await rows.first().boundingBox())!, (await rows.last().boundingBox())!];
   expect(lower.y - upper.y - upper.height).toBeGreaterThan(2);
