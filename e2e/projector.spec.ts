@@ -44,7 +44,7 @@ async function expectLegible(page: Page, sample: string): Promise<void> {
 
 async function enterFullScreen(page: Page): Promise<void> {
   await page.keyboard.press('f');
-  await expect(page.locator('.head__name')).toBeHidden();
+  await expect(page.locator('#root .head__name')).toBeHidden();
 }
 
 for (const language of ['en', 'zh-CN'] as const)
