@@ -96,8 +96,12 @@ for (const [width, height, language] of [
 
 test('the survey notices overlapping text', async ({ page }) => {
   await openAt(page, runWith(), 400);
-  await page.locator('.why__sentence > span').first().waitFor();
-  await page.addStyleTag({ content: '.sandbox__words { translate: 0 56px }' });
+  const middleOf = async (selector: string) => {
+    const { y, height } = (await page.locator(selector).first().boundingBox())!;
+    return y + height / 2;
+  };
+  const down = (await middleOf('.few .button')) - (await middleOf('.why__sentence > span'));
+  await page.addStyleTag({ content: `.sandbox__words { translate: 0 ${down}px }` });
   expect((await page.evaluate(survey)).overlaps).not.toEqual([]);
 });
 
@@ -188,6 +192,8 @@ test.describe('on a phone', () => {
     await button(page, en.app.close).tap();
     for (const id of [1, 3]) await actOnServer(page, id, en.app.few.writeHere);
     await letSecondsPass(page, 1);
+    // Heal is where the card's Write was, so a tap that follows at once would count as a double tap.
+    await page.waitForTimeout(400);
     await button(page, en.move.heal).tap();
     await expect(page.locator('.slot')).toContainText(
       en.situationSentences.lostWrite(facts({ writes: ['x←8'], retried: [], by: 3, isMinority: true }), true),
