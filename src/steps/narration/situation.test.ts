@@ -59,7 +59,7 @@ test('an outage after a transfer also says how long writes were blocked', () => 
   extendTrace(trace, SECOND);
   const blocked = trace.spans[1].find(({ role }) => role === 'leader')!.from - 200 * MILLISECOND;
   expect(situationIn(trace, 260)).toMatchObject({ type: 'recovered', withTransfer: blocked });
-  expect(said(trace, 260)).toMatch(/unavailable for \d+\sms, or \d+\sms counting the transfer, which blocks writes/);
+  expect(said(trace, 260)).toMatch(/unavailable for \d+\sms, or \d+\sms counting the transfer/);
 });
 
 test('a write that a transfer rejected says so, and can be sent to the new leader', () => {

@@ -90,7 +90,7 @@ export const situationSentences: SituationTexts['sentences'] = {
       ? `After the split vote, ${server(id)} wins term ${term} and becomes the leader.`
       : `${server(id)} wins the election and becomes the leader in term ${term}.`,
   recovered: ({ leader, isNew, isAfterTie, length, withTransfer }) =>
-    `${isAfterTie ? 'After a split vote, ' : ''}${server(leader)} ${isNew ? 'is the new leader' : 'has a majority again'}. The cluster was ${unavailable(length)}${withTransfer ? `, or ${formatDuration(withTransfer)} counting the transfer, which blocks writes` : ''}.`,
+    `${isAfterTie ? 'After a split vote, ' : ''}${server(leader)} ${isNew ? 'is the new leader' : 'has a majority again'}. The cluster was ${unavailable(length)}${withTransfer ? `, or ${formatDuration(withTransfer)} counting the transfer` : ''}.`,
   deposed: ({ server: id, term }) => `${server(id)} learns about term ${term} and steps down.`,
   heartbeats: ({ leader }) => `${server(leader)} is the leader. Its heartbeats (the dots) reset the followers’ timers.`,
   alone: ({ leader }) => `${server(leader)} is the leader and the only voter.`,

@@ -64,10 +64,7 @@ export const nonRaftStageTexts = {
     askOutcome: () => ['commit or abort?'],
     askPromise: ([n]) => [`promise ${n}?`],
     promise: ([n]) => [`I promise ${n}`, 'accepted nothing'],
-    promiseWith: ([n, earlier]) => [
-      `I promise ${n}`,
-      earlier ? `but in ballot ${earlier} I accepted` : 'but have accepted',
-    ],
+    promiseWith: ([n, earlier]) => [`I promise ${n}`, earlier ? `but accepted in ${earlier}` : 'but have accepted'],
     accept: () => ['accept?'],
     accepted: ([n]) => [`accepted ${n}`],
     refuse: ([n]) => [`no: promised ${n}`],
