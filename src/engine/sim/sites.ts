@@ -61,6 +61,8 @@ export const halfOf = ({ min, max }: DurationRange): DurationRange => ({
 
 export const exactly = (time: Microseconds): DurationRange => ({ min: time, max: time });
 
+export const meanOf = ({ min, max }: DurationRange): Microseconds => (min + max) / 2;
+
 /** Every pair of different sites, by their positions in the list. */
 export const pairsOf = (sites: readonly unknown[] = []): Omit<RoundTrip, 'time'>[] =>
   sites.flatMap((_, one) => sites.flatMap((_, other) => (one < other ? { one, other } : [])));

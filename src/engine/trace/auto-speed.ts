@@ -7,12 +7,12 @@ import type { MessageSymbol } from '../cluster-model';
 import {
   type AnyCluster,
   type AnyTransition,
-  type DurationRange,
   isLinkCut,
   isServerToServerPacket,
   latencyAcross,
   MILLISECOND,
   type Microseconds,
+  meanOf,
   SLICE_EVENTS,
   type Timing,
 } from '../sim';
@@ -173,8 +173,6 @@ function pacingAt(trace: Trace, time: Microseconds, hurries = false): Pacing {
   if (!hasLoad && !isTuned) return inGear(isTied ? TIED : isOpeningAt(trace, time) ? OPENING : WATCHING);
   return steadied(inGear(hasLoad || isTied ? BUSY : WATCHING), trace, time, timing, latency);
 }
-
-const meanOf = ({ min, max }: DurationRange): Microseconds => (min + max) / 2;
 
 /** The minimum real time for an average flight, a heartbeat interval, and the longest timeout, in milliseconds. */
 const SHORTEST = { flight: 200, heartbeat: 150, timeout: 2000 };

@@ -22,6 +22,9 @@ export interface Outage {
 export const hasAvailability = ({ kit, source }: Trace): boolean =>
   kit.availableLeader !== undefined && source.origin === null;
 
+export const isAvailableAt = ({ leadership }: Trace, time: Microseconds): boolean =>
+  leadership.findLast(({ from }) => from <= time)?.leader !== null;
+
 /** The latest outage that began by `time`, as it was known at `known`. */
 export function outageAt({ leadership, marks, run }: Trace, time: Microseconds, known = time): Outage | null {
   const i = leadership.findLastIndex(({ from, leader }) => from <= time && leader === null);

@@ -1,5 +1,5 @@
 import { type LogTable, printTable } from '../../engine/scenario-text';
-import { linksBetween, MILLISECOND, roundTripBetween } from '../../engine/sim';
+import { linksBetween, MILLISECOND, meanOf, roundTripBetween } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 
 /** The scenario that starts from a cluster's logs. It keeps the sites, with the round trips that they have now. */
@@ -11,8 +11,7 @@ export function textOfEdit(table: LogTable, { network }: Frame): string {
   const trips = sites.flatMap((one, i) =>
     sites.slice(i).flatMap((other) => {
       if (linksBetween(one, other).length === 0) return [];
-      const { min, max } = roundTripBetween(network, one, other);
-      return `round trip ${one.name} ${other.name} ${(min + max) / 2 / MILLISECOND} ms`;
+      return `round trip ${one.name} ${other.name} ${meanOf(roundTripBetween(network, one, other)) / MILLISECOND} ms`;
     }),
   );
   return [printTable(table), ...lines, ...trips].join('\n');

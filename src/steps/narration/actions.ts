@@ -4,6 +4,7 @@ import { isServerToServerPacket, type Microseconds, moveAt } from '../../engine/
 import { truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import type { Frame } from '../../engine/trace/frame-types';
 import { hasMajority } from '../../engine/trace/reach';
+import { isAvailableAt } from '../../engine/trace/service-record';
 import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
@@ -58,7 +59,7 @@ export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOf
       if (unsaved !== null) return unsaved;
       const now = standingOf(trace, frame);
       // “Still has a majority” would mislead if the leader can't commit for some other reason.
-      const isAvailable = trace.leadership.findLast(({ from }) => from <= frame.time)?.leader !== null;
+      const isAvailable = isAvailableAt(trace, frame.time);
       const isNamed =
         now.type === 'tooFewUp' ||
         (now.type === 'leaderless' && serversOfMove(trace, frame, recorded).includes(now.fallen ?? 0)) ||

@@ -18,6 +18,7 @@ import {
 } from '../../engine/sim';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, hasMajority, isUp, leadersOf, missingHalfOf, reachesMajority } from '../../engine/trace/reach';
+import { isAvailableAt } from '../../engine/trace/service-record';
 import { clusterAt } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation, Trouble } from '../../i18n/situation-text-params';
@@ -89,7 +90,7 @@ const WORKING: readonly Usual['type'][] = ['heartbeats', 'stream', 'alone', 'awa
 /** Explains why the cluster is unavailable although its leader is connected to a majority. */
 function stalledLeader(trace: Trace, frame: Frame, usual: Usual): Trouble | null {
   const leader = WORKING.includes(usual.type) ? ableLeaderOf(frame) : undefined;
-  if (!leader || trace.leadership.findLast(({ from }) => from <= frame.time)?.leader !== null) return null;
+  if (!leader || isAvailableAt(trace, frame.time)) return null;
   const answers = (one: ServerView) =>
     isUp(one) && one.term <= leader.term && canExchange(frame.network, leader.id, one.id);
   if (!hasMajority(frame, leader, answers)) return { type: 'trouble', cause: 'silentLinks', leader: leader.id };

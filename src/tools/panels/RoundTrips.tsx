@@ -1,4 +1,4 @@
-import { exactly, pairsOf, roundTripBetween } from '../../engine/sim';
+import { exactly, meanOf, pairsOf, roundTripBetween } from '../../engine/sim';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 import { changeSettings } from '../../store/setting-moves';
@@ -14,21 +14,18 @@ export function RoundTrips({ network }: { readonly network: Settings }) {
   const { sites = [] } = network;
   return (
     <div className="field-grid">
-      {pairsOf(sites).map(({ one, other }) => {
-        const { min, max } = roundTripBetween(network, sites[one], sites[other]);
-        return (
-          <NumberSetting
-            key={`${one} ${other}`}
-            label={words.roundTrip(isolated(sites[one].name), isolated(sites[other].name))}
-            unit="ms"
-            value={(min + max) / 2}
-            range={MILLISECONDS_INPUT_RANGE}
-            onChange={(value) =>
-              changeSettings(store, () => ({ actions: [{ type: 'setRoundTrip', one, other, time: exactly(value) }] }))
-            }
-          />
-        );
-      })}
+      {pairsOf(sites).map(({ one, other }) => (
+        <NumberSetting
+          key={`${one} ${other}`}
+          label={words.roundTrip(isolated(sites[one].name), isolated(sites[other].name))}
+          unit="ms"
+          value={meanOf(roundTripBetween(network, sites[one], sites[other]))}
+          range={MILLISECONDS_INPUT_RANGE}
+          onChange={(value) =>
+            changeSettings(store, () => ({ actions: [{ type: 'setRoundTrip', one, other, time: exactly(value) }] }))
+          }
+        />
+      ))}
     </div>
   );
 }

@@ -1,5 +1,5 @@
 import { groups, range } from 'd3';
-import { ETCD_TIMING, LATENCY_SHAPES, latencyAcross, MILLISECOND, SECOND } from '../../engine/sim';
+import { ETCD_TIMING, LATENCY_SHAPES, latencyAcross, MILLISECOND, meanOf, SECOND } from '../../engine/sim';
 import { ableLeaderOf } from '../../engine/trace/reach';
 import { hasAvailability, outageAt } from '../../engine/trace/service-record';
 import { DIALOG_TEXTS, formatDuration, useTexts } from '../../i18n';
@@ -70,8 +70,8 @@ export function TimingPanel() {
   const sendsOnce = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'retryRequest'));
   const setTimeouts = (values: readonly number[]) => changeTiming(store, timeoutsOf(values));
   const imitateEtcd = () => changeTiming(store, ETCD_TIMING, { preVote: true, checkQuorum: true });
-  const mean = (latency.min + latency.max) / 2;
-  const chosenMean = (quality.latency.min + quality.latency.max) / 2;
+  const mean = meanOf(latency);
+  const chosenMean = meanOf(quality.latency);
   const latencyOf = (value: number) => (value === chosenMean ? quality.latency : latencyAround(value));
   const inVain = interval ? texts.clients.inVain[mode] : undefined;
   const isNarrow = hasTimers && timeouts.max - timeouts.min <= 2 * mean && mean < timeouts.min / 2;

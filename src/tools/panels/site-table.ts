@@ -2,7 +2,7 @@
 import { range, sum } from 'd3';
 import { isSiteName, siteNamed } from '../../engine/scenario-text/syntax/site-names';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
-import { exactly, MILLISECOND, pairsOf, roundTripBetween } from '../../engine/sim';
+import { exactly, MILLISECOND, meanOf, pairsOf, roundTripBetween } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import type { DialogTexts } from '../../i18n';
 import { type NewClusterOptions, SERVER_COUNT_RANGE } from '../../store';
@@ -29,10 +29,7 @@ export function rowsOfCluster({ network }: Frame): SiteRow[] {
   return sites.map((site, i) => ({
     name: site.name,
     size: site.servers.length,
-    trips: sites.slice(0, i).map((other) => {
-      const { min, max } = roundTripBetween(network, other, site);
-      return String((min + max) / 2 / MILLISECOND);
-    }),
+    trips: sites.slice(0, i).map((other) => String(meanOf(roundTripBetween(network, other, site)) / MILLISECOND)),
   }));
 }
 

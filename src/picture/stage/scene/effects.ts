@@ -3,7 +3,7 @@
  */
 
 import { easeSinInOut } from 'd3';
-import { latencyAcross, MILLISECOND, type Microseconds } from '../../../engine/sim';
+import { latencyAcross, MILLISECOND, type Microseconds, meanOf } from '../../../engine/sim';
 import { clusterAt } from '../../../engine/trace/trace-operations';
 import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
@@ -28,10 +28,10 @@ export type Detail = 'all' | 'messages' | 'states';
 
 /** @param speed virtual time divided by real time */
 export function detailAt(trace: Trace, time: Microseconds, speed: number): Detail {
-  const { min, max } = latencyAcross(clusterAt(trace, time).network);
+  const latency = meanOf(latencyAcross(clusterAt(trace, time).network));
   const realMs = (length: Microseconds) => length / MILLISECOND / speed;
   if (realMs(EFFECT) >= LEAST_EFFECT_MS) return 'all';
-  return realMs((min + max) / 2) >= LEAST_FLIGHT_MS ? 'messages' : 'states';
+  return realMs(latency) >= LEAST_FLIGHT_MS ? 'messages' : 'states';
 }
 
 /** The progress of an animation toward its step's final picture. */
