@@ -73,11 +73,11 @@ describe.skipIf(!hasRedis)('a class in Redis', { timeout: 60_000 }, () => {
     expect(await one.vote('here', 0)).toBe(204);
 
     await stop();
-    for (const { counted } of both) await counted(({ isRedisDown }) => isRedisDown);
+    for (const { counted } of both) await counted(({ trouble }) => trouble === 'redisAway');
     expect([await other.vote('there', 1), await one.ask()]).toEqual([503, 503]);
 
     await startRedis(port);
-    for (const { counted } of both) await counted(({ isRedisDown }) => !isRedisDown);
+    for (const { counted } of both) await counted(({ trouble }) => trouble === null);
     await other.enter('there');
     expect(await other.vote('there', 1)).toBe(204);
     expect(one.warn.mock.calls.map(([text]) => text.slice(0, 13))).toEqual(['Redis is away', 'Redis is back']);
@@ -138,8 +138,8 @@ describe.skipIf(!hasRedis)('a class in Redis', { timeout: 60_000 }, () => {
     await first.ask();
     await first.vote('here', 2);
     command(port, 'FLUSHALL');
-    await first.counted(({ isRedisDown }) => isRedisDown);
-    await first.counted(({ isRedisDown }) => !isRedisDown);
+    await first.counted(({ trouble }) => trouble === 'redisAway');
+    await first.counted(({ trouble }) => trouble === null);
     expect(await (await joinClass(port)).answers()).toEqual(['healing.2,1,1,3,1']);
 
     expect((await joinClass(port, true)).code).not.toBe(first.code);

@@ -73,7 +73,6 @@ export function createClassRequestHandler(
     steering: room.steering,
     sittingId: sittingId(),
     address: forPhones,
-    isRedisDown: trouble === 'redisAway',
     trouble,
   });
   const phones = createStateFeed(() => room.steering);

@@ -17,7 +17,6 @@ const deskOf = (status: ClassSitting['status'], fields: Partial<LecturerState> =
   surplus: null,
   steering: { question: null, look: null },
   address: '',
-  isRedisDown: false,
   trouble: null,
   outage: null,
   ...fields,

@@ -109,7 +109,6 @@ export interface ServerToLecturerMessage extends PollCounts {
   readonly sittingId: string;
   /** The URL that phones open to join. */
   readonly address: string;
-  readonly isRedisDown: boolean;
   readonly trouble: StorageTrouble | null;
 }
 
