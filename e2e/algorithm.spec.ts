@@ -61,13 +61,13 @@ test('a story that was opened from Practice leads back to its rule, even after a
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#practice');
   await page.getByRole('link', { name: en.practice.groups['one-vote']?.[0] }).click();
-  await page.getByRole('link', { name: en.failures.stories.voteTwice.title }).click();
+  await page.getByRole('link', { name: en.failures.titles.voteTwice }).click();
   await page.getByRole('slider').press('End');
   await expect(page).toHaveURL(/cue=vote-once-safe/);
   await page.reload();
   await page.getByText(en.pages.backToList).click();
   await expect(page).toHaveURL(/#practice&rule=one-vote$/);
-  await expect(page.getByRole('link', { name: en.failures.stories.voteTwice.title })).toContainText(en.progress.done);
+  await expect(page.getByRole('link', { name: en.failures.titles.voteTwice })).toContainText(en.progress.done);
 });
 
 for (const [width, height] of [

@@ -25,7 +25,7 @@ test('the shortest way to break a rule opens by way of Practice, and stops at th
   const rules = page.getByRole('dialog', { name: en.panels.panels.rules });
   await rules.getByText(en.dialogs.rules.moreRules).click();
   await rules.getByRole('link', { name: inOrder(en.dialogs.rules.practice, en.ruleNames.quorumHalf) }).click();
-  const [title, watch] = en.failures.examples.quorumHalf;
+  const [title, watch] = [en.failures.titles.quorumHalf, en.failures.examples.quorumHalf];
   await page.getByRole('link', { name: title }).click();
   await expect(rules).toBeHidden();
   await expect(page.locator('.head__off')).toHaveText(en.app.header.rulesOff(1));

@@ -26,8 +26,8 @@ export const withRuleNames = (
 type BreakingId = `break-${RuleName}`;
 
 /** Texts for the counterexample of each rule, by scenario id. */
-export const counterexampleTexts = (words: Readonly<Record<RuleName, string>>, say = (text: string): string => text) =>
-  Object.fromEntries(Object.entries(words).map(([rule, text]) => [`break-${rule}`, say(text)])) as Record<
+export const counterexampleTexts = (words: Readonly<Record<RuleName, string>>) =>
+  Object.fromEntries(Object.entries(words).map(([rule, text]) => [`break-${rule}`, text])) as Record<
     BreakingId,
     string
   >;

@@ -16,7 +16,7 @@ export async function loadFailureStory(language: Language, id: string): Promise<
     FAILURE_TEXTS.load(language),
     ...passages.map(([lesson]) => loadTour(language, lesson)),
   ]);
-  const { title, stop, captions = {} } = texts.stories[rule];
+  const { stop, captions = {} } = texts.stories[rule];
 
   const stepsWith = (word: string): Step[] => {
     const taken = passages.map(([, first, last], i) => {
@@ -35,7 +35,7 @@ export async function loadFailureStory(language: Language, id: string): Promise<
   };
   return {
     id,
-    title,
+    title: texts.titles[rule],
     steps: stepsWith(''),
     lesson: lessons[0].lesson && { ...lessons[0].lesson, text: '', stepsWith },
   };

@@ -62,14 +62,20 @@ export async function loadExerciseList(language: Language): Promise<readonly Lis
     const rule = WHOLE_RAFT.more.includes(key) ? WHOLE_RAFT : ruleOfExercise(key);
     return { kind, id, key, group: rule?.id ?? topic, address, title, about };
   };
+  const titles: Readonly<Record<string, string>> = failures.titles;
   return [
-    ...FAILURE_RULES.map((id) => {
-      const { title, outcome } = failures.stories[id];
-      return listed('story', id, stepAddress(failureStoryId(id), 'failures'), title, outcome);
-    }),
+    ...FAILURE_RULES.map((id) =>
+      listed('story', id, stepAddress(failureStoryId(id), 'failures'), titles[id], failures.stories[id].outcome),
+    ),
     // A switch that has no story has a prepared run instead. A link with a time opens paused.
-    ...Object.entries(failures.examples).map(([id, words]) =>
-      listed('example', id, withSandboxOrigin(`${scenarioAddress(`break-${id}`)}&t=0`, { example: id }), ...words),
+    ...Object.entries(failures.examples).map(([id, watch]) =>
+      listed(
+        'example',
+        id,
+        withSandboxOrigin(`${scenarioAddress(`break-${id}`)}&t=0`, { example: id }),
+        titles[id],
+        watch,
+      ),
     ),
     ...CHALLENGES.map(({ id, study, topic }) => {
       const title = challenges.titles[id as keyof typeof challenges.titles];

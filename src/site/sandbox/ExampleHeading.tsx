@@ -7,10 +7,10 @@ import { useAppState, useAppStore } from '../../store';
 import { Icon } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 
-/** The links and the title of an example from Practice. Until it plays, the caption says what to watch. */
+/** The links of an example from Practice. Until it plays, the caption says what to watch. */
 export function ExampleHeading({ id }: { readonly id: string }) {
   const store = useAppStore();
-  const [title, watch = null] = useTexts(FAILURE_TEXTS).examples[id] ?? [];
+  const watch = useTexts(FAILURE_TEXTS).examples[id] ?? null;
   const key = `story/${id}`;
   const path = useRulePath(key, `rule-${ruleOfExercise(key)?.id ?? 'raft'}`)!;
   const isNarrow = usePageLayout().form === 'narrow';
@@ -24,7 +24,6 @@ export function ExampleHeading({ id }: { readonly id: string }) {
         <Icon name="previous" />
         {!isNarrow && path.skip.label}
       </a>
-      {!isNarrow && <span className="head__run">{title}</span>}
       <a className="button head__back head__next" href={path.end.address}>
         <span>{path.end.label}</span>
       </a>

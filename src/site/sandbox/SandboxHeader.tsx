@@ -28,7 +28,7 @@ export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null })
       {!isNarrow && back === null && <PageLinks page="play" />}
       {example ? <ExampleHeading id={example} /> : back !== null && <SandboxBackLink back={back} />}
       <div className="head__space" />
-      {(!isNarrow || back === null) && !example && <RunName />}
+      {(!isNarrow || back === null) && <RunName />}
       <RulesOff />
       {!isNarrow && (
         <MenuButton className="button button--plain" label={label} items={views}>

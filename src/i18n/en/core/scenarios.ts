@@ -1,6 +1,6 @@
 /** Names of scenarios by their ids. */
 import { counterexampleClimaxTexts, counterexampleTexts } from '../../build-rule-texts';
-import { ruleNames } from '../sandbox/option-names';
+import { failureTitles } from './failure-titles';
 
 export const scenarioNames = {
   'two-leaders': 'Two leaders',
@@ -82,7 +82,7 @@ export const scenarioNames = {
   'read-alone': 'A leader that doesn’t check',
   'logs-grow': 'Compacting a growing log',
   'tail-stays': 'An entry survives a snapshot',
-  ...counterexampleTexts(ruleNames, (name) => `Without “${name}”`),
+  ...counterexampleTexts(failureTitles),
   'config-jump': 'Changing several members at once',
   'early-change': 'A membership change that comes too early',
   'many-groups': 'Three groups, one crash',

@@ -1,6 +1,7 @@
 /** The stories behind "Watch it break." Most of their captions come from lessons, as `content/failure-stories.ts` lists. */
+import { failureTitles } from '../core/failure-titles';
+
 interface FailureText {
-  readonly title: string;
   /** What goes wrong, for the list of stories. */
   readonly outcome: string;
   /** The caption for the step at which the story stops to show the disabled line of pseudocode. */
@@ -12,33 +13,33 @@ interface FailureText {
 const stories = <Rule extends string>(all: Record<Rule, FailureText>) => all;
 
 export const failureTexts = {
-  /** The switches that have a prepared run instead of a story. */
+  titles: failureTitles,
+  /** What to watch, for the switches that have a prepared run instead of a story. */
   examples: {
-    sameTermClearsVote: ['Clearing a vote too soon', 'Watch S3’s vote when the first heartbeat arrives.'],
-    quorumHalf: ['Settling for half', 'Watch how many leaders the partition produces.'],
-    countSentAsAcked: ['Counting what was only sent', 'Watch when S1 commits, although it’s cut off.'],
-    timerOnAnyRpc: ['Resetting on every message', 'Watch the timers on S2 and S3 as others ask for votes.'],
-    noPreVote: ['A disruptive return', 'Watch S5’s term, and what happens to S1 when S5 returns.'],
-    preVoteIgnoresLowerTerm: ['Endless pre-votes', 'Watch whether S1 and S3 ever learn each other’s term.'],
-    noCheckQuorum: ['A leader that can’t hear', 'Watch the client wait while S1 keeps sending heartbeats.'],
-    acceptStaleLeader: ['Obeying an old leader', 'Watch what S3 does with an entry from term 1.'],
-    noConsistencyCheck: ['Appending without checking', 'Watch where S3 stores entry 2.'],
-    matchWholeLog: ['Acknowledging too much', 'Watch which of S1’s entries S2 counts as a replica.'],
-    overTruncate: ['Deleting without a conflict', 'Watch S3’s log when the slow heartbeat arrives.'],
-    noDedup: ['Applying a retry twice', 'Watch the value of x after the client retries.'],
-    readLocal: ['Answering without checking', 'Watch what S1 answers after it’s been replaced.'],
-    readNoNoop: ['Answering too soon', 'Watch what S2 answers right after it’s elected.'],
-    leaseDrift: ['Trusting a slow clock', 'Watch what S1 answers after S2 has written 2.'],
-    snapshotRules: ['Keeping a stale entry', 'Watch S3’s entry 2 when the snapshot arrives.'],
-    configJump: ['Switching all at once', 'Watch two majorities form with no server in common.'],
-    configBeforeNoop: ['Changing members too soon', 'Watch two leaders each remove a different server.'],
-    configOverlap: ['Two changes at once', 'Watch how few servers S1 needs to commit.'],
-    removeSelfEarly: ['Leaving too soon', 'Watch S2 try to win an election after S1 has left.'],
-  } as Readonly<Record<string, readonly [title: string, watch: string]>>,
+    sameTermClearsVote: 'Watch S3’s vote when the first heartbeat arrives.',
+    quorumHalf: 'Watch how many leaders the partition produces.',
+    countSentAsAcked: 'Watch when S1 commits, although it’s cut off.',
+    timerOnAnyRpc: 'Watch the timers on S2 and S3 as others ask for votes.',
+    noPreVote: 'Watch S5’s term, and what happens to S1 when S5 returns.',
+    preVoteIgnoresLowerTerm: 'Watch whether S1 and S3 ever learn each other’s term.',
+    noCheckQuorum: 'Watch the client wait while S1 keeps sending heartbeats.',
+    acceptStaleLeader: 'Watch what S3 does with an entry from term 1.',
+    noConsistencyCheck: 'Watch where S3 stores entry 2.',
+    matchWholeLog: 'Watch which of S1’s entries S2 counts as a replica.',
+    overTruncate: 'Watch S3’s log when the slow heartbeat arrives.',
+    noDedup: 'Watch the value of x after the client retries.',
+    readLocal: 'Watch what S1 answers after it’s been replaced.',
+    readNoNoop: 'Watch what S2 answers right after it’s elected.',
+    leaseDrift: 'Watch what S1 answers after S2 has written 2.',
+    snapshotRules: 'Watch S3’s entry 2 when the snapshot arrives.',
+    configJump: 'Watch two majorities form with no server in common.',
+    configBeforeNoop: 'Watch two leaders each remove a different server.',
+    configOverlap: 'Watch how few servers S1 needs to commit.',
+    removeSelfEarly: 'Watch S2 try to win an election after S1 has left.',
+  } as Readonly<Record<string, string>>,
   replay: 'Replay with the line on',
   stories: stories({
     countStaleReplies: {
-      title: 'Counting an old vote',
       outcome: 'A late reply elects a second leader.',
       stop: 'S2’s old vote is about to arrive. This line would make S1 ignore it, because it’s from term 1.',
       captions: {
@@ -46,17 +47,14 @@ export const failureTexts = {
       },
     },
     voteTwice: {
-      title: 'Voting twice',
       outcome: 'One term gets two leaders.',
       stop: 'S2 has already voted for S1 in term 1, so this line would make it turn S3 down.',
     },
     noElectionRestriction: {
-      title: 'Voting for any log',
       outcome: 'The new leader is missing a committed entry.',
       stop: 'S3’s log is behind S2’s, so this line would make S2 vote no.',
     },
     lengthOnly: {
-      title: 'Comparing only length',
       outcome: 'A long but outdated log wins.',
       stop: 'S1 is about to ask for votes. The correct line compares the last terms first, so S3 would vote no.',
       captions: {
@@ -66,12 +64,10 @@ export const failureTexts = {
       },
     },
     lastTermOnly: {
-      title: 'Comparing only terms',
       outcome: 'A shorter log wins and erases a write.',
       stop: 'The correct line breaks that tie by length. S3’s log is shorter, so S2 would vote no.',
     },
     termAndLength: {
-      title: 'Requiring a longer log too',
       outcome: 'Nobody can win an election.',
       stop: 'S3 will ask next. Its log ends in a later term, so the correct line would give it S1’s vote.',
       captions: {
@@ -81,34 +77,28 @@ export const failureTexts = {
       },
     },
     noTruncate: {
-      title: 'Keeping a conflicting entry',
       outcome: 'Servers apply different commands.',
       stop: 'S1’s entry 2 is from a different term than the leader’s, so this line would delete it.',
     },
     commitNoMin: {
-      title: 'Committing an unchecked entry',
       outcome: 'A follower applies a leftover entry.',
       stop: 'This request carries only entry 1. So “match”, the last index where S1 knows that the logs agree, will be 1.',
     },
     commitOldTerm: {
-      title: 'Committing an old entry',
       outcome: 'A write is lost although a majority stored it.',
       stop: 'S1’s entry 2 is from term 1, and S1 is in term 3. The crossed-out condition would keep S1 from committing it.',
       captions: { 'rival-returns': 'S1 crashes, and S3 restarts. S3 loses its first election, so it will try again.' },
     },
     noPersistVote: {
-      title: 'Forgetting a vote',
       outcome: 'A server restarts and votes again.',
       stop: 'S2’s vote is only in its memory. The correct line would have written it to disk before S2 replied.',
       captions: { grants: 'S1 starts an election. It can reach only S2, which votes for it.' },
     },
     noPersistTerm: {
-      title: 'Forgetting the term',
       outcome: 'A server obeys a leader that was replaced.',
       stop: 'S2 is in term 2, but its disk doesn’t say so. The correct line would have written the term before S2 voted.',
     },
     ackBeforeFsync: {
-      title: 'Replying before the disk is done',
       outcome: 'A crash erases an acknowledged entry.',
       stop: 'This line would have held that acknowledgment until the entry was on S2’s disk.',
     },

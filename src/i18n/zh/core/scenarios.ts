@@ -4,7 +4,7 @@ import type {
   scenarioClimaxTexts as enMoments,
   scenarioDescriptions as enNotes,
 } from '../../en/core/scenarios';
-import { ruleNames } from '../sandbox/option-names';
+import { failureTitles } from './failure-titles';
 
 export const scenarioNames: typeof en = {
   'two-leaders': '两个领导者',
@@ -86,7 +86,7 @@ export const scenarioNames: typeof en = {
   'read-alone': '谁也不问的领导者',
   'logs-grow': '日志变长，再被截短',
   'tail-stays': '快照之后的条目留下',
-  ...counterexampleTexts(ruleNames, (name) => `关闭规则“${name}”`),
+  ...counterexampleTexts(failureTitles),
   'config-jump': '成员一步到位',
   'early-change': '过早的成员变更',
   'many-groups': '三个组，一次宕机',
