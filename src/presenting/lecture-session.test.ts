@@ -9,7 +9,7 @@ import { EMBED_TEXTS } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import { stepIndexAt } from '../steps/step';
 import type { AppStore } from '../store';
-import { createFakeEnvironment } from '../store/fake-environment';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { runsOf } from '../testing/seeded-sample';
 import { en } from '../testing/wording';
 import { pollMoveOf } from './class-poll-state';

@@ -6,7 +6,7 @@ import { type Run, SECOND, withRecordedAction } from '../engine/sim';
 import { extendTrace, forkTrace } from '../engine/trace/trace-operations';
 import { chaosRun } from '../lab';
 import { serializeAddress } from '../store/address/serialize-address';
-import { createFakeEnvironment } from '../store/fake-environment';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { doubleVoteRun } from '../testing/runs/double-vote-run';
 import { safetyStatusAt } from './safety-status';
 

@@ -1,8 +1,8 @@
 import { beforeEach, describe, expect, test } from 'vitest';
 import type { Run } from '../engine/sim';
 import type { AppStore } from '../store';
-import { createFakeEnvironment } from '../store/fake-environment';
 import { storePlayback } from '../store/playback/store-playback';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { clusterFacts, lessonOrThrow } from '../testing/runs/scenario-helpers';
 import { stepsOfLesson } from './scenario-steps';
 import { createStepPlayer, pressNext, type StepPlayer } from './step-player';

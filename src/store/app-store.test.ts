@@ -2,8 +2,8 @@ import { expect, test } from 'vitest';
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
 import { type Action, createRaftRun, defaultRunConfig, type Run } from '../engine/sim';
 import { clusterAt, clusterHashAt, createTrace, transitionAfter } from '../engine/trace/trace-operations';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import type { AppStore } from './app-store';
-import { createFakeEnvironment } from './fake-environment';
 
 const MS = 1000;
 const run: Run = createRaftRun(7, { ...defaultRunConfig(5) });

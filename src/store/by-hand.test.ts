@@ -5,9 +5,9 @@ import { entriesBetween } from '../engine/cluster-model';
 import { findViolations } from '../engine/invariants';
 import { compileScenario } from '../engine/scenario-text';
 import { createRaftRun, defaultRunConfig, MILLISECOND, type Run, SECOND, type ServerHost } from '../engine/sim';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { runsOf } from '../testing/seeded-sample';
 import { sendByHand } from './commands/send-by-hand';
-import { createFakeEnvironment } from './fake-environment';
 import { seekSynchronously } from './playback/seek-synchronously';
 
 function directing(run: Run, time: number, reduced = true) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { createRaftRun, MILLISECOND as MS } from '../engine/sim';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { isComparing } from './app-state';
-import { createFakeEnvironment } from './fake-environment';
 
 const RUN = '#run=AQBQaG3Bq4wAACAhvkT4GMAe';
 const SCENE = { start: 1000 * MS, decidedAt: 1020 * MS, end: 1100 * MS };

@@ -6,8 +6,8 @@ import { createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../engin
 import { rpcExchangePhaseOf } from '../engine/trace/find-adjacent-event';
 import { clusterHashAt, transitionAt } from '../engine/trace/trace-operations';
 import { changeThePast } from '../testing/change-the-past';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import type { AppStore } from './app-store';
-import { createFakeEnvironment } from './fake-environment';
 import { restoreBreakpoints, setBreakpoints } from './saved-breakpoints';
 
 const MS = MILLISECOND;

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { createRaftRun, defaultRunConfig } from '../engine/sim';
-import { createFakeEnvironment } from './fake-environment';
+import { createFakeEnvironment } from '../testing/fake-environment';
 
 function threeGroups(time = 500_000) {
   const { store } = createFakeEnvironment({ reduced: true });

@@ -7,9 +7,9 @@ import { exportTrace } from '../engine/trace/export/export-trace';
 import { extendTrace } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 import { serverName } from '../i18n';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { createAppStore } from './address/create-app-store';
 import { UI_COMMAND_REGISTRY, uiCommandById } from './commands/registry';
-import { createFakeEnvironment } from './fake-environment';
 import { lastActionOutcomeTime } from './playback/last-action-outcome-time';
 
 const TEXT = `{"v":"raft-trace/1","kind":"header","nodes":["a","b","c"]}

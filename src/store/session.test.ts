@@ -3,12 +3,12 @@ import { expect, test } from 'vitest';
 import { entriesBetween } from '../engine/cluster-model';
 import { createRaftRun, defaultRunConfig } from '../engine/sim';
 import { leadersOf } from '../engine/trace/reach';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import type { AppStore } from './app-store';
 import { uiCommandContextOf } from './commands/command-hooks';
 import { dropNextMessage } from './commands/drop-next-message';
 import { uiCommandById } from './commands/registry';
 import { sendByHand } from './commands/send-by-hand';
-import { createFakeEnvironment } from './fake-environment';
 
 const USUAL = defaultRunConfig(5);
 const QUIET = { ...USUAL, clients: { ...USUAL.clients, interval: 0 } };

@@ -1,9 +1,9 @@
 import { act, createElement, useEffect } from 'react';
 import { expect, test } from 'vitest';
 import { createRaftRun } from '../engine/sim';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { enableReactAct } from '../testing/react-act';
 import { createStrictRoot } from '../testing/strict-root';
-import { createFakeEnvironment } from './fake-environment';
 import { StoreProvider, useAppState, useFrameSelector } from './store-hooks';
 
 enableReactAct();

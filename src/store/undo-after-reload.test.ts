@@ -9,12 +9,12 @@ import { type AnyAction, type AnyRun, exactly, lastActionTime, MILLISECOND, type
 import { threeSites } from '../figure/live-cluster';
 import { siteMovesAt } from '../steps/cluster-actions';
 import { actionArbitrary } from '../testing/arbitrary/arbitrary-actions';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { presetSites } from '../testing/runs/preset-sites';
 import { lessonOrThrow } from '../testing/runs/scenario-helpers';
 import { runsOf } from '../testing/seeded-sample';
 import { linkCodec } from './address/link-codec';
 import type { AppStore } from './app-store';
-import { createFakeEnvironment } from './fake-environment';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { seekSynchronously } from './playback/seek-synchronously';
 

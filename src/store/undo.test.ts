@@ -6,11 +6,11 @@ import { loadProtocol } from '../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { type Action, type AnyRun, createRaftRun } from '../engine/sim';
 import { changeThePast } from '../testing/change-the-past';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { linkCodec } from './address/link-codec';
 import { serializeAddress } from './address/serialize-address';
 import type { RunBranch } from './app-state';
 import type { AppStore } from './app-store';
-import { createFakeEnvironment } from './fake-environment';
 import { restoreBreakpoints } from './saved-breakpoints';
 
 const MS = 1000;

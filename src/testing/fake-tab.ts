@@ -4,10 +4,10 @@ import { resolveScenarioByName } from '../content/scenario-registry';
 import { decodeAnyRun } from '../engine/protocols/run-link';
 import { type AppStore, branchesOf, createAppStore } from '../store';
 import type { HistoryEntry } from '../store/environment-types';
-import { createFakeEnvironment } from '../store/fake-environment';
 import { savedBranches } from '../store/saved-branches';
 import { persistBranches } from '../tools/branches/tab-branches';
 import { comparedRunsOf } from '../tools/compare/useComparison';
+import { createFakeEnvironment } from './fake-environment';
 
 export type FakeTab = Awaited<ReturnType<typeof openFakeTab>>;
 

@@ -20,11 +20,11 @@ import { usePhoneStorage } from '../site/class/usePhoneStorage';
 import { loadExperimentResults, saveExperimentResults } from '../site/lab/saved-results';
 import { createPageStores } from '../site/page-stores';
 import { useWrittenAnswer } from '../site/practice/useWrittenAnswer';
-import { createFakeEnvironment } from '../store/fake-environment';
 import { parseRoute } from '../store/route';
 import { restoreBreakpoints, setBreakpoints } from '../store/saved-breakpoints';
 import { loadSettings } from '../store/settings-storage';
 import { USER_FUNCTION_IDS } from '../user-code/rules';
+import { createFakeEnvironment } from './fake-environment';
 import { enableReactAct } from './react-act';
 
 enableReactAct();

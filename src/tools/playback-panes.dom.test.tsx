@@ -11,7 +11,7 @@ import {
 } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { StoreProvider } from '../store';
-import { createFakeEnvironment } from '../store/fake-environment';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { enableReactAct } from '../testing/react-act';
 import { createStrictRoot } from '../testing/strict-root';
 import { AlgorithmPane } from './algorithm/AlgorithmPane';

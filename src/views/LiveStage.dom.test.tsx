@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { TextsProvider } from '../i18n';
 import { loadAllTextsSync } from '../i18n/all-texts-eager';
 import { StoreProvider } from '../store';
-import { createFakeEnvironment } from '../store/fake-environment';
+import { createFakeEnvironment } from '../testing/fake-environment';
 import { enableReactAct } from '../testing/react-act';
 import { createStrictRoot } from '../testing/strict-root';
 import { LiveStage } from './LiveStage';

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { challengeInstanceOf, findChallenge } from '../../content/challenges';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { withDistinctValues } from '../exercise/distinct-values';
 import { createChallengePlayer } from './challenge-player';
 

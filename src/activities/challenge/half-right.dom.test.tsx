@@ -5,7 +5,7 @@ import { assert } from '../../engine/utils';
 import { CHALLENGE_LIST_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { StoreProvider } from '../../store';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { enableReactAct } from '../../testing/react-act';
 import { createStrictRoot } from '../../testing/strict-root';
 import { createChallengePlayer } from './challenge-player';

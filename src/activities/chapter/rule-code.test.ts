@@ -6,7 +6,7 @@ import { listingStepsBetween } from '../../engine/listing/listing-step';
 import type { Run } from '../../engine/sim';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { LANGUAGES, LISTING_TEXTS } from '../../i18n';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { loadTour } from './load-lesson';
 import { ruleCodeOf } from './rule-code';
 

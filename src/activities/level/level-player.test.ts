@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { findLevel, LEVELS } from '../../content/levels/levels';
 import type { AppStore } from '../../store';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { createLevelPlayer, type LevelPlayer } from './level-player';
 import { clusterStep } from './level-steps';
 

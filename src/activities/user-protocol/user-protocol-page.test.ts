@@ -9,7 +9,7 @@ import { userProtocolTexts as en } from '../../i18n/en/user-code/user-protocol';
 import { userProtocolTexts as zh } from '../../i18n/zh/user-code/user-protocol';
 import { runGeneratorToEnd } from '../../lab';
 import { newlyOpened } from '../../store';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { videoFrameTimes } from '../../tools/export/video-frame-times';
 import {
   createUserProtocolRun,

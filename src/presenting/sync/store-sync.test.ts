@@ -4,8 +4,8 @@ import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry'
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { createRaftRun, withRecordedAction } from '../../engine/sim';
 import { seekSynchronously } from '../../store';
-import { createFakeEnvironment } from '../../store/fake-environment';
-import { createFakeChannel } from './fake-channel';
+import { createFakeChannel } from '../../testing/fake-channel';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { type AlreadyLoadedRun, hashStoreState, STORE_SYNC_PARSERS, syncStoreAcrossWindows } from './store-sync';
 import { createWindowSync, type WindowSync } from './window-sync';
 

@@ -12,7 +12,7 @@ import { LANGUAGES, LECTURE_TEXTS } from '../../i18n';
 import { importLinkCodec } from '../../store';
 import { lectureCommandForKey } from '../../store/commands/lecture-commands';
 import type { UiCommandContext } from '../../store/commands/ui-command';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { parseLectureAddress } from '../lecture-address';
 import { LectureSession } from '../lecture-session';

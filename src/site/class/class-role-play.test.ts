@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { createClassRolePlay } from './class-role-play';
 
 async function begin(players: readonly number[]) {

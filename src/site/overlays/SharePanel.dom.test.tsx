@@ -10,8 +10,8 @@ import {
   TextsProvider,
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { createFakeEnvironment } from '../../store/fake-environment';
 import { StoreProvider } from '../../store/store-hooks';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { createStrictRoot } from '../../testing/strict-root';
 import { SharePanel } from './SharePanel';
 

@@ -4,7 +4,7 @@ import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { serializeAnyRun } from '../../engine/protocols/serialize-any-run';
 import type { AnyRun } from '../../engine/sim';
-import { createFakeEnvironment } from '../fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { linkCodec } from './link-codec';
 import { serializeAddress } from './serialize-address';
 

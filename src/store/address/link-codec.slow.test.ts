@@ -3,9 +3,9 @@ import { expect, test } from 'vitest';
 import { decodeRun } from '../../engine/share/run-link';
 import { type Action, createRaftRun, defaultRunConfig, type Run } from '../../engine/sim';
 import { seededRandom, seededRandomBetween } from '../../engine/utils';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { PLAYBACK_RATES } from '../app-state';
 import type { AppStore } from '../app-store';
-import { createFakeEnvironment } from '../fake-environment';
 
 const HOUR = 3_600_000_000;
 /** Heartbeats are rare, so that hours simulate quickly; each burst is as busy as usual. */

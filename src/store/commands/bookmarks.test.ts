@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { decodeRun } from '../../engine/share/run-link';
 import { createRaftRun } from '../../engine/sim';
-import { createFakeEnvironment } from '../fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { uiCommandById } from './registry';
 import type { UiCommandContext } from './ui-command';
 

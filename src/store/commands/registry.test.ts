@@ -3,8 +3,8 @@ import { emptyRun } from '../../engine/protocols/default-config';
 import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { type AnyRun, createRaftRun } from '../../engine/sim';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import type { StageSelection } from '../app-state';
-import { createFakeEnvironment } from '../fake-environment';
 import { commandSuitsProtocol, UI_COMMAND_REGISTRY, uiCommandById } from './registry';
 import type { UiCommandContext } from './ui-command';
 

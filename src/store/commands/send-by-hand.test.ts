@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { entriesBetween } from '../../engine/cluster-model';
 import { createRaftRun, MILLISECOND } from '../../engine/sim';
 import { leadersOf } from '../../engine/trace/reach';
-import { createFakeEnvironment } from '../fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { uiCommandContextOf } from './command-hooks';
 import { uiCommandById } from './registry';
 import { sendByHand } from './send-by-hand';

@@ -13,10 +13,10 @@ import { linkTo, readRun, simulate, writeTrace } from '../../index';
 import { plainSentence } from '../../steps/step';
 import { planAnimation } from '../../steps/step-animation';
 import { longestLogUntil, viewOfStep } from '../../steps/step-stage';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { countTransitions } from '../../testing/runs/count-transitions';
 import { testRun } from '../../testing/runs/simulator-test-helpers';
 import { runsOf } from '../../testing/seeded-sample';
-import { createFakeEnvironment } from '../fake-environment';
 import { advancePlayhead, movePlayheadTo, type Playhead, simulateTowardSeekTarget } from './playhead';
 import { seekSynchronously } from './seek-synchronously';
 

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { transitionAt } from '../../engine/trace/trace-operations';
-import { createFakeEnvironment } from '../fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 
 test('Next reaches a lost write in a few dozen steps, and Previous retraces them', () => {
   const { store } = createFakeEnvironment({ hash: '#run=Acvb6dkQk9mcEyevjAURKfxgI6qzABKd&t=332.5' });

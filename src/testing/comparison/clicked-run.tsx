@@ -6,9 +6,9 @@ import { leadersOf } from '../../engine/trace/reach';
 import { CLIENT_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { createAppStore } from '../../store';
-import { createFakeEnvironment } from '../../store/fake-environment';
 import { StoreProvider } from '../../store/store-hooks';
 import { QuickActions } from '../../views/QuickActions';
+import { createFakeEnvironment } from '../fake-environment';
 
 /** A button's label, or what a button on a server's card does. */
 export type Click =

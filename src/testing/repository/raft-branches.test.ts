@@ -29,8 +29,6 @@ const EXCEPTIONS = {
   // Raft's servers have fields of their own in the inspector, and in the state that an embed reports.
   'embed/frame/api/command-handler.ts': 1,
   'views/inspector/ServerInspector.tsx': 1,
-  // This test double provides Raft's monitor without a dynamic import.
-  'store/fake-environment.ts': 1,
 };
 
 const countBranches = (source: string): number => source.match(BRANCH)?.length ?? 0;

@@ -26,8 +26,8 @@ import { storyOfLesson } from '../../steps/lesson-story';
 import { SentenceText } from '../../steps/SentenceText';
 import { type Step, stepsWithWord } from '../../steps/step';
 import { stillOfStep } from '../../steps/step-stage';
-import { createFakeEnvironment } from '../../store/fake-environment';
 import { storeWord } from '../../store/stored-keys';
+import { createFakeEnvironment } from '../fake-environment';
 import { sampleUnlessFull } from '../seeded-sample';
 
 storeWord('owl');

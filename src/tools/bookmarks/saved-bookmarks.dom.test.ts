@@ -1,7 +1,7 @@
 import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { MILLISECOND as MS } from '../../engine/sim';
-import { createFakeEnvironment } from '../../store/fake-environment';
 import { savedBranches } from '../../store/saved-branches';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { type FakeTab, openFakeTab } from '../../testing/fake-tab';
 import { deleteListedBranch, openListedBranch, renameListedBranch } from '../branches/listed-branches';
 import { persistBranches } from '../branches/tab-branches';

@@ -7,8 +7,8 @@ import { type AppStore, isComparing, uiCommandById } from '../../store';
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { sendByHand } from '../../store/commands/send-by-hand';
 import { dismissSaveWarning, failedSaves, needsSaveWarning } from '../../store/failed-saves';
-import { createFakeEnvironment } from '../../store/fake-environment';
 import { branchHere, savedBranches } from '../../store/saved-branches';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { followSavedBranches } from './follow-saved-branches';
 import { deleteListedBranch, nameCurrentBranch, openListedBranch, renameListedBranch } from './listed-branches';
 

@@ -6,7 +6,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { DIALOG_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { StoreProvider } from '../../store';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { enableReactAct } from '../../testing/react-act';
 import { ledTrace } from '../../testing/runs/led-trace';
 import { createStrictRoot } from '../../testing/strict-root';

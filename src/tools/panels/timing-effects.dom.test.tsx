@@ -23,7 +23,7 @@ import { ableLeaderOf } from '../../engine/trace/reach';
 import { DIALOG_TEXTS, TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { type AppStore, StoreProvider } from '../../store';
-import { createFakeEnvironment } from '../../store/fake-environment';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { enableReactAct } from '../../testing/react-act';
 import { runsOf, TEST_SEED } from '../../testing/seeded-sample';
 import { createStrictRoot } from '../../testing/strict-root';

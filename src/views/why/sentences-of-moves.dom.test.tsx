@@ -8,9 +8,9 @@ import { EXPLANATION_TEXTS, type Language, POINTER_TEXTS, TextsProvider } from '
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { LANGUAGES } from '../../i18n/language';
 import { type AppStore, StoreProvider } from '../../store';
-import { createFakeEnvironment } from '../../store/fake-environment';
 import { createNewClusterRun } from '../../store/new-cluster-run';
 import { applyWhatIf, changeAllLinks, changeLinks, changeSettings, changeTiming } from '../../store/setting-moves';
+import { createFakeEnvironment } from '../../testing/fake-environment';
 import { expectGolden } from '../../testing/golden';
 import { enableReactAct } from '../../testing/react-act';
 import { presetSites } from '../../testing/runs/preset-sites';

@@ -4,7 +4,7 @@ import { qualifiedScenarioName } from '../../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
 import { encodeRun } from '../../../engine/share/run-link';
 import { createRaftRun, defaultRunConfig } from '../../../engine/sim';
-import { createFakeEnvironment } from '../../../store/fake-environment';
+import { createFakeEnvironment } from '../../../testing/fake-environment';
 import type { EmbedModel } from '../embed-model';
 import { createEmbedModel } from '../embed-model';
 import { fullPageUrlForEmbed } from '../full-page-url';

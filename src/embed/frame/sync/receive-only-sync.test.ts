@@ -9,8 +9,8 @@ import {
   syncStoreAcrossWindows,
   type WindowSync,
 } from '../../../presenting/sync';
-import { createFakeChannel } from '../../../presenting/sync/fake-channel';
-import { createFakeEnvironment } from '../../../store/fake-environment';
+import { createFakeChannel } from '../../../testing/fake-channel';
+import { createFakeEnvironment } from '../../../testing/fake-environment';
 import { createAudienceSync, isPlaybackContinuation } from './receive-only-sync';
 
 const open: WindowSync[] = [];

@@ -1,4 +1,4 @@
-import type { SyncMessage } from './sync-message';
+import type { SyncMessage } from '../presenting/sync/sync-message';
 
 /** A channel for tests that queues messages until the test delivers some or all of them. */
 export function createFakeChannel() {

@@ -1,9 +1,9 @@
 import { createSafetyMonitor } from '../engine/invariants/safety-monitor';
 import { createRaftRun } from '../engine/sim';
-import { createAppStore } from './address/create-app-store';
-import { linkCodec } from './address/link-codec';
-import type { StoreEnvironment } from './environment-types';
-import { createSettingsStore } from './settings-store';
+import { createAppStore } from '../store/address/create-app-store';
+import { linkCodec } from '../store/address/link-codec';
+import type { StoreEnvironment } from '../store/environment-types';
+import { createSettingsStore } from '../store/settings-store';
 
 const FAKE_SCENARIO = { run: createRaftRun(9), climax: 150_000 };
 
