@@ -217,6 +217,30 @@ test('every exercise that is opened from a rule leads back to it, even after a r
   await expect(page).toHaveURL(/#challenge=.*&from=rule-own-term$/);
 });
 
+test('a rule’s part of the course leads back to the rule', async ({ page }) => {
+  await page.goto('./#practice&rule=own-term');
+  await page.locator('.practice__rule a[href^="#story="]').tap();
+  await expect(page.locator('[data-server]').first()).toBeVisible();
+  await page.reload();
+  await link(page, en.pages.backToList).tap();
+  await expect(page).toHaveURL(/#practice&rule=own-term$/);
+});
+
+test('a rule’s quick questions are checked off once every answer is right', async ({ page }) => {
+  await page.goto('./#practice&rule=later-leaders');
+  const questions = link(page, startingWith(en.practice.questions));
+  for (const result of ['wrong', 'right']) {
+    const attempts = { 'written/tour-2/completeness': { count: 1, at: 1, result, rights: 0, due: 1 } };
+    await page.evaluate(
+      (record) => localStorage.setItem('raftarium.practice', record),
+      JSON.stringify({ version: 1, attempts }),
+    );
+    await page.reload();
+    await expect(questions.locator('svg')).toHaveCount(result === 'right' ? 1 : 0);
+  }
+  await expect(questions).toContainText(en.progress.done);
+});
+
 test('Reference says what a chapter covers, and the data center figure says what to try', async ({ page }) => {
   await page.goto('./#reference');
   await expect(page.locator('main a[href="#story=earlier-terms"]')).toContainText(chapterTitles['earlier-terms'].about);

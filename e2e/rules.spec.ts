@@ -52,5 +52,6 @@ test.describe('on a phone in Chinese', () => {
     await expect(page.locator('.head__back, .head__off')).toHaveCount(3);
     await page.evaluate(() => document.fonts.ready);
     expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
+    expect(await page.locator('.head__next > span').evaluate((label) => label.scrollWidth - label.clientWidth)).toBe(0);
   });
 });

@@ -16,16 +16,15 @@ export function LessonReading(props: ReadingProps) {
   const path = useRulePath(key, link.from);
   const isWatched = isLast && isFailureStory(story.id);
   useEffect(() => void (isWatched && saveWatched(key)), [isWatched, key]);
-  const label = words.pages.backToList;
-  const toRule = path && { wayBack: { ...path.skip, label }, isLast: isLast && path.end.label === label };
+  const wayOn = path?.end ?? wayBack ?? wayAfterLesson(story.id, words);
   return (
     <ReadingFrame
       reader={reader}
-      wayOn={path?.end ?? wayBack ?? wayAfterLesson(story.id, words)}
+      wayOn={wayOn}
       className={step.code && 'has-code'}
       above={step.code && <FailureLine step={step} />}
     >
-      <ReturnLink {...reader} {...toRule} />
+      <ReturnLink {...reader} isLast={isLast && wayOn?.label === wayBack?.label} />
     </ReadingFrame>
   );
 }

@@ -10,6 +10,7 @@ import {
   placeAddress,
   practiceAddress,
   puzzleAddress,
+  ruleOfOrigin,
   SELF_TEST_ADDRESS,
   stepAddress,
 } from '../../store/route';
@@ -50,7 +51,9 @@ export function waysAfterPart(part: CoursePart, words: Words): { readonly end: W
 
 /** Links back to the step or list that the reader came from; undefined if there isn't one. */
 export function wayBackTo(from: string | undefined, words: Words): WayOn | undefined {
-  if (from === 'failures') return { label: words.pages.backToList, address: practiceAddress({ kind: 'story' }) };
+  const rule = ruleOfOrigin(from);
+  if (rule || from === 'failures')
+    return { label: words.pages.backToList, address: practiceAddress(rule ? { rule } : { kind: 'story' }) };
   const title = from && titleAt(from, words);
   return title ? { label: words.texts.backTo(title), address: placeAddress(from) } : undefined;
 }

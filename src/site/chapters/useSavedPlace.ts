@@ -4,11 +4,11 @@ import { saveReadingStep } from '../../activities/progress/reading-progress';
 import { isFailureStory, isReadyLecture, isTour } from '../../content/tours/catalog';
 import { narratedStepIndex, type Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
-import { type ChapterLink, LOOKUP } from '../../store/route';
+import { type ChapterLink, LOOKUP, ruleOfOrigin } from '../../store/route';
 
 /** Saves the reader's place when they go on to the next step. Opening a link or jumping ahead doesn't move it. */
 export function useSavedPlace({ steps }: Story, { chapter, run, from }: ChapterLink, player: StepPlayer): void {
-  const isLookup = from === LOOKUP;
+  const isLookup = from === LOOKUP || ruleOfOrigin(from) !== undefined;
   const isTracked =
     run === undefined && (from === undefined || isLookup) && !isReadyLecture(chapter) && !isFailureStory(chapter);
   useEffect(() => {

@@ -3,12 +3,13 @@
 import type { ReactNode } from 'react';
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { addressOf, type ListedExercise, loadExerciseList } from '../../activities/progress/exercise-list';
+import { useProgress } from '../../activities/progress/progress';
 import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
 import { challengeScoreOf } from '../../content/challenges/challenge-progress';
 import { findPart } from '../../content/course';
 import { exerciseKeysOf, PRACTICE_RULES } from '../../content/practice-rules';
 import { CHALLENGE_LIST_TEXTS, createLazyCache, PRACTICE_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { fromField, LOOKUP, type PracticeLink, practiceAddress, roundAddress, stepAddress } from '../../store/route';
+import { fromField, type PracticeLink, practiceAddress, roundAddress, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -27,6 +28,9 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
   const rule = PRACTICE_RULES.find((one) => one.id === id);
   const part = rule && findPart(rule.part);
   const questions = rule ? exerciseKeysOf(rule).filter((key) => /^(turn|written)\//.test(key)) : [];
+  const { attempts } = useProgress().practice;
+  const isAnswered = questions.every((key) => attempts[key]?.result === 'right');
+  const { done } = useTexts(PROGRESS_TEXTS);
   return (
     <>
       <div className="practice__rule">
@@ -36,11 +40,13 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
           <p>{about}</p>
           {part && (
             <div className="wrap">
-              <a className="button" href={stepAddress(part.key, LOOKUP)}>
+              <a className="button" href={stepAddress(part.key, `rule-${id}`)}>
                 {texts.learn(titleOfPart(part, language))}
               </a>
               <a className="button" href={`${roundAddress(questions)}${fromField(`rule-${id}`)}`}>
+                {isAnswered && <Icon name="check" size={16} />}
                 {texts.questions}
+                {isAnswered && <span className="unseen">{done}</span>}
               </a>
             </div>
           )}
