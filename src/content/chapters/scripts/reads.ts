@@ -96,6 +96,7 @@ export const chapter: Chapter = {
           holds: (at) =>
             at.server(1).reads[0]?.index === 3 &&
             at.log(1).length === 3 &&
+            at.log(1)[at.server(1).commitIndex - 1] === at.server(1).currentTerm &&
             at.flights('AppendEntries', { from: 1 }).length === 4,
         }),
         defineStep('index-yes', on.rule('serveRead', 1), '§8; D§6.4', {

@@ -35,6 +35,7 @@ export const chapter: Chapter = {
           about: { servers: [1] },
           stage: 'next',
           holds: (at) =>
+            !at.log(1).includes(at.server(1).currentTerm) &&
             at
               .server(1)
               .nextIndex.slice(2)

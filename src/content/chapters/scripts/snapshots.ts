@@ -1,4 +1,4 @@
-import { entriesBetween, type ServerId } from '../../../engine/cluster-model';
+import { entriesBetween, entryAt, type ServerId } from '../../../engine/cluster-model';
 import { snapshotLastIndex } from '../../../engine/raft';
 import { entryAfterSnapshotKeptScenario, installSnapshotScenario, logsGrowScenario } from '../../scenarios';
 import { fact, on } from '../../vocabulary';
@@ -137,7 +137,11 @@ export const chapter: Chapter = {
         defineStep('stays', on.rule('keepAfterSnapshot', 3), '§7, Figure 13', {
           facts: (at) => ({ kept: fact.number(at.server(3).log.index) }),
           about: { servers: [3], cells: [logCells([3], 4, 5)] },
-          holds: (at) => base(at, 3) === 4 && held(at, 3) === 1 && at.server(3).log.index === 5,
+          holds: (at) =>
+            base(at, 3) === 4 &&
+            held(at, 3) === 1 &&
+            at.server(3).log.index === 5 &&
+            entryAt(at.transition.before!.log, 4)?.term === at.log(2)[3],
         }),
         defineStep('late', on.rule('ignoreOldSnapshot', 3), '§7, Figure 13', {
           tryAt: 'applied',

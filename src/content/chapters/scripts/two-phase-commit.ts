@@ -188,7 +188,11 @@ export const chapter: Chapter = {
           focus: { servers: [2, 4] },
           stage: 'logs',
           shows: ['logs', 'verdicts'],
-          holds: (at) => at.serversStoring('x=5', 'void').length > 0 && at.serversStoring('x=5', 'sure').includes(2),
+          holds: (at) =>
+            at.serversStoring('x=5', 'void').includes(4) &&
+            at.serversStoring('x=5', 'sure').includes(2) &&
+            at.host(2).status === 'up' &&
+            !at.isPartitioned(2, 4),
         },
       ],
     },
