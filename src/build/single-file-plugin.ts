@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import react from '@vitejs/plugin-react';
 import type { Plugin, Rollup } from 'vite';
 import { SITE_URL_DEFINE } from './build-options.ts';
-import { scriptText } from './bundle-script';
+import { scriptText } from './bundle-script.ts';
 import { viteBuildInMemory } from './bundle-script.ts';
 import { singleFileCsp, withCspMeta } from './content-security-policy.ts';
 import { buildEmbedScript } from './embed-plugin.ts';
