@@ -224,6 +224,11 @@ test('a rule’s part of the course leads back to the rule', async ({ page }) =>
   await page.reload();
   await link(page, en.pages.backToList).tap();
   await expect(page).toHaveURL(/#practice&rule=own-term$/);
+  await page.goto('./#story=tour-2&cue=on-majority-closing&from=rule-own-term');
+  await expect(button(page, en.pages.backToList)).toBeVisible();
+  await expect(link(page, en.pages.backToList)).toBeHidden();
+  await button(page, en.pages.backToList).tap();
+  await expect(page).toHaveURL(/#practice&rule=own-term$/);
 });
 
 test('a rule’s quick questions are checked off once every answer is right', async ({ page }) => {

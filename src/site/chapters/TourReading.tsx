@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { type CoursePart, partEndingAt } from '../../content/course';
 import type { Step } from '../../steps/step';
-import { FIRST_VOTE, TOUR_ADDRESS } from '../../store/route';
+import { FIRST_VOTE, ruleOfOrigin, TOUR_ADDRESS } from '../../store/route';
 import { hasProgress } from '../../store/stored-keys';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { ExerciseMenu, endsWithCode, PartCode, PartOffers, PartRule, usePreloadedEnding } from './lazy-ending';
@@ -17,7 +17,9 @@ export function TourReading(props: ReadingProps) {
   const isNarrow = usePageLayout().form === 'narrow';
   const partEndedBy = ({ id }: Step) => partEndingAt(`${story.id}/${id}`);
   const part = partEndedBy(step);
-  const { end, skip } = part ? waysAfterPart(part, words) : { end: reader.wayBack };
+  // A part that was opened from a rule in Practice ends by leading back there.
+  const returns = part !== undefined && ruleOfOrigin(link.from) !== undefined;
+  const { end, skip } = part && !returns ? waysAfterPart(part, words) : { end: reader.wayBack };
   usePreloadedEnding(
     player.steps
       .slice(index, index + 4)
@@ -39,7 +41,7 @@ export function TourReading(props: ReadingProps) {
       above={part?.line && <PartRule line={part.line} />}
     >
       {part && endsWithCode(part) && <PartCode tour={story} part={part.key} />}
-      <ReturnLink {...reader} isLookedUp={reader.isLookedUp && part === undefined} />
+      <ReturnLink {...reader} isLast={reader.isLast || returns} isLookedUp={reader.isLookedUp && part === undefined} />
       {isNewcomer && player.steps[index - 1]?.id === FIRST_VOTE.stepId && (
         <a href={TOUR_ADDRESS}>{words.texts.fromTheStart}</a>
       )}
