@@ -18,7 +18,7 @@ import type { Texts } from './texts-context';
 
 const FILES = import.meta.glob<Record<string, unknown>>(
   [
-    './*/core/scenarios.ts',
+    './*/core/scenario-names.ts',
     './*/core/core-texts.ts',
     './*/core/startup-texts.ts',
     './*/explanations/explanations.ts',
@@ -85,7 +85,7 @@ export function loadAllTextsSync(language: Language): AllTexts {
     ...read<ScreenReaderTexts>(language, 'screen-reader/screen-reader', 'screenReaderTexts'),
     ...read<ExplanationTexts>(language, 'explanations/explanations', 'explanationTexts'),
     client: read(language, 'sandbox/client', 'clientTexts'),
-    scenes: read(language, 'core/scenarios', 'scenarioNames'),
+    scenes: read(language, 'core/scenario-names', 'scenarioNames'),
   };
   textsByLanguage.set(language, texts);
   return texts;

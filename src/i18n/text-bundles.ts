@@ -4,7 +4,8 @@ import type { ChallengeListTexts } from './challenge-text-loaders';
 import type { ChapterListTexts } from './chapter-text-loaders';
 import type { boardTexts } from './en/board/board';
 import type { puzzleTexts } from './en/board/puzzles';
-import type { scenarioClimaxTexts, scenarioNames } from './en/core/scenarios';
+import type { scenarioNames } from './en/core/scenario-names';
+import type { scenarioClimaxTexts } from './en/core/scenarios';
 import type { recordingImportTexts } from './en/diagnose/import-errors';
 import type { logReportTexts } from './en/diagnose/log-report';
 import type { traceFormatTexts } from './en/diagnose/trace-format';
@@ -228,7 +229,7 @@ export const TRACE_FORMAT_TEXTS = lazyTextBundle(
 /** Names of scenarios. */
 export type ScenarioTexts = typeof scenarioNames;
 export const SCENARIO_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof scenarioNames>('./*/core/scenarios.ts', { import: 'scenarioNames' }),
+  import.meta.glob<typeof scenarioNames>('./*/core/scenario-names.ts', { import: 'scenarioNames' }),
 );
 
 /** What to notice and what to try at each scenario's key moment. */

@@ -18,7 +18,8 @@ export { decisionCardTexts as decisionCard } from '../../i18n/en/core/decision-c
 export { logAndTimelineTexts as tables } from '../../i18n/en/core/log-and-timeline';
 export { messageSymbolNames } from '../../i18n/en/core/message-names';
 export { propertyNames } from '../../i18n/en/core/property-names';
-export { scenarioClimaxTexts as scenarioClimax, scenarioNames } from '../../i18n/en/core/scenarios';
+export { scenarioNames } from '../../i18n/en/core/scenario-names';
+export { scenarioClimaxTexts as scenarioClimax } from '../../i18n/en/core/scenarios';
 export { tourTitle } from '../../i18n/en/core/tour-title';
 export { uiCommandTexts as commands } from '../../i18n/en/core/ui-commands';
 export { recordingImportTexts as recordingImport } from '../../i18n/en/diagnose/import-errors';

@@ -7,7 +7,7 @@ export { challengeTexts as partitionsChallenges } from '../../i18n/zh/challenges
 export { appTexts as app } from '../../i18n/zh/core/app';
 export { decisionCardTexts as decisionCard } from '../../i18n/zh/core/decision-cards';
 export { logAndTimelineTexts as tables } from '../../i18n/zh/core/log-and-timeline';
-export { scenarioNames } from '../../i18n/zh/core/scenarios';
+export { scenarioNames } from '../../i18n/zh/core/scenario-names';
 export { startupTexts as startup } from '../../i18n/zh/core/startup-texts';
 export { uiCommandTexts as commands } from '../../i18n/zh/core/ui-commands';
 export { logReportTexts as logReport } from '../../i18n/zh/diagnose/log-report';

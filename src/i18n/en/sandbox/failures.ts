@@ -1,5 +1,5 @@
 /** The stories behind "Watch it break." Most of their captions come from lessons, as `content/failure-stories.ts` lists. */
-import { failureTitles } from '../core/failure-titles';
+import { failureTitles } from '../core/scenario-names';
 
 interface FailureText {
   /** What goes wrong, for the list of stories. */

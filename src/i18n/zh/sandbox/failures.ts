@@ -1,5 +1,5 @@
 import type { failureTexts as en } from '../../en/sandbox/failures';
-import { failureTitles } from '../core/failure-titles';
+import { failureTitles } from '../core/scenario-names';
 
 export const failureTexts: typeof en = {
   titles: failureTitles,
