@@ -14,9 +14,10 @@ export interface BrowserTab {
   close(): Promise<void>;
 }
 
-const findOnPath = (...commands: string[]): string | undefined =>
-  commands
-    .flatMap((command) => (process.env.PATH ?? '').split(delimiter).map((folder) => join(folder, command)))
+const findOnPath = (command: string): string | undefined =>
+  (process.env.PATH ?? '')
+    .split(delimiter)
+    .map((folder) => join(folder, command))
     .find((path) => existsSync(path));
 
 async function tabOf(browser: Browser): Promise<BrowserTab> {
@@ -35,9 +36,8 @@ const PLAIN = { executablePath: undefined, args: [] };
 /** Returns null if the browser isn't installed. */
 export async function openFirefox(): Promise<BrowserTab | null> {
   if (existsSync(firefox.executablePath())) return tabOf(await firefox.launch(PLAIN));
-  const executablePath = findOnPath('firefox-esr', 'firefox');
-  if (executablePath !== undefined)
-    return tabOf(await firefox.launch({ ...PLAIN, channel: 'moz-firefox', executablePath }));
+  const driver = findOnPath('geckodriver');
+  if (driver !== undefined) return openByWebDriver([driver], { 'moz:firefoxOptions': { args: ['-headless'] } });
   reportMissingTool('Firefox', 'run `npx playwright install firefox`');
   return null;
 }
@@ -46,7 +46,9 @@ export async function openFirefox(): Promise<BrowserTab | null> {
 export async function openWebKit(): Promise<BrowserTab | null> {
   if (existsSync(webkit.executablePath())) return tabOf(await webkit.launch(PLAIN));
   const [driver, xvfb] = [findOnPath('WebKitWebDriver'), findOnPath('xvfb-run')];
-  if (driver !== undefined && xvfb !== undefined) return openWebKitGtk(driver, xvfb);
+  // WebKitGTK has no headless mode, so it needs Xvfb.
+  if (driver !== undefined && xvfb !== undefined)
+    return openByWebDriver([xvfb, '--auto-servernum', '--server-args=-screen 0 1280x1024x24', driver]);
   reportMissingTool('WebKit', 'run `npx playwright install webkit`');
   return null;
 }
@@ -59,24 +61,26 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-/** Playwright can't drive WebKitGTK, so this uses WebDriver. It also needs Xvfb, because there's no headless mode. */
-async function openWebKitGtk(driver: string, xvfb: string): Promise<BrowserTab> {
+/** Playwright can't drive the system's Firefox or WebKitGTK. */
+async function openByWebDriver([command, ...args]: readonly string[], alwaysMatch = {}): Promise<BrowserTab> {
   const port = await freePort();
   // In a process group of its own, so that the display and the browser end with it.
-  const child = spawn(xvfb, ['--auto-servernum', '--server-args=-screen 0 1280x1024x24', driver, `--port=${port}`], {
-    detached: true,
-    stdio: 'ignore',
-  });
+  const child = spawn(command, [...args, `--port=${port}`], { detached: true, stdio: 'ignore' });
   const stop = () => void process.kill(-(child.pid as number));
   const call = async (method: string, path: string, body?: object) => {
-    const response = await fetch(`http://127.0.0.1:${port}${path}`, { method, body: body && JSON.stringify(body) });
+    const headers = { 'Content-Type': 'application/json' };
+    const response = await fetch(`http://127.0.0.1:${port}${path}`, {
+      method,
+      headers,
+      body: body && JSON.stringify(body),
+    });
     const { value } = await response.json();
     if (!response.ok) throw new Error(`WebDriver: ${value.error}: ${value.message}`);
     return value;
   };
   try {
     await expect(() => call('GET', '/status')).toPass({ timeout: 30_000 });
-    const session = `/session/${(await call('POST', '/session', { capabilities: {} })).sessionId}`;
+    const session = `/session/${(await call('POST', '/session', { capabilities: { alwaysMatch } })).sessionId}`;
     await call('POST', `${session}/window/rect`, { width: 1280, height: 840 });
     return {
       goto: (url) => call('POST', `${session}/url`, { url }),
