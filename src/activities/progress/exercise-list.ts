@@ -68,15 +68,10 @@ export async function loadExerciseList(language: Language): Promise<readonly Lis
       listed('story', id, stepAddress(failureStoryId(id), 'failures'), titles[id], failures.stories[id].outcome),
     ),
     // A switch that has no story has a prepared run instead. A link with a time opens paused.
-    ...Object.entries(failures.examples).map(([id, watch]) =>
-      listed(
-        'example',
-        id,
-        withSandboxOrigin(`${scenarioAddress(`break-${id}`)}&t=0`, { example: id }),
-        titles[id],
-        watch,
-      ),
-    ),
+    ...Object.entries(failures.examples).map(([id, watch]) => {
+      const address = withSandboxOrigin(`${scenarioAddress(`break-${id}`)}&t=0`, { example: id });
+      return listed('example', id, address, titles[id], watch);
+    }),
     ...CHALLENGES.map(({ id, study, topic }) => {
       const title = challenges.titles[id as keyof typeof challenges.titles];
       return listed('challenge', id, `#challenge=${id}`, title, study === null ? '' : challenges.study(study), topic);

@@ -9,7 +9,7 @@ import {
   type RunConfig,
   SECOND,
 } from '../../../engine/sim';
-import type { Scenario } from '../scenario-builders';
+import { type Scenario, type TimedAction, toRecordedActions } from '../scenario-builders';
 import {
   type CounterexampleStep,
   countCounterexampleSteps,
@@ -61,6 +61,21 @@ export function defineCounterexample({
     },
     breaking: { rule, property, steps: countCounterexampleSteps(steps), shortest },
   };
+}
+
+/** A counterexample that isn't known to be the shortest. A rule that only keeps the cluster live breaks no property. */
+export function timedCounterexample(
+  rule: NonNullable<Scenario['breaking']>['rule'],
+  property: PropertyId | null,
+  about: string,
+  config: RunConfig,
+  untilMs: number,
+  ...steps: readonly TimedAction[]
+): Scenario {
+  const actions = toRecordedActions(...steps);
+  const run = { ...createRaftRun(1, config), actions };
+  const breaking = { rule, property, steps: actions.length, shortest: null };
+  return { id: `break-${rule}`, about, run, until: untilMs * MILLISECOND, breaking };
 }
 
 /**

@@ -1,35 +1,17 @@
 /** Rules that don't affect safety. Without them, time is lost or no leader is elected. */
 import type { LivenessRule, RaftOptions } from '../../../engine/raft';
-import { createRaftRun, MILLISECOND, type RunConfig } from '../../../engine/sim';
+import { MILLISECOND, type RunConfig } from '../../../engine/sim';
 import { act } from '../../vocabulary';
-import { randomTimeoutConfig, type Scenario, type TimedAction, toRecordedActions } from '../scenario-builders';
-
-/** Builds a scenario that shows, after its last action, what goes wrong without the rule. */
-function livenessCounterexample(
-  rule: LivenessRule,
-  about: string,
-  seed: number,
-  config: RunConfig,
-  until: number,
-  ...steps: readonly TimedAction[]
-): Scenario {
-  const actions = toRecordedActions(...steps);
-  return {
-    id: `break-${rule}`,
-    about,
-    run: { ...createRaftRun(seed, config), actions },
-    until: until * MILLISECOND,
-    breaking: { rule, property: null, steps: actions.length, shortest: null },
-  };
-}
+import { randomTimeoutConfig, type Scenario } from '../scenario-builders';
+import { timedCounterexample } from './counterexample-builder';
 
 const without = (rule: LivenessRule, servers: number, options: Partial<RaftOptions> = {}): RunConfig =>
   randomTimeoutConfig(servers, { ...options, off: [rule] });
 
-const noPreVote = livenessCounterexample(
+const noPreVote = timedCounterexample(
   'noPreVote',
+  null,
   'S5 is cut off and raises its term again and again; when it returns, a healthy leader falls.',
-  1,
   without('noPreVote', 5, { preVote: true, stickyLeader: true }),
   2300,
   [20, act.expireTimer(1)],
@@ -38,10 +20,10 @@ const noPreVote = livenessCounterexample(
   [1750, act.rejoin(5)],
 );
 
-const preVoteIgnoresLowerTerm = livenessCounterexample(
+const preVoteIgnoresLowerTerm = timedCounterexample(
   'preVoteIgnoresLowerTerm',
+  null,
   'S3 comes back from term 1, the leader crashes: S1 does not answer S3, and does not count what S3 answers.',
-  1,
   without('preVoteIgnoresLowerTerm', 3, { preVote: true }),
   1800,
   [20, act.expireTimer(1)],
@@ -55,10 +37,10 @@ const preVoteIgnoresLowerTerm = livenessCounterexample(
 
 /** Figure 16: the leader crashed, all timers started together, and two of the other four servers have shorter logs. */
 const figure16 = without('timerOnAnyRpc', 5);
-const timerOnAnyRpc = livenessCounterexample(
+const timerOnAnyRpc = timedCounterexample(
   'timerOnAnyRpc',
+  null,
   'Two candidates that lack entries cannot win, but each of their requests starts the timers of all others anew.',
-  1,
   {
     ...figure16,
     timing: { electionMin: 150 * MILLISECOND, electionMax: 155 * MILLISECOND, heartbeat: 75 * MILLISECOND },
@@ -70,10 +52,10 @@ const timerOnAnyRpc = livenessCounterexample(
 );
 
 const deaf = without('noCheckQuorum', 3, { checkQuorum: true, preVote: true, stickyLeader: true });
-const noCheckQuorum = livenessCounterexample(
+const noCheckQuorum = timedCounterexample(
   'noCheckQuorum',
+  null,
   'The leader can send but hears nobody: its heartbeats keep the others quiet, and nothing is committed.',
-  1,
   { ...deaf, clients: { ...deaf.clients, patience: 100_000 * MILLISECOND } },
   1200,
   [20, act.expireTimer(1)],
@@ -83,10 +65,10 @@ const noCheckQuorum = livenessCounterexample(
   [240, act.put('x', '2')],
 );
 
-const removeSelfEarly = livenessCounterexample(
+const removeSelfEarly = timedCounterexample(
   'removeSelfEarly',
+  null,
   'S1 removes itself and leaves at once; the message with the change is lost, and S2 waits for S1’s vote for ever.',
-  1,
   { ...without('removeSelfEarly', 3), voters: 2 },
   1300,
   [20, act.expireTimer(1)],
@@ -96,10 +78,10 @@ const removeSelfEarly = livenessCounterexample(
   [300, act.repair(1, 2)],
 );
 
-const termAndLength = livenessCounterexample(
+const termAndLength = timedCounterexample(
   'termAndLength',
+  null,
   'S1 has the longer log and S3 the later last term. Each refuses the other, so without S2 nobody is elected.',
-  1,
   {
     ...without('termAndLength', 3),
     initial: [

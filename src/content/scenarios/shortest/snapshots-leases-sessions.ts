@@ -1,30 +1,10 @@
 /** Runs that break the rules of snapshots, leases, sessions and matchIndex. No shortest schedule is known for these. */
-import type { PropertyId } from '../../../engine/invariants/safety-property';
-import type { RuleSwitch } from '../../../engine/raft';
-import { createRaftRun, MILLISECOND, type RunConfig } from '../../../engine/sim';
+import { MILLISECOND } from '../../../engine/sim';
 import { act } from '../../vocabulary';
-import { type Scenario, type TimedAction, toRecordedActions } from '../scenario-builders';
-import { timerlessConfig } from './counterexample-builder';
+import type { Scenario } from '../scenario-builders';
+import { timedCounterexample, timerlessConfig } from './counterexample-builder';
 
-function way(
-  rule: RuleSwitch,
-  property: PropertyId,
-  about: string,
-  config: RunConfig,
-  until: number,
-  ...steps: readonly TimedAction[]
-): Scenario {
-  const actions = toRecordedActions(...steps);
-  return {
-    id: `break-${rule}`,
-    about,
-    run: { ...createRaftRun(1, config), actions },
-    until: until * MILLISECOND,
-    breaking: { rule, property, steps: actions.length, shortest: null },
-  };
-}
-
-const snapshotRules = way(
+const snapshotRules = timedCounterexample(
   'snapshotRules',
   'logMatching',
   'S3 has two entries that were never committed, and is sent a snapshot in place of the first: it keeps the second.',
@@ -43,7 +23,7 @@ const snapshotRules = way(
 
 /** S1's clock runs 9 percent slow, so its lease of 1.3 seconds lasts 1.43. */
 const slow = timerlessConfig('leaseDrift', { options: { noop: true, stickyLeader: true } });
-const leaseDrift = way(
+const leaseDrift = timedCounterexample(
   'leaseDrift',
   'linearizability',
   'S1’s clock is slow: it answers by its lease when S2 leads already and has written a newer value.',
@@ -63,7 +43,7 @@ const leaseDrift = way(
 );
 
 const retrying = timerlessConfig('noDedup', { options: { noop: true } });
-const noDedup = way(
+const noDedup = timedCounterexample(
   'noDedup',
   'linearizability',
   'The leader crashes before it answers; the client asks again, and one is added twice.',
@@ -75,7 +55,7 @@ const noDedup = way(
   [360, act.expireTimer(2)],
 );
 
-const matchWholeLog = way(
+const matchWholeLog = timedCounterexample(
   'matchWholeLog',
   'leaderCompleteness',
   'S1 answers a heartbeat with the end of its own log. S2 takes that for a copy of its entry, and commits it alone.',
