@@ -8,8 +8,7 @@
 
 import type { Plugin } from 'vite';
 import { escapeHtml } from '../engine/share/text-encoding.ts';
-import { scriptText } from './bundle-script.ts';
-import { bundleScript } from './bundle-script.ts';
+import { bundleScript, scriptText } from './bundle-script.ts';
 import { USER_CODE_CSP, withCspMeta } from './content-security-policy.ts';
 import { serveGenerated } from './serve-generated.ts';
 
