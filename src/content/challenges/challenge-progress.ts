@@ -77,8 +77,10 @@ export function progressWithCompletedTask(progress: ChallengeProgress, id: strin
   return { ...progress, tasks: { ...progress.tasks, [id]: link } };
 }
 
-/** The score across one challenge's variants, or across all challenges if `id` is null. */
-/** Counts the variants answered and those right on the first try, overall and where the user was certain. */
+/**
+ * Counts the variants answered and those right on the first try, overall and where the user was certain. It covers one
+ * challenge, or all of them if `id` is null.
+ */
 export function challengeScoreOf({ answers }: ChallengeProgress, id: string | null = null) {
   const own = Object.entries(answers).filter(([name]) => id === null || name.startsWith(`${id}.`));
   const certain = own.filter(([, { confidence }]) => confidence === 'certain');

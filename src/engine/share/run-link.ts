@@ -18,10 +18,9 @@ import { validateRunWithBookmarks } from './validate-bookmarks';
 const MILLISECOND = 1000;
 const ORDER_BITS = 5;
 
-/** Caches links, because the page asks for the current one repeatedly. */
 /**
  * Returns base64url text without padding: about five characters per action, fewer for long runs. Servers within a
- * partition group are sorted; everything else is preserved.
+ * partition group are sorted; everything else is preserved. It's cached, because the page asks for it repeatedly.
  */
 export const encodeRun = memoize(shortestOf);
 
