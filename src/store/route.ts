@@ -230,7 +230,10 @@ export function practiceAddress({ rule, kind, variant }: PracticeLink = {}): str
   return ['#practice', ...fields.map((field) => field.join('='))].join('&');
 }
 
-export const roundAddress = (exercises: readonly string[] = ['due']): string => `#practice=${exercises.join()}`;
+export const roundAddress = (exercises: readonly string[] = ['due'], from?: string): string =>
+  `#practice=${exercises.join()}${fromField(from)}`;
+
+export const originOfRule = (rule: string): string => `rule-${rule}`;
 
 /** The Practice rule that a link's `from` names, if any. */
 export const ruleOfOrigin = (from = ''): string | undefined => /^rule-([\w-]+)$/.exec(from)?.[1];

@@ -21,6 +21,7 @@ import {
   type ExerciseKind,
   fromField,
   levelAddress,
+  originOfRule,
   puzzleAddress,
   scenarioAddress,
   stepAddress,
@@ -93,7 +94,7 @@ export async function loadExerciseList(language: Language): Promise<readonly Lis
  * @param variant the variant that a challenge opens with. By default, it's the first that the reader hasn't answered.
  */
 export function addressOf({ kind, id, address }: ListedExercise, rule?: string, variant?: number): string {
-  const from = rule && `rule-${rule}`;
+  const from = rule && originOfRule(rule);
   if (kind === 'example') return address;
   if (kind === 'story') return stepAddress(failureStoryId(id), from ?? 'failures');
   if (kind !== 'challenge') return `${address}${fromField(from)}`;

@@ -9,7 +9,7 @@ import { challengeScoreOf } from '../../content/challenges/challenge-progress';
 import { findPart } from '../../content/course';
 import { exerciseKeysOf, PRACTICE_RULES } from '../../content/practice-rules';
 import { CHALLENGE_LIST_TEXTS, createLazyCache, PRACTICE_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
-import { fromField, type PracticeLink, practiceAddress, roundAddress, stepAddress } from '../../store/route';
+import { originOfRule, type PracticeLink, practiceAddress, roundAddress, stepAddress } from '../../store/route';
 import { titleOfPart } from '../../store/texts/part-title';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
@@ -40,10 +40,10 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
           <p>{about}</p>
           {part && (
             <div className="wrap">
-              <a className="button" href={stepAddress(part.key, `rule-${id}`)}>
+              <a className="button" href={stepAddress(part.key, originOfRule(id))}>
                 {texts.learn(titleOfPart(part, language))}
               </a>
-              <a className="button" href={`${roundAddress(questions)}${fromField(`rule-${id}`)}`}>
+              <a className="button" href={roundAddress(questions, originOfRule(id))}>
                 {isAnswered && <Icon name="check" size={16} />}
                 {texts.questions}
                 {isAnswered && <span className="unseen">{done}</span>}

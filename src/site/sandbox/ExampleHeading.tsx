@@ -4,6 +4,7 @@ import { useRulePath } from '../../activities/progress/useRulePath';
 import { ruleOfExercise } from '../../content/practice-rules';
 import { FAILURE_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
+import { originOfRule } from '../../store/route';
 import { Icon } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 
@@ -12,7 +13,7 @@ export function ExampleHeading({ id }: { readonly id: string }) {
   const store = useAppStore();
   const watch = useTexts(FAILURE_TEXTS).examples[id] ?? null;
   const key = `story/${id}`;
-  const path = useRulePath(key, `rule-${ruleOfExercise(key)?.id ?? 'raft'}`)!;
+  const path = useRulePath(key, originOfRule(ruleOfExercise(key)?.id ?? 'raft'))!;
   const isNarrow = usePageLayout().form === 'narrow';
   const isAtStart = useAppState(({ playback }) => playback.time === 0 && !playback.playing);
   const isWatched = useAppState(({ playback: { climax, time } }) => climax !== null && time >= climax.at);

@@ -1,5 +1,5 @@
 /** Remembers the page that the reader came from, so that they can go back to where they were. */
-import { parseRoute } from '../route';
+import { parseRoute, ruleOfOrigin } from '../route';
 
 let previous = '';
 
@@ -10,9 +10,9 @@ export function rememberPreviousPage(hash: string): void {
 
 /** The URL hash of the page that the reader came from, if it asks questions or belongs to a rule. */
 export function previousExerciseAddress(): string | null {
-  const page = parseRoute(previous)?.page;
-  const asks = page === 'challenge' || page === 'quiz' || page === 'round';
-  return asks || previous.includes('&from=rule-') ? previous : null;
+  const route = parseRoute(previous);
+  const asks = route?.page === 'challenge' || route?.page === 'quiz' || route?.page === 'round';
+  return asks || (route && 'from' in route && ruleOfOrigin(route.from)) ? previous : null;
 }
 
 /** Whether the reader is coming back from a sandbox that another page opened. */
