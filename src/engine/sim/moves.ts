@@ -2,6 +2,7 @@
  * A move is one thing that the reader or a script did, however many actions it takes. The run says where each move
  * begins and who made it, so nothing has to guess that from an action's time or type.
  */
+import { memoize } from '../utils';
 import type { AnyAction, AnyRun } from './protocol-interface';
 import type { ActionSource, Microseconds, RecordedAction } from './run';
 
@@ -20,18 +21,16 @@ export interface Move {
 
 export const isSetUp = ({ by }: Pick<Recorded, 'by'>): boolean => by === 'setUp' || by === 'trick';
 
-const known = new WeakMap<AnyRun['actions'], readonly Move[]>();
-
 /** A run's moves, in order. Set-up alone isn't a move. They're cached, so don't pass a run that's still being built. */
-export function movesOf({ actions }: Pick<AnyRun, 'actions'>): readonly Move[] {
-  const cached = known.get(actions);
-  if (cached) return cached;
+export const movesOf = ({ actions }: Pick<AnyRun, 'actions'>) => movesIn(actions);
+
+const movesIn = memoize((actions: AnyRun['actions']): readonly Move[] => {
   const groups: Recorded[][] = [];
   for (const recorded of actions) {
     if (!recorded.joins || groups.length === 0) groups.push([]);
     groups[groups.length - 1].push(recorded);
   }
-  const moves = groups.flatMap((group): Move | [] => {
+  return groups.flatMap((group): Move | [] => {
     const asked = group.filter((one) => !isSetUp(one));
     if (asked.length === 0) return [];
     return {
@@ -42,9 +41,7 @@ export function movesOf({ actions }: Pick<AnyRun, 'actions'>): readonly Move[] {
       isReaders: asked[0].by === undefined,
     };
   });
-  known.set(actions, moves);
-  return moves;
-}
+});
 
 /** The latest move that has begun by `time`. */
 export const moveAt = (run: Pick<AnyRun, 'actions'>, time: Microseconds): Move | undefined =>

@@ -11,7 +11,6 @@ registerProtocolKit(ZAB);
 const PAPER = 'Junqueira et al. (2011)';
 const THESIS = 'Medeiros (2012)';
 const CLIENTS = { count: 1, interval: 0, timeout: 1_000_000, patience: 30_000_000, isTrick: true };
-const HISTORIES = { stage: 'logs', shows: ['logs'] } as const;
 
 export const chapter: Chapter = {
   id: 'zab',
@@ -75,7 +74,8 @@ export const chapter: Chapter = {
           section: THESIS,
           facts: () => ({ missed: fact.servers(4) }),
           about: { servers: [4] },
-          ...HISTORIES,
+          stage: 'logs',
+          shows: ['logs'],
           holds: (at) =>
             at.flights('Notification').length > 0 &&
             at.stateLabel(4).numbers[0] === 4 &&
@@ -91,7 +91,7 @@ export const chapter: Chapter = {
             best: fact.servers(Number(at.stateLabel(4).numbers[0])),
           }),
           about: { servers: [4, 3, 2] },
-          ...HISTORIES,
+          stage: 'logs',
           shows: ['logs', 'verdicts'],
           holds: (at) =>
             at.stateLabel(4).numbers[0] === 3 && [2, 3].every((id) => at.serversStoring('x=5').includes(id)),
