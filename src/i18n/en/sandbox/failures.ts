@@ -18,7 +18,7 @@ export const failureTexts = {
   examples: {
     sameTermClearsVote: 'Watch S3’s vote when the first heartbeat arrives.',
     quorumHalf: 'Watch how many leaders the partition produces.',
-    countSentAsAcked: 'Watch when S1 commits, although it’s cut off.',
+    countSentAsAcked: 'Watch S1 commit even though it’s cut off.',
     timerOnAnyRpc: 'Watch the timers on S2 and S3 as others ask for votes.',
     noPreVote: 'Watch S5’s term, and what happens to S1 when S5 returns.',
     preVoteIgnoresLowerTerm: 'Watch whether S1 and S3 ever learn each other’s term.',

@@ -4,7 +4,10 @@ type Described = readonly [title: string, about: string];
 const groups: Readonly<Record<string, Described | undefined>> = {
   'one-vote': ['One vote per term', 'If servers could vote twice, one term could have two leaders.'],
   majority: ['Wait for a majority', 'Any two majorities overlap, so two sides of a partition can’t both commit.'],
-  timeouts: ['Election timeouts', 'Random timeouts prevent split votes, but needless ones unseat a healthy leader.'],
+  timeouts: [
+    'Election timeouts',
+    'Random timeouts make split votes rare. Timing out too soon unseats a healthy leader.',
+  ],
   'log-behind': ['Only up-to-date logs win', 'A leader that’s missing a committed entry would erase it.'],
   'newer-term': ['The higher term wins', 'Terms stop a replaced leader from overwriting its successor’s entries.'],
   check: ['The consistency check', 'Checking the previous entry keeps logs from diverging unnoticed.'],
@@ -52,10 +55,7 @@ export const practiceTexts = {
     example: ['Examples', 'These runs open in the sandbox with one rule off. Press Play to see what goes wrong.'],
     challenge: ['Predict', 'A cluster is paused. Say what happens next, and then watch to see if you were right.'],
     level: ['Be a server', 'You decide how to handle each message. If you make a mistake, you see what breaks.'],
-    puzzle: [
-      'Break it yourself',
-      'One of Raft’s rules is off, and you control the network. Can you break the cluster?',
-    ],
-    code: ['Code it', 'You write one function, and we supply the rest. Then test it on a thousand clusters.'],
+    puzzle: ['Break it yourself', 'You control the network, usually with one rule off. Can you break the cluster?'],
+    code: ['Code it', 'Write one of Raft’s functions or a protocol of your own, and test it on many clusters.'],
   } satisfies Record<string, Described>,
 };

@@ -11,7 +11,7 @@ export const chapterCaptions = {
       ask: 'Give the class a minute to find the missing, extra, and conflicting entries. Then ask how each could have happened.',
     },
     leader: {
-      say: '{leader} wins term {leaderTerm}. Like Figure 7, we leave out its no-op. It guesses that every log matches, so each **nextIndex** starts at {next}.',
+      say: '{leader} wins term {leaderTerm}. As in Figure 7, we leave out its no-op. It guesses that every log matches, so each **nextIndex** starts at {next}.',
     },
     probe: {
       say: 'The new leader doesn’t know its followers’ logs, so its first heartbeats ask whether they have entry {prev} from term {prevTerm}.',
