@@ -4,7 +4,6 @@ import '../reader/reader.css';
 import './exercise.css';
 import { type ReactNode, useEffect, useRef } from 'react';
 import { CHALLENGE_LIST_TEXTS, useTexts } from '../../i18n';
-import { navigate } from '../../store/address/url-writer';
 import { Button, Icon, IconButton, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { announceRef } from '../../ui/announcer';
 import { DisabledRulesNote } from '../../views/DisabledRulesNote';
@@ -37,11 +36,6 @@ export interface ExerciseView {
 }
 
 export const itemOfAction = ({ label, go }: ExerciseAction) => menuItem(label, go);
-
-export const linkTo = (label: string, address: string): ExerciseAction => ({
-  label,
-  go: () => navigate(address),
-});
 
 export function ExerciseScene({ exercise }: { readonly exercise: ExerciseView }) {
   const { app, pages } = useTexts();

@@ -1,13 +1,11 @@
 import { createLazyCache, useLocalizedResource, useTexts } from '../../i18n';
-import { navigate } from '../../store/address/url-writer';
+import { linkTo } from '../../store/address/url-writer';
 import { practiceAddress, ruleOfOrigin } from '../../store/route';
 
 // The list needs six text bundles, so it loads only for an exercise that was opened from a rule.
 const PATHS = createLazyCache(async (language, rule = '') =>
   (await import('./exercise-list')).loadPath(language, rule),
 );
-
-const linkTo = (label: string, address: string) => ({ label, address, go: () => navigate(address) });
 
 /** The links to the next exercise of the rule that `from` names, and back to that rule. Null if it names none. */
 export function useRulePath(key: string, from: string | undefined) {

@@ -1,4 +1,5 @@
 /** A challenge on a page of its own, or within another page. */
+
 import { type ReactNode, useEffect, useMemo } from 'react';
 import { CHALLENGE_IDS } from '../../activities/challenge/challenge-ids';
 import { type ChallengePlayer, createChallengePlayer } from '../../activities/challenge/challenge-player';
@@ -16,7 +17,6 @@ import {
   ExerciseMenu,
   ExerciseScene,
   type ExerciseView,
-  linkTo,
 } from '../../activities/exercise/ExerciseFrame';
 import {
   changeChallengeProgress,
@@ -35,7 +35,7 @@ import { CHALLENGE_LIST_TEXTS, type ChallengeTexts, useTexts } from '../../i18n'
 import { usePlaythrough } from '../../steps/playthrough';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
-import { replaceUrl } from '../../store/address/url-writer';
+import { linkTo, replaceUrl } from '../../store/address/url-writer';
 import { challengeAddress, practiceAddress } from '../../store/route';
 import { hasReadChapters } from '../../store/stored-keys';
 import { usePageTitle } from '../../views/layout/document-hooks';

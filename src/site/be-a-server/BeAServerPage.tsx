@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'react';
 import { runAddress } from '../../activities/challenge/run-address';
-import { itemOfAction, linkTo } from '../../activities/exercise/ExerciseFrame';
+import { itemOfAction } from '../../activities/exercise/ExerciseFrame';
 import { createLevelPlayer, type LevelPlayer } from '../../activities/level/level-player';
 import { useLevel } from '../../activities/level/useLevel';
 import { changeChallengeProgress, getChallengeProgress } from '../../activities/progress/challenge-record';
@@ -15,7 +15,7 @@ import { LEVEL_TEXTS, useTexts } from '../../i18n';
 import type { Playthrough } from '../../steps/playthrough';
 import { usePlayer } from '../../steps/usePlayer';
 import { useAppStore } from '../../store';
-import { replaceUrl } from '../../store/address/url-writer';
+import { linkTo, replaceUrl } from '../../store/address/url-writer';
 import { levelAddress, practiceAddress, withSandboxOrigin } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageLayoutProvider, useMeasuredPageLayout } from '../../views/layout/layout-hooks';

@@ -1,9 +1,10 @@
 import '../../activities/chapter/chapter.css';
+import { linkTo } from '../../store/address/url-writer';
 import '../../activities/challenge/challenges.css';
 import './quiz.css';
 import { type ReactNode, useEffect } from 'react';
 import { loadChallenge } from '../../activities/challenge/load-challenge';
-import { ExerciseControls, ExerciseScene, linkTo } from '../../activities/exercise/ExerciseFrame';
+import { ExerciseControls, ExerciseScene } from '../../activities/exercise/ExerciseFrame';
 import { changeChallengeProgress, useChallengeProgress } from '../../activities/progress/challenge-record';
 import { answersInQuiz, firstUnanswered, isQuizScore, startScore } from '../../activities/progress/quiz-score';
 import { currentSelfTest, variantToPractice } from '../../activities/progress/self-test';

@@ -126,3 +126,5 @@ function flushAfter(delay: number): void {
 function flushBeforeLink({ target }: Event): void {
   if (target instanceof Element && target.closest('a[href]') !== null) flush();
 }
+
+export const linkTo = (label: string, address: string) => ({ label, address, go: () => navigate(address) });
