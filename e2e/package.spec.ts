@@ -42,7 +42,7 @@ const npm = (args: string[], cwd = folder) => {
   return program === undefined ? run('npm', args, cwd) : run(process.execPath, [program, ...args], cwd);
 };
 const node = (...args: string[]) => run(process.execPath, args);
-const COMMAND = 'node_modules/raftarium/lib/cli/raftarium.js';
+const COMMAND = 'node_modules/raftarium/src/cli/launcher.mjs';
 
 test.beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), 'raftarium-package-'));
@@ -65,7 +65,7 @@ test('every file that the README links to is in the package', () => {
 });
 
 test('the command is executable in a clone, where npm doesn’t install it', () => {
-  expect(() => accessSync('lib/cli/raftarium.js', constants.X_OK)).not.toThrow();
+  expect(() => accessSync('src/cli/launcher.mjs', constants.X_OK)).not.toThrow();
 });
 
 const examples = blocks('js');

@@ -3,7 +3,7 @@
  * no dependencies.
  */
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { build, type InlineConfig } from 'vite';
@@ -99,8 +99,6 @@ export async function main(): Promise<number> {
       },
     },
   });
-  // npx makes the command executable only when it first links a clone, so a rebuild would break it.
-  chmodSync(join(FOLDER, 'cli/raftarium.js'), 0o755);
   writeFileSync(join(FOLDER, 'licences.txt'), licenses());
   writeTypes();
   return 0;

@@ -1,5 +1,4 @@
-#!/usr/bin/env node
-/** The `raftarium` command as npm installs it. */
+/** The entry of the built command, which `launcher.mjs` runs. */
 import { main } from './raftarium';
 
 /** A reader such as `head` may close the pipe early, which is not an error. */

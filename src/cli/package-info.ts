@@ -10,7 +10,7 @@ export const PACKAGE_ROOT = (function find(folder: string): string {
 })(dirname(fileURLToPath(import.meta.url)));
 
 /** Whether the sources are available, and with them Vite, Playwright and the tests. */
-export const isSourceCheckout = (): boolean => existsSync(join(PACKAGE_ROOT, 'src'));
+export const isSourceCheckout = (): boolean => existsSync(join(PACKAGE_ROOT, 'vite.config.ts'));
 
 export const packageVersion = (): string =>
   JSON.parse(readFileSync(join(PACKAGE_ROOT, 'package.json'), 'utf8')).version;

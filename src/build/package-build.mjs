@@ -1,0 +1,82 @@
+// Builds `dist/` and `lib/` in a clone, and records which source they were built from.
+import './check-node.mjs';
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout } from 'node:timers/promises';
+
+const root = join(import.meta.dirname, '../..');
+const STAMP = join(root, 'lib/source-stamp.txt');
+const LOCK = join(root, 'node_modules/.cache/raftarium/build.pid');
+/** npm's record of what it installed. Other package managers don't write it. */
+const INSTALLED = join(root, 'node_modules/.package-lock.json');
+const SOURCE_FILES = ['package.json', 'index.html', 'embed.html', 'vite.config.ts', 'tsconfig.json', 'LICENSE'];
+const SOURCE_FOLDERS = ['src', 'public'];
+const STEPS = [
+  ['node_modules/vite/bin/vite.js', 'build', '--mode', 'package', '--logLevel', 'warn'],
+  ['src/cli/run.mjs', 'src/build/build-npm-package.ts'],
+];
+
+function stop(message) {
+  process.stderr.write(`${message}\n`);
+  process.exit(1);
+}
+
+/** Changes whenever a source file or a dependency does. Every command computes it, so it doesn't read the source. */
+function sourceStamp() {
+  const files = SOURCE_FOLDERS.flatMap((folder) =>
+    readdirSync(join(root, folder), { recursive: true, withFileTypes: true }),
+  )
+    .filter((entry) => entry.isFile() && !/^\.|\.test\./.test(entry.name))
+    .map(({ parentPath, name }) => join(parentPath, name));
+  const hash = createHash('sha256').update(existsSync(INSTALLED) ? readFileSync(INSTALLED) : '');
+  for (const path of [...SOURCE_FILES.map((name) => join(root, name)), ...files.sort()]) {
+    const { mtimeMs, size } = statSync(path);
+    hash.update(`${path.slice(root.length)} ${mtimeMs} ${size}\n`);
+  }
+  return hash.digest('hex');
+}
+
+const isBuilt = () => [STAMP, join(root, 'dist/sw.js')].every(existsSync);
+const isCurrent = () => isBuilt() && readFileSync(STAMP, 'utf8') === sourceStamp();
+
+export function build() {
+  // The stamp is taken first and written last, so neither an edit during the build nor an interruption goes unnoticed.
+  const stamp = sourceStamp();
+  rmSync(STAMP, { force: true });
+  // Send the build's output to stderr, so that it doesn't corrupt the output of commands like `npm pack --json`.
+  const options = { cwd: root, stdio: ['ignore', process.stderr, process.stderr] };
+  if (!STEPS.every((step) => spawnSync(process.execPath, step, options).status === 0))
+    stop('Raftarium could not be built. If you just updated it, run "npm ci" and try again.');
+  writeFileSync(STAMP, stamp);
+}
+
+/** Tries to become the only process that builds. A lock whose process has ended is removed for the next try. */
+function takeLock() {
+  mkdirSync(join(LOCK, '..'), { recursive: true });
+  try {
+    writeFileSync(LOCK, String(process.pid), { flag: 'wx' });
+    return true;
+  } catch (error) {
+    if (error.code !== 'EEXIST') throw error;
+  }
+  try {
+    process.kill(Number(readFileSync(LOCK, 'utf8')), 0);
+  } catch {
+    rmSync(LOCK, { force: true });
+  }
+  return false;
+}
+
+export async function buildIfOutdated() {
+  if (!existsSync(join(root, STEPS[0][0])))
+    stop(`Raftarium's dependencies aren't installed. Run "npm ci" in ${root} first.`);
+  if (isCurrent()) return;
+  const reason = isBuilt() ? 'because its source has changed' : 'before it can run';
+  process.stderr.write(`Building Raftarium ${reason}. This takes a minute or two.\n`);
+  // Both ends of a pipe, as in `raftarium hunt | raftarium open -`, get here together.
+  while (!takeLock()) await setTimeout(200);
+  if (!isCurrent()) build();
+  rmSync(LOCK);
+}
