@@ -6,6 +6,7 @@ import { isRecord } from '../../engine/utils';
 import type { SyncMessage } from './sync-message';
 
 export interface WindowChannel {
+  /** Does nothing after `close`, because a lecture that has ended stays on screen until the next one has loaded. */
   post(message: SyncMessage): void;
   listen(listener: (data: unknown) => void): void;
   close(): void;
@@ -26,13 +27,16 @@ export function openWindowChannel(name: string): WindowChannel | null {
   };
   const channel = openChannel(`raftarium.${name}`, hear);
   const direct = hasWindow ? openDirect(name, hear) : null;
+  let isOpen = true;
   return {
     post: (message) => {
+      if (!isOpen) return;
       channel?.postMessage(message);
       direct?.post(message);
     },
     listen: (listener) => listeners.push(listener),
     close: () => {
+      isOpen = false;
       channel?.close();
       direct?.close();
     },
