@@ -8,7 +8,7 @@
  * The optional parameters are:
  * - `slide`: the `key` of a saved lecture's slide, which overrides `cue`
  * - `now`: the current run, if the presenter has changed it
- * - `until`: when the generated steps end, for a run without bookmarks
+ * - `until`: when the generated steps end, for a run without bookmarks, whose `t` overrides `cue`
  * - `of`: the scenario that the run started from
  * - `with`: the channel that syncs the windows
  * - `role`: which view this window shows

@@ -373,6 +373,43 @@ describe('a reload during the lecture', () => {
   });
 });
 
+describe('a link to a generated lecture', () => {
+  const run = createRaftRun(7);
+  const generated = (...times: number[]) =>
+    lecturePlanOfKeyMoments(
+      run,
+      '',
+      times.map((ms) => ({ at: ms * 1000, name: '' })),
+    );
+  const plan = generated(0, 200, 400, 700);
+  const address = `#lecture=own&run=${encodeRun(run)}&until=1000`;
+
+  test.each([
+    ['cue=9&t=400', 2, 400_000],
+    ['cue=5&t=950', 3, 950_000],
+    ['cue=1&t=450', 2, 450_000],
+    ['cue=4&t=399.999', 1, 399_999],
+    ['cue=2', 1, 200_000],
+  ])('goes by its time, however the slides were counted: %s', (fields, slide, time) => {
+    const { index, store, around } = begin(plan, `${address}&${fields}`);
+    expect([index(), store.time()]).toEqual([slide, time]);
+    expect(parseLectureAddress(around.address)).toMatchObject({ stepId: String(slide + 1), time });
+  });
+
+  test.each([
+    ['the same', plan, '3'],
+    ['fewer', generated(0, 400, 700), '2'],
+    ['more', generated(0, 100, 200, 300, 400, 700), '5'],
+  ])('keeps a what-if and the slide that it began on, with %s slides', (_, earlier, cue) => {
+    const lecture = begin(earlier, `${address}&cue=${cue}`, { reduced: true });
+    lecture.store.act({ type: 'crash', server: 3 });
+    lecture.store.seek(900_000);
+    lecture.page.pass(16);
+    const again = begin(plan, lecture.around.address);
+    expect([again.index(), again.store.time(), again.session.state().improvised]).toEqual([2, 900_000, true]);
+  });
+});
+
 describe('overlays', () => {
   test('drawings are limited in size and erased at the next step', () => {
     const lecture = begin(own, ownAddress, { reduced: true });
@@ -479,6 +516,18 @@ test('an edit moves both windows to the same new channel, with their roles, poll
   expect(audience.around.state).toMatchObject({
     lecture: { show: { polls: { 'healing.1': { isOpen: true } } }, timer: presenter.session.state().timer },
   });
+});
+
+test('a lecture that has ended stays on screen until the next one loads, and tells other windows nothing', async () => {
+  const [audience, presenter] = ['', '&role=presenter'].map((role) => begin(own, `${ownAddress}&with=ended${role}`));
+  await vi.waitUntil(() => presenter.session.state().others !== 'none', 20_000);
+  audience.session.dispose();
+  audience.session.setPhones('elsewhere');
+  audience.session.enterSitting('second');
+  audience.session.point(null);
+  audience.session.controls.next();
+  await vi.waitUntil(() => presenter.session.state().others === 'none', 20_000);
+  expect(presenter.session.state()).toMatchObject({ phones: null, place: { index: 0, goal: null } });
 });
 
 test('Undo takes back the presenter’s actions and never the slide’s, even after a reload', async () => {

@@ -5,6 +5,7 @@
 
 import {
   type AnyRun,
+  earliestDivergenceTime,
   MILLISECOND,
   type Microseconds,
   type Run,
@@ -599,16 +600,22 @@ interface FirstPlace {
 /** Where the lecture starts: at the URL's step, at the URL's time if it has no step, or else at the first step. */
 function firstPlace(
   { steps }: LecturePlan,
-  { now, stepId, time }: LectureAddress,
+  { now: changed, stepId, time, until }: LectureAddress,
   { decodeRun }: LinkCodec,
 ): FirstPlace {
+  const decoded = changed === null ? null : decodeRun(changed);
+  const now = decoded?.ok ? decoded.value : null;
+  // Generated steps are numbered differently from one release to the next, so only the time identifies one.
+  const isGenerated = until !== null;
+  if (time !== null && (stepId === null || isGenerated)) {
+    // A what-if stays on the slide where it left the script, however long it plays.
+    const onScript = now === null ? time : Math.min(time, earliestDivergenceTime(steps[0].run, now));
+    const index = slideIndexAt(steps, onScript);
+    return { index, time: steps[index].time <= time ? time : null, now };
+  }
   const named = steps.findIndex(({ id }) => id === stepId);
   const found = named < 0 && stepId === END ? steps.length - 1 : named;
-  const isFromRun = stepId === null && time !== null;
-  const index = isFromRun ? slideIndexAt(steps, time) : Math.max(0, found);
-  const isReached = found >= 0 || (isFromRun && steps[index].time <= time);
-  const improvised = now === null ? null : decodeRun(now);
-  return { index, time: isReached ? time : null, now: improvised?.ok ? improvised.value : null };
+  return { index: Math.max(0, found), time: found >= 0 ? time : null, now };
 }
 
 /** The step ID that stands for the last step in a URL. */
