@@ -14,7 +14,7 @@ const INSTALLED = join(root, 'node_modules/.package-lock.json');
 const SOURCE_FILES = ['package.json', 'index.html', 'embed.html', 'vite.config.ts', 'tsconfig.json', 'LICENSE'];
 const SOURCE_FOLDERS = ['src', 'public'];
 const STEPS = [
-  ['node_modules/vite/bin/vite.js', 'build', '--mode', 'package', '--logLevel', 'warn'],
+  ['node_modules/vite/bin/vite.js', 'build', '--mode', 'package', '--logLevel', 'error'],
   ['src/cli/run.mjs', 'src/build/build-npm-package.ts'],
 ];
 
@@ -74,7 +74,7 @@ export async function buildIfOutdated() {
     stop(`Raftarium's dependencies aren't installed. Run "npm ci" in ${root} first.`);
   if (isCurrent()) return;
   const reason = isBuilt() ? 'because its source has changed' : 'before it can run';
-  process.stderr.write(`Building Raftarium ${reason}. This takes a minute or two.\n`);
+  process.stderr.write(`Building Raftarium ${reason}. This takes about a minute.\n`);
   // Both ends of a pipe, as in `raftarium hunt | raftarium open -`, get here together.
   while (!takeLock()) await setTimeout(200);
   if (!isCurrent()) build();
