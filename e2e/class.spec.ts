@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { encodeLecture } from '../src/engine/share/lecture-file';
+import { createLecture, encodeLecture } from '../src/engine/share/lecture-file';
 import { ANY, captionOf, en, matching, turnOf } from '../src/testing/wording';
 import { chunkNamed } from './chunks';
 import { test } from './class-fixture.ts';
@@ -21,7 +21,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await projector.goto(forYou);
   await expect(projector.getByText(en.classPoll.desk.phones(0))).toBeVisible();
   // A lecture that's opened later still finds the class.
-  const steps = encodeLecture({ name: '', steps: [{ type: 'challenge', challenge: 'near-tie', variant: 1 }] });
+  const steps = encodeLecture(createLecture('', [{ type: 'challenge', challenge: 'near-tie', variant: 1 }]));
   await projector.goto(new URL(`#lecture=named&steps=${steps}`, forYou).href);
   await projector.reload();
   await expect(projector.getByRole('button', { name: en.classPoll.ask })).toBeVisible();
@@ -49,7 +49,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await expect(projector.locator('.class-poll__bars .is-right').first()).toBeVisible();
   // The text of an instructor's own question appears on the phones and in the exported answers.
   const text = 'S1: 1 / S2: 2 / S3: 2\n? Can S1 win?\n- [ ] Sure\n- [x] Never\n> Both refuse.\nS1 times out';
-  const own = encodeLecture({ name: '', steps: [{ type: 'scenario', text }] });
+  const own = encodeLecture(createLecture('', [{ type: 'scenario', text }]));
   await projector.goto(new URL(`#lecture=named&steps=${own}`, forYou).href);
   await expect(projector.getByText('Can S1 win?').first()).toBeVisible();
   await projector.getByRole('button', { name: en.classPoll.ask }).click();

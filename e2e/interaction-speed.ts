@@ -1,7 +1,7 @@
 /** Times the main click or keystroke of each feature, at a usual size and at ten times that. Part of `npm run bench`. */
 import type { Browser, Locator, Page } from '@playwright/test';
 import { max, median, range, sum } from 'd3';
-import { encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
+import { createLecture, encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
 import { exactly, MILLISECOND, pairsOf, type Run, SECOND, withRecordedAction } from '../src/engine/sim';
 import { simulate } from '../src/index';
 import { exampleAddress } from '../src/store/route';
@@ -75,15 +75,16 @@ const acrossSites = (run: Run) => ({
 const scenarioOf = (steps: number): string =>
   ['servers 5', 'elect S1', ...range(steps).flatMap((i) => [`> Write ${i}.`, `write x=${i} at S1`])].join('\n');
 
-const lectureOf = (size: number): Lecture => ({
-  name: '',
-  steps: range(20 * size).map((i) => ({
-    type: 'chapter',
-    chapter: 'tour',
-    cue: ['followers', 'leader', 'log', 'term'][i % 4],
-    caption: `Slide ${i}`,
-  })),
-});
+const lectureOf = (size: number): Lecture =>
+  createLecture(
+    '',
+    range(20 * size).map((i) => ({
+      type: 'chapter',
+      chapter: 'tour',
+      cue: ['followers', 'leader', 'log', 'term'][i % 4],
+      caption: `Slide ${i}`,
+    })),
+  );
 
 async function editLecture(page: Page, size: number): Promise<void> {
   const buffer = Buffer.from(lectureToJson(lectureOf(size)));

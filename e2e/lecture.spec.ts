@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import type { Page } from '@playwright/test';
 import { unzipSync } from 'fflate';
-import { encodeLecture } from '../src/engine/share/lecture-file';
+import { createLecture, encodeLecture } from '../src/engine/share/lecture-file';
 import { encodeRun } from '../src/engine/share/run-link';
 import { createRaftRun } from '../src/engine/sim';
 import {
@@ -356,7 +356,7 @@ test('a handout of long logs is printed at full size', async ({ page }) => {
     ...[300_000, 3_000_000, 5_000_000].map((at) => ({ type: 'run', run: text, at }) as const),
     { type: 'challenge', challenge: 'first-candidate', variant: 1 } as const,
   ];
-  await page.goto(`./#handout=named&steps=${encodeLecture({ name: 'Long', steps })}`);
+  await page.goto(`./#handout=named&steps=${encodeLecture(createLecture('Long', steps))}`);
   await expect(page.locator('.handout__steps .stage-svg')).toHaveCount(5);
   // If the pictures were printed too small, all five would fit on one sheet.
   expect(await countPages(page, 'A4')).toBe(2);
@@ -396,7 +396,7 @@ test('exercises are printed two on a page, on any paper', async ({ page }) => {
 
 test('every page of slides as PDF has its logs', async ({ page }) => {
   const step = { type: 'run', run: encodeRun(createRaftRun(7)), at: 3_000_000 } as const;
-  await page.goto(`./#handout=named&steps=${encodeLecture({ name: '', steps: [step, step] })}&slides=1`);
+  await page.goto(`./#handout=named&steps=${encodeLecture(createLecture('', [step, step]))}&slides=1`);
   await expect(page.locator('.handout__slides .stage-svg')).toHaveCount(2);
   const [first, last] = [await page.pdf({ pageRanges: '1' }), await page.pdf({ pageRanges: '2' })];
   // Both pages show the same picture. A page that lost its logs would be about 25% smaller.
@@ -404,7 +404,7 @@ test('every page of slides as PDF has its logs', async ({ page }) => {
 });
 
 test('the class votes by hand twice, and the answer is marked', async ({ page }) => {
-  const steps = encodeLecture({ name: '', steps: [{ type: 'challenge', challenge: 'healing', variant: 2 }] });
+  const steps = encodeLecture(createLecture('', [{ type: 'challenge', challenge: 'healing', variant: 2 }]));
   await page.goto(`./#lecture=named&steps=${steps}`);
   const vote = async (button: string, hands: number) => {
     await page.getByRole('button', { name: button }).click();
@@ -457,7 +457,7 @@ test('a poll without a cluster fills the middle of its slide, and opens again wh
   page,
 }) => {
   const poll = { type: 'scenario', text: '? Would you trust one server?\n- [ ] Yes\n- [ ] No\n' } as const;
-  await page.goto(`./#lecture=named&steps=${encodeLecture({ name: '', steps: [poll, poll] })}`);
+  await page.goto(`./#lecture=named&steps=${encodeLecture(createLecture('', [poll, poll]))}`);
   const [slide, words] = [
     await page.locator('.slide').boundingBox(),
     await page.locator('.slide__caption p').first().boundingBox(),

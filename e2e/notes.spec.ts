@@ -2,7 +2,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Page } from '@playwright/test';
 import { encodeAnyRun } from '../src/engine/protocols/run-link';
-import { encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
+import { createLecture, encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
 import { exampleAddress } from '../src/store/route';
 import { lessonOrThrow } from '../src/testing/runs/scenario-helpers';
 import {
@@ -117,7 +117,7 @@ test('the notes of a saved lecture that’s too long for a link, and F2 on the p
     { length: 190 },
     () => ({ type: 'text', title: 'Filler', notes: randomBytes(1400).toString('base64') }) as const,
   );
-  const lecture = { ...NOTED_LECTURE, steps: [...NOTED_LECTURE.steps, ...filler] };
+  const lecture = createLecture(NOTED_LECTURE.name, [...NOTED_LECTURE.steps, ...filler]);
   expect(encodeLecture(lecture).length).toBeGreaterThan(200_000);
   await openLectureFile(page, lecture);
   await expect(page.locator('.slide')).toBeVisible();
@@ -156,7 +156,7 @@ test('both windows present the latest version of a lecture that another tab has 
 
 test('the projector stays on its slide when another tab removes an earlier one', async ({ page, context }) => {
   const steps = ['One', 'Two', 'Three', 'Four', 'Five'].map((title) => ({ type: 'text', title }) as const);
-  await openLectureFile(page, { name: '', steps });
+  await openLectureFile(page, createLecture('', steps));
   const heading = (window: Page) => window.locator('.text-slide h2');
   for (const title of ['One', 'Two', 'Three']) {
     await expect(heading(page)).toHaveText(title);

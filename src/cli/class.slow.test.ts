@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { lectureToJson } from '../engine/share/lecture-file';
+import { createLecture, lectureToJson } from '../engine/share/lecture-file';
 import {
   listenToState,
   postJson,
@@ -117,7 +117,7 @@ test('no error shows the password of Redis', async () => {
 
 test('a lecture is handed to the lecturer alone', async () => {
   const home = newHome();
-  const lecture = lectureToJson({ name: 'Monday', steps: [{ type: 'challenge', challenge: 'healing', variant: 2 }] });
+  const lecture = lectureToJson(createLecture('Monday', [{ type: 'challenge', challenge: 'healing', variant: 2 }]));
   writeFileSync(join(home, 'my.lecture.json'), lecture);
   const { address = '', desk, output } = await startClass(home, join(home, 'my.lecture.json'), '--port', '0');
   expect(output).toMatch(/Your lecture: http\S+&present\n/);

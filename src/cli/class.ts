@@ -5,7 +5,7 @@ import { isPrivateAddress, lanAddresses, watchLanAddresses } from '../class-serv
 import { createClassRequestHandler, NEW_NAMES } from '../class-server/request-handler';
 import { simulatePhones } from '../class-server/simulated-phones';
 import { beginsAsScenario, compileLesson } from '../engine/scenario-text';
-import { LECTURE_LIMITS, lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
+import { createLecture, LECTURE_LIMITS, lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
 import { runLinkErrorMessage } from '../engine/share/link-errors';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import {
@@ -118,7 +118,7 @@ function readLecture([path, ...others]: readonly string[]): string | undefined {
     const scenario = compileLesson(text);
     if (!scenario.ok) throw new UsageError(`${path}: ${scenarioErrorTexts.error(scenario.error)}`);
     const name = (scenario.value.title ?? '').slice(0, LECTURE_LIMITS.name);
-    return lectureToJson({ name, steps: [{ type: 'scenario', text }] });
+    return lectureToJson(createLecture(name, [{ type: 'scenario', text }]));
   }
   const lecture = lectureFromJson(text);
   if (lecture.ok && lecture.value.steps.length > 0) return text;

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest';
-import { LECTURE_LIMITS, lectureToJson } from '../engine/share/lecture-file';
+import { createLecture, LECTURE_LIMITS, lectureToJson } from '../engine/share/lecture-file';
 import { lectureEditorTexts as texts } from '../i18n/en/teaching/lecture-editor';
 import storedLectures from '../testing/released/stored-lectures.txt?raw';
 import { latestCopyOf, namedCopyOf } from './lecture-copies';
@@ -39,14 +39,14 @@ describe('a lecture’s origin', () => {
       });
   };
   const oldRecordOf = (...chapters: string[]) =>
-    JSON.stringify([{ id: 'old', file: lectureToJson({ name: '', steps: chapters.map(partOf) }) }]);
+    JSON.stringify([{ id: 'old', file: lectureToJson(createLecture('', chapters.map(partOf))) }]);
 
   test('stays however many slides are added, and borrowing a part doesn’t make a copy', () => {
     const open = browserWith('[]');
-    const lecture = { name: 'Mine', steps: [partOf('45-minutes-core')] };
+    const lecture = createLecture('Mine', [partOf('45-minutes-core')]);
     const id = open().add(lecture, '45-minutes-core');
     open().append(id, ownSlides);
-    open().change(id, ({ steps }) => ({ name: 'Renamed', steps }));
+    open().change(id, ({ steps }) => createLecture('Renamed', steps));
     open().add(lecture);
     expect(
       open()

@@ -1,7 +1,15 @@
 /** The edits of a saved lecture, which the editor and the Edit slide dialog share. */
 
 import { isReadyLecture } from '../content/tours/catalog';
-import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../engine/share/lecture-file';
+import {
+  type IdentifiedStep,
+  LECTURE_LIMITS,
+  type Lecture,
+  type LectureStep,
+  questionSourceOf,
+  sharesId,
+  withoutIdentity,
+} from '../engine/share/lecture-file';
 import type { SlideStep } from './plan/lecture-plan';
 
 export interface LectureStepEdit {
@@ -24,9 +32,30 @@ export function withEditedLectureStep(lecture: Lecture, place: number, words: Le
     ...(minutes ? { minutes } : {}),
     ...(caption ? { caption } : {}),
     ...(notes || isCleared ? { notes } : {}),
-  } as LectureStep;
+  } as IdentifiedStep;
   return { ...lecture, steps: lecture.steps.with(place, next) };
 }
+
+/** A part includes questions that are also steps of their own, and a scenario's questions change as it's typed. */
+function mayAskTheSame(one: LectureStep, other: LectureStep): boolean {
+  if ('chapter' in one && 'chapter' in other && one.type !== other.type) return one.chapter === other.chapter;
+  if (one.type === 'scenario') return other.type === 'scenario';
+  return questionSourceOf(one) !== null && questionSourceOf(one) === questionSourceOf(other);
+}
+
+/** The IDs are random, so that a new step is never mistaken for a removed one, or for one that another tab added. */
+function identifyNewSteps(existing: Lecture['steps'], added: readonly LectureStep[]): Lecture['steps'] {
+  const all = [...existing];
+  for (const step of added) {
+    const id = crypto.getRandomValues(new Uint32Array(1))[0].toString(36);
+    const repeat = 1 + Math.max(0, ...all.flatMap((other) => (mayAskTheSame(step, other) ? (other.repeat ?? 1) : [])));
+    all.push({ id, ...(repeat > 1 && { repeat }), ...withoutIdentity(step) });
+  }
+  return all.slice(existing.length);
+}
+
+export const withAppendedSteps = (lecture: Lecture, added: readonly LectureStep[]): Lecture =>
+  withInsertedSteps(lecture, lecture.steps.length, added, null).lecture;
 
 /**
  * Inserts steps at `place`, or just after it if they would come between a question and its answer.
@@ -41,7 +70,10 @@ export function withInsertedSteps(
 ): { lecture: Lecture; at: number } {
   const next = lecture.steps.at(place);
   const at = next?.type === 'chapter' && next.cue === before?.answerId ? place + 1 : place;
-  return { lecture: { ...lecture, steps: lecture.steps.toSpliced(at, 0, ...added) }, at };
+  return {
+    lecture: { ...lecture, steps: lecture.steps.toSpliced(at, 0, ...identifyNewSteps(lecture.steps, added)) },
+    at,
+  };
 }
 
 /**
@@ -69,25 +101,8 @@ export function withoutLectureStep(lecture: Lecture, place: number): Lecture {
 export const isSame = <Value extends Lecture | LectureStep>(one: Value, other: Value): boolean =>
   JSON.stringify(one) === JSON.stringify(other);
 
-const withoutWords = ({ minutes: _, caption: __, notes: ___, ...step }: LectureStep): LectureStep => step;
-
-/**
- * Finds a step in a later version of its lecture. Steps have no IDs, so this looks for an equal step and then for a
- * reworded one. Returns -1 if the step is gone or can't be told apart from a similar one.
- */
-export function placeInLaterVersion(before: Lecture['steps'], at: number, later: Lecture['steps']): number {
-  const placeAmong = (matches: (step: LectureStep, otherVersion: Lecture['steps']) => boolean) => {
-    const from = before.flatMap((step, i) => (matches(step, later) ? i : []));
-    const to = later.flatMap((step, i) => (matches(step, before) ? i : []));
-    return from.length === to.length ? to[from.indexOf(at)] : undefined;
-  };
-  const isAlike = (step: LectureStep) => isSame(withoutWords(step), withoutWords(before[at]));
-  return (
-    placeAmong((step) => isSame(step, before[at])) ??
-    placeAmong((step, others) => isAlike(step) && !others.some((other) => isSame(step, other))) ??
-    -1
-  );
-}
+/** The index of the step with this ID, or -1. */
+const placeOfStep = ({ steps }: Lecture, id: string): number => steps.findIndex((step) => step.id === id);
 
 /** Puts a removed step back beside its nearest neighbor without undoing later edits. Null if the lecture is full. */
 export function restoreLectureStep(
@@ -95,10 +110,13 @@ export function restoreLectureStep(
   at: number,
   latest: Lecture,
 ): { lecture: Lecture; at: number } | null {
-  if (latest.steps.length >= LECTURE_LIMITS.steps) return null;
   const step = before.steps[at];
-  const rest = withoutLectureStep(before, at).steps;
-  const placeOf = (i: number) => placeInLaterVersion(rest, i, latest.steps);
+  // Another tab may have brought the step back already, and then split it or not.
+  const back = latest.steps.findIndex((other) => sharesId(step, other));
+  if (back >= 0) return { lecture: latest, at: back };
+  if (latest.steps.length >= LECTURE_LIMITS.steps) return null;
+  const rest = before.steps.toSpliced(at, 1);
+  const placeOf = (i: number) => placeOfStep(latest, rest[i].id);
   const distance = (i: number) => (i < at ? at - 1 - i : i - at);
   const neighbor = [...rest.keys()].sort((a, b) => distance(a) - distance(b)).find((i) => placeOf(i) >= 0);
   const place = neighbor === undefined ? Math.min(at, latest.steps.length) : placeOf(neighbor) + Number(neighbor < at);

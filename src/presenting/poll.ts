@@ -6,7 +6,7 @@ export interface ClassPollQuestion {
   readonly parts: readonly PollPart[];
 }
 
-/** The ID of a question that a lecture asks for the nth time, as in `healing--2.7`. */
+/** The ID of a repeated question's poll, as in `healing--2.7`. */
 export const repeatedPollId = (question: string, n: number): string => question.replace('.', `--${n}.`);
 
 export function challengeOfPoll(question: string): { readonly challenge: string; readonly variant: number } {

@@ -1,6 +1,7 @@
 /** The lectures saved on this device, in localStorage if available. Never throws. */
 import { createStore } from 'zustand/vanilla';
 import {
+  contentsOfLecture,
   encodeLecture,
   LECTURE_LIMITS,
   type Lecture,
@@ -13,7 +14,7 @@ import { browserStorage, onStorageChange, type StorageArea, storedJson } from '.
 import { reportSave } from '../store/failed-saves';
 import { LECTURES_KEY as KEY } from '../store/stored-keys';
 import { guessOrigin } from '../upgrade/lectures';
-import { isSame } from './lecture-edits';
+import { isSame, withAppendedSteps } from './lecture-edits';
 import { randomWindowId } from './sync/window-id';
 
 export interface SavedLecture {
@@ -81,7 +82,7 @@ export function createSavedLectureStore(storage: StorageArea) {
       set((all) => [
         ...all,
         ...lectures
-          .filter(({ lecture }) => !all.some((kept) => isSame(kept.lecture, lecture)))
+          .filter(({ lecture }) => !all.some((kept) => contentsOfLecture(kept.lecture) === contentsOfLecture(lecture)))
           .map((one) => (all.some(({ id }) => id === one.id) ? { ...one, id: randomWindowId() } : one)),
       ]);
       return saved;
@@ -98,8 +99,8 @@ export function createSavedLectureStore(storage: StorageArea) {
       const found = refresh().find((kept) => kept.id === id);
       if (found === undefined || found.lecture.steps.length + steps.length > LECTURE_LIMITS.steps) return false;
       set((all) => {
-        const { name, steps: before } = (all.find((kept) => kept.id === id) ?? found).lecture;
-        return [changedNow(found, { name, steps: [...before, ...steps] }), ...all.filter((kept) => kept.id !== id)];
+        const { lecture } = all.find((kept) => kept.id === id) ?? found;
+        return [changedNow(found, withAppendedSteps(lecture, steps)), ...all.filter((kept) => kept.id !== id)];
       });
       return true;
     },

@@ -1,7 +1,7 @@
 /** Checks saved lectures by what their audience and instructor see. */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { decodeLecture, type LectureStep } from '../engine/share/lecture-file';
+import { createLecture, decodeLecture, type LectureStep } from '../engine/share/lecture-file';
 import { runFromJson, runToJson } from '../engine/share/run-json';
 import type { Run } from '../engine/sim';
 import { loadTexts } from '../i18n';
@@ -19,7 +19,7 @@ const rowsOf = (name: string) =>
 
 async function slidesOf(steps: readonly LectureStep[], language = 'en') {
   const context = { texts: await loadTexts(language), links: await importLinkCodec() };
-  return (await loadCustomLecturePlan({ name: 'Mine', steps }, context)).steps;
+  return (await loadCustomLecturePlan(createLecture('Mine', steps), context)).steps;
 }
 
 test.each(rowsOf('lectures.txt'))('released lecture %# shows every step, with its caption and notes', async (link) => {

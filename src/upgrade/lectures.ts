@@ -1,4 +1,4 @@
-/** Converts lectures from earlier releases. Each version of the file format only adds to the last, so it needs no code. */
+/** Converts lectures from earlier releases. Their steps get IDs from `createLecture`, when the file is read. */
 import { isReadyLecture, readyLectureOf } from '../content/tours/catalog';
 import type { Lecture, LectureStep } from '../engine/share/lecture-file';
 import { currentStepId } from './renamed-steps';

@@ -22,3 +22,6 @@ export function upgradeUrl(hash: string): string {
     .replace(/^practise\b/, 'practice')
     .replace(/(&cue=|&t=cue:)([\w-]+)/, (_, field, stepId) => field + currentStepId(story, stepId));
 }
+
+/** Before a lecture's steps had IDs, a URL's `slide` held only the hash that now ends a slide's key. */
+export const isEarlierSlideKey = (inUrl: string, key = ''): boolean => key.endsWith(`-${inUrl}`);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { encodeAnyRun } from '../protocols/run-link';
 import { compileScenario, parseScenario } from '../scenario-text';
 import { forAudience, hasSpeakerNotes } from './for-audience';
-import { withoutSpeakerNotes } from './lecture-file';
+import { createLecture, withoutSpeakerNotes } from './lecture-file';
 
 test.each([
   '> One\nnote secret',
@@ -23,7 +23,7 @@ test('a server may be called note', () => {
 test('a lecture loses the notes in the text of a run, too', () => {
   const [noted, bare] = ['note secret', ''].map((note) => {
     const scene = compileScenario(`servers 3\n> One\n${note}`);
-    return { name: '', steps: [{ type: 'run', at: 0, run: scene.ok ? encodeAnyRun(scene.value.run) : note } as const] };
+    return createLecture('', [{ type: 'run', at: 0, run: scene.ok ? encodeAnyRun(scene.value.run) : note } as const]);
   });
   expect(withoutSpeakerNotes(noted)).toEqual(bare);
 });

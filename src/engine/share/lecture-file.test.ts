@@ -5,6 +5,7 @@ import { arbitraryText } from '../../testing/arbitrary/arbitrary-text';
 import { createRaftRun } from '../sim';
 import { seededRandom } from '../utils';
 import {
+  createLecture,
   decodeLecture,
   encodeLecture,
   LECTURE_LIMITS,
@@ -44,19 +45,15 @@ const step: fc.Arbitrary<LectureStep> = fc.oneof(
     { requiredKeys: ['type', 'run', 'at'] },
   ),
 );
-const arbitraryLecture: fc.Arbitrary<Lecture> = fc.record({
-  name: arbitraryText(40),
-  steps: fc.array(step, { maxLength: 8 }),
-});
+const arbitraryLecture = fc
+  .tuple(arbitraryText(40), fc.array(step, { maxLength: 8 }))
+  .map((all) => createLecture(...all));
 
-const mine: Lecture = {
-  name: 'Raft before lunch',
-  steps: [
-    { type: 'chapter', chapter: 'leader-election', cue: 'votes', minutes: 4, notes: 'Wait for an answer.' },
-    { type: 'run', run: encodeRun(createRaftRun(7)), at: 250_000, caption: 'Nobody leads yet.' },
-    { type: 'challenge', challenge: 'near-tie', variant: 3 },
-  ],
-};
+const mine: Lecture = createLecture('Raft before lunch', [
+  { type: 'chapter', chapter: 'leader-election', cue: 'votes', minutes: 4, notes: 'Wait for an answer.' },
+  { type: 'run', run: encodeRun(createRaftRun(7)), at: 250_000, caption: 'Nobody leads yet.' },
+  { type: 'challenge', challenge: 'near-tie', variant: 3 },
+]);
 
 test('a lecture opens unchanged from its file and from its link', async () => {
   await fc.assert(
@@ -100,8 +97,8 @@ describe('a bad file', () => {
   test('is answered with its cause', () => {
     expect(faultOf({})).toBe('opens');
     expect(faultOf({ format: 'raft-trace' })).toBe('notALecture');
-    expect(faultOf({ version: 5 })).toBe('newer');
-    expect(faultOf({ version: 0 })).toBe('invalid: version must be one of 1, 2, 3, 4, not 0');
+    expect(faultOf({ version: 6 })).toBe('newer');
+    expect(faultOf({ version: 0 })).toBe('invalid: version must be one of 1, 2, 3, 4, 5, not 0');
     expect(faultOf({ name: 5 })).toBe('invalid: name must be a string, not 5');
     expect(faultOf({ steps: 'none' })).toBe('invalid: steps must be a list');
     expect(faultOf({ title: 'x' })).toBe('invalid: "title" is not known here');
@@ -110,6 +107,9 @@ describe('a bad file', () => {
       'invalid: step 2: type must be one of chapter, part, challenge, run, scenario, text, not "film"',
     );
     expect(stepFault({ run: 'AQcA' })).toBe('invalid: step 2: run is damaged');
+    expect(stepFault({ id: undefined })).toBe('invalid: step 2: id is missing');
+    expect(stepFault({ id: '1' })).toBe('invalid: step 2 has the ID of an earlier step');
+    expect(faultOf({ version: 4 })).toBe('invalid: step 1: "id" is not known here');
     expect(stepFault({ at: undefined })).toBe('invalid: step 2: at is missing');
     expect(stepFault({ cue: 'votes' })).toBe('invalid: step 2: "cue" is not known here');
     for (const text of ['', 'hello', '{"format":']) expect(lectureFromJson(text)).toMatchObject({ ok: false });
@@ -130,7 +130,7 @@ describe('a bad file', () => {
 });
 
 test('a lecture with parts survives in a link', () => {
-  const lecture: Lecture = { name: 'x', steps: [{ type: 'part', chapter: 'tour', cue: 'raft', minutes: 6 }] };
-  expect(JSON.parse(lectureToJson(lecture)).version).toBe(4);
+  const lecture: Lecture = createLecture('x', [{ type: 'part', chapter: 'tour', cue: 'raft', minutes: 6 }]);
+  expect(JSON.parse(lectureToJson(lecture)).version).toBe(5);
   expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });
 });

@@ -81,14 +81,22 @@ export interface LectureTextStep extends StepWords {
 export type LectureStep =
   LectureChapterStep | LecturePartStep | LectureChallengeStep | LectureRunStep | LectureScenarioStep | LectureTextStep;
 
+/** A step in a lecture. No edit changes its `id` or its `repeat`. */
+export type IdentifiedStep = LectureStep & {
+  /** Unique in the lecture. The steps that a part is split into have its ID, a hyphen, and their `cue`. */
+  readonly id: string;
+  /** A number from 2 up that gives the step's polls their own votes, if another step may ask the same questions. */
+  readonly repeat?: number;
+};
+
 export interface Lecture {
   readonly name: string;
-  readonly steps: readonly LectureStep[];
+  readonly steps: readonly IdentifiedStep[];
 }
 
 const LECTURE_FORMAT = 'raftarium-lecture';
-/** Version 2 added step names, version 3 added scenarios and text slides, and version 4 added parts. */
-const VERSION = 4;
+/** Version 2 added step names, version 3 scenarios and text slides, version 4 parts, and version 5 step IDs. */
+const VERSION = 5;
 
 export const LECTURE_LIMITS = {
   name: 80,
@@ -116,6 +124,35 @@ type LectureReading =
 
 const fault = (code: LectureFileError['code'], detail = ''): LectureReading => ({ ok: false, fault: { code, detail } });
 
+export const withoutIdentity = ({ id: _, repeat: __, ...step }: LectureStep & Partial<IdentifiedStep>): LectureStep =>
+  step;
+
+/** A lecture as its author wrote it, for comparing lectures whose steps may have been given different IDs. */
+export const contentsOfLecture = ({ name, steps }: Lecture): string =>
+  JSON.stringify({ name, steps: steps.map(withoutIdentity) });
+
+/** Where a step's questions come from, or null if it can't have any. */
+export function questionSourceOf(step: LectureStep): string | null {
+  if (step.type === 'run' || step.type === 'text') return null;
+  if (step.type === 'scenario') return `scenario ${step.text}`;
+  return [step.type, ...('cue' in step ? [step.chapter, step.cue] : [step.challenge, step.variant])].join(' ');
+}
+
+/**
+ * Numbers the steps in order. Files from before version 5 get their IDs here on every reading, and their classes' votes
+ * depend on `repeat`, so the result must never change.
+ */
+export function createLecture(name: string, steps: readonly LectureStep[]): Lecture {
+  const counts = new Map<string, number>();
+  const identified = steps.map((step, i) => {
+    const source = questionSourceOf(step);
+    const repeat = source === null ? 1 : (counts.get(source) ?? 0) + 1;
+    if (source !== null) counts.set(source, repeat);
+    return { id: String(i + 1), ...(repeat > 1 && { repeat }), ...withoutIdentity(step) };
+  });
+  return { name, steps: identified };
+}
+
 export function lectureToJson({ name, steps }: Lecture): string {
   return `${JSON.stringify({ format: LECTURE_FORMAT, version: VERSION, name, steps }, null, 2)}\n`;
 }
@@ -132,10 +169,21 @@ export function lectureFromJson(json: string): LectureReading {
   }
   if (!isObject(value) || value.format !== LECTURE_FORMAT) return fault('notALecture');
   if (typeof value.version === 'number' && value.version > VERSION) return fault('newer');
-  const problem = file(value, ROOT_FIELD_NAME);
+  const hasIds = value.version === VERSION;
+  const problem = fileValidator(hasIds)(value, ROOT_FIELD_NAME);
   if (problem !== null) return fault('invalid', problem);
-  return { ok: true, value: { name: value.name as string, steps: value.steps as readonly LectureStep[] } };
+  const [name, steps] = [value.name as string, value.steps as Lecture['steps']];
+  if (!hasIds) return { ok: true, value: createLecture(name, steps) };
+  const clash = steps.findIndex((step, i) => steps.some((other, j) => j < i && sharesId(step, other)));
+  if (clash >= 0) return fault('invalid', `step ${clash + 1} has the ID of an earlier step`);
+  return { ok: true, value: { name, steps } };
 }
+
+/** A part also owns the IDs that splitting it would create. */
+export const sharesId = (one: IdentifiedStep, other: IdentifiedStep): boolean =>
+  one.id === other.id ||
+  (one.type === 'part' && other.id.startsWith(`${one.id}-`)) ||
+  (other.type === 'part' && one.id.startsWith(`${other.id}-`));
 
 /** Encodes a lecture for a link, as the version, the compressed JSON, and a checksum. */
 export function encodeLecture({ name, steps }: Lecture): string {
@@ -191,36 +239,40 @@ const words = {
 
 const known: Validator = () => null;
 
-const STEPS: Readonly<Record<LectureStep['type'], Validator>> = {
-  chapter: objectValidator({ type: known, chapter: id, cue: id, ...words }),
-  part: objectValidator({ type: known, chapter: id, cue: id, ...words }),
-  challenge: objectValidator({
-    type: known,
-    challenge: id,
-    variant: integerValidator(1, LECTURE_LIMITS.variants),
-    ...words,
-  }),
-  run: objectValidator({
-    type: known,
+const identityFields = (shape: RegExp): Readonly<Record<string, Validator>> => ({
+  id: (value, name) =>
+    typeof value === 'string' && shape.test(value) ? null : `${name} must be up to 20 small letters and digits`,
+  repeat: optionalValidator(integerValidator(2, 999_999)),
+});
+
+const FIELDS: Readonly<Record<LectureStep['type'], Readonly<Record<string, Validator>>>> = {
+  chapter: { chapter: id, cue: id },
+  part: { chapter: id, cue: id },
+  challenge: { challenge: id, variant: integerValidator(1, LECTURE_LIMITS.variants) },
+  run: {
     run,
     at: integerValidator(0, RUN_LIMITS.time),
     name: optionalValidator(textValidator(RUN_LIMITS.bookmarkName)),
     group: optionalValidator(integerValidator(2, RUN_LIMITS.groups)),
-    ...words,
-  }),
-  scenario: objectValidator({ type: known, text: textValidator(LECTURE_LIMITS.scenario), ...words }),
-  text: objectValidator({ type: known, title: textValidator(LECTURE_LIMITS.title), ...words }),
+  },
+  scenario: { text: textValidator(LECTURE_LIMITS.scenario) },
+  text: { title: textValidator(LECTURE_LIMITS.title) },
 };
 
-const step: Validator = (value, name) => {
-  if (!isObject(value)) return `${name} must be an object`;
-  const problem = oneOfValidator(Object.keys(STEPS))(value.type, fieldPath(name, 'type'));
-  return problem ?? STEPS[value.type as LectureStep['type']](value, name);
-};
-
-const file: Validator = objectValidator({
-  format: known,
-  version: oneOfValidator([1, 2, 3, VERSION]),
-  name: textValidator(LECTURE_LIMITS.name),
-  steps: listValidator(step, LECTURE_LIMITS.steps, (_, i) => `step ${i + 1}`),
-});
+function fileValidator(hasIds: boolean): Validator {
+  const step: Validator = (value, name) => {
+    if (!isObject(value)) return `${name} must be an object`;
+    const problem = oneOfValidator(Object.keys(FIELDS))(value.type, fieldPath(name, 'type'));
+    if (problem !== null) return problem;
+    const fields = FIELDS[value.type as LectureStep['type']];
+    // A part's ID leaves room for the cue that splitting it appends.
+    const shape = value.type === 'part' ? /^[a-z0-9]{1,20}$/ : /^[a-z0-9]{1,20}(-[a-z0-9-]{1,60})?$/;
+    return objectValidator({ type: known, ...fields, ...words, ...(hasIds && identityFields(shape)) })(value, name);
+  };
+  return objectValidator({
+    format: known,
+    version: oneOfValidator([1, 2, 3, 4, VERSION]),
+    name: textValidator(LECTURE_LIMITS.name),
+    steps: listValidator(step, LECTURE_LIMITS.steps, (_, i) => `step ${i + 1}`),
+  });
+}

@@ -7,8 +7,10 @@ import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { parseAnyRun } from '../../engine/protocols/serialize-any-run';
 import {
+  createLecture,
   decodeLecture,
   LECTURE_LIMITS,
+  type Lecture,
   type LectureChapterStep,
   type LectureFileError,
   type LectureRunStep,
@@ -26,10 +28,10 @@ export interface StepsFault extends Omit<LectureFileError, 'code'> {
 }
 
 type StepsFound =
-  | { readonly ok: true; readonly name: string | null; readonly steps: readonly LectureStep[] }
+  | { readonly ok: true; readonly name: string | null; readonly steps: Lecture['steps'] }
   | { readonly ok: false; readonly fault: StepsFault };
 
-const found = (steps: readonly LectureStep[], name: string | null = null): StepsFound => ({ ok: true, name, steps });
+const found = (steps: readonly LectureStep[]): StepsFound => ({ ok: true, ...createLecture('', steps), name: null });
 const fault = (code: StepsFault['code']): StepsFound => ({ ok: false, fault: { code, detail: '' } });
 
 /** A step that shows a run at `at`. It takes its caption and notes from the bookmark at that time, if there is one. */
@@ -65,7 +67,7 @@ async function stepsOfScenarioText(text: string): Promise<StepsFound | null> {
 /** The steps in a file: a lecture, a scenario, or a run with its bookmarks. Never rejects. */
 export async function lectureStepsOfFile(text: string): Promise<StepsFound> {
   const read = lectureFromJson(text);
-  if (read.ok) return found(read.value.steps, read.value.name);
+  if (read.ok) return { ok: true, ...read.value };
   const scenario = read.fault.code === 'notJson' ? await stepsOfScenarioText(text) : null;
   if (scenario !== null) return scenario;
   if (read.fault.code !== 'notALecture') return { ok: false, fault: read.fault };
@@ -89,12 +91,12 @@ export async function lectureStepsOfLinkOrText(text: string): Promise<StepsFound
   const lecture = all.get('lecture');
   if (lecture === 'named') {
     const read = decodeLecture(all.get('steps') ?? '');
-    return read.ok ? found(read.value.steps, read.value.name) : { ok: false, fault: read.fault };
+    return read.ok ? { ok: true, ...read.value } : { ok: false, fault: read.fault };
   }
   const source = parseLectureAddress(fields)?.source;
   if (source?.type === 'saved') {
     const saved = (await import('./custom-lecture-plan')).customLectureOf(source)?.lecture;
-    return saved ? found(saved.steps, saved.name) : fault('unknown');
+    return saved ? { ok: true, ...saved } : fault('unknown');
   }
   if (all.has('run')) {
     await loadDetectedProtocol(text);

@@ -7,7 +7,14 @@ import { loadProtocol } from '../../engine/protocols/kit-registry';
 import { NON_RAFT_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { serializeAnyRun } from '../../engine/protocols/serialize-any-run';
-import { encodeLecture, type Lecture, lectureFromJson, lectureToJson } from '../../engine/share/lecture-file';
+import {
+  createLecture,
+  encodeLecture,
+  type Lecture,
+  type LectureStep,
+  lectureFromJson,
+  lectureToJson,
+} from '../../engine/share/lecture-file';
 import { createRaftRun, type Run } from '../../engine/sim';
 import { createTrace, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import { LANGUAGES, type Language } from '../../i18n';
@@ -61,7 +68,7 @@ const memory = () => {
 describe('a lecture with a name', () => {
   test('plays the example in both languages: every step is there, and it takes 45 minutes', async () => {
     for (const language of ['en', 'zh-CN'] as const) {
-      const { steps } = await planIn(language, { name: 'x', steps: EXAMPLE_LECTURE });
+      const { steps } = await planIn(language, createLecture('x', EXAMPLE_LECTURE));
       const challenges = EXAMPLE_LECTURE.filter(({ type }) => type === 'challenge').length;
       // One of the example's questions isn't followed by its own answer, so it gets a slide that states it.
       expect(steps.length).toBe(EXAMPLE_LECTURE.length + challenges + 1);
@@ -77,7 +84,7 @@ describe('a lecture with a name', () => {
       ...EXAMPLE_LECTURE,
       { type: 'challenge', challenge: levelChallengeId(LEVEL_IDS[0]), variant: 1 } as const,
     ];
-    const all = (await planIn('en', { name: '', steps })).steps;
+    const all = (await planIn('en', createLecture('', steps))).steps;
     const slides = withoutSolutions(all);
     const answers = all.filter(({ isQuestion }, i) => !isQuestion && all[i - 1]?.isQuestion);
     expect(answers.some(({ asks, continues }) => asks && !continues)).toBe(true);
@@ -99,16 +106,16 @@ describe('a lecture with a name', () => {
 
   test('can end with a section’s opening slide when its solutions are hidden', async () => {
     const steps = [{ type: 'chapter', chapter: '45-minutes', cue: 'tour-what-if-opening' } as const];
-    const plan = await planIn('en', { name: '', steps });
+    const plan = await planIn('en', createLecture('', steps));
     expect(plan.steps.map(({ frames }) => frames)).toEqual(['opening']);
     expect(withoutSolutions(plan.steps)).toEqual(plan.steps);
   });
 
   test('asks a challenge first and answers it in the next step; the answer is in the notes from the start', async () => {
-    const { steps: slides } = await planIn('en', {
-      name: '',
-      steps: [{ type: 'challenge', challenge: 'first-candidate', variant: 1, minutes: 3 }],
-    });
+    const { steps: slides } = await planIn(
+      'en',
+      createLecture('', [{ type: 'challenge', challenge: 'first-candidate', variant: 1, minutes: 3 }]),
+    );
     const [question, answer] = slides;
     expect(question.lines?.[0]).toMatch(startingWith(`${en.electionsChallenges['first-candidate'].parts.first}? `));
     expect(question.lines?.join()).toContain(`${en.challenges.choices.yes} · ${en.challenges.choices.no}`);
@@ -117,7 +124,7 @@ describe('a lecture with a name', () => {
     expect(answer.time).toBeGreaterThan(question.time);
     expect([question.minutes, answer.minutes]).toEqual([3, undefined]);
     const steps = [{ type: 'challenge', challenge: 'first-candidate', variant: 1 }] as const;
-    const chinese = await planIn('zh-CN', { name: '', steps });
+    const chinese = await planIn('zh-CN', createLecture('', steps));
     expect(chinese.steps[0].lines?.[0]).toMatch(
       startingWith(`${zh.electionsChallenges['first-candidate'].parts.first}？S1 · `),
     );
@@ -129,7 +136,7 @@ describe('a lecture with a name', () => {
     extendTrace(trace, 3_000_000);
     const commit = transitionsBetween(trace, 0, 3_000_000).find(({ rules }) => rules.includes('commitByCounting'));
     const at = commit?.at ?? 0;
-    const { steps } = await planIn('en', { name: '', steps: [{ type: 'run', run: encodeAnyRun(run), at }] });
+    const { steps } = await planIn('en', createLecture('', [{ type: 'run', run: encodeAnyRun(run), at }]));
     expect(steps[0].sentence.text).toMatchInlineSnapshot(
       `"Why is entry 1 committed? S1, S3, and S4 store entry 1 from term 1, the leader’s own term. Three of five is a majority."`,
     );
@@ -142,7 +149,7 @@ describe('a lecture with a name', () => {
   });
 
   test('lists bookmarks by their names, as the lecture of their run does', async () => {
-    const { steps } = await planIn('en', { name: '', steps: lectureStepsOfBookmarks(marked) });
+    const { steps } = await planIn('en', createLecture('', lectureStepsOfBookmarks(marked)));
     expect(steps.map(({ name, sentence }) => [name, sentence.text])).toEqual([
       ['Start', 'Start'],
       ['Quiet', 'Nobody leads.'],
@@ -151,7 +158,7 @@ describe('a lecture with a name', () => {
 
   test('takes steps from chapters on any protocol, and shows several at once', async () => {
     const chapters = await Promise.all(['leader-election', 'paxos', 'same-trouble'].map(lectureStepsOfChapter));
-    const { steps } = await planIn('en', { name: '', steps: chapters.flat() });
+    const { steps } = await planIn('en', createLecture('', chapters.flat()));
     expect(steps.length).toBe(chapters.flat().length);
     expect(new Set(steps.map(({ run }) => run.protocol))).toEqual(new Set([undefined, 'paxos', 'two-phase-commit']));
     const together = steps.flatMap((step) => (step.together ? [step.together] : []));
@@ -180,10 +187,10 @@ describe('a lecture with a name', () => {
   });
 
   test('asks about other protocols, too, and plays to the answer', async () => {
-    const { steps } = await planIn('en', {
-      name: '',
-      steps: [{ type: 'challenge', challenge: 'who-waits', variant: 1 }],
-    });
+    const { steps } = await planIn(
+      'en',
+      createLecture('', [{ type: 'challenge', challenge: 'who-waits', variant: 1 }]),
+    );
     const [question, answer] = steps;
     const [asked] = Object.values(en.twoPhaseCommitChallenges['who-waits'].parts);
     expect(question.lines).toEqual([`${asked}? 0 · 1 · 2 · 3 · 4`]);
@@ -197,7 +204,7 @@ test('a level asks the class for each decision, and says what Raft does', async 
   for (const id of LEVEL_IDS) {
     const steps = [{ type: 'challenge', challenge: levelChallengeId(id), variant: 1 }] as const;
     for (const language of LANGUAGES) {
-      const { steps: slides } = await planIn(language, { name: '', steps });
+      const { steps: slides } = await planIn(language, createLecture('', steps));
       expect(slides.length).toBeGreaterThanOrEqual(2);
       expect(slides.filter(({ isQuestion }) => isQuestion)).toHaveLength(slides.length / 2);
       expect(slides.map(({ time }) => time)).toEqual(slides.map(({ time }) => time).toSorted((a, b) => a - b));
@@ -226,7 +233,7 @@ const RELEASED_QUESTIONS = {
 
 test.each(Object.entries(RELEASED_QUESTIONS))('released links to the questions of %s open them', async (id, times) => {
   const step = { type: 'challenge', challenge: `server-${id}`, variant: 1 } as const;
-  const { steps } = await planIn('en', { name: '', steps: [step, step] });
+  const { steps } = await planIn('en', createLecture('', [step, step]));
   const opened = (stepId: string, at: number) => {
     const found = steps.find(({ id }) => id === stepId);
     return { asks: found?.isQuestion === true, isOnStep: found?.time === at - 1 };
@@ -264,14 +271,14 @@ describe('steps come from', () => {
   test('links of this page', async () => {
     const page = 'https://raft.example/';
     expect(await from(`${page}#story=leader-election&cue=vote`)).toEqual([
-      { type: 'chapter', chapter: 'leader-election', cue: 'vote' },
+      { id: '1', type: 'chapter', chapter: 'leader-election', cue: 'vote' },
     ]);
     expect((await from(`${page}#lecture=leader-election`)).length).toBe(16);
     expect(await from(`${page}#challenge=near-tie&v=4`)).toEqual([
-      { type: 'challenge', challenge: 'near-tie', variant: 4 },
+      { id: '1', type: 'challenge', challenge: 'near-tie', variant: 4 },
     ]);
     expect(await from(`${page}#server=restart`)).toEqual([
-      { type: 'challenge', challenge: 'server-restart', variant: 1 },
+      { id: '1', type: 'challenge', challenge: 'server-restart', variant: 1 },
     ]);
     expect(await from(`${page}#story=zab&cue=first`)).toHaveLength(14);
     expect(await from(`${page}#challenge=who-leads&v=4`)).toMatchObject([{ challenge: 'who-leads' }]);
@@ -282,13 +289,15 @@ describe('steps come from', () => {
       { at: 200_000 },
       { at: 100_000, name: 'Quiet', caption: 'Nobody leads.' },
     ]);
-    expect(await from(`${page}#lecture=named&steps=${encodeLecture({ name: 'x', steps: EXAMPLE_LECTURE })}`)).toEqual(
-      EXAMPLE_LECTURE,
+    expect(await from(`${page}#lecture=named&steps=${encodeLecture(createLecture('x', EXAMPLE_LECTURE))}`)).toEqual(
+      createLecture('x', EXAMPLE_LECTURE).steps,
     );
   });
 
   test('files of lectures and of runs', async () => {
-    expect(await from(lectureToJson({ name: 'x', steps: EXAMPLE_LECTURE }))).toEqual(EXAMPLE_LECTURE);
+    expect(await from(lectureToJson(createLecture('x', EXAMPLE_LECTURE)))).toEqual(
+      createLecture('x', EXAMPLE_LECTURE).steps,
+    );
     expect(await from(serializeAnyRun(marked))).toMatchObject([{ caption: 'Start' }, { caption: 'Nobody leads.' }]);
     const { bookmarks } = marked;
     for (const id of NON_RAFT_PROTOCOL_IDS)
@@ -312,10 +321,10 @@ describe('the lectures of this device', () => {
     const storage = memory();
     const shelf = createSavedLectureStore(storage);
     const first = shelf.add(empty);
-    const second = shelf.add({ name: 'Two', steps: EXAMPLE_LECTURE });
+    const second = shelf.add(createLecture('Two', EXAMPLE_LECTURE));
     shelf.remove(first);
     expect(createSavedLectureStore(storage).getState()).toEqual([
-      { id: second, changed: expect.any(Number), origin: null, lecture: { name: 'Two', steps: EXAMPLE_LECTURE } },
+      { id: second, changed: expect.any(Number), origin: null, lecture: createLecture('Two', EXAMPLE_LECTURE) },
     ]);
     shelf.restore();
     expect(
@@ -374,15 +383,15 @@ const assertFull = () => {
 
 test('edits leave no empty fields, so that equal lectures have equal links', () => {
   const [step, ...others] = EXAMPLE_LECTURE;
-  const lecture = { name: 'x', steps: [{ ...step, notes: 'Wait.' }, ...others] };
-  expect(withEditedLectureStep(lecture, 0, { notes: '' })).toEqual({ name: 'x', steps: EXAMPLE_LECTURE });
+  const lecture = createLecture('x', [{ ...step, notes: 'Wait.' }, ...others]);
+  expect(withEditedLectureStep(lecture, 0, { notes: '' })).toEqual(createLecture('x', EXAMPLE_LECTURE));
   expect(plannedLectureMinutes(withEditedLectureStep(lecture, 0, { minutes: 0 }))).toBe(43);
   expect(moveLectureStep(moveLectureStep(lecture, 0, 5), 5, 0)).toEqual(lecture);
   expect(['12', ' 5 min', 'x', '99999', '1.5', '2,4'].map(parseMinutes)).toEqual([12, 5, 0, 600, 2, 2]);
 });
 
 test('a button that is pressed again moves the same step, although its row has another one now', () => {
-  const next = moveLectureStep({ name: '', steps: EXAMPLE_LECTURE }, 5, 4);
+  const next = moveLectureStep(createLecture('', EXAMPLE_LECTURE), 5, 4);
   const last = { row: 5, by: -1, at: 4, steps: next.steps } as const;
   expect(lectureStepToMove(next, 5, -1, last)).toBe(4);
   // After another button, or after another change to the lecture, the step in the button's row moves.
@@ -405,7 +414,9 @@ describe('splitting a part', () => {
     'preserves every slide of %s',
     async (chapter) => {
       const starts = (await loadStoryPlan(chapter, 'en'))!.steps.filter(({ part }) => part !== undefined);
-      const parts = starts.map(({ id }) => ({ type: 'part', chapter, cue: id, minutes: 3, notes: 'Mine' }) as const);
+      const parts = starts.map(
+        ({ id }, i) => ({ id: `${i}`, type: 'part', chapter, cue: id, minutes: 3, notes: 'Mine' }) as const,
+      );
       const steps = (await Promise.all(parts.map((part) => splitLecturePart(part, 'en')))).flat();
       const split = { name: 'Monday', steps };
       expect(steps.length).toBeGreaterThan(parts.length);
@@ -415,26 +426,26 @@ describe('splitting a part', () => {
   );
 
   test('returns no steps for an unknown part', async () => {
-    expect(await splitLecturePart({ type: 'part', chapter: 'tour', cue: 'no-such-step' }, 'en')).toEqual([]);
+    expect(await splitLecturePart({ id: '1', type: 'part', chapter: 'tour', cue: 'no-such-step' }, 'en')).toEqual([]);
   });
 });
 
 test('a ready-made slide’s notes stay cleared', async () => {
   const spoken = (await loadStoryPlan('45-minutes', 'en'))?.steps.find(({ speech }) => speech);
-  const lecture: Lecture = { name: '', steps: [{ type: 'chapter', chapter: '45-minutes', cue: spoken?.id ?? '' }] };
+  const lecture: Lecture = createLecture('', [{ type: 'chapter', chapter: '45-minutes', cue: spoken?.id ?? '' }]);
   const notesOf = async (one: Lecture) => (await planIn('en', one)).steps.find(({ id }) => id === '1')?.notes;
   expect(await notesOf(lecture)).toContain(spoken?.speech);
   const cleared = withEditedLectureStep(lecture, 0, { notes: '' });
   expect(await notesOf(withEditedLectureStep(cleared, 0, { minutes: 2 }))).toBe('');
 });
 
-test.each<Lecture['steps'][number]>([
+test.each<LectureStep>([
   { type: 'challenge', challenge: 'healing', variant: 2 },
   { type: 'part', chapter: 'tour', cue: 'lacks' },
   { type: 'scenario', text: '? Ready?\n- [ ] Yes\n- [ ] No\n' },
 ])('a $type that is asked twice gets new polls, and the first ones keep their IDs', async (step) => {
-  const pollsOf = async (steps: Lecture['steps']) => {
-    const slides = (await planIn('en', { name: '', steps })).steps;
+  const pollsOf = async (steps: readonly LectureStep[]) => {
+    const slides = (await planIn('en', createLecture('', steps))).steps;
     const all = slides.flatMap((slide, i) => [
       slide,
       ...stepsBehindTurn(slides, i).map((one) => one.step as SlideStep),

@@ -8,6 +8,7 @@ import { loadProtocol } from '../../engine/protocols/kit-registry';
 import type { Sentence } from '../../engine/scenario-text';
 import {
   decodeLecture,
+  type IdentifiedStep,
   type Lecture,
   type LectureChallengeStep,
   type LectureChapterStep,
@@ -15,6 +16,7 @@ import {
   type LectureRunStep,
   type LectureScenarioStep,
   type LectureStep,
+  withoutIdentity,
 } from '../../engine/share/lecture-file';
 import { type AnyRun, asScript } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
@@ -57,13 +59,21 @@ export function customLectureOf(source: CustomSource): LecturePlan['custom'] {
 export async function loadLinkedLecturePlan(source: CustomSource, context: PlanContext): Promise<LecturePlan | null> {
   const custom = customLectureOf(source);
   const plan = custom && (await loadCustomLecturePlan(custom.lecture, context));
-  if (!plan?.steps.length) return null;
-  const steps = source.type === 'saved' ? plan.steps.map((slide) => ({ ...slide, key: keyOf(slide) })) : plan.steps;
+  if (!custom || !plan?.steps.length) return null;
+  const withKey = (slide: SlideStep) => ({ ...slide, key: keyOf(slide, stepOfSlide(custom.lecture.steps, slide)) });
+  const steps = source.type === 'saved' ? plan.steps.map(withKey) : plan.steps;
   return { ...plan, steps, custom, home: custom?.id && `#teach=${custom.id}` };
 }
 
-const keyOf = ({ origin, follows, name, time, isQuestion }: SlideStep): string =>
-  hashOf(String([isQuestion, origin?.story ? [origin.story, origin.stepId] : [follows?.stepId, name, time]]));
+/** Undefined for the title slide and the summary, which are generated. */
+const stepOfSlide = (steps: Lecture['steps'], { id }: SlideStep): IdentifiedStep | undefined =>
+  steps[Number.parseInt(id, 10) - 1];
+
+/** Uses a step's ID only up to its hyphen, so that splitting a part keeps its slides' keys. */
+function keyOf({ origin, follows, name, time, isQuestion }: SlideStep, step: IdentifiedStep | undefined): string {
+  const shown = origin?.story ? [origin.story, origin.stepId] : [follows?.stepId, name, time];
+  return `${step?.id.split('-')[0] ?? ''}-${hashOf(String([isQuestion, shown]))}`;
+}
 
 /** Rejects when loading fails. */
 export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
@@ -71,26 +81,34 @@ export async function loadCustomLecturePlan({ name, steps }: Lecture, context: P
   const all = await Promise.all(steps.map(load));
   const groups = all.map((slides, i) => ({ slides, isWhole: ['part', 'scenario'].includes(steps[i].type) }));
   const framed = await withOpeningsAndRules(name, groups, context.texts.language);
-  return { title: name, steps: withSeparatePolls(await withAnsweredQuestions(framed, context.texts.language)) };
+  return { title: name, steps: withSeparatePolls(await withAnsweredQuestions(framed, context.texts.language), steps) };
 }
 
-/** Gives a question new votes each time it's asked. The first time keeps its ID, which class files refer to. */
-function withSeparatePolls(slides: readonly SlideStep[]): readonly SlideStep[] {
-  const asked = new Map<string, number>();
-  const separated = <S extends Step & Partial<SlideStep>>(slide: S): S => {
+/**
+ * Numbers each poll by its step's `repeat`. Two steps can still claim the same number, as when an older file has both a
+ * part and one of its questions, and then the later step takes the next free one.
+ */
+function withSeparatePolls(slides: readonly SlideStep[], steps: Lecture['steps']): readonly SlideStep[] {
+  const asked = new Map<string, readonly number[]>();
+  const separated = <S extends Step & Partial<SlideStep>>(slide: S, repeat: number): S => {
     const { poll, question, isQuestion } = slide;
     if (poll === undefined) return slide;
-    const n = (asked.get(poll.question) ?? 0) + (isQuestion ? 1 : 0);
-    asked.set(poll.question, n);
+    const taken = asked.get(poll.question) ?? [];
+    let n = isQuestion ? repeat : (taken.at(-1) ?? repeat);
+    if (isQuestion) {
+      while (taken.includes(n)) n++;
+      asked.set(poll.question, [...taken, n]);
+    }
+    const behind = (step: Step) => separated(step, repeat);
     const turn = question?.turn && {
       ...question.turn,
-      detours: Object.fromEntries(Object.entries(question.turn.detours).map(([i, step]) => [i, separated(step)])),
-      secondCase: question.turn.secondCase?.map((step) => separated(step)) as StepPair | undefined,
+      detours: Object.fromEntries(Object.entries(question.turn.detours).map(([i, step]) => [i, behind(step)])),
+      secondCase: question.turn.secondCase?.map(behind) as StepPair | undefined,
     };
-    const own = { ...poll, question: repeatedPollId(poll.question, n) };
-    return n < 2 ? slide : { ...slide, poll: own, question: question && { ...question, turn } };
+    const own = n < 2 ? poll : { ...poll, question: repeatedPollId(poll.question, n) };
+    return { ...slide, poll: own, ...(question && { question: { ...question, turn } }) };
   };
-  return slides.map(separated);
+  return slides.map((slide) => separated(slide, stepOfSlide(steps, slide)?.repeat ?? 1));
 }
 
 export const countSlidesOfLecture = async (lecture: Lecture, context: PlanContext): Promise<number> =>
@@ -201,11 +219,16 @@ const partAround = (slides: readonly SlideStep[], cue: string): readonly SlideSt
   partsOf(slides).find(({ steps }) => steps.some(({ id }) => id === cue))?.steps ?? [];
 
 /** One step for each slide of a part, or none if the part is unknown. Rejects when loading fails. */
-export async function splitLecturePart(part: LecturePartStep, language: Language): Promise<LectureChapterStep[]> {
+export async function splitLecturePart(
+  part: IdentifiedStep & LecturePartStep,
+  language: Language,
+): Promise<IdentifiedStep[]> {
   const { chapter, cue } = upgradeLectureStep(part);
   const slides = partAround((await loadStoryPlan(chapter, language, cue))?.steps ?? [], cue);
   return withFrameSlides(slides, null).map(({ id }) => ({
-    ...(id === slides[0].id && part),
+    id: `${part.id}-${id}`,
+    ...(part.repeat && { repeat: part.repeat }),
+    ...(id === slides[0].id && withoutIdentity(part)),
     type: 'chapter',
     chapter,
     cue: id,

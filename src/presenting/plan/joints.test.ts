@@ -1,7 +1,9 @@
 /** Each slide must follow from the previous one, even when the lecture skips steps between them. */
+
 import { describe, expect, test } from 'vitest';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { LECTURE_EDITIONS } from '../../content/tours/catalog';
+import { createLecture } from '../../engine/share/lecture-file';
 import { LANGUAGES, loadTexts } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 import { importLinkCodec } from '../../store';
@@ -38,7 +40,7 @@ describe.each(LANGUAGES)('in %s', async (language) => {
   test('the key steps of each part keep its joints, and end by Raft’s rules', async () => {
     const faults = (await TOUR_PARTS.load(language)).map(async ({ tour, id }) => {
       const plan = await loadCustomLecturePlan(
-        { name: '', steps: [{ type: 'part', chapter: tour.id, cue: id }] },
+        createLecture('', [{ type: 'part', chapter: tour.id, cue: id }]),
         context,
       );
       const shown = keyStepsOf(plan.steps).filter(({ heading }) => heading === undefined);

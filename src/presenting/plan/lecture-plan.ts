@@ -11,7 +11,7 @@ import { mentionsInCaption } from '../../store/texts/caption-mentions';
 import type { ClassPollQuestion } from '../poll';
 
 export interface SlideStep extends Step {
-  /** Identifies a slide of a saved lecture by what it shows, because its ID is a position, which edits can shift. */
+  /** Finds a saved lecture's slide after edits. It's the stored ID of its step, a hyphen, and a hash of what it shows. */
   readonly key?: string;
   /** Marks the slide that introduces a part (`opening`) or the one that states its rule at the end (`rule`). */
   readonly frames?: 'opening' | 'rule';

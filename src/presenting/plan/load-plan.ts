@@ -9,6 +9,7 @@ import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adap
 import { plainSentence } from '../../steps/step';
 import type { LinkCodec } from '../../store';
 import { nextTurn } from '../../store/next-turn';
+import { isEarlierSlideKey } from '../../upgrade/urls';
 import type { LectureAddress } from '../lecture-address';
 import { loadAutoCaptions, loadKeyMomentSteps } from './auto-captions';
 import {
@@ -41,15 +42,17 @@ export async function loadLecturePlan(
   return found;
 }
 
-/** Follows a slide that edits have moved since the URL was written. If it's gone, the one in its place starts afresh. */
+/** Follows a slide that edits have moved since the URL was written. If it's gone, the nearest one starts afresh. */
 export function addressAfterEdits(address: LectureAddress, { steps }: LecturePlan): LectureAddress {
   const { key, stepId } = address;
   if (key === undefined) return address;
   const distance = ({ id }: SlideStep) =>
     id === stepId ? -1 : Math.abs((Number.parseInt(id, 10) || 0) - (Number.parseInt(stepId ?? '', 10) || 0));
   const nearest = steps.toSorted((a, b) => distance(a) - distance(b));
-  const same = nearest.find((step) => step.key === key);
-  return same ? { ...address, stepId: same.id } : { ...address, stepId: nearest[0].id, time: null, now: null };
+  const same = nearest.find((step) => step.key === key || isEarlierSlideKey(key, step.key));
+  if (same) return { ...address, stepId: same.id };
+  const ofSameStep = nearest.find((step) => step.key?.split('-')[0] === key.split('-')[0]);
+  return { ...address, stepId: (ofSameStep ?? nearest[0]).id, time: null, now: null };
 }
 
 async function framed(plan: LecturePlan, { language }: Texts): Promise<LoadedPlan> {

@@ -1,7 +1,7 @@
 import { max, sum } from 'd3';
 import { expect, test } from 'vitest';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import { encodeLecture } from '../../engine/share/lecture-file';
+import { createLecture, encodeLecture } from '../../engine/share/lecture-file';
 import { PREVIEW_EVENTS, SECOND, withBookmarks } from '../../engine/sim';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { transitionsPerTurn } from '../../testing/runs/count-transitions';
@@ -33,7 +33,7 @@ test.each([
   ['key moments', `#lecture=own&run=${linkWith()}&t=${LATE / 1000}`],
   [
     'saved steps',
-    `#lecture=named&steps=${encodeLecture({ name: '', steps: [{ type: 'run', run: linkWith(), at: LATE }] })}`,
+    `#lecture=named&steps=${encodeLecture(createLecture('', [{ type: 'run', run: linkWith(), at: LATE }]))}`,
   ],
 ])('a long run’s %s are simulated in slices', async (_, hash) => {
   const counts = await transitionsPerTurn(async () => {

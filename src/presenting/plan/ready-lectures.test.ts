@@ -4,7 +4,7 @@ import { loadStory } from '../../activities/chapter/load-story';
 import { slidesOfSection, tourSectionsOf } from '../../content/ready-lectures';
 import { defaultEditionOf, editionsOf, LECTURE_EDITIONS, READY_LECTURES } from '../../content/tours/catalog';
 import { candidatesOf } from '../../engine/log-questions';
-import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
+import { createLecture, LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
 import { leadersOf } from '../../engine/trace/reach';
 import { createLazyCache, LANGUAGES, LISTING_TEXTS, loadTexts, NOTICE_TEXTS, READY_LECTURE_TEXTS } from '../../i18n';
@@ -192,7 +192,10 @@ test('an instructor’s notes replace the speech, and a handout prints only what
   const step = { type: 'chapter', chapter: defaultEditionOf('45-minutes'), cue: 'tour-term' } as const;
   const { sentence, speech, notes: builtIn } = (await slidesOf(step.chapter)).find(({ id }) => id === step.cue)!;
   const steps = [step, { ...step, notes: `${builtIn}\nAsk Row 3.` }, { ...step, notes: 'Private' }];
-  const { steps: slides } = await loadCustomLecturePlan({ name: '', steps }, { texts: await loadTexts('en'), links });
+  const { steps: slides } = await loadCustomLecturePlan(createLecture('', steps), {
+    texts: await loadTexts('en'),
+    links,
+  });
   expect(slides.map(({ notes }) => notes)).toEqual([builtIn, `${builtIn}\nAsk Row 3.`, 'Private']);
   const printed = `${sentence.text} ${speech}`;
   expect(captionsOf(slides.map(withSpeechInCaption))).toEqual([printed, printed, sentence.text]);
@@ -228,7 +231,10 @@ test('the times that an instructor entered still end where they did', async () =
     { type: 'text', title: 'Break', minutes: 5 },
     { type: 'chapter', chapter: 'tour', cue: 'apart', minutes: 2 },
   ] as const;
-  const { steps: slides } = await loadCustomLecturePlan({ name: '', steps }, { texts: await loadTexts('en'), links });
+  const { steps: slides } = await loadCustomLecturePlan(createLecture('', steps), {
+    texts: await loadTexts('en'),
+    links,
+  });
   expect([2, 1, 0].map((left) => plannedMinutesUntil(slides, slides.length - left))).toEqual([7, 12, 14]);
 });
 

@@ -1,6 +1,8 @@
 /** Links and saved copies refer to the ready-made lectures by edition and slide, so these must keep their meaning. */
+
 import { describe, expect, test } from 'vitest';
 import { defaultEditionOf, readyLectureOf } from '../../content/tours/catalog';
+import { createLecture } from '../../engine/share/lecture-file';
 import { createLazyCache, loadTexts } from '../../i18n';
 import { importLinkCodec } from '../../store';
 import releasedSlides from '../../testing/released/lecture-slides.txt?raw';
@@ -48,7 +50,7 @@ describe.each([...new Set(rows.map(([edition]) => edition))])('as released, %s',
     const steps = sections.map(
       ([first]) => ({ type: 'part', chapter: edition, cue: first.replace('-opening', '') }) as const,
     );
-    const saved = await loadCustomLecturePlan({ name: 'Mine', steps }, context);
+    const saved = await loadCustomLecturePlan(createLecture('Mine', steps), context);
     expect(slides.map(({ id }) => id)).toEqual(sections.flat());
     expect(saved.steps.map(contentOf)).toEqual(slides.map(contentOf));
   });

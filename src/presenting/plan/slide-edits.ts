@@ -1,8 +1,7 @@
 /** Finds the step of a saved lecture that stands for a slide, so that the slide can be edited on its own. */
 import { readyLectureOf } from '../../content/tours/catalog';
-import type { Lecture, LectureStep } from '../../engine/share/lecture-file';
+import { createLecture, type IdentifiedStep, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
 import type { Language } from '../../i18n';
-import { placeInLaterVersion } from '../lecture-edits';
 import { splitLecturePart } from './custom-lecture-plan';
 import type { LecturePlan, SlideStep } from './lecture-plan';
 
@@ -10,10 +9,10 @@ import type { LecturePlan, SlideStep } from './lecture-plan';
 export function lectureOfStory(chapter: string, { title, steps }: LecturePlan): Lecture {
   const type = steps[0]?.part === undefined ? 'chapter' : 'part';
   const starts = steps.filter(({ part }) => type === 'chapter' || part !== undefined);
-  return {
-    name: title,
-    steps: starts.map(({ id, minutes }) => ({ type, chapter, cue: id, ...(minutes && { minutes }) })),
-  };
+  return createLecture(
+    title,
+    starts.map(({ id, minutes }) => ({ type, chapter, cue: id, ...(minutes && { minutes }) })),
+  );
 }
 
 export interface IsolatedSlide {
@@ -24,19 +23,26 @@ export interface IsolatedSlide {
 
 async function splitAt(lecture: Lecture, at: number, language: Language) {
   const step = lecture.steps[at];
-  const steps: readonly LectureStep[] = step.type === 'part' ? await splitLecturePart(step, language) : [step];
+  const steps: Lecture['steps'] = step.type === 'part' ? await splitLecturePart(step, language) : [step];
   return { steps, lecture: { ...lecture, steps: lecture.steps.toSpliced(at, 1, ...steps) } };
 }
 
-/** Gives a slide its own step in a copy made by `lectureOfStory`. Returns null if the slide is generated. */
-export async function isolateStorySlide(copy: Lecture, id: string, language: Language): Promise<IsolatedSlide | null> {
-  for (const at of copy.steps.keys()) {
-    const { steps, lecture } = await splitAt(copy, at, language);
-    const offset = steps.findIndex((step) => 'cue' in step && step.cue === id);
+async function isolateFirst(
+  whole: Lecture,
+  matches: (step: IdentifiedStep) => boolean,
+  language: Language,
+): Promise<IsolatedSlide | null> {
+  for (const at of whole.steps.keys()) {
+    const { steps, lecture } = await splitAt(whole, at, language);
+    const offset = steps.findIndex(matches);
     if (offset >= 0) return { lecture, at: at + offset };
   }
   return null;
 }
+
+/** Gives a slide its own step in a copy made by `lectureOfStory`. Returns null if the slide is generated. */
+export const isolateStorySlide = (copy: Lecture, id: string, language: Language): Promise<IsolatedSlide | null> =>
+  isolateFirst(copy, (step) => 'cue' in step && step.cue === id, language);
 
 /** Gives a slide its own step in a saved lecture. Returns null if the slide is generated or comes from a scenario. */
 export async function isolateSlide(
@@ -53,25 +59,21 @@ export async function isolateSlide(
   return offset < steps.length ? { lecture, at: at + offset } : null;
 }
 
-/** The editions of a ready-made lecture have the same ID for the same slide. */
-const inAnyEdition = (step: LectureStep): LectureStep =>
-  'chapter' in step ? { ...step, chapter: readyLectureOf(step.chapter) ?? step.chapter } : step;
-
-/** Finds the same slide in a later version of the lecture, or in a copy of another edition. Null if it isn't there. */
-export async function relocateSlide(
+/**
+ * Finds the same slide in a later version of the lecture. Null if it isn't there.
+ *
+ * @param isReadyMade whether `seen` is a ready-made lecture. A copy of it may have other step IDs and be of another
+ * edition, but it has the same `cue` for the same slide.
+ */
+export function relocateSlide(
   seen: IsolatedSlide,
   latest: Lecture,
+  isReadyMade: boolean,
   language: Language,
 ): Promise<IsolatedSlide | null> {
-  // The two versions may have split different parts, so they're compared slide by slide.
-  const slidesOf = async (whole: Lecture) => {
-    const parts = await Promise.all(whole.steps.map((_, at) => splitAt(whole, at, language)));
-    return parts.flatMap(({ steps, lecture }, at) => steps.map((step, i) => ({ step, lecture, at: at + i })));
-  };
-  const versions = await Promise.all([seen.lecture, latest].map(slidesOf));
-  const [before, later] = versions.map((slides) => slides.map(({ step }) => inAnyEdition(step)));
-  const at = versions[0].findIndex(({ step }) => step === seen.lecture.steps[seen.at]);
-  return versions[1][placeInLaterVersion(before, at, later)] ?? null;
+  const identify = (step: IdentifiedStep) =>
+    isReadyMade ? 'cue' in step && `${readyLectureOf(step.chapter)} ${step.cue}` : step.id;
+  return isolateFirst(latest, (step) => identify(step) === identify(seen.lecture.steps[seen.at]), language);
 }
 
 /**

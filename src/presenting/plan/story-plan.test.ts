@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
-import { decodeLecture, encodeLecture, type Lecture } from '../../engine/share/lecture-file';
+import { createLecture, decodeLecture, encodeLecture, type Lecture } from '../../engine/share/lecture-file';
 import { type Run, withRecordedAction } from '../../engine/sim';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { storyOfLesson } from '../../steps/lesson-story';
@@ -66,14 +66,11 @@ test('a file, a text and both links of a scenario are one step', async () => {
 });
 
 test('texts and scenarios make a lecture, in which a faulty scenario keeps its place', async () => {
-  const lecture: Lecture = {
-    name: 'Week 5',
-    steps: [
-      { type: 'text', title: 'Elections', caption: 'Who may lead?' },
-      { type: 'scenario', text: 'S1: 2 1' },
-      { type: 'scenario', text: TEXT, minutes: 3 },
-    ],
-  };
+  const lecture: Lecture = createLecture('Week 5', [
+    { type: 'text', title: 'Elections', caption: 'Who may lead?' },
+    { type: 'scenario', text: 'S1: 2 1' },
+    { type: 'scenario', text: TEXT, minutes: 3 },
+  ]);
   expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });
   const { steps } = await loadCustomLecturePlan(lecture, { texts, links });
   expect(steps.map(({ id }) => id)).toEqual(['1', '2', '3', '3-2', '3-3', '3-3-answer']);

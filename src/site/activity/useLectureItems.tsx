@@ -13,8 +13,8 @@ export interface ChallengeVariant {
 }
 
 async function presentChallenge(place: ChallengeVariant): Promise<void> {
-  const { encodeLecture } = await import('../../engine/share/lecture-file');
-  navigate(`#lecture=named&steps=${encodeLecture({ name: '', steps: [{ type: 'challenge', ...place }] })}`);
+  const { createLecture, encodeLecture } = await import('../../engine/share/lecture-file');
+  navigate(`#lecture=named&steps=${encodeLecture(createLecture('', [{ type: 'challenge', ...place }]))}`);
 }
 
 /** Registers the S key, which presents the question as a lecture. */

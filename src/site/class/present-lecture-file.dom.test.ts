@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type Lecture, lectureToJson } from '../../engine/share/lecture-file';
+import { createLecture, type Lecture, lectureToJson } from '../../engine/share/lecture-file';
 import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { presentLectureFile } from './present-lecture-file';
 
-const lectureOf = (title: string): Lecture => ({ name: 'Monday', steps: [{ type: 'text', title }] });
+const lectureOf = (title: string): Lecture => createLecture('Monday', [{ type: 'text', title }]);
 const [FILE, EDITED] = [lectureOf('Why Raft?'), lectureOf('Why replicate?')];
 
 beforeEach(() => localStorage.clear());

@@ -1,4 +1,4 @@
-import { lectureFromJson } from '../../engine/share/lecture-file';
+import { contentsOfLecture, lectureFromJson } from '../../engine/share/lecture-file';
 import { hashText } from '../../engine/utils';
 import { NO_LECTURE_OVERLAYS } from '../../presenting/overlay-state';
 import { getSavedLectureStore, savedIdOf, savedLectureAddress } from '../../presenting/saved-lectures';
@@ -14,7 +14,7 @@ export async function presentLectureFile(key: string): Promise<void> {
   const file = lectureFromJson(await loadLectureFile(key));
   if (!file.ok) throw new Error(file.fault.code);
   const shelf = getSavedLectureStore();
-  const idKey = `raftarium.class-file.${hashText(JSON.stringify(file.value))}`;
+  const idKey = `raftarium.class-file.${hashText(contentsOfLecture(file.value))}`;
   const saved = shelf.refresh().find(({ id }) => id === loadText(idKey)) ?? {
     id: savedIdOf(file.value) ?? shelf.add(file.value),
     lecture: file.value,

@@ -1,8 +1,9 @@
 import { afterEach, expect, test } from 'vitest';
-import type { Lecture } from '../../engine/share/lecture-file';
+import { createLecture, type Lecture } from '../../engine/share/lecture-file';
 import {
   moveLectureStep,
   restoreLectureStep,
+  withAppendedSteps,
   withEditedLectureStep,
   withoutLectureStep,
 } from '../../presenting/lecture-edits';
@@ -15,10 +16,10 @@ afterEach(() => {
   sessionStorage.clear();
 });
 
-const TEXTS: Lecture = {
-  name: 'Mine',
-  steps: ['a', 'b', 'c'].map((caption) => ({ type: 'text', title: '', caption })),
-};
+const TEXTS: Lecture = createLecture(
+  'Mine',
+  ['a', 'b', 'c'].map((caption) => ({ type: 'text', title: '', caption })),
+);
 const reword = (lecture: Lecture, at: number, caption: string) => withEditedLectureStep(lecture, at, { caption });
 const captionsOf = ({ steps }: Lecture) => steps.map(({ caption }) => caption).join('');
 const stored = () =>
@@ -58,8 +59,14 @@ test('an edit goes into the copy that the other window saved while the dialog wa
   expect(stored()).toEqual(['ABc']);
 });
 
+test('an edit finds the second of two identical slides after another tab has removed the first', async () => {
+  const twins = createLecture('Mine', [TEXTS.steps[0], TEXTS.steps[0], TEXTS.steps[2]]);
+  await afterOtherTab(twins, withoutLectureStep(twins, 0))();
+  expect(stored()).toEqual(['Bc']);
+});
+
 test('a slide is found after another tab has split its part', async () => {
-  const original: Lecture = { name: 'Tour', steps: [{ type: 'part', chapter: 'tour', cue: 'leader' }] };
+  const original: Lecture = createLecture('Tour', [{ type: 'part', chapter: 'tour', cue: 'leader' }]);
   const isolated = (await isolateStorySlide(original, 'leader', 'en'))!;
   await afterOtherTab(original, reword(isolated.lecture, isolated.at - 1, 'A'), isolated)();
   expect(stored()).toEqual(['AB']);
@@ -77,10 +84,7 @@ test.each([
 });
 
 test('an edit of one edition goes into the copy of another, and reports the notes that it would overwrite', async () => {
-  const copyOf = (chapter: string): Lecture => ({
-    name: 'Mine',
-    steps: [{ type: 'part', chapter, cue: 'tour-ready' }],
-  });
+  const copyOf = (chapter: string): Lecture => createLecture('Mine', [{ type: 'part', chapter, cue: 'tour-ready' }]);
   const [isolated, old] = await Promise.all(
     ['45-minutes-core', '45-minutes-short'].map(async (id) => (await isolateStorySlide(copyOf(id), 'tour-log', 'en'))!),
   );
@@ -92,6 +96,7 @@ test('an edit of one edition goes into the copy of another, and reports the note
   const edit = {
     id: shelf.add(withNotes('Old')(old).lecture, '45-minutes-short'),
     original,
+    origin: '45-minutes-core',
     isolated,
     language: 'en',
     apply: withNotes('New'),
@@ -105,8 +110,9 @@ test('an edit of one edition goes into the copy of another, and reports the note
 
 test.each([0, 1, 2])('undoing the removal of slide %i restores its time and keeps later edits', (at) => {
   const steps = ['a', 'b', 'c'].map((cue) => ({ type: 'chapter', chapter: 'tour', cue }) as const);
-  const before = withEditedLectureStep({ name: 'Mine', steps }, at, { minutes: 5 });
-  const edit = (lecture: Lecture) => ({ name: 'Renamed', steps: [...TEXTS.steps, ...lecture.steps] });
+  const before = withEditedLectureStep(createLecture('Mine', steps), at, { minutes: 5 });
+  const added = withAppendedSteps(before, TEXTS.steps).steps.slice(3);
+  const edit = (lecture: Lecture) => ({ name: 'Renamed', steps: [...added, ...lecture.steps] });
   expect(restoreLectureStep(before, at, edit(withoutLectureStep(before, at)))).toEqual({
     lecture: edit(before),
     at: at + 3,

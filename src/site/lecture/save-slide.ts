@@ -43,7 +43,9 @@ export async function saveSlide(edit: SlideEdit, shelf = getSavedLectureStore())
   const findSaved = () => shelf.refresh().find(({ id }) => id === edit.id);
   const saved = findSaved();
   const latest = saved?.lecture ?? original;
-  const found = isSame(latest, original) ? isolated : await relocateSlide(isolated, latest, edit.language);
+  const found = isSame(latest, original)
+    ? isolated
+    : await relocateSlide(isolated, latest, Boolean(edit.origin), edit.language);
   // Finding the slide can take a download, which gives other tabs time to save again.
   if (!isSame(latest, findSaved()?.lecture ?? original)) return saveSlide(edit, shelf);
   if (found === null && accepted?.type !== 'gone') return { type: 'gone' };

@@ -2,11 +2,13 @@ import { memo, type ReactNode, type RefObject, useEffect, useMemo, useRef, useSt
 import { flushSync } from 'react-dom';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import {
+  type IdentifiedStep,
   LECTURE_LIMITS,
   type Lecture,
   type LecturePartStep,
   type LectureStep,
   lectureToJson,
+  withoutIdentity,
 } from '../../engine/share/lecture-file';
 import {
   CHALLENGE_LIST_TEXTS,
@@ -76,11 +78,11 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const [undos, setUndos] = useState<readonly Undo[]>([]);
   const addUndo = (undo: Undo) => setUndos((earlier) => [...earlier, undo]);
   const undoIndex = undos.findLastIndex((undo) => undo(lecture) !== undefined);
-  const [open, setOpen] = useState(-1);
+  const [openId, setOpenId] = useState<string | null>(null);
   /** The index at which to insert new steps, or null to append them. */
   const [place, setPlace] = useState<number | null>(null);
   const closeRow = () => {
-    setOpen(-1);
+    setOpenId(null);
     setPlace(null);
   };
   const [dragged, setDragged] = useState<Drag | null>(null);
@@ -101,45 +103,47 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     const from = lectureStepToMove(lecture, row, by, push.current);
     const at = from + by;
     if (at < 0 || at >= lecture.steps.length) return;
-    change((one) => {
-      const next = moveLectureStep(one, from, at);
-      push.current = { row, by, at, steps: next.steps };
-      return next;
+    flushSync(() => {
+      change((one) => {
+        const next = moveLectureStep(one, from, at);
+        push.current = { row, by, at, steps: next.steps };
+        return next;
+      });
+      if (lecture.steps[from].id === openId) setPlace(at + 1);
+      else closeRow();
     });
-    if (open === from) setOpen(at);
-    else if (open >= 0) setOpen(-1);
-    setPlace(open === from ? at + 1 : null);
     // The focus follows the moved step. After a click, the page doesn't scroll, so the pointer stays over the same row.
     const button = rows.current?.children[at].querySelector<HTMLElement>(by < 0 ? '.is-earlier' : '.is-later');
-    button?.focus({ preventScroll: isPointed });
+    button?.focus({ preventScroll: true });
+    if (!isPointed) button?.scrollIntoView({ block: 'nearest' });
   };
   const moveTo = (from: number, to: number) => {
     if (from === to) return;
-    changeWithUndo((one) => moveLectureStep(one, from, to));
+    flushSync(() => changeWithUndo((one) => moveLectureStep(one, from, to)));
     tools.say(texts.moved(from + 1, to + 1));
     closeRow();
     rows.current?.children[to].querySelector<HTMLElement>('.editor__what')?.focus();
   };
-  const changeCluster = async (at: number) => {
-    const slide = slides?.get(keyOf(lecture.steps[at]));
-    const step = slide && (await import('./scenario-step-of-slide')).scenarioStepOfSlide(lecture.steps[at], slide);
-    tools.say(step ? texts.clusterChanged : texts.noTable);
-    if (!step) return;
-    changeWithUndo((one) =>
-      isSame(one.steps[at], lecture.steps[at]) ? { ...one, steps: one.steps.with(at, step) } : one,
-    );
-  };
-  const split = async (at: number, part: LecturePartStep) => {
-    const steps = await splitLecturePart(part, language);
-    if (steps.length === 0) return tools.say(texts.unknownStep);
-    // The lecture may have been edited while the part was loading.
+  /** Replaces a step, unless it was edited or removed while its replacement was loading. */
+  const replace = (step: IdentifiedStep, steps: Lecture['steps']) => {
     const current = getSavedLectureStore()
-      .getState()
+      .refresh()
       .find((saved) => saved.id === id)?.lecture;
-    if (current === undefined || !isSame(current.steps[at], part)) return;
+    if (!current?.steps.some((one) => isSame(one, step))) return;
     if (current.steps.length - 1 + steps.length > LECTURE_LIMITS.steps)
       return tools.say(texts.faults.full(LECTURE_LIMITS.steps));
-    changeWithUndo((one) => ({ ...one, steps: one.steps.toSpliced(at, 1, ...steps) }));
+    changeWithUndo((one) => ({ ...one, steps: one.steps.flatMap((kept) => (kept.id === step.id ? steps : kept)) }));
+  };
+  const changeCluster = async (step: IdentifiedStep) => {
+    const slide = slides?.get(keyOf(step));
+    const scenario = slide && (await import('./scenario-step-of-slide')).scenarioStepOfSlide(step, slide);
+    tools.say(scenario ? texts.clusterChanged : texts.noTable);
+    if (scenario) replace(step, [{ id: step.id, ...scenario }]);
+  };
+  const split = async (part: IdentifiedStep & LecturePartStep) => {
+    const steps = await splitLecturePart(part, language);
+    if (steps.length === 0) return tools.say(texts.unknownStep);
+    replace(part, steps);
     closeRow();
   };
   const undo = () => {
@@ -157,9 +161,10 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     event.preventDefault();
     undo();
   });
-  const show = (step: number) => {
-    setOpen(step === open ? -1 : step);
-    setPlace(step === open ? null : step + 1);
+  const show = (at: number) => {
+    if (lecture.steps[at].id === openId) return closeRow();
+    setOpenId(lecture.steps[at].id);
+    setPlace(at + 1);
   };
   const actions = useLatest<RowActions>({
     open: show,
@@ -189,8 +194,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
       <ol ref={rows} className="editor__steps ruled" aria-label={texts.stepList}>
         {lecture.steps.map((step, i) => (
           <li
-            // biome-ignore lint/suspicious/noArrayIndexKey: the same step may occur twice.
-            key={i}
+            key={step.id}
             className={dragged?.over === i && dragged.from !== i ? (dragged.from < i ? 'is-after' : 'is-before') : ''}
             onDragOver={(event) => {
               if (dragged === null) return;
@@ -211,20 +215,20 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               where={sourceOf(step)}
               slide={slides?.get(keyOf(step))}
               address={`${address.replace(/&changed=\d+/, '')}&cue=${i + 1}`}
-              isOpen={i === open}
+              isOpen={step.id === openId}
               actions={actions}
             />
-            {i === open ? (
+            {step.id === openId ? (
               <>
                 <MoveTo place={i} count={lecture.steps.length} onMove={(to) => moveTo(i, to)}>
                   {step.type === 'part' ? (
-                    <Button onClick={onSingleClick(() => split(i, step).catch(() => tools.say(app.missing.text)))}>
+                    <Button onClick={onSingleClick(() => split(step).catch(() => tools.say(app.missing.text)))}>
                       {texts.split}
                     </Button>
                   ) : step.type === 'chapter' && isTour(step.chapter) ? (
                     <MakeItYours tour={step.chapter} stepId={step.cue.replace(/-(opening|closing)$/, '')} />
                   ) : (step.type === 'chapter' || step.type === 'run') && !slides?.get(keyOf(step))?.isQuestion ? (
-                    <Button onClick={() => changeCluster(i).catch(() => tools.say(app.missing.text))}>
+                    <Button onClick={() => changeCluster(step).catch(() => tools.say(app.missing.text))}>
                       {texts.changeCluster}
                     </Button>
                   ) : null}
@@ -247,18 +251,19 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
         onAdd={(steps) => {
           const wanted = place ?? lecture.steps.length;
           const before = wanted === 0 ? null : slides?.get(keyOf(lecture.steps[wanted - 1]));
-          const { at } = withInsertedSteps(lecture, wanted, steps, before);
-          change((one) => withInsertedSteps(one, place ?? one.steps.length, steps, before).lecture);
+          const { lecture: longer, at } = withInsertedSteps(lecture, wanted, steps, before);
+          const added = longer.steps.slice(at, at + steps.length);
+          change((one) => ({ ...one, steps: one.steps.toSpliced(at, 0, ...added) }));
           if (place !== null) setPlace(at + steps.length);
           // Open a new text or scenario step right away, since the instructor still has to write it.
           if (steps.length === 1 && ['scenario', 'text'].includes(steps[0].type)) {
-            flushSync(() => setOpen(at));
+            flushSync(() => setOpenId(added[0].id));
             // If the button kept the focus, each space that the instructor typed would add another step.
             const row = rows.current?.children[at];
             const heading = row?.querySelector<HTMLInputElement>('.editor__heading input');
             (heading ?? row?.querySelector<HTMLElement>('.editor__what'))?.focus();
             heading?.select();
-          } else if (at <= open) setOpen(-1);
+          }
         }}
       />
     </>
@@ -412,7 +417,8 @@ function MoveTo({ place, count, onMove, children }: MoveToProps) {
 }
 
 /** Identifies a step by what it shows, ignoring what the instructor types. */
-const keyOf = ({ minutes: _, notes: __, caption: ___, ...shown }: LectureStep) => JSON.stringify(shown);
+const keyOf = ({ minutes: _, notes: __, caption: ___, ...shown }: LectureStep) =>
+  JSON.stringify(withoutIdentity(shown));
 
 type Slides = ReadonlyMap<string, SlideStep | null>;
 

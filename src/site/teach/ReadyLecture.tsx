@@ -1,6 +1,6 @@
 import { LECTURE_OUTLINES, slideIdsOf } from '../../content/ready-lectures';
 import { defaultEditionOf, type ReadyLectureId } from '../../content/tours/catalog';
-import { lectureToJson } from '../../engine/share/lecture-file';
+import { createLecture, lectureToJson } from '../../engine/share/lecture-file';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { lectureFieldsOfStory } from '../../presenting/lecture-address';
 import { latestCopyOf } from '../../presenting/lecture-copies';
@@ -23,12 +23,12 @@ export function ReadyLecture({ id, hasOptional, isMain }: ReadyLectureProps) {
   const { duplicate } = useLectureFileActions();
   const edition = hasOptional ? id : defaultEditionOf(id);
   const copy = latestCopyOf(id, useStoreSelector(getSavedLectureStore()), hasOptional);
-  const original = {
-    name: title,
-    steps: LECTURE_OUTLINES[edition].map(
+  const original = createLecture(
+    title,
+    LECTURE_OUTLINES[edition].map(
       (section) => ({ type: 'part', chapter: edition, cue: slideIdsOf(section)[0], minutes: section.minutes }) as const,
     ),
-  };
+  );
   const address = `#${lectureFieldsOfStory(edition)}`;
   return (
     <section className="stack">

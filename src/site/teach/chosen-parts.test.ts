@@ -4,6 +4,7 @@ import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { embeddedSteps } from '../../embed/frame/content/step-range';
 import { compileLesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
+import { createLecture } from '../../engine/share/lecture-file';
 import { stepsOfFigure } from '../../figure/figure-content';
 import { loadTexts, PUZZLE_TEXTS } from '../../i18n';
 import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan';
@@ -95,7 +96,7 @@ test('a step with the lecturer’s own notes is a key step', async () => {
   const context = { texts: await loadTexts('en'), links: await importLinkCodec() };
   const notesOf = async (notes: string) => {
     const steps = [{ type: 'part', chapter: 'tour', cue: 'ready', notes } as const];
-    const plan = await loadCustomLecturePlan({ name: '', steps }, context);
+    const plan = await loadCustomLecturePlan(createLecture('', steps), context);
     return keyStepsOf(plan.steps).find(({ id }) => id === '1')?.notes;
   };
   expect([await notesOf(''), await notesOf('Mine.')]).toEqual([undefined, expect.stringContaining('Mine.')]);

@@ -4,7 +4,7 @@ import { COURSE, partWithStep } from '../../content/course';
 import { findPuzzle } from '../../content/puzzles';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
-import type { Lecture, LectureStep } from '../../engine/share/lecture-file';
+import { createLecture, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
 import { exampleAddress } from '../../store/route';
 
 /** Roughly how long a class needs to solve a puzzle. */
@@ -28,7 +28,10 @@ export function lectureOfParts(
       ([id, text]) => [placeOf(findPuzzle(id)?.taughtAt), { type: 'scenario', text, minutes: PUZZLE_MINUTES }] as const,
     ),
   ];
-  return { name, steps: placed.sort(([a], [b]) => a - b).map(([, step]) => step) };
+  return createLecture(
+    name,
+    placed.sort(([a], [b]) => a - b).map(([, step]) => step),
+  );
 }
 
 /**

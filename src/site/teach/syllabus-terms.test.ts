@@ -7,7 +7,7 @@ import { GLOSSARY_TERMS } from '../../content/faq/glossary';
 import { findPuzzle } from '../../content/puzzles';
 import { SYLLABI, type SyllabusItem } from '../../content/syllabi';
 import { defaultEditionOf, READY_LECTURES } from '../../content/tours/catalog';
-import type { LectureStep } from '../../engine/share/lecture-file';
+import { createLecture, type LectureStep } from '../../engine/share/lecture-file';
 import { loadTexts, PUZZLE_TEXTS } from '../../i18n';
 import { GLOSSARY_TEXTS } from '../../i18n/faq-text-loaders';
 import { loadCustomLecturePlan } from '../../presenting/plan/custom-lecture-plan';
@@ -45,7 +45,7 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
   async function wordsOf(item: SyllabusItem): Promise<readonly string[]> {
     const puzzle = item.kind === 'puzzle' && findPuzzle(item.id);
     if (puzzle) return puzzles[puzzle.id].split('\n').filter((line) => /^(>|hint|提示)/.test(line));
-    const { steps } = await loadCustomLecturePlan({ name: '', steps: lectureStepsOf(item) }, { texts, links });
+    const { steps } = await loadCustomLecturePlan(createLecture('', lectureStepsOf(item)), { texts, links });
     const behind = steps.flatMap((_, i) => stepsBehindTurn(steps, i).map(({ step }) => step));
     return [
       ...[...steps, ...behind].flatMap(({ sentence, question }) => [sentence.text, question?.sentence?.text ?? '']),
@@ -95,7 +95,7 @@ describe.each(['en', 'zh-CN'] as const)('in %s', async (language) => {
   }
 
   const planOf = async (keys: readonly string[]) =>
-    (await loadCustomLecturePlan({ name: '', steps: partItems(keys).flatMap(lectureStepsOf) }, { texts, links })).steps;
+    (await loadCustomLecturePlan(createLecture('', partItems(keys).flatMap(lectureStepsOf)), { texts, links })).steps;
 
   test('the two ready lectures, one after the other', async () => {
     const core = (await loadStoryPlan('45-minutes', language))?.steps ?? [];

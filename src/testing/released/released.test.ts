@@ -36,7 +36,8 @@ test.each(rowsOf('runs.txt'))('saved run %# opens whole, as a link and as a file
 });
 
 test.each(rowsOf('lectures.txt'))('saved lecture %# opens whole, as a link and as a file', (link, json) => {
-  const { name, steps } = JSON.parse(json);
+  const { name, steps: stored } = JSON.parse(json);
+  const steps = stored.map((step: object, i: number) => ({ id: String(i + 1), ...step }));
   for (const read of [decodeLecture(link), lectureFromJson(json)])
     expect(read).toEqual({ ok: true, value: { name, steps } });
 });

@@ -1,6 +1,6 @@
 /** A marker in every kind of note, for tests that look for it where an audience could. */
 import { decodeAnyRun } from '../../engine/protocols/run-link';
-import { decodeLecture, type Lecture } from '../../engine/share/lecture-file';
+import { createLecture, decodeLecture, type Lecture } from '../../engine/share/lecture-file';
 import { createRaftRun, type Run } from '../../engine/sim';
 
 export const SECRET = 'xyzzy';
@@ -20,13 +20,10 @@ note ${SECRET} lesson
 elect S1
 `;
 
-export const NOTED_LECTURE: Lecture = {
-  name: 'Mine',
-  steps: [
-    { type: 'chapter', chapter: 'tour', cue: 'leader', caption: 'Look.', notes: `${SECRET} step` },
-    { type: 'scenario', text: NOTED_LESSON },
-  ],
-};
+export const NOTED_LECTURE: Lecture = createLecture('Mine', [
+  { type: 'chapter', chapter: 'tour', cue: 'leader', caption: 'Look.', notes: `${SECRET} step` },
+  { type: 'scenario', text: NOTED_LESSON },
+]);
 
 /** A text along with the runs and lectures in its links, so that a secret can't hide in one. */
 export const withLinksOpened = (text: string): string =>

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { addressOfExample } from '../../activities/example/useExampleText';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type Lesson } from '../../engine/scenario-text';
-import { encodeLecture, withoutSpeakerNotes } from '../../engine/share/lecture-file';
+import { createLecture, encodeLecture, withoutSpeakerNotes } from '../../engine/share/lecture-file';
 import { assert } from '../../engine/utils';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import markdownItRaftarium from '../../markdown/markdown-it';
@@ -55,7 +55,7 @@ async function outletsOf(lesson: Lesson): Promise<Record<string, unknown>> {
   remarkRaftarium()(tree);
   const md = { renderer: { rules: { fence: (..._: unknown[]): unknown => '' } } };
   markdownItRaftarium(md);
-  const [saved] = withoutSpeakerNotes({ name: '', steps: [{ type: 'run', at: 0, run }] }).steps;
+  const [saved] = withoutSpeakerNotes(createLecture('', [{ type: 'run', at: 0, run }])).steps;
   return {
     link: opened(addressOfExample(text, lesson, true)),
     lecture: saved.type === 'run' && decodeAnyRun(saved.run),

@@ -1,4 +1,5 @@
 /** Two browsers make, edit, and delete work at random, and open each other's backups and their own in any order. */
+
 import { range } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
@@ -11,6 +12,7 @@ import { saveSolvedPuzzle, solvedPuzzles } from '../../../activities/progress/so
 import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
 import { progressWithAnswer, progressWithCompletedTask } from '../../../content/challenges';
 import { COURSE } from '../../../content/course';
+import { createLecture } from '../../../engine/share/lecture-file';
 import { getSavedLectureStore } from '../../../presenting/saved-lectures';
 import { putSavedBranch, removeSavedBranch, savedBranches } from '../../../store/saved-branches';
 import { changeDevice, giveEachTestADevice, readParts, stored } from '../../../testing/teaching/reader-device';
@@ -54,8 +56,8 @@ function work(below: (count: number) => number, words: string): void {
   const id = below(4);
   const run = { title: null, link: words, scenario: null, group: 0, leftAt: 0, queue: [] };
   pick([
-    () => shelf.add({ name: 'Lecture', steps }),
-    () => lecture && shelf.change(lecture.id, ({ name }) => ({ name, steps })),
+    () => shelf.add(createLecture('Lecture', steps)),
+    () => lecture && shelf.change(lecture.id, ({ name }) => createLecture(name, steps)),
     () => lecture && shelf.remove(lecture.id),
     () =>
       branches().some((one) => one.id === id || one.name === `${id}`) || putSavedBranch({ ...run, id, name: `${id}` }),
