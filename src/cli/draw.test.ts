@@ -31,6 +31,18 @@ test('draw prints a picture, or writes one for each step', async () => {
   expect(readdirSync(folder).sort()).toEqual(['a.raft', 'slide-0.svg', 'slide-1.svg']);
 });
 
+test('--step each removes the slides of a longer version, unless they were edited', async () => {
+  const draw = () => drawWith('--step', 'each', '--out', join(folder, 'slide.svg'));
+  writeFileSync(join(folder, 'a.raft'), 'servers 3\n> 1\nelect S1\n> 2\ncrash S2\n> 3\ncrash S3\n> 4\nrestart S3');
+  await draw();
+  await drawWith('--out', join(folder, 'slide-2024.svg'));
+  const edited = join(folder, 'slide-3.svg');
+  writeFileSync(edited, readFileSync(edited, 'utf8').replace('<svg ', '<svg id="mine" '));
+  writeFileSync(join(folder, 'a.raft'), 'servers 3\n> 1\nelect S1');
+  expect(await draw()).toEqual([0, expect.stringMatching(/removed .*slide-2.*\n.*kept .*slide-3.*\n.*removed .*-4/)]);
+  expect(readdirSync(folder).sort()).toEqual(['a.raft', 'slide-0.svg', 'slide-1.svg', 'slide-2024.svg', 'slide-3.svg']);
+});
+
 test('draw says that it can’t write to a folder that doesn’t exist', async () => {
   const out = join(folder, 'none', 'a.svg');
   expect(await drawWith('--out', out)).toEqual([2, `draw: cannot write ${out}: no such file or directory\n`]);

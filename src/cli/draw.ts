@@ -5,7 +5,7 @@ import { type DrawOptions, drawLesson, drawLessonSequence, drawLessonSteps, less
 import { isAboutDisks, isRunText, isScenarioText, notesOfLesson } from '../engine/scenario-text';
 import { defineCommand, parseCommandLine, readIntegerFlag, UsageError } from './arguments';
 import { drawRun, readRunToDraw } from './draw-run';
-import { saveDrawings } from './drawing-files';
+import { saveDrawings, saveSlides } from './drawing-files';
 import { readLinkOrFile } from './trace';
 
 const HELP = `
@@ -98,11 +98,7 @@ export const main = defineCommand('draw', HELP, async (argv) => {
     // The picture of a story that loses nothing would suggest that fsync doesn't matter.
     for (const note of notesOfLesson(lesson, {}).filter(isAboutDisks))
       process.stderr.write(`${ASK_TEXTS[language].note(note)}\n`);
-    if (step === 'each') {
-      const pathOf = (step: number) => `${out?.slice(0, -4)}-${step}${out?.slice(-4)}`;
-      const files = drawLessonSteps(lesson, options).map((one) => [pathOf(one.step), one.svg] as const);
-      return await saveDrawings(files, isForced);
-    }
+    if (step === 'each' && out !== undefined) return await saveSlides(out, drawLessonSteps(lesson, options), isForced);
     const [first, last] = [from, step].map((one) => (one === undefined ? one : Number(one)));
     const drawn =
       kind === 'cluster'

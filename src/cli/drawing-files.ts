@@ -1,5 +1,5 @@
 /** Saves what `raftarium draw` drew, without replacing a file that the user wrote or edited. */
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import { requireOptional } from '../class-server/optional-package';
 import { digestOf, hasDigest } from '../engine/share/file-digest';
@@ -35,11 +35,13 @@ async function stamped(path: string, bytes: Buffer): Promise<Buffer> {
 
 const STAMP = /(?:%%|<!--) Raftarium (\w{8})(?: -->)?\r?\n$|.{4}tEXtSoftware\0Raftarium (\w{8}).{4}/s;
 
-async function isReplaceable(path: string): Promise<boolean> {
-  const there = existsSync(path) ? readFileSync(path, 'latin1') : '';
+function isOurs(path: string): Promise<boolean> {
+  const there = readFileSync(path, 'latin1');
   const [, inText, inPng] = STAMP.exec(there) ?? [];
-  return there === '' || hasDigest(Buffer.from(there.replace(STAMP, ''), 'latin1'), inText ?? inPng);
+  return hasDigest(Buffer.from(there.replace(STAMP, ''), 'latin1'), inText ?? inPng);
 }
+
+const isReplaceable = async (path: string) => !existsSync(path) || statSync(path).size === 0 || isOurs(path);
 
 /** Writes all of the files or none, and returns the exit code. */
 export async function saveDrawings(
@@ -52,6 +54,31 @@ export async function saveDrawings(
   for (const [path, drawn] of files) {
     writeFileSync(path, await stamped(path, isPng(path) ? await pngOf(drawn) : Buffer.from(drawn)));
     process.stdout.write(`${path}\n`);
+  }
+  return 0;
+}
+
+/** Saves one numbered file per step, and removes the slides that only an earlier version of the scenario had. */
+export async function saveSlides(
+  out: string,
+  slides: readonly { readonly step: number; readonly svg: string }[],
+  isForced: boolean,
+): Promise<number> {
+  const pathOf = (step: number) => `${out.slice(0, -4)}-${step}${out.slice(-4)}`;
+  const code = await saveDrawings(
+    slides.map(({ step, svg }) => [pathOf(step), svg]),
+    isForced,
+  );
+  if (code !== 0) return code;
+  const steps = slides.map(({ step }) => step);
+  // The slides end at the first gap, because a file such as slide-2024.svg is another drawing.
+  for (let step = 0; step <= Math.max(...steps) || existsSync(pathOf(step)); step++) {
+    const path = pathOf(step);
+    if (steps.includes(step) || !existsSync(path)) continue;
+    const isStale = await isOurs(path);
+    if (isStale) rmSync(path);
+    const outcome = isStale ? `removed ${path}, because` : `kept your own ${path}, although`;
+    process.stderr.write(`draw: ${outcome} there is no step ${step}\n`);
   }
   return 0;
 }
