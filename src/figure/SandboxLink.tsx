@@ -1,4 +1,5 @@
 import { type ReactNode, useEffect, useState } from 'react';
+import { forAudience } from '../engine/share/for-audience';
 import { formatLinkTime } from '../engine/share/link-time-format';
 import { encodeRun } from '../engine/share/run-link';
 import type { TextStep } from '../steps/scenario-steps';
@@ -25,5 +26,7 @@ export function SandboxLink(props: SiteProps & { readonly step: TextStep; readon
     probe.src = `${likelyBase}cluster.svg`;
   }, [base, likelyBase]);
   const site = base ?? found;
-  return site ? <a href={`${site}#run=${encodeRun(step.run)}&t=${formatLinkTime(step.time)}`}>{children}</a> : null;
+  return site ? (
+    <a href={`${site}#run=${encodeRun(forAudience(step.run))}&t=${formatLinkTime(step.time)}`}>{children}</a>
+  ) : null;
 }

@@ -287,6 +287,9 @@ export const summaryAddress = (place = ''): string =>
 export const exampleAddress = (text: string, stepId: string | null = null): string =>
   `#example&${new URLSearchParams({ text, ...(stepId !== null && { cue: stepId }) })}`;
 
+/** The fields of a URL hash that can hold an instructor's notes. */
+export const NOTED_FIELDS = /([#&])(run|now|steps|text)=([^&]*)/g;
+
 export const levelAddress = (level: string): string => `#server=${level}`;
 
 /** The URL hash of the page that the sandbox was opened from. */

@@ -3,6 +3,7 @@ import { useAppState, useAppStore } from '../store';
 import { currentHash } from '../store/address/url-writer';
 import type { SwitchedRule } from '../store/app-state';
 import { parseRoute, withSandboxOrigin } from '../store/route';
+import { PrivateLink } from './PrivateLink';
 
 /** A link to this run beside the same run with one rule switched. Being a link, it lets Back close the comparison. */
 export function ComparisonLink({ rule, luck, ...anchor }: SwitchedRule & ComponentProps<'a'>) {
@@ -12,5 +13,5 @@ export function ComparisonLink({ rule, luck, ...anchor }: SwitchedRule & Compone
   const address = useMemo(() => store.address({ rule, luck }), [store, rule, luck, session]);
   const route = parseRoute(currentHash());
   if (address === null) return null;
-  return <a {...anchor} href={withSandboxOrigin(address, route?.page === 'play' ? route.back : null)} />;
+  return <PrivateLink {...anchor} href={withSandboxOrigin(address, route?.page === 'play' ? route.back : null)} />;
 }

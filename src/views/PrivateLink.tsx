@@ -1,14 +1,14 @@
-import type { ComponentProps } from 'react';
-import { navigate, withoutNotes } from '../store/address/url-writer';
-
-interface PrivateLinkProps extends ComponentProps<'a'> {
-  readonly href: string;
-  /** The address without notes. A page must supply it unless its own URL can hold a run, which loads the filter. */
-  readonly bare?: string;
-}
+import { type ComponentProps, useEffect, useReducer } from 'react';
+import { loadNoteFilter, navigate, needsNoteFilter, publicHash } from '../store/address/url-writer';
 
 /** A link to one of the instructor's own pages. Their notes come along on a click, but not if they copy the link. */
-export function PrivateLink({ href, bare = withoutNotes(href), onClick, ...rest }: PrivateLinkProps) {
+export function PrivateLink({ href, onClick, ...rest }: ComponentProps<'a'> & { readonly href: string }) {
+  const [, redraw] = useReducer((count) => count + 1, 0);
+  const isWaiting = needsNoteFilter(href);
+  useEffect(() => {
+    if (isWaiting) loadNoteFilter().then(redraw, () => undefined);
+  }, [isWaiting]);
+  const bare = publicHash(href);
   const follow: typeof onClick = (event) => {
     onClick?.(event);
     if (bare === href) return;

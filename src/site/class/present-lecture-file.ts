@@ -3,7 +3,7 @@ import { hashText } from '../../engine/utils';
 import { NO_LECTURE_OVERLAYS } from '../../presenting/overlay-state';
 import { getSavedLectureStore, savedIdOf, savedLectureAddress } from '../../presenting/saved-lectures';
 import { loadLectureFile } from '../../presenting/sync/lecturer-client';
-import { navigate, updateHistoryState } from '../../store/address/url-writer';
+import { navigate } from '../../store/address/url-writer';
 import { loadText, storeText } from '../../store/browser-storage';
 
 /**
@@ -20,7 +20,7 @@ export async function presentLectureFile(key: string): Promise<void> {
     lecture: file.value,
   };
   storeText(idKey, saved.id);
-  navigate(savedLectureAddress(saved), { replace: true });
   // Start by showing the QR code, so that the class can join.
-  updateHistoryState({ lecture: { show: { ...NO_LECTURE_OVERLAYS, qr: true } } });
+  const state = { lecture: { show: { ...NO_LECTURE_OVERLAYS, qr: true } } };
+  navigate(savedLectureAddress(saved), { replace: true, state });
 }

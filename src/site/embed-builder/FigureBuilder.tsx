@@ -8,7 +8,6 @@ import { useExampleText } from '../../activities/example/useExampleText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
-import { withoutNoteLines } from '../../engine/share/note-lines';
 import { LIVE_CLUSTER, threeSites } from '../../figure/live-cluster';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
@@ -166,11 +165,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
                 setCursorLine(value.slice(0, selectionStart).split('\n').length)
               }
             />
-            <PrivateLink
-              href={exampleAddress(text)}
-              bare={exampleAddress(withoutNoteLines(text, true))}
-              onClick={handToEditor}
-            >
+            <PrivateLink href={exampleAddress(text)} onClick={handToEditor}>
               {texts.edit}
             </PrivateLink>
           </>

@@ -27,7 +27,7 @@ import { getSavedLectureStore } from '../../presenting/saved-lectures';
 import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppState, useAppStore } from '../../store';
 import { sandboxBeforeLecture } from '../../store/address/open-as-lecture';
-import { currentHash, historyState, navigate, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
+import { currentHash, historyState, navigate, openWindow, replaceUrl } from '../../store/address/url-writer';
 import { KeyPressBuffer } from '../../store/loading/KeyPressBuffer';
 import { LoadBoundary } from '../../store/loading/LoadBoundary';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -171,12 +171,9 @@ function lectureEnvironment(): LectureEnvironment {
     ...BROWSER_SERVICES,
     savedState: historyState(),
     replaceState: (state, address) => replaceUrl(address, state),
-    openLecture: (address, state, replace) => {
-      navigate(address, { replace });
-      updateHistoryState(state);
-    },
+    openLecture: (address, state, replace) => navigate(address, { replace, state }),
     openWindow: (address, name) => {
-      otherWindow = window.open(`${window.location.href.split('#')[0]}${address}`, name, 'popup,width=1200,height=760');
+      otherWindow = openWindow(address, name, 'popup,width=1200,height=760');
     },
     focusOther: () => otherWindow?.focus(),
   };

@@ -27,6 +27,7 @@ import {
   onSingleClick,
   useStoreSelector,
 } from '../../ui';
+import { PrivateLink } from '../../views/PrivateLink';
 import { BackupButtons } from '../shell/backup/BackupButtons';
 import { LastChanged, LectureSize, StorageWarning } from './LectureFacts';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
@@ -192,10 +193,10 @@ function Row({ kept: { id, lecture, changed, origin }, name, tools, onRemove }: 
         <LastChanged changed={changed} />
       </span>
       {steps.length === 0 ? null : (
-        <a className="button" href={savedLectureAddress({ id, lecture })} aria-label={texts.presentOf(name)}>
+        <PrivateLink className="button" href={savedLectureAddress({ id, lecture })} aria-label={texts.presentOf(name)}>
           <Icon name="play" />
           {texts.present}
-        </a>
+        </PrivateLink>
       )}
       <IconMenuButton label={texts.more(name)} items={items} />
       {isDownloading && (

@@ -1,7 +1,6 @@
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
-import { withoutNoteLines } from '../../engine/share/note-lines';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import { exampleAddress } from '../../store/route';
@@ -27,11 +26,7 @@ export function TextRow({ text, title, onRemove }: { text: string; title: string
   const more = [menuItem(texts.save, save), menuItem(texts.remove, onRemove)];
   return (
     <div className="lectures__row">
-      <PrivateLink
-        href={exampleAddress(text)}
-        bare={exampleAddress(withoutNoteLines(text, true))}
-        aria-label={texts.editOf(title)}
-      >
+      <PrivateLink href={exampleAddress(text)} aria-label={texts.editOf(title)}>
         {title}
       </PrivateLink>
       <span>{texts.text}</span>

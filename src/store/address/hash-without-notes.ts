@@ -2,6 +2,7 @@
 import { linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
 import { decodeLecture, encodeLecture, withoutSpeakerNotes } from '../../engine/share/lecture-file';
 import { withoutNoteLines } from '../../engine/share/note-lines';
+import { NOTED_FIELDS } from '../route';
 
 function lectureWithoutNotes(link: string): string {
   const read = decodeLecture(link);
@@ -33,7 +34,4 @@ const FIELDS: Readonly<Record<string, (value: string) => string>> = {
 };
 
 export const hashWithoutNotes = (hash: string): string =>
-  hash.replace(
-    /([#&])(run|now|steps|text)=([^&]*)/g,
-    (_, mark, name, value) => `${mark}${name}=${FIELDS[name](value)}`,
-  );
+  hash.replace(NOTED_FIELDS, (_, mark, name, value) => `${mark}${name}=${FIELDS[name](value)}`);

@@ -1,6 +1,6 @@
 import type { AppStore } from '..';
 import { parseRoute } from '../route';
-import { currentHash, historyState, navigate, updateHistoryState } from './url-writer';
+import { currentHash, historyState, navigate } from './url-writer';
 
 /**
  * Opens the run as a lecture or a printable handout, starting at the play head. A user who is at or past the last
@@ -15,8 +15,8 @@ export function openAsLectureOrHandout(page: 'lecture' | 'handout', store: AppSt
     (link) => {
       const whole = hasReachedAllBookmarks ? link.replace(/&t=[^&]*/, '') : link;
       const left = currentHash();
-      navigate(`#${page}=own&${whole.slice(1)}${scenario === null ? '' : `&of=${scenario}`}`);
-      if (parseRoute(left)?.page === 'play') updateHistoryState({ sandbox: left });
+      const state = parseRoute(left)?.page === 'play' ? { sandbox: left } : undefined;
+      navigate(`#${page}=own&${whole.slice(1)}${scenario === null ? '' : `&of=${scenario}`}`, { state });
     },
     () => undefined,
   );

@@ -1,8 +1,9 @@
 /**
  * The only code that changes the page's URL or its history state. The address bar is projected, printed, and copied, so
- * it never keeps an instructor's notes. The history entry holds the hash that has them, as `withNotes`.
+ * it never has an instructor's notes, not even for a moment, which the browser's history would record. The history
+ * entry holds the hash that has them, as `withNotes`.
  */
-import { parseRoute } from '../route';
+import { NOTED_FIELDS, parseRoute } from '../route';
 
 /**
  * WebKit throws after 100 updates in ten seconds. A burst is written at once and the rest at this interval, which
@@ -24,14 +25,20 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 /** The time at which a whole burst is allowed again. */
 let restedAt = 0;
 
-let stripNotes = (hash: string) => hash;
+let stripNotes: ((hash: string) => string) | null = null;
 
-/** The codecs that find the notes are large, so `loadPageLinks` supplies them before a page can have any notes. */
-export function setNoteFilter(filter: typeof stripNotes): void {
-  stripNotes = filter;
+/** The codecs that find the notes are large, so they load only when an address needs them. */
+export async function loadNoteFilter(): Promise<void> {
+  stripNotes ??= (await import('./hash-without-notes')).hashWithoutNotes;
 }
 
-export const withoutNotes = (hash: string): string => stripNotes(hash);
+/** `preloadForAddress` has loaded the filter if the page's own URL can have notes. */
+export const withoutNotes = (hash: string): string => stripNotes?.(hash) ?? hash;
+
+/** Another page's hash without notes. Until the filter has loaded, every field that could have some is left empty. */
+export const publicHash = (hash: string): string => stripNotes?.(hash) ?? hash.replace(NOTED_FIELDS, '$1$2=');
+
+export const needsNoteFilter = (hash: string): boolean => stripNotes === null && publicHash(hash) !== hash;
 
 /** The URL of this page with another hash, for sharing. */
 export const shareableUrl = (hash: string): string => `${window.location.href.split('#')[0]}${withoutNotes(hash)}`;
@@ -41,7 +48,8 @@ const waitingUpdate = () => (waiting?.replaces === window.location.href ? waitin
 /** The page's URL, including an update that hasn't reached the address bar yet. */
 export const currentUrl = (): string => waitingUpdate()?.url ?? window.location.href;
 /** The hash that the page shows, including any notes. */
-export const currentHash = (): string => (historyState().withNotes as string | undefined) ?? new URL(currentUrl()).hash;
+export const currentHash = (): string =>
+  (historyState().withNotes as string | undefined) ?? withOpenersNotes(new URL(currentUrl()).hash);
 /** The hash that a navigation went to, including any notes. */
 export const hashAfter = ({ newURL }: HashChangeEvent): string =>
   (newURL === window.location.href && window.history.state?.withNotes) || new URL(newURL).hash;
@@ -76,11 +84,60 @@ function write(url: string, fields: HistoryState): void {
 
 export const updateHistoryState = (fields: HistoryState): void => write(currentUrl(), fields);
 
-/** Goes to another page. With `replace`, Back skips the current one. */
-export function navigate(address: string, { replace = false } = {}): void {
+interface NavigateOptions {
+  /** Makes Back skip the current page. */
+  readonly replace?: boolean;
+  /** The history state of the new entry. */
+  readonly state?: HistoryState;
+}
+
+/** Goes to another page. */
+export function navigate(address: string, options: NavigateOptions = {}): void {
+  const go = () => enter(address, options);
+  if (address.startsWith('#') && needsNoteFilter(address)) loadNoteFilter().then(go, go);
+  else go();
+}
+
+function enter(address: string, { replace = false, state }: NavigateOptions): void {
   flush();
-  if (replace) window.location.replace(address);
-  else window.location.assign(address);
+  const bare = address.startsWith('#') ? publicHash(address) : address;
+  if (bare === address) {
+    window.location[replace ? 'replace' : 'assign'](address);
+    if (state) updateHistoryState(state);
+    return;
+  }
+  const oldURL = window.location.href;
+  try {
+    window.history[replace ? 'replaceState' : 'pushState']({ ...state, withNotes: address }, '', bare);
+  } catch {
+    // Safari's limit counts new entries too.
+    setTimeout(() => enter(address, { replace, state }), 4 * INTERVAL_MS);
+    return;
+  }
+  // `location` can't give an entry its state, and `history` fires no events.
+  const moved = new HashChangeEvent('hashchange', { oldURL, newURL: window.location.href });
+  queueMicrotask(() => {
+    window.dispatchEvent(new PopStateEvent('popstate', { state: window.history.state }));
+    window.dispatchEvent(moved);
+  });
+}
+
+type Opener = Window & { raftariumOpened?: { readonly bare: string; readonly withNotes: string } };
+
+/** Opens a hash in another window, which asks this one for the notes. */
+export function openWindow(hash: string, name: string, features: string): Window | null {
+  (window as Opener).raftariumOpened = { bare: withoutNotes(hash), withNotes: hash };
+  return window.open(shareableUrl(hash), name, features);
+}
+
+function withOpenersNotes(hash: string): string {
+  try {
+    const opened = window.name ? (window.opener as Opener | null)?.raftariumOpened : undefined;
+    return opened?.bare === hash ? opened.withNotes : hash;
+  } catch {
+    // Another site opened this window.
+    return hash;
+  }
 }
 
 /** Repeats the current history entry, unless it was only made for the file that's about to replace it. */

@@ -1,6 +1,6 @@
 /** Loads the scenarios, protocols, and link codec that are needed to open a URL. */
 import { importLinkCodec, type LinkCodec, type ResolvedScenario } from '..';
-import { setNoteFilter } from '../address/url-writer';
+import { loadNoteFilter } from '../address/url-writer';
 
 let usual: readonly ResolvedScenario[] = [];
 let find = (id: string): ResolvedScenario | null => usual.find((one) => one.id === id) ?? null;
@@ -24,8 +24,7 @@ export function loadedLinkCodec(): LinkCodec | null {
 
 /** Loads the link codec, along with the code that keeps notes out of the page's URLs. Rejects if the download fails. */
 export async function loadPageLinks(): Promise<LinkCodec> {
-  const [codec, { hashWithoutNotes }] = await Promise.all([importLinkCodec(), import('../address/hash-without-notes')]);
-  setNoteFilter(hashWithoutNotes);
+  const [codec] = await Promise.all([importLinkCodec(), loadNoteFilter()]);
   return codec;
 }
 

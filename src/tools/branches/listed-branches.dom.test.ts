@@ -87,6 +87,7 @@ test.each([LINK, '#seed=8&t=1'])(
     onTestFinished(() => history.replaceState(null, '', '/'));
     const { here, elsewhere } = listOf(store);
     await openListedBranch(store, here[0] ?? elsewhere[0]);
+    await vi.dynamicImportSettled();
     if (elsewhere.length > 0) page.goTo(location.hash);
     store.play();
     for (let i = 0; i < 600; i++) await Promise.resolve(page.pass(50));

@@ -4,7 +4,7 @@ import { formatLinkTime } from '../../engine/share/link-time-format';
 import { lastActionTime } from '../../engine/sim';
 import { type AppStore, BRANCH_TITLE_MAX, type RunBranch } from '../../store';
 import { linkCodec } from '../../store/address/link-codec';
-import { navigate, updateHistoryState } from '../../store/address/url-writer';
+import { navigate } from '../../store/address/url-writer';
 import { hasSameContents, newBranchId } from '../../store/branch-list';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { isStartOf } from '../../store/run-relations';
@@ -34,8 +34,7 @@ function openInSandbox(sandbox: AppStore, branch: SavedBranch): void {
     sandbox.restoreWaiting(restoreQueue(sandbox, branch.queue));
     sandbox.restoreFuture(lastActionTime(session.run));
   });
-  navigate(addressOf(branch));
-  updateHistoryState({ scenario: branch.scenario });
+  navigate(addressOf(branch), { state: { scenario: branch.scenario } });
 }
 
 /** @param sandbox returns the store of `#play`, which isn't `store` in a cluster that was taken over from another page */
