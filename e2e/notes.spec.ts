@@ -15,7 +15,21 @@ import {
 import { en } from '../src/testing/wording';
 import { clipboardText, downloaded, emulateReducedMotion, expect, runPaletteCommand, test } from './helpers.ts';
 
-test.beforeEach(({ page }) => emulateReducedMotion(page));
+/** Every URL that a window has had, however briefly, which is what the browser's history records. */
+let visited: string[] = [];
+
+test.beforeEach(({ page, context }) => {
+  visited = [];
+  const watch = (window: Page) => {
+    visited.push(window.url());
+    window.on('framenavigated', (frame) => visited.push(frame.url()));
+  };
+  watch(page);
+  context.on('page', watch);
+  return emulateReducedMotion(page);
+});
+
+const expectCleanHistory = () => expect(visited.filter((url) => withLinksOpened(url).includes(SECRET))).toEqual([]);
 
 const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).last().click();
 const clipboard = async (page: Page) => withLinksOpened(await clipboardText(page));
@@ -55,10 +69,11 @@ async function expectPrivateLecture(page: Page): Promise<Page> {
   return presenter;
 }
 
-async function openLectureFile(page: Page, lecture: Lecture) {
+async function openLectureFile(page: Page, lecture: Lecture, inEditor?: () => Promise<void>) {
   await page.goto('./#teach');
   const file = { name: 'mine.lecture.json', mimeType: 'application/json', buffer: Buffer.from(lectureToJson(lecture)) };
   await page.locator('.lectures input[accept*=raft]').setInputFiles(file);
+  await inEditor?.();
   await page.getByRole('link', { name: en.lectureEditor.present, exact: true }).click();
 }
 
@@ -69,6 +84,7 @@ test('a bookmark’s notes', async ({ page, context }) => {
   expect(await clipboard(page)).toContain('Look.');
   expect(await clipboard(page)).not.toContain(SECRET);
   await expectCleanUrl(page);
+  visited = [];
   await page.reload();
   await expect(page.getByRole('button', { name: en.app.header.copy })).toBeVisible();
   await runPaletteCommand(page, en.commands.share.label);
@@ -83,6 +99,7 @@ test('a bookmark’s notes', async ({ page, context }) => {
   await page.keyboard.press('Escape');
   await page.keyboard.press('s');
   await expectPrivateLecture(page);
+  expectCleanHistory();
 });
 
 test('the links to a saved lesson', async ({ page }) => {
@@ -93,9 +110,47 @@ test('the links to a saved lesson', async ({ page }) => {
     const links = await page.locator('a[href]').evaluateAll((all) => all.map((a) => a.getAttribute('href')).join(' '));
     expect(withLinksOpened(links)).not.toContain(SECRET);
   }
+  // Teach hasn't loaded the code that finds notes in a link.
+  await page.reload();
+  visited = [];
   await page.locator('a[href^="#example&text="]').click();
   await expect(page.locator('.cm-content')).toContainText(SECRET);
-  await expectCleanUrl(page);
+  await page.goBack();
+  await page
+    .getByRole('button', { name: en.lectureEditor.presentOf('Elections') })
+    .last()
+    .click();
+  await expectPrivateLecture(page);
+  expectCleanHistory();
+});
+
+test('the notes of a lecture that the browser couldn’t save', async ({ page }) => {
+  await page.addInitScript(() => {
+    const { setItem } = Storage.prototype;
+    Storage.prototype.setItem = function (key, value) {
+      if (key.includes('lecture')) throw new DOMException('', 'QuotaExceededError');
+      setItem.call(this, key, value);
+    };
+  });
+  await openLectureFile(page, NOTED_LECTURE, async () => {
+    await expect(page.locator('a[href*="steps="]').first()).toBeVisible();
+    const links = await page.locator('a[href]').evaluateAll((all) => all.map((a) => a.getAttribute('href')).join(' '));
+    expect(withLinksOpened(links)).not.toContain(SECRET);
+  });
+  const presenter = await expectPrivateLecture(page);
+  await presenter.reload();
+  await expect(presenter.locator('.presenter__notes')).toContainText(SECRET);
+  expectCleanHistory();
+});
+
+test('pasted notes that are too long are refused instead of cut', async ({ page }) => {
+  await openLectureFile(page, NOTED_LECTURE, async () => {
+    await page.locator('.editor__what').first().click();
+    await notesField(page).fill('Mine.');
+    await page.keyboard.insertText('x'.repeat(2500));
+    await expect(page.getByRole('alert').getByText(en.app.textTooLong(2505, 2000))).toBeVisible();
+    await expect(notesField(page)).toHaveValue('Mine.');
+  });
 });
 
 test('a lesson’s notes and marking guide', async ({ page }) => {

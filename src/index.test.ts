@@ -12,6 +12,7 @@ import {
   writeTrace,
 } from '.';
 import { createRaftRun as createWhole, defaultRunConfig } from './engine/sim';
+import { BOOKMARKED_RUN, NOTED_LESSON, SECRET, withLinksOpened } from './testing/teaching/marked-notes';
 
 const busy = createRun({ seed: 7, clients: { interval: 20 * MILLISECOND } });
 
@@ -21,6 +22,20 @@ test('a setup gets the defaults of the page, and an invalid one is reported', ()
   expect(busy.config.clients).toEqual({ ...defaultRunConfig().clients, interval: 20_000 });
   expect(() => createRun({ servers: 1 })).toThrow('config.servers must be between 2 and 9');
   expect(() => createRun({ colour: 'red' } as Setup)).toThrow('config."colour" is not known here');
+});
+
+test('a link has notes only on request', () => {
+  for (const run of [BOOKMARKED_RUN, readRun(NOTED_LESSON).run]) {
+    expect(withLinksOpened(linkTo(run))).toContain('Look.');
+    expect(withLinksOpened(linkTo(run))).not.toContain(SECRET);
+    expect(withLinksOpened(linkTo(run, 0, '', { withNotes: true }))).toContain(SECRET);
+  }
+});
+
+test('there is no link to a run that a link can’t hold', () => {
+  const actions = Array.from({ length: 20_001 }, (_, i) => ({ at: i + 1, action: { type: 'heal' } as const }));
+  expect(() => linkTo({ ...busy, actions })).toThrow(RangeError);
+  expect(readRun(linkTo({ ...busy, actions: actions.slice(1) })).run.actions).toHaveLength(20_000);
 });
 
 test('a returned state does not change, and can be reached again from both directions', () => {

@@ -18,6 +18,8 @@ import {
   type Term,
 } from './engine/raft';
 import { isScenarioText, runFromAnyText } from './engine/scenario-text';
+import { fitsInLink } from './engine/share/fits-in-link';
+import { forAudience } from './engine/share/for-audience';
 import { formatLinkTime } from './engine/share/link-time-format';
 import { runFromJson, runToJson } from './engine/share/run-json';
 import { encodeRun as linkText } from './engine/share/run-link';
@@ -199,12 +201,20 @@ export function readRun(text: string): { readonly run: Run; readonly time: Micro
 }
 
 /**
- * A link that opens a run at a given time.
+ * A link that opens a run at a given time. Throws a RangeError if the run is too large for a link.
  *
  * @param page the URL of a Raftarium site. If it's omitted, the link starts with `#`.
+ * @param options `withNotes` includes the speaker notes and marking guides
  */
-export function linkTo(run: Run, time: Microseconds = 0, page = ''): string {
-  return `${page}#run=${linkText(run)}${time > 0 ? `&t=${formatLinkTime(time)}` : ''}`;
+export function linkTo(
+  run: Run,
+  time: Microseconds = 0,
+  page = '',
+  options: { readonly withNotes?: boolean } = {},
+): string {
+  const shared = options.withNotes ? run : forAudience(run);
+  if (!fitsInLink(shared, linkText)) throw new RangeError('This run is too large for a link.');
+  return `${page}#run=${linkText(shared)}${time > 0 ? `&t=${formatLinkTime(time)}` : ''}`;
 }
 
 /**

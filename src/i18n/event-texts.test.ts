@@ -243,6 +243,7 @@ group.each(languages)('%s', (language, texts) => {
       { type: 'noMoment', direction: 1 },
       { type: 'noEvent' },
       { type: 'overBudget', limit: 'events' },
+      { type: 'runFull' },
       { type: 'noServer' },
       { type: 'noStep' },
       { type: 'bookmarkUndone' },

@@ -274,7 +274,7 @@ export type NoticeContent =
   | { readonly type: 'branchMade'; readonly name: string }
   | { readonly type: 'branchOpened' | 'branchCopied' | 'branchDeleted' | 'branchRestored'; readonly branch: BranchName }
   | { readonly type: 'undone'; readonly at: Microseconds }
-  | { readonly type: 'bookmarkUndone' | 'nothingToUndo' | 'nothingToDrop' }
+  | { readonly type: 'bookmarkUndone' | 'nothingToUndo' | 'nothingToDrop' | 'runFull' }
   | { readonly type: 'queued'; readonly count: number }
   /** Explains how to partition the network or cut a link by dragging. */
   | { readonly type: 'howToCut' }

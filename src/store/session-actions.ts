@@ -4,6 +4,7 @@ import type { FoundMistake } from '../diagnose/causes';
 import { withRulesDisabled } from '../engine/protocols/default-config';
 import { actionsToTurnOff } from '../engine/protocols/raft/without-rule';
 import type { RuleSwitch } from '../engine/raft';
+import { fitsInLink } from '../engine/share/fits-in-link';
 import { roundestTimeBetween } from '../engine/share/link-time-format';
 import {
   type AnyAction,
@@ -150,6 +151,10 @@ function recordMove(
   const { horizon } = playhead.trace;
   const from = timeToAct(core, session.run);
   const run = withMove(session.run, from, actions, { setUp, joins: sequel === 'joins', group: session.group });
+  if (!survivesReload(core, run)) {
+    showNotice(core, { type: 'runFull' });
+    return errorResult('runFull');
+  }
   const time = lastActionTime(run);
   const trace = forkTrace(playhead.trace, runOfRaftGroup(run, session.group));
   const limit = extendTrace(trace, time);
@@ -198,6 +203,9 @@ function recordMove(
   else if (!waits && (isAnswered || hasTask)) playUnlessStill(core);
   return okResult(undefined);
 }
+
+/** A reload reads the run from the URL. Until the link codec has loaded, only the actions can be counted. */
+const survivesReload = ({ links }: StoreInternals, run: AnyRun) => fitsInLink(run, links?.encodeRun ?? (() => ''));
 
 /**
  * Plays up to the outcome of the reader's action, or to the deadline if it has none.
@@ -554,6 +562,12 @@ export function changeSession(core: StoreInternals, changed: Partial<RunSession>
 }
 
 export function setBookmarks(core: StoreInternals, bookmarks: readonly Bookmark[], continued = false): void {
-  const { session } = core.state.getState();
-  changeSession(core, { run: withBookmarks(session.run, bookmarks), savedAs: idForBookmarks(session) }, continued);
+  const { session, view } = core.state.getState();
+  const run = withBookmarks(session.run, bookmarks);
+  // A file can hold more than a link, so its bookmarks may have to shrink in several steps.
+  const isShrinking = () =>
+    JSON.stringify(run).length <= JSON.stringify(session.run).length && !survivesReload(core, session.run);
+  if (!survivesReload(core, run) && !isShrinking()) return void showNotice(core, { type: 'runFull' });
+  if (view.notice?.type === 'runFull') patchAppState(core, 'view', { notice: null });
+  changeSession(core, { run, savedAs: idForBookmarks(session) }, continued);
 }

@@ -23,7 +23,8 @@ import {
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import { getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
 import { navigate } from '../../store/address/url-writer';
-import { Button, Dialog, onSingleClick, TextField } from '../../ui';
+import { Button, Dialog, onSingleClick } from '../../ui';
+import { LimitedTextField } from '../../views/LimitedTextField';
 import { type SavedSlide, type SlideEdit, type SlideProblem, saveSlide } from './save-slide';
 import { slideRemoval } from './slide-removal';
 
@@ -145,20 +146,20 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
         {isolated ? (
           <>
             {isolated.lecture.steps[isolated.at].type === 'text' && (
-              <TextField
+              <LimitedTextField
                 maxLength={LECTURE_LIMITS.title}
                 label={editor.heading}
                 value={title ?? ''}
                 onChange={setTitle}
               />
             )}
-            <TextField {...field} label={editor.caption} value={caption} onChange={setCaption} />
+            <LimitedTextField {...field} label={editor.caption} value={caption} onChange={setCaption} />
             {hidesNotes ? (
               <div>
                 <Button onClick={() => setHidesNotes(false)}>{texts.showNotes}</Button>
               </div>
             ) : (
-              <TextField
+              <LimitedTextField
                 autoFocus={isProjected}
                 rows={4}
                 maxLength={LECTURE_LIMITS.notes}
@@ -168,9 +169,9 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
                 onChange={setNotes}
               />
             )}
-            <TextField {...field} label={texts.addAfter} value={added} onChange={setAdded} />
+            <LimitedTextField {...field} label={texts.addAfter} value={added} onChange={setAdded} />
             {isAdding && (
-              <TextField
+              <LimitedTextField
                 maxLength={LECTURE_LIMITS.title}
                 label={texts.addedTitle}
                 value={addedTitle}

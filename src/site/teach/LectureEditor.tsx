@@ -39,10 +39,12 @@ import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { exampleAddress } from '../../store/route';
 import { shallowEqual } from '../../store/shallow-equal';
-import { Button, Icon, IconButton, onSingleClick, TextField, useStoreSelector } from '../../ui';
+import { Button, Icon, IconButton, onSingleClick, useStoreSelector } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
+import { LimitedTextField } from '../../views/LimitedTextField';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { PrivateLink } from '../../views/PrivateLink';
 import { BackToListLink } from '../shell/BackToListLink';
 import { AddLectureSteps } from './AddLectureSteps';
 import { LectureSize, StorageWarning } from './LectureFacts';
@@ -326,10 +328,10 @@ function ToTakeAway({ lecture, address, tools }: ToTakeAwayProps) {
   return (
     <>
       <div className="wrap">
-        <a className="button button--primary" href={address}>
+        <PrivateLink className="button button--primary" href={address}>
           <Icon name="play" />
           {texts.present}
-        </a>
+        </PrivateLink>
         <Button icon={<Icon name="share" />} onClick={() => tools.copyLink(lecture, false)}>
           {texts.link}
         </Button>
@@ -501,9 +503,9 @@ function Row({ step, place, count, where, slide, address, isOpen, actions }: Ste
         }}
         onDragEnd={() => actions.current.drag(null)}
       />
-      <a href={address} aria-label={texts.presentFrom(number)} className="quiet">
+      <PrivateLink href={address} aria-label={texts.presentFrom(number)} className="quiet">
         {number}
-      </a>
+      </PrivateLink>
       <button type="button" className="editor__what" aria-expanded={isOpen} onClick={onOpen}>
         <small>{[where, step.notes && texts.hasNotes].filter(Boolean).join(' · ')}</small>
         <StepThumbnail step={slide} />
@@ -582,7 +584,7 @@ function Words({ step, slide, onChange }: WordsProps) {
       ) : null}
       <div className="editor__words">
         {isText ? (
-          <TextField
+          <LimitedTextField
             label={texts.heading}
             className="editor__heading"
             maxLength={LECTURE_LIMITS.title}
@@ -590,7 +592,7 @@ function Words({ step, slide, onChange }: WordsProps) {
             onChange={(title) => onChange({ title })}
           />
         ) : null}
-        <TextField
+        <LimitedTextField
           label={texts.notes}
           hint={texts.notesHint}
           rows={3}
@@ -599,7 +601,7 @@ function Words({ step, slide, onChange }: WordsProps) {
           onChange={(notes) => onChange({ notes })}
         />
         {step.type === 'scenario' || step.type === 'part' ? null : (
-          <TextField
+          <LimitedTextField
             label={isText ? texts.text : texts.caption}
             hint={isText ? undefined : texts.captionHint}
             rows={3}

@@ -6,7 +6,8 @@ import { BOOKMARK_TEXTS, useTexts } from '../../i18n';
 import { uiCommandById, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { openAsLectureOrHandout } from '../../store/address/open-as-lecture';
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
-import { Button, Icon, IconButton, onSingleClick, TextField } from '../../ui';
+import { Button, Icon, IconButton, onSingleClick } from '../../ui';
+import { LimitedTextField } from '../../views/LimitedTextField';
 import {
   areBookmarksSorted,
   bookmarkIndexAt,
@@ -27,6 +28,7 @@ export function BookmarksPanel() {
   const words = useTexts(BOOKMARK_TEXTS);
   const all = useAppState((state) => state.session.run.bookmarks ?? NONE);
   const undoable = useAppState((state) => state.session.undoable);
+  const isRefused = useAppState((state) => state.view.notice?.type === 'runFull');
   const here = bookmarkIndexAt(all, useFrameSelector(timeOf));
   const instant = all[here]?.at;
   const [open, setOpen] = useState(here);
@@ -115,14 +117,20 @@ export function BookmarksPanel() {
     });
     return (
       <div className="bookmark__fields">
-        <TextField label={words.nameLabel} ref={field} {...text('name', RUN_LIMITS.bookmarkName)} />
-        <TextField
+        <LimitedTextField label={words.nameLabel} ref={field} {...text('name', RUN_LIMITS.bookmarkName)} />
+        <LimitedTextField
           label={words.caption}
           hint={words.captionHint}
           rows={3}
           {...text('caption', RUN_LIMITS.bookmarkCaption)}
         />
-        <TextField label={words.notes} hint={words.notesHint} rows={3} {...text('notes', RUN_LIMITS.bookmarkNotes)} />
+        <LimitedTextField
+          label={words.notes}
+          hint={words.notesHint}
+          rows={3}
+          {...text('notes', RUN_LIMITS.bookmarkNotes)}
+        />
+        <p className="field__fault">{isRefused && words.tooLarge}</p>
       </div>
     );
   };

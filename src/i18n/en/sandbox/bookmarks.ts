@@ -25,6 +25,7 @@ export const bookmarkTexts = {
   lecture: 'Start the lecture',
   handout: 'Handout',
   full: (most: number): string => `A run can have at most ${most} bookmarks.`,
+  tooLarge: 'This run has filled its link. Shorten or delete a bookmark to make room.',
   marks: 'Bookmarks on the timeline',
   told: 'Caption',
 };

@@ -144,6 +144,8 @@ export const noticeTexts = {
       ? 'There is no earlier key moment.'
       : 'There is no key moment in the next ten simulated seconds.',
   noEvent: (): string => 'Nothing else will happen until you do something.',
+  runFull: (): string =>
+    'That change wasn’t made, because the run would no longer fit in a link. Shorten its bookmarks or start a new run.',
   overBudget: (facts: { readonly limit: BudgetLimit }): string =>
     facts.limit === 'events'
       ? 'That’s too far ahead to simulate, so the run stopped here. You can still replay it up to this point.'

@@ -23,6 +23,7 @@ export const bookmarkTexts: typeof en = {
   lecture: '开始讲课',
   handout: '讲义',
   full: (most) => `最多只能有 ${most} 个书签。`,
+  tooLarge: '这次运行的链接已经装满了。请精简或删除书签，腾出空间。',
   marks: '时间线上的书签',
   told: '说明',
 };

@@ -113,6 +113,7 @@ export const noticeTexts: typeof enNotices = {
   savedBranch: (name) => `原来的运行在分支 ${name}`,
   noMoment: (facts) => (facts.direction < 0 ? '此前没有更早的关键时刻。' : '接下来的十个虚拟秒内没有关键时刻。'),
   noEvent: () => '除非你进行操作，否则不会再发生任何事。',
+  runFull: () => '再加内容，链接就装不下这次运行了，所以这次修改没有生效。请精简书签，或开始新的运行。',
   overBudget: ({ limit }) =>
     limit === 'events'
       ? '目标时刻太远，无法模拟，运行已在此停止。此前的部分仍可回放。'
