@@ -117,7 +117,7 @@ test('the links to a saved lesson', async ({ page }) => {
   await expect(page.locator('.cm-content')).toContainText(SECRET);
   await page.goBack();
   await page
-    .getByRole('button', { name: en.lectureEditor.presentOf('Elections') })
+    .getByRole('button', { name: en.lectureEditor.presentOf(NOTED_LESSON.split('\n')[0].replace('## ', '')) })
     .last()
     .click();
   await expectPrivateLecture(page);
