@@ -8,6 +8,7 @@ import { currentHash } from '../store/address/url-writer';
 import { useIsViewingRecording } from '../store/commands/command-hooks';
 import { parseRoute } from '../store/route';
 import { Button, Dialog, FieldGroup, SelectField, useStoreSelector } from '../ui';
+import { listedNames } from './lecture-copies';
 import { lectureStepOfRun, lectureStepsOfBookmarks, lectureStepsOfChapter } from './plan/create-lecture-steps';
 import { getSavedLectureStore } from './saved-lectures';
 
@@ -112,7 +113,7 @@ function AddToLectureForm({ offers, onClose }: ChoosingProps) {
     setWhere(id);
     setAdded(isDone ? { id, label } : null);
     if (!isDone || lecture === undefined) say(texts.faults.full(LECTURE_LIMITS.steps));
-    else say(shelf.isSaved() ? texts.added(lecture.name) : texts.notKept);
+    else say(shelf.isSaved(id) ? texts.added(lecture.name) : texts.notKept);
   };
   return (
     <form
@@ -137,7 +138,7 @@ function AddToLectureForm({ offers, onClose }: ChoosingProps) {
         label={texts.where}
         value={where}
         choices={[
-          ...all.map(({ id, lecture }) => ({ value: id, label: lecture.name })),
+          ...listedNames(all, texts).map((label, i) => ({ value: all[i].id, label })),
           { value: NEW, label: texts.toNew },
         ]}
         onChange={setWhere}

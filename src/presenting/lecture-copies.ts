@@ -1,3 +1,4 @@
+import { numbered } from '../activities/example/saved-texts';
 import { type ReadyLectureId, readyLectureOf } from '../content/tours/catalog';
 import { LECTURE_LIMITS, type Lecture } from '../engine/share/lecture-file';
 import type { LectureEditorTexts } from '../i18n';
@@ -13,6 +14,19 @@ export const latestCopyOf = (
   needsOptional = false,
 ): SavedLecture | undefined =>
   latestFirst(all).find(({ origin }) => (needsOptional ? origin : readyLectureOf(origin)) === id);
+
+/** Distinct names for the saved lectures, in their order. One from a backup never takes the name of another. */
+export function listedNames(
+  all: readonly SavedLecture[],
+  { fromBackup }: Pick<LectureEditorTexts, 'fromBackup'>,
+): readonly string[] {
+  const taken = new Set(all.filter(({ isFromBackup }) => !isFromBackup).map(({ lecture }) => lecture.name));
+  const names = all.map(({ lecture: { name }, isFromBackup }) =>
+    isFromBackup && taken.has(name) ? fromBackup(name) : name,
+  );
+  // New lectures come first, so numbering from the end keeps an older one's name as it was.
+  return numbered(names.toReversed()).toReversed();
+}
 
 /** A copy whose name differs from the original's and from every saved lecture's. */
 export function namedCopyOf(

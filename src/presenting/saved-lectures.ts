@@ -13,6 +13,7 @@ import { isRecord } from '../engine/utils';
 import { browserStorage, onStorageChange, type StorageArea, storedJson } from '../store/browser-storage';
 import { reportSave } from '../store/failed-saves';
 import { LECTURES_KEY as KEY } from '../store/stored-keys';
+import { unsavedItems } from '../store/unsaved-items';
 import { guessOrigin } from '../upgrade/lectures';
 import { isSame, withAppendedSteps } from './lecture-edits';
 import { randomWindowId } from './sync/window-id';
@@ -24,48 +25,51 @@ export interface SavedLecture {
   readonly changed?: number;
   /** The edition of a ready-made lecture that this is a copy of, or null. */
   readonly origin: string | null;
+  /** Set if a backup added it next to another lecture of the same name. */
+  readonly isFromBackup?: true;
 }
 
 type SavedLectureStore = ReturnType<typeof createSavedLectureStore>;
 
-const changedNow = ({ id, origin }: Pick<SavedLecture, 'id' | 'origin'>, lecture: Lecture): SavedLecture => ({
-  id,
+const changedNow = (kept: Omit<SavedLecture, 'lecture'>, lecture: Lecture): SavedLecture => ({
+  ...kept,
   lecture,
   changed: Date.now(),
-  origin,
 });
 
 const stored = storedJson(KEY, readShelf);
 
 export function createSavedLectureStore(storage: StorageArea) {
   const load = () => storage && stored.load(storage);
-  const first = load();
-  let saved = first !== null;
   let removed: { readonly place: number; readonly kept: SavedLecture } | null = null;
-  const store = createStore(() => first?.lectures ?? []);
-  let lastStored = store.getState();
-  /** The stored lectures, plus any changes that this tab couldn't save. */
-  const withUnsaved = (there: StoredLectures | null): readonly SavedLecture[] => {
-    const own = store.getState();
-    if (there === null) return own;
-    const changed = own.filter((kept) => !lastStored.includes(kept));
-    const replaced = lastStored.filter((kept) => !own.includes(kept)).map(({ id }) => id);
-    lastStored = there.lectures;
-    return [...changed, ...there.lectures.filter(({ id }) => !replaced.includes(id))];
+  const unsaved = unsavedItems<SavedLecture>();
+  const first = load();
+  let isReadable = first !== null;
+  let lastStored = first?.lectures ?? [];
+  const store = createStore(() => lastStored);
+  const reload = () => {
+    const there = load();
+    isReadable = there !== null;
+    lastStored = there?.lectures ?? lastStored;
+    return there;
   };
   const refresh = () => {
-    store.setState(withUnsaved(load()), true);
+    reload();
+    store.setState(unsaved.appliedTo(lastStored), true);
     return store.getState();
   };
   const set = (change: (all: readonly SavedLecture[]) => readonly SavedLecture[]) => {
     // Another tab may have changed something.
-    const there = load();
-    const all = change(withUnsaved(there));
-    saved =
-      there === null ? reportSave(KEY, false) : stored.update(() => writeShelf({ ...there, lectures: all }), storage);
-    if (saved) lastStored = all;
-    store.setState(all, true);
+    const there = reload();
+    const save = (lectures: readonly SavedLecture[]) => {
+      if (there === null) return reportSave(KEY, false);
+      const isStored = stored.update(() => writeShelf({ ...there, lectures }), storage);
+      if (isStored) lastStored = lectures;
+      return isStored;
+    };
+    store.setState(unsaved.change(lastStored, change, save).all, true);
   };
+  const isSaved = (id?: string) => isReadable && !unsaved.has(id);
   return {
     getState: store.getState,
     subscribe: store.subscribe,
@@ -79,13 +83,19 @@ export function createSavedLectureStore(storage: StorageArea) {
     },
     /** Adds the lectures that differ from every saved one, each under its own ID if that's free. Returns `isSaved()`. */
     addMissing: (lectures: readonly SavedLecture[]) => {
-      set((all) => [
-        ...all,
-        ...lectures
-          .filter(({ lecture }) => !all.some((kept) => contentsOfLecture(kept.lecture) === contentsOfLecture(lecture)))
-          .map((one) => (all.some(({ id }) => id === one.id) ? { ...one, id: randomWindowId() } : one)),
-      ]);
-      return saved;
+      set((all) => {
+        const known = new Set(all.map(({ lecture }) => contentsOfLecture(lecture)));
+        const [ids, names] = [new Set(all.map(({ id }) => id)), new Set(all.map(({ lecture }) => lecture.name))];
+        const added = lectures
+          .filter(({ lecture }) => !known.has(contentsOfLecture(lecture)))
+          .map((one) => ({
+            ...one,
+            id: ids.has(one.id) ? randomWindowId() : one.id,
+            ...(names.has(one.lecture.name) && { isFromBackup: true as const }),
+          }));
+        return [...all, ...added];
+      });
+      return isSaved();
     },
     /** Every lecture in its stored form, including those that couldn't be saved or parsed. */
     records: () => writeShelf({ lectures: refresh(), others: load()?.others ?? [] }),
@@ -116,7 +126,8 @@ export function createSavedLectureStore(storage: StorageArea) {
       removed = null;
       set((all) => all.toSpliced(place, 0, kept));
     },
-    isSaved: () => saved,
+    /** Whether storage has the latest version of this lecture, or of every lecture. */
+    isSaved,
   };
 }
 
@@ -127,7 +138,7 @@ interface StoredLectures {
 }
 
 const writeShelf = ({ lectures, others }: StoredLectures): unknown[] => [
-  ...lectures.map(({ id, lecture, changed, origin }) => ({ id, file: lectureToJson(lecture), changed, origin })),
+  ...lectures.map(({ id, lecture, ...facts }) => ({ id, file: lectureToJson(lecture), ...facts })),
   ...others,
 ];
 
@@ -137,9 +148,10 @@ export function readShelf(saved: unknown): StoredLectures | null {
   if (!Array.isArray(all)) return null;
   const read = all.map((item: unknown) => readKept(item) ?? { other: item });
   const lectures = read.filter((one) => 'lecture' in one);
+  const firstById = new Map(lectures.toReversed().map((kept) => [kept.id, kept]));
   return {
     // Storage may hold outdated duplicates of a lecture, so keep only the first with each ID.
-    lectures: lectures.filter(({ id }, i) => lectures.findIndex((one) => one.id === id) === i),
+    lectures: lectures.filter((kept) => firstById.get(kept.id) === kept),
     others: read.flatMap((one) => ('other' in one ? [one.other] : [])),
   };
 }
@@ -150,7 +162,13 @@ function readKept(item: unknown): SavedLecture | null {
   if (!found.ok) return null;
   const changed = typeof item.changed === 'number' ? item.changed : undefined;
   const origin = typeof item.origin === 'string' || item.origin === null ? item.origin : guessOrigin(found.value);
-  return { id: item.id, lecture: found.value, changed, origin };
+  return {
+    id: item.id,
+    lecture: found.value,
+    changed,
+    origin,
+    ...(item.isFromBackup === true && { isFromBackup: true }),
+  };
 }
 
 export const savedIdOf = (lecture: Lecture, shelf = getSavedLectureStore()): string | undefined =>
@@ -182,5 +200,5 @@ export const lectureAddress = (lecture: Lecture): string => `#lecture=named&step
 export function savedLectureAddress({ id, lecture }: Pick<SavedLecture, 'id' | 'lecture'>): string {
   const shelf = getSavedLectureStore();
   const { changed = 0 } = shelf.getState().find((saved) => saved.id === id) ?? {};
-  return shelf.isSaved() ? `#lecture=saved&id=${encodeURIComponent(id)}&changed=${changed}` : lectureAddress(lecture);
+  return shelf.isSaved(id) ? `#lecture=saved&id=${encodeURIComponent(id)}&changed=${changed}` : lectureAddress(lecture);
 }

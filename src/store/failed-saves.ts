@@ -16,7 +16,7 @@ export const failedSaves = createStore<FailedSaves>(() => ({ failed: [], dismiss
 
 /** Records the outcome of a save, and returns it. */
 export function reportSave(storageKey: string, isSaved: boolean): boolean {
-  // A new lesson tries a new numbered key with each keystroke until one is saved.
+  // Each scenario has a numbered key, and one warning covers them all.
   const key = storageKey.replace(/\.\d+$/, '');
   const { failed, dismissed } = failedSaves.getState();
   if (isSaved && failed.includes(key))
@@ -27,6 +27,14 @@ export function reportSave(storageKey: string, isSaved: boolean): boolean {
   else if (!isSaved && !failed.includes(key) && !BOOKKEEPING.test(key))
     failedSaves.setState({ failed: [...failed, key] });
   return isSaved;
+}
+
+/** Saves part of some work. The warning is about all of it, so it stays as it is, dismissed or not. */
+export function saveInPart<Result>(save: () => Result): Result {
+  const warnings = failedSaves.getState();
+  const result = save();
+  failedSaves.setState(warnings);
+  return result;
 }
 
 export const needsSaveWarning = ({ failed, dismissed }: FailedSaves): boolean =>

@@ -9,8 +9,9 @@ import { isRecord } from '../engine/utils';
 import type { BranchName, OpenRun, QueuedAction } from './app-state';
 import type { AppStore } from './app-store';
 import { newBranchId } from './branch-list';
+import { onStorageChange, storedJson } from './browser-storage';
 import { repeatSaveWarning } from './failed-saves';
-import { storedRecord } from './stored-record';
+import { unsavedItems } from './unsaved-items';
 
 /** Its `name` is a number. */
 export interface SavedBranch extends BranchName {
@@ -33,45 +34,95 @@ export const isSavedBranch = (value: unknown): value is SavedBranch =>
   [value.name, value.link].every((text) => typeof text === 'string') &&
   [value.title, value.scenario].every((text) => text === null || typeof text === 'string');
 
-export const savedBranches = storedRecord(
-  'raftarium.saved-branches',
+const KEY = 'raftarium.saved-branches';
+
+const stored = storedJson(
+  KEY,
   (saved): { readonly branches: readonly SavedBranch[] } => ({
     branches: isRecord(saved) && Array.isArray(saved.branches) ? saved.branches.filter(isSavedBranch) : [],
   }),
   1,
 );
+const unsaved = unsavedItems<SavedBranch>();
+const oldestFirst = (branches: readonly SavedBranch[]) => ({ branches: branches.toSorted((a, b) => a.id - b.id) });
+const load = () => oldestFirst(unsaved.appliedTo(stored.load().branches));
+
+const listeners = new Set<() => void>();
+let current: ReturnType<typeof load> | undefined;
+let stopFollowing: (() => void) | undefined;
+
+function refresh(): void {
+  current = undefined;
+  for (const listener of listeners) listener();
+}
+
+export const savedBranches = {
+  get(): { readonly branches: readonly SavedBranch[] } {
+    stopFollowing ??= onStorageChange(KEY, refresh);
+    current ??= load();
+    return current;
+  },
+  /** The branches without any changes that exist only in memory. */
+  getSaved: () => stored.load(),
+  subscribe(listener: () => void): () => void {
+    listeners.add(listener);
+    return () => listeners.delete(listener);
+  },
+  /** Forgets what's in memory, as closing the page does. */
+  close(): void {
+    stopFollowing?.();
+    [current, stopFollowing] = [undefined, undefined];
+    unsaved.forget();
+  },
+};
+
+/** Returns whether the browser stored the change. */
+function changeBranches(change: (branches: readonly SavedBranch[]) => readonly SavedBranch[]): boolean {
+  const { isSaved } = unsaved.change(stored.load().branches, change, (all) => stored.update(() => oldestFirst(all)));
+  refresh();
+  return isSaved;
+}
 
 /** Adds a branch, or replaces the one with its ID. Returns whether the browser stored it. */
 export function putSavedBranch(branch: SavedBranch, isAskedFor = true): boolean {
-  const isStored = savedBranches.change(({ branches }) => ({
-    branches: [...branches.filter(({ id }) => id !== branch.id), branch].sort((a, b) => a.id - b.id),
-  }));
+  const isStored = changeBranches((branches) => [...branches.filter(({ id }) => id !== branch.id), branch]);
   // Saving after each action or keystroke mustn't bring back a warning that the reader has dismissed.
   if (!isStored && isAskedFor) repeatSaveWarning();
   return isStored;
 }
 
-const nextName = (branches: readonly SavedBranch[]) =>
-  String(Math.max(0, ...branches.map(({ name }) => Number(name) || 0)) + 1);
+const highestNumber = (branches: readonly SavedBranch[]) =>
+  branches.reduce((highest, { name }) => Math.max(highest, Number(name) || 0), 0);
 
 const contentsOf = ({ title, link, scenario, group, leftAt, queue }: SavedBranch) =>
   JSON.stringify([title, link, scenario, group, leftAt, queue]);
 
-/** Adds the branches that differ from every saved one. Each keeps its ID and its name if they're free. */
-export const addSavedBranches = (others: readonly SavedBranch[]): boolean =>
-  savedBranches.change(({ branches }) => {
-    const [all, known] = [[...branches], new Set(branches.map(contentsOf))];
-    for (const other of others.filter((one) => !known.has(contentsOf(one)))) {
-      let { id } = other;
+/**
+ * Adds the branches that differ from every saved one. Each keeps its ID and its name if they're free. Returns whether
+ * all branches are stored.
+ */
+export function addSavedBranches(others: readonly SavedBranch[]): boolean {
+  changeBranches((branches) => {
+    const known = new Set(branches.map(contentsOf));
+    const [ids, names] = [new Set(branches.map(({ id }) => id)), new Set(branches.map(({ name }) => name))];
+    const missing = oldestFirst(others.filter((one) => !known.has(contentsOf(one)))).branches;
+    let [id, number] = [0, highestNumber([...branches, ...missing])];
+    const added = missing.map((other) => {
       // An ID is also the branch's date, so it changes as little as possible.
-      while (all.some((one) => one.id === id)) id++;
-      all.push({ ...other, id, name: all.some(({ name }) => name === other.name) ? nextName(all) : other.name });
-    }
-    return { branches: all.sort((a, b) => a.id - b.id) };
+      id = Math.max(id, other.id);
+      while (ids.has(id)) id++;
+      const name = names.has(other.name) ? String(++number) : other.name;
+      ids.add(id);
+      names.add(name);
+      return { ...other, id, name };
+    });
+    return [...branches, ...added];
   });
+  return !unsaved.has();
+}
 
 export const removeSavedBranch = (id: number): boolean =>
-  savedBranches.change(({ branches }) => ({ branches: branches.filter((branch) => branch.id !== id) }));
+  changeBranches((branches) => branches.filter((branch) => branch.id !== id));
 
 export const findSavedBranch = (id: number | null): SavedBranch | undefined =>
   savedBranches.get().branches.find((branch) => branch.id === id);
@@ -83,7 +134,7 @@ export function toSavedBranch(
 ): SavedBranch {
   return {
     id,
-    name: findSavedBranch(id)?.name ?? nextName(savedBranches.get().branches),
+    name: findSavedBranch(id)?.name ?? String(highestNumber(savedBranches.get().branches) + 1),
     title: null,
     link: encodeAnyRun(run),
     scenario,

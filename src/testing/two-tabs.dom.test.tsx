@@ -5,7 +5,7 @@ import { basename, join } from 'node:path';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, expect, onTestFinished, test } from 'vitest';
-import { loadCodeDrafts, saveVerdict } from '../activities/code-editor/code-drafts';
+import { forgetVerdicts, loadCodeDrafts, saveVerdict } from '../activities/code-editor/code-drafts';
 import { forgetUnsavedCode } from '../activities/code-editor/saved-code';
 import type { RestorableDraft } from '../activities/code-editor/useRestorableDraft';
 import { useCodeDraft } from '../activities/code-editor/useRestorableDraft';
@@ -21,7 +21,8 @@ import { loadExperimentResults, saveExperimentResults } from '../site/lab/saved-
 import { createPageStores } from '../site/page-stores';
 import { useWrittenAnswer } from '../site/practice/useWrittenAnswer';
 import { parseRoute } from '../store/route';
-import { restoreBreakpoints, setBreakpoints } from '../store/saved-breakpoints';
+import { putSavedBranch, savedBranches } from '../store/saved-branches';
+import { forgetUnsavedBreakpoints, restoreBreakpoints, setBreakpoints } from '../store/saved-breakpoints';
 import { loadSettings } from '../store/settings-storage';
 import { USER_FUNCTION_IDS } from '../user-code/rules';
 import { createFakeEnvironment } from './fake-environment';
@@ -32,6 +33,9 @@ afterEach(() => {
   localStorage.clear();
   forgetUnsavedCode();
   closeProgress();
+  savedBranches.close();
+  forgetVerdicts();
+  forgetUnsavedBreakpoints();
 });
 
 type Write = (word: string) => unknown;
@@ -120,12 +124,19 @@ const CASES: Readonly<Record<string, () => void>> = {
         .map(({ lecture }) => lecture.name),
     );
   },
+  'saved-branches.ts'() {
+    const run = { title: null, link: 'AQ', scenario: null, group: 0, leftAt: 0, queue: [] };
+    let id = 0;
+    inTurn(() => (name) => void putSavedBranch({ ...run, id: id++, name }));
+    savedBranches.close();
+    expect(savedBranches.get().branches.map(({ name }) => name)).toEqual(['a', 'b', 'c']);
+  },
   'saved-texts.ts'() {
-    const listed = saveText('>', null)!;
+    const listed = saveText('>', null);
     inTurn(() => {
       let saved = latestText()!;
       return (word) => {
-        saved = saveText(saved.text + word, saved)!;
+        saved = saveText(saved.text + word, saved);
       };
     });
     restoreText(removeText(listed));
@@ -164,6 +175,7 @@ const CASES: Readonly<Record<string, () => void>> = {
     setBreakpoints(first, [{ type: 'termAbove', term: 2 }]);
     setBreakpoints(second, [{ type: 'termAbove', term: 3 }]);
     setBreakpoints(first, []);
+    forgetUnsavedBreakpoints();
     restoreBreakpoints(first);
     expect(first.getState().playback.breakpoints).toEqual([{ type: 'termAbove', term: 3 }]);
   },

@@ -30,12 +30,14 @@ const unapproved = storedJson('raftarium.unapproved-code', (saved): unknown[] =>
 /** By editor. A draft counts only until something else, such as another tab, changes what's `stored`. */
 const unsavedDrafts = new Map<string, { readonly source: string; readonly stored: string | null }>();
 const unsavedReplaced = new Map<string, readonly ReplacedDraft[]>();
+/** The editors whose `unsavedReplaced` has the only copy of a draft, as opposed to code that's also in a file. */
+const awaitingRoom = new Set<string>();
 /** The code that needs consent although storage had no room for its mark. */
 const unmarked = new Set<string>();
 
 /** Forgets what's in memory, as closing the page does. */
 export function forgetUnsavedCode(): void {
-  for (const unsaved of [unsavedDrafts, unsavedReplaced, unmarked]) unsaved.clear();
+  for (const unsaved of [unsavedDrafts, unsavedReplaced, awaitingRoom, unmarked]) unsaved.clear();
 }
 
 export const isUnapproved = (source: string): boolean =>
@@ -64,12 +66,13 @@ export const loadReplaced = (id: string): readonly ReplacedDraft[] =>
 
 function storeReplaced(id: string, drafts: readonly ReplacedDraft[]): boolean {
   const isSaved = drafts.every(({ source }) => tryToMark(source)) && replaced.update(() => ({ [id]: drafts }));
-  if (isSaved) unsavedReplaced.delete(id);
+  if (isSaved) for (const unsaved of [unsavedReplaced, awaitingRoom]) unsaved.delete(id);
+  else unsavedReplaced.set(id, drafts);
   return isSaved;
 }
 
 export function saveReplaced(id: string, drafts: readonly ReplacedDraft[]): void {
-  if (!storeReplaced(id, drafts)) unsavedReplaced.set(id, drafts);
+  if (!storeReplaced(id, drafts)) awaitingRoom.add(id);
 }
 
 export function loadDraft({ id, load }: CodeStorage): string | null {
@@ -79,8 +82,8 @@ export function loadDraft({ id, load }: CodeStorage): string | null {
 
 export function saveDraft({ id, key, load, save }: CodeStorage, source: string): void {
   // New code must not overwrite the only copy of a draft, or come back after a reload as if it had been approved.
-  const isAside = !unsavedReplaced.has(id) || storeReplaced(id, loadReplaced(id));
-  if (isAside && tryToMark(source)) save(source);
+  if (unsavedReplaced.has(id)) storeReplaced(id, loadReplaced(id));
+  if (!awaitingRoom.has(id) && tryToMark(source)) save(source);
   else reportSave(key, false);
   const stored = load();
   if (stored === source) unsavedDrafts.delete(id);
@@ -92,8 +95,8 @@ export function addReplaced(storage: CodeStorage, drafts: unknown): boolean {
   const known = loadReplaced(storage.id);
   const sources = [loadDraft(storage), ...known.map(({ source }) => source)];
   const added = replacedDraftsOf(drafts).filter(({ source }) => !sources.includes(source));
-  if (added.length === 0) return true;
-  return added.every(({ source }) => setUnapproved(source, true)) && storeReplaced(storage.id, [...added, ...known]);
+  for (const { source } of added) setUnapproved(source, true);
+  return added.length === 0 ? !unsavedReplaced.has(storage.id) : storeReplaced(storage.id, [...added, ...known]);
 }
 
 /**
@@ -101,15 +104,15 @@ export function addReplaced(storage: CodeStorage, drafts: unknown): boolean {
  * code doesn't run until the reader says so.
  *
  * @param isBetter whether the file's code takes the place of an existing draft
- * @returns whether everything was saved. It stops at the first failure, before the draft is overwritten.
+ * @returns whether everything was saved.
  */
 export function mergeCode(storage: CodeStorage, source: string, isBetter = false): boolean {
   const own = loadDraft(storage);
-  if (own === source) return true;
+  if (own === source) return storage.load() === source;
   if (own !== null && !isBetter) return addReplaced(storage, { source, at: Date.now() });
-  if (!setUnapproved(source, true)) return false;
+  setUnapproved(source, true);
   const others = loadReplaced(storage.id).filter((one) => one.source !== own && one.source !== source);
-  if (own !== null && !storeReplaced(storage.id, [{ source: own, at: Date.now() }, ...others])) return false;
-  storage.save(source);
+  if (own !== null) saveReplaced(storage.id, [{ source: own, at: Date.now() }, ...others]);
+  saveDraft(storage, source);
   return storage.load() === source;
 }

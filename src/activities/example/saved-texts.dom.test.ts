@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { latestText, savedTexts, saveText, withTitles } from './saved-texts';
+import { forgetUnsavedTexts, latestText, savedTexts, saveText, withTitles } from './saved-texts';
 
 beforeEach(() => localStorage.clear());
 afterEach(() => vi.unstubAllGlobals());
@@ -24,10 +24,12 @@ test('two tabs that edit one text both keep theirs', () => {
   expect(titles()).toEqual(['A, here', 'A, there']);
 });
 
-test('a full storage is told', () => {
+test('a text that storage has no room for is still listed, edited in place, and opened next', () => {
   const setItem = () => {
     throw new Error('full');
   };
   vi.stubGlobal('localStorage', { length: 0, getItem: () => null, setItem });
-  expect(saveText('# A', null)).toBeNull();
+  const saved = saveText('# A!', saveText('# A', null));
+  expect([titles(), latestText()]).toEqual([['A!'], saved]);
+  forgetUnsavedTexts();
 });

@@ -23,8 +23,6 @@ export interface ExampleText {
   readonly saved: SavedText | null;
   /** Whether the URL holds a run that's damaged or has no source text. */
   readonly isUnreadable: boolean;
-  /** Whether the last change failed to save. */
-  readonly isUnsaved: boolean;
   /** Opens another scenario, without overwriting the saved copy of the current one. */
   open(text: string): void;
   /** An edit that replaces everything starts a new scenario, so the saved one stays. */
@@ -49,7 +47,7 @@ const nameInHistoryEntry = (saved: SavedText | null) => updateHistoryState({ tex
 export function useExampleText(link: ExampleLink, first: string): ExampleText {
   const stateOf = (text: string, opened: number, isUnreadable = false) => {
     const saved = savedTexts().find((one) => one.text === text) ?? null;
-    return { link, opened, saved, isUnreadable, isUnsaved: false, versions: [text] };
+    return { link, opened, saved, isUnreadable, versions: [text] };
   };
   const linked = (opened: number) => {
     const given = textOfHistoryEntry() ?? textIn(link);
@@ -69,7 +67,7 @@ export function useExampleText(link: ExampleLink, first: string): ExampleText {
     const isEmpty = before === null && latest.trim() === '';
     const saved = isEmpty ? null : saveText(latest, before);
     nameInHistoryEntry(saved);
-    setState({ ...state, versions: next, saved: saved ?? before, isUnreadable: false, isUnsaved: !isEmpty && !saved });
+    setState({ ...state, versions: next, saved, isUnreadable: false });
     return saved?.key;
   };
   const typeInto = (key: string | undefined, typed: string, replacesAll: boolean) =>

@@ -18,7 +18,13 @@ export interface Attempts {
   readonly due: number | null;
   /** The time of the last miss, if another attempt followed it. */
   readonly missedAt?: number;
+  /** Set if an earlier attempt was right. Ask `hasBeenRight`, because older records don't have this. */
+  readonly wasRight?: true;
 }
+
+/** Whether any attempt was right. A later mistake or skip changes what's due, but not what's done. */
+export const hasBeenRight = (attempts: Attempts | undefined): boolean =>
+  attempts !== undefined && (attempts.result === 'right' || attempts.rights > 0 || attempts.wasRight === true);
 
 /** The number of days until the next review, after each successive correct answer. */
 const INTERVALS = [1, 3, 7, 14];
@@ -47,9 +53,10 @@ export const isMissed = (attempts: Attempts | undefined): boolean =>
  */
 export function withAttempt(before: Attempts | undefined, result: AttemptResult, now: number): Attempts {
   const { count = 0, rights = 0, due = now } = before ?? {};
-  if (result === 'wrong') return { count: count + 1, at: now, result, rights: 0, due: now };
+  const attempt = { count: count + 1, at: now, result, ...(hasBeenRight(before) && { wasRight: true as const }) };
+  if (result === 'wrong') return { ...attempt, rights: 0, due: now };
   const missedAt = lastMissOf(before);
-  const latest = { count: count + 1, at: now, result, ...(missedAt !== undefined && { missedAt }) };
+  const latest = { ...attempt, ...(missedAt !== undefined && { missedAt }) };
   if (rights > 0 && (due === null || due > now)) return { ...latest, rights, due };
   if (result === 'skipped' || (missedAt !== undefined && daysUntil(now, missedAt) === 0))
     return { ...latest, rights, due: daysAfter(now, 1) };

@@ -73,7 +73,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
   const [link] = useState({ text: given, run: null });
   const own = useExampleText(link, texts.first);
-  const isSample = link.text === null && own.saved === null && !own.isUnsaved && own.text.trim() !== '';
+  const isSample = link.text === null && own.saved === null && own.text.trim() !== '';
   const setText = (text: string, replacesAll = false) => {
     const isNew = savedTexts().every((saved) => saved.text !== text);
     const textKey = own.typeInto(draft.textKey, text, replacesAll);

@@ -4,6 +4,7 @@ import type { ReactNode } from 'react';
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { addressOf, type ListedExercise, loadExerciseList } from '../../activities/progress/exercise-list';
 import { useProgress } from '../../activities/progress/progress';
+import { hasBeenRight } from '../../activities/progress/schedule';
 import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
 import { challengeScoreOf } from '../../content/challenges/challenge-progress';
 import { findPart } from '../../content/course';
@@ -29,7 +30,7 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
   const part = rule && findPart(rule.part);
   const questions = rule ? exerciseKeysOf(rule).filter((key) => /^(turn|written)\//.test(key)) : [];
   const { attempts } = useProgress().practice;
-  const isAnswered = questions.every((key) => attempts[key]?.result === 'right');
+  const isAnswered = questions.every((key) => hasBeenRight(attempts[key]));
   const { done } = useTexts(PROGRESS_TEXTS);
   return (
     <>

@@ -1,4 +1,4 @@
-import { loadCodeDrafts } from '../../activities/code-editor/code-drafts';
+import { isSolved, loadCodeDrafts } from '../../activities/code-editor/code-drafts';
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { useProgress } from '../../activities/progress/progress';
 import { challengeScoreOf } from '../../content/challenges/challenge-progress';
@@ -12,7 +12,7 @@ export function useIsDone(): (key: string) => boolean {
     ...Object.keys(practice.read),
     ...Object.keys(puzzles).map((id) => `puzzle/${id}`),
     ...[...passedLevels(challenges)].map((id) => `level/${id}`),
-    ...Object.entries(loadCodeDrafts()).flatMap(([id, { isRight }]) => (isRight ? `code/${id}` : [])),
+    ...Object.entries(loadCodeDrafts()).flatMap(([id, draft]) => (isSolved(draft) ? `code/${id}` : [])),
   ];
   return (key) => {
     const [kind, id] = key.split('/');

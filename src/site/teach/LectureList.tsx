@@ -1,7 +1,6 @@
 import { useEffect, useState } from 'react';
 import {
   followSavedTexts,
-  numbered,
   removeText,
   restoreText,
   savedTexts,
@@ -11,7 +10,7 @@ import {
 import { decodeFile } from '../../engine/share/decode-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
-import { latestFirst } from '../../presenting/lecture-copies';
+import { latestFirst, listedNames } from '../../presenting/lecture-copies';
 import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '../../presenting/saved-lectures';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -54,8 +53,7 @@ export function LectureList() {
     setRemoval({ undo });
     tools.say(texts.removed(name));
   };
-  // New lectures come first, so numbering from the end keeps an older one's name as it was.
-  const names = numbered(all.map(({ lecture }) => lecture.name).reverse()).reverse();
+  const names = listedNames(all, texts);
 
   const open = async (chosen: File) => {
     setRemoval(null);

@@ -1,11 +1,14 @@
 /** A reader's device with its storage and its calendar, for tests without a DOM. */
 import { afterEach, beforeEach, vi } from 'vitest';
+import { forgetVerdicts } from '../../activities/code-editor/code-drafts';
 import { forgetUnsavedCode } from '../../activities/code-editor/saved-code';
+import { forgetUnsavedTexts } from '../../activities/example/saved-texts';
 import { saveTourStep } from '../../activities/progress/practice-record';
 import { closeProgress } from '../../activities/progress/progress-store';
 import { COURSE } from '../../content/course';
 import { closeSavedLectureStore } from '../../presenting/saved-lectures';
 import { savedBranches } from '../../store/saved-branches';
+import { forgetUnsavedBreakpoints } from '../../store/saved-breakpoints';
 
 export const stored = new Map<string, string>();
 
@@ -14,6 +17,9 @@ export const goToDay = (day: number) => vi.setSystemTime(new Date(2027, 0, 10 + 
 export function changeDevice() {
   stored.clear();
   forgetUnsavedCode();
+  forgetVerdicts();
+  forgetUnsavedTexts();
+  forgetUnsavedBreakpoints();
   closeProgress();
   savedBranches.close();
   closeSavedLectureStore();

@@ -159,6 +159,8 @@ export const progressTexts = {
     open: 'Open backup',
     opened: 'Everything in this backup is here now. If a lecture or scenario differed, you now have both versions.',
     partly: 'Some lectures or branches in this backup are damaged or need a newer version. The rest has been added.',
+    tooManyBreakpoints:
+      'The breakpoint list is full, so some of this backup’s breakpoints were left out. The rest has been added.',
     notBackup: 'This isn’t a Raftarium backup. If it’s a lecture, choose “Open a file” on the Teach page.',
     newer: 'This file was saved by a newer version of Raftarium. Reload the page and try again.',
     notSaved: 'This browser couldn’t store everything in the backup, so keep the file.',

@@ -19,6 +19,7 @@ export const lectureEditorTexts = {
   split: 'Split into slides',
   unnamed: (number: number) => `Lecture ${number}`,
   copyOf: (name: string, number = 1) => `${name} (copy${number === 1 ? '' : ` ${number}`})`,
+  fromBackup: (name: string) => `${name} (from a backup)`,
   list: 'Lectures on this device',
   size: (count: number, planned: number) =>
     `${count} ${count === 1 ? 'slide' : 'slides'}${planned === 0 ? '' : `, ${minutes(planned)} planned`}`,

@@ -20,6 +20,7 @@ export const lectureEditorTexts: typeof english = {
   split: '拆成单独的步骤',
   unnamed: (number: number) => `第 ${number} 堂课`,
   copyOf: (name, number = 1) => `${name}（副本${number === 1 ? '' : ` ${number}`}）`,
+  fromBackup: (name) => `${name}（来自备份）`,
   list: '这台设备上的课',
   size: (count: number, planned: number) => `${count} 页${planned === 0 ? '' : `，计划 ${minutes(planned)}`}`,
   changed: (when) => `修改于 ${when}`,

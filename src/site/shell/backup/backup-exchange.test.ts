@@ -1,20 +1,24 @@
 /** Two browsers make, edit, and delete work at random, and open each other's backups and their own in any order. */
-
-import { range } from 'd3';
+import { range, sort } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { saveVerdict, storageOf } from '../../../activities/code-editor/code-drafts';
+import { isSolved, loadCodeDrafts, saveVerdict, storageOf } from '../../../activities/code-editor/code-drafts';
 import { loadDraft, loadReplaced, saveDraft } from '../../../activities/code-editor/saved-code';
 import { removeText, savedTexts, saveText } from '../../../activities/example/saved-texts';
 import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
 import { getPractice, saveAttempt, saveExplanation } from '../../../activities/progress/practice-record';
+import { hasBeenRight } from '../../../activities/progress/schedule';
+import { answerTo, currentSelfTest, selfTest } from '../../../activities/progress/self-test';
 import { saveSolvedPuzzle, solvedPuzzles } from '../../../activities/progress/solved-puzzles';
 import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
 import { progressWithAnswer, progressWithCompletedTask } from '../../../content/challenges';
+import { progressWithQuizResult } from '../../../content/challenges/challenge-progress';
 import { COURSE } from '../../../content/course';
 import { createLecture } from '../../../engine/share/lecture-file';
 import { getSavedLectureStore } from '../../../presenting/saved-lectures';
 import { putSavedBranch, removeSavedBranch, savedBranches } from '../../../store/saved-branches';
+import { addBreakpoints, savedBreakpoints } from '../../../store/saved-breakpoints';
+import { runsOf } from '../../../testing/seeded-sample';
 import { changeDevice, giveEachTestADevice, readParts, stored } from '../../../testing/teaching/reader-device';
 import { backupText, openBackup } from './backup';
 
@@ -23,6 +27,8 @@ giveEachTestADevice();
 const EDITORS = [storageOf('grantVote'), PROTOCOL_STORAGE];
 const lectures = () => getSavedLectureStore().refresh();
 const branches = () => savedBranches.get().branches;
+const keysWhere = <Value>(all: Readonly<Record<string, Value>>, is: (value: Value) => boolean) =>
+  Object.keys(all).filter((key) => is(all[key]));
 
 /** Every version of everything in this browser, read from the stores and not from a backup. */
 function versions(): string[] {
@@ -41,17 +47,51 @@ function versions(): string[] {
       text.split('\n\n').map((paragraph) => `${part} ${paragraph.trim()}`),
     ),
     done: [read, attempts, answers, tasks, solvedPuzzles()].flatMap(Object.keys),
+    right: [
+      ...keysWhere(answers, ({ right }) => right),
+      ...keysWhere(attempts, hasBeenRight),
+      ...keysWhere(loadCodeDrafts(), isSolved),
+    ],
+    breakpoint: (savedBreakpoints() ?? []).map((rule) => JSON.stringify(rule)),
   })
     .flatMap(([kind, all]) => all.map((one) => `${kind} ${one}`))
     .sort();
 }
+
+/** The first two tests, each with a 1 or a 0 for every question answered so far. */
+function testSheets(): string[] {
+  const { answers } = getChallengeProgress();
+  return [0, 1].map((number) =>
+    selfTest(number, answers)
+      .flatMap((item) => answerTo(item, answers) ?? [])
+      .map(({ inQuiz, right }) => Number(inQuiz ?? right))
+      .join(''),
+  );
+}
+
+const pointsOf = (sheet: string) => sheet.replaceAll('0', '').length;
+
+function answerInTest(isRight: boolean): void {
+  const { answers } = getChallengeProgress();
+  const { id, variant } = currentSelfTest(answers).find((item) => !answerTo(item, answers))!;
+  const name = `${id}.${variant}`;
+  saveAttempt(`challenge/${id}`, isRight ? 'right' : 'wrong');
+  changeChallengeProgress((own) =>
+    progressWithQuizResult(progressWithAnswer(own, name, isRight, 'fair'), name, isRight),
+  );
+}
+
+const snapshot = () => ({ versions: versions(), sheets: testSheets(), attempts: getPractice().attempts });
 
 /** @param words text that nothing else has */
 function work(below: (count: number) => number, words: string): void {
   const pick = <Item>(all: readonly Item[]): Item | undefined => all[below(all.length)];
   const shelf = getSavedLectureStore();
   const steps = [{ type: 'text', title: 'Slide', notes: words }] as const;
-  const [lecture, branch, scenario] = [pick(lectures()), pick(branches()), pick(savedTexts())];
+  // The order of a list depends on what has been stored.
+  const lecture = pick(sort(lectures(), (one) => JSON.stringify(one.lecture)));
+  const [branch, scenario] = [pick(branches()), pick(sort(savedTexts(), ({ text }) => text))];
+  const isRight = below(2) === 0;
   // Both browsers draw from the same few IDs and names, so they collide.
   const id = below(4);
   const run = { title: null, link: words, scenario: null, group: 0, leftAt: 0, queue: [] };
@@ -69,42 +109,95 @@ function work(below: (count: number) => number, words: string): void {
     () => saveVerdict('grantVote', { source: loadDraft(EDITORS[0]) ?? words, isRight: true }),
     () => saveExplanation(COURSE[below(2)].key, { text: `${words}${pick(['', ' ', '\n'])}`, ticked: null }),
     () => readParts(COURSE[below(COURSE.length)].key),
-    () => saveAttempt(`puzzle/p${id}`, below(2) ? 'right' : 'wrong'),
+    () => saveAttempt(`puzzle/p${id}`, pick(['right', 'wrong', 'skipped'] as const)!),
+    ...range(3).map(() => () => range(1 + below(5)).map(() => answerInTest(below(2) === 0))),
+    () => addBreakpoints([{ type: 'termAbove', term: 1 + id }]),
     () => saveSolvedPuzzle(`p${id}`, 1 + below(9)),
-    () => changeChallengeProgress((own) => progressWithAnswer(own, `long-log.${id}`, below(2) === 0, 'fair')),
+    () => changeChallengeProgress((own) => progressWithAnswer(own, `long-log.${id}`, isRight, 'fair')),
     () => changeChallengeProgress((own) => progressWithCompletedTask(own, `level-${id}`, `#run=${words}`)),
   ])?.();
 }
 
+/** Makes storage refuse writes at random, or blocks it entirely. Returns a function that repairs it. */
+function breakStorage(below: (count: number) => number, isBlocked: boolean): () => void {
+  const { localStorage } = window;
+  const setItem = (key: string, text: string) => {
+    if (below(3) > 0) throw new Error('full');
+    stored.set(key, text);
+  };
+  Object.assign(window, {
+    localStorage: isBlocked ? null : Object.create(localStorage, { setItem: { value: setItem } }),
+  });
+  return () => Object.assign(window, { localStorage });
+}
+
 function exchangeBackups(below: (count: number) => number): void {
   const browsers = [new Map<string, string>(), new Map<string, string>()];
-  const backups: { readonly text: string; readonly versions: readonly string[] }[] = [];
-  const inBrowser = <Result>(which: number, act: () => Result): Result => {
+  const backups: ({ readonly text: string } & ReturnType<typeof snapshot>)[] = [];
+  const openPage = (storage: ReadonlyMap<string, string> = new Map()) => {
     changeDevice();
-    for (const [key, text] of browsers[which]) stored.set(key, text);
+    for (const [key, text] of storage) stored.set(key, text);
+  };
+  const inBrowser = <Result>(which: number, act: () => Result): Result => {
+    openPage(browsers[which]);
     // The two clocks disagree, and neither only moves forward.
     vi.setSystemTime(1_800_000_000_000 + below(20));
     const result = act();
     browsers[which] = new Map(stored);
     return result;
   };
-  const save = () => backups.push({ text: backupText(), versions: versions() }) - 1;
+  const save = () => backups.push({ text: backupText(), ...snapshot() }) - 1;
   const open = (which: number, place: number) => {
-    const { text, versions: theirs } = backups[place];
-    const own = inBrowser(which, versions);
-    expect(inBrowser(which, () => openBackup(text))).toBe('opened');
+    const theirs = backups[place];
+    const own = inBrowser(which, snapshot);
+    expect(inBrowser(which, () => openBackup(theirs.text))).toBe('opened');
     inBrowser(which, () => {
-      expect(versions()).toEqual([...new Set([...own, ...theirs])].sort());
+      expect(versions()).toEqual([...new Set([...own.versions, ...theirs.versions])].sort());
+      for (const [number, sheet] of testSheets().entries()) {
+        const taken = [own.sheets[number], theirs.sheets[number]];
+        const furthest = taken.filter(({ length }) => taken.every((other) => other.length <= length));
+        expect(furthest).toContain(sheet);
+        expect(pointsOf(sheet)).toBe(Math.max(...furthest.map(pointsOf)));
+      }
+      for (const [key, { at, due, result }] of Object.entries(getPractice().attempts)) {
+        const both = [own.attempts[key] ?? [], theirs.attempts[key] ?? []].flat();
+        expect(at).toBe(Math.max(...both.map((one) => one.at)));
+        expect(both).toContainEqual(expect.objectContaining({ at, due, result }));
+      }
       expect(new Set(branches().map(({ id }) => id)).size).toBe(branches().length);
       expect(new Set(branches().map(({ name }) => name)).size).toBe(branches().length);
-      openBackup(text);
+      openBackup(theirs.text);
       expect(stored).toEqual(browsers[which]);
     });
   };
+  /** Makes the same visit twice, and the backup of the one where storage fails must hold just as much. */
+  const visitWithFailures = (which: number, turn: number) => {
+    const isBlocked = below(4) === 0;
+    const [start, choices] = [isBlocked ? new Map() : browsers[which], range(200).map(() => below(1000))];
+    const visit = () => {
+      openPage(start);
+      const rest = [...choices];
+      const choose = (count: number) => rest.pop()! % Math.max(count, 1);
+      for (const step of range(8)) {
+        if (choose(4) === 0 && backups.length > 0) openBackup(backups[choose(backups.length)].text);
+        else work(choose, `<${turn}.${step}>`);
+      }
+    };
+    visit();
+    const expected = snapshot();
+    const repair = breakStorage(below, isBlocked);
+    visit();
+    const text = backupText();
+    repair();
+    openPage();
+    openBackup(text);
+    expect(snapshot()).toEqual(expected);
+  };
   for (const turn of range(120)) {
-    const [which, choice] = [below(2), below(10)];
-    if (choice === 0) inBrowser(which, save);
-    else if (choice <= 2 && backups.length > 0) open(which, below(backups.length));
+    const [which, choice] = [below(2), below(20)];
+    if (choice <= 1) inBrowser(which, save);
+    else if (choice === 2) visitWithFailures(which, turn);
+    else if (choice <= 6 && backups.length > 0) open(which, below(backups.length));
     else inBrowser(which, () => work(below, `<${turn}>`));
   }
   open(1, inBrowser(0, save));
@@ -112,10 +205,10 @@ function exchangeBackups(below: (count: number) => number): void {
   expect(inBrowser(0, versions)).toEqual(inBrowser(1, versions));
 }
 
-test('a backup adds exactly the versions that are missing, and only once', async () => {
+test('a backup adds exactly the versions that are missing, only once, even if storage has failed', async () => {
   const upTo = (max: number) => fc.noBias(fc.nat(max));
   await fc.assert(
     fc.property(fc.gen(), async (draw) => exchangeBackups((count) => draw(upTo, Math.max(count - 1, 0)))),
-    { numRuns: 40, endOnFailure: true },
+    { numRuns: runsOf(40), endOnFailure: true },
   );
 });

@@ -1,6 +1,6 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test, vi } from 'vitest';
-import { loadCodeDrafts, saveVerdict } from '../../../activities/code-editor/code-drafts';
+import { isSolved, loadCodeDrafts, saveVerdict, storageOf } from '../../../activities/code-editor/code-drafts';
 import {
   isUnapproved,
   loadDraft,
@@ -9,20 +9,36 @@ import {
   saveReplaced,
 } from '../../../activities/code-editor/saved-code';
 import { latestText, savedTexts, saveText } from '../../../activities/example/saved-texts';
+import { changeChallengeProgress } from '../../../activities/progress/challenge-record';
 import { nextStepOf } from '../../../activities/progress/next-step';
-import { getPractice, saveExplanation, saveTourStep } from '../../../activities/progress/practice-record';
+import { getPractice, saveAttempt, saveExplanation, saveTourStep } from '../../../activities/progress/practice-record';
 import { getProgress } from '../../../activities/progress/progress';
 import { saveReadingStep } from '../../../activities/progress/reading-progress';
+import { hasBeenRight } from '../../../activities/progress/schedule';
+import { answerTo, selfTest } from '../../../activities/progress/self-test';
 import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
+import { progressWithAnswer } from '../../../content/challenges';
 import { COURSE } from '../../../content/course';
+import { MAX_BREAKPOINTS } from '../../../engine/trace/breakpoints';
+import { listedNames } from '../../../presenting/lecture-copies';
 import { getSavedLectureStore } from '../../../presenting/saved-lectures';
+import { dismissSaveWarning, failedSaves, needsSaveWarning } from '../../../store/failed-saves';
+import { putSavedBranch, removeSavedBranch, savedBranches } from '../../../store/saved-branches';
+import { addBreakpoints, savedBreakpoints } from '../../../store/saved-breakpoints';
 import { changeDevice, giveEachTestADevice, goToDay, readParts, stored } from '../../../testing/teaching/reader-device';
+import { en } from '../../../testing/wording';
 import { backupText, openBackup } from './backup';
 
 giveEachTestADevice();
 
 const SOLVED = { source: 'return solved', isRight: true };
 const BEGUN = { source: 'return begun', isRight: false };
+
+function reload(): void {
+  const kept = [...stored];
+  changeDevice();
+  for (const [key, text] of kept) stored.set(key, text);
+}
 
 function backupOf(draft: typeof SOLVED): string {
   saveVerdict('grantVote', draft);
@@ -50,7 +66,7 @@ test.each([
 });
 
 test.each(['raftarium.unapproved-code', 'raftarium.replaced-code', 'raftarium.written'])(
-  'with no room for %s, an import says so and leaves the draft alone',
+  'with no room for %s, an import says so, is in the next backup, and leaves the stored draft alone',
   (fullKey) => {
     const file = backupOf(SOLVED);
     saveVerdict('grantVote', BEGUN);
@@ -59,6 +75,12 @@ test.each(['raftarium.unapproved-code', 'raftarium.replaced-code', 'raftarium.wr
       stored.set(key, text);
     });
     expect(openBackup(file)).toBe('notSaved');
+    expect(JSON.parse(backupText())).toMatchObject({
+      code: { grantVote: SOLVED },
+      replaced: { grantVote: [{ source: BEGUN.source }] },
+    });
+    expect(isUnapproved(SOLVED.source)).toBe(true);
+    reload();
     expect(loadCodeDrafts()).toEqual({ grantVote: BEGUN });
   },
 );
@@ -125,15 +147,159 @@ test('a written answer is kept even if a later one happens to contain its words'
   expect(getPractice().explanations['tour/server'].text).toBe('Nobody wins.\n\nNo');
 });
 
-test('a backup of version 1 opens whole', () => {
-  const file = readFileSync('src/testing/released/backup-1.txt', 'utf8');
-  expect(openBackup(file)).toBe('opened');
-  expect(JSON.parse(backupText())).toMatchObject({ ...JSON.parse(file), version: 2 });
+const released = (version: number) => readFileSync(`src/testing/released/backup-${version}.txt`, 'utf8');
+
+test.each([1, 2, 3])('a backup of version %i opens whole', (version) => {
+  expect(openBackup(released(version))).toBe('opened');
+  const { lectures = [], ...rest } = JSON.parse(released(version));
+  expect(JSON.parse(backupText())).toMatchObject({ ...rest, version: 3 });
+  expect(getSavedLectureStore().getState()).toMatchObject(
+    lectures.map(({ id, file }: { id: string; file: string }) => {
+      const { name, steps } = JSON.parse(file);
+      return { id, lecture: { name, steps } };
+    }),
+  );
+  const before = new Map(stored);
+  openBackup(released(version));
+  expect(stored).toEqual(before);
+});
+
+/** The names after `raftarium.` that a backup leaves out on purpose, by reason. */
+const LEFT_OUT = {
+  'belongs to this device': ['settings', 'public-page', 'embed-folder', 'latest-example', 'class-file'],
+  'is a secret or an identity': ['class', 'phone'],
+  'is derived again': ['lab', 'unapproved-code', 'missed-turns'],
+  'belongs to one tab': ['sittings', 'branches', 'places', 'reloaded', 'tour-word', 'ticked-parts', 'embed-draft'],
+  'isn’t a storage key': ['html', 'go', 'autoplay'],
+};
+
+test('every stored key is restored from a backup, or left out on purpose', () => {
+  const namesIn = (text: string) => [...text.matchAll(/['`]raftarium\.([\w-]+)/g)].map(([, name]) => name);
+  const sources = globSync('src/**/*.{ts,tsx}').filter((path) => !/\.test\.|^src.testing/.test(path));
+  const used = new Set(sources.flatMap((path) => namesIn(readFileSync(path, 'utf8'))));
+  openBackup(released(3));
+  const file = backupText();
+  changeDevice();
+  openBackup(file);
+  const restored = [...stored.keys()].map((key) => key.split('.')[1]);
+  expect([...used].sort()).toEqual([...new Set([...restored, ...Object.values(LEFT_OUT).flat()])].sort());
+});
+
+test('breakpoints that the list has no room for are reported', () => {
+  addBreakpoints([{ type: 'leader' }]);
+  const file = backupText();
+  changeDevice();
+  const own = Array.from({ length: MAX_BREAKPOINTS }, (_, term) => ({ type: 'termAbove', term }) as const);
+  addBreakpoints(own);
+  expect([openBackup(file), savedBreakpoints()]).toEqual(['tooManyBreakpoints', own]);
+});
+
+test.each([
+  ['0', '1111111000', '1111111000'],
+  ['1111111000', '0', '1111111000'],
+  ['0000011111', '1111111000', '1111111000'],
+  ['0111111000', '1', '0111111000'],
+])('a test answered %s here and %s in the backup is scored %s, and no check mark is lost', (own, other, expected) => {
+  const questions = selfTest(0, {});
+  const take = (sheet: string) => {
+    for (const [i, { id, variant }] of questions.slice(0, sheet.length).entries())
+      changeChallengeProgress((before) => progressWithAnswer(before, `${id}.${variant}`, sheet[i] === '1', 'fair'));
+  };
+  take(other);
+  const file = backupText();
+  changeDevice();
+  take(own);
+  openBackup(file);
+  const answers = questions.map((item) => answerTo(item, getProgress().answers)!);
+  expect(answers.map(({ inQuiz, right }) => Number(inQuiz ?? right)).join('')).toBe(expected);
+  expect(answers.map(({ right }) => right)).toEqual(questions.map((_, i) => own[i] === '1' || other[i] === '1'));
+});
+
+test.each(['skipped', 'wrong'] as const)('a question that was right stays done when it’s later %s', (result) => {
+  const key = 'turn/tour-2/turn-vote';
+  saveAttempt(key, 'right');
+  const file = backupText();
+  goToDay(2);
+  saveAttempt(key, result);
+  expect(hasBeenRight(getPractice().attempts[key])).toBe(true);
+  changeDevice();
+  saveAttempt(key, result);
+  const { due } = getPractice().attempts[key];
+  expect(hasBeenRight(getPractice().attempts[key])).toBe(false);
+  openBackup(file);
+  expect([hasBeenRight(getPractice().attempts[key]), getPractice().attempts[key].due]).toEqual([true, due]);
+});
+
+test('an exercise stays solved when its editor holds another draft', () => {
+  saveVerdict('grantVote', SOLVED);
+  saveDraft(storageOf('grantVote'), BEGUN.source);
+  saveVerdict('grantVote', BEGUN);
+  reload();
+  expect(loadCodeDrafts().grantVote).toMatchObject(BEGUN);
+  expect(isSolved(loadCodeDrafts().grantVote)).toBe(true);
+});
+
+test('a lecture from a backup is labeled, and the current one keeps its name', () => {
+  const id = getSavedLectureStore().add({ name: 'Week 3', steps: [] });
+  const file = backupText();
+  getSavedLectureStore().append(id, [{ type: 'text', title: 'New' }]);
+  openBackup(file);
+  reload();
+  const all = getSavedLectureStore().getState();
+  expect(listedNames(all, en.lectureEditor).map((name, i) => [name, all[i].lecture.steps.length])).toEqual([
+    ['Week 3', 1],
+    [en.lectureEditor.fromBackup('Week 3'), 0],
+  ]);
+});
+
+test('work that fits is still saved after an import that doesn’t, and the next backup has both', () => {
+  const large = 'x'.repeat(1500);
+  const branch = { name: '1', title: null, scenario: null, group: 0, leftAt: 0, queue: [] };
+  getSavedLectureStore().append(getSavedLectureStore().add({ name: 'Large', steps: [] }), [
+    { type: 'text', title: 'Slide', notes: large },
+  ]);
+  putSavedBranch({ ...branch, id: 1, link: large });
+  putSavedBranch({ ...branch, id: 2, link: 'removed' });
+  saveDraft(PROTOCOL_STORAGE, large);
+  saveText(large, null);
+  const file = backupText();
+  changeDevice();
+  const shelf = getSavedLectureStore();
+  const id = shelf.add({ name: 'Small', steps: [] });
+  saveDraft(PROTOCOL_STORAGE, 'small');
+  vi.spyOn(window.localStorage, 'setItem').mockImplementation((key, text) => {
+    if (text.length > 1000) throw new Error('full');
+    stored.set(key, text);
+  });
+  expect(openBackup(file)).toBe('notSaved');
+  dismissSaveWarning();
+  shelf.change(id, (lecture) => ({ ...lecture, name: 'Edited' }));
+  expect(putSavedBranch({ ...branch, id: 3, link: 'small' })).toBe(true);
+  removeSavedBranch(2);
+  saveDraft(PROTOCOL_STORAGE, 'edited');
+  saveText('small', null);
+  expect([shelf.isSaved(id), shelf.isSaved(), needsSaveWarning(failedSaves.getState())]).toEqual([true, false, false]);
+  const work = () => [
+    ...getSavedLectureStore()
+      .getState()
+      .map(({ lecture }) => lecture.name),
+    ...savedBranches.get().branches.map(({ link }) => link),
+    loadDraft(PROTOCOL_STORAGE),
+    ...loadReplaced('own').map(({ source }) => source),
+    ...savedTexts().map(({ text }) => text),
+  ];
+  const next = backupText();
+  reload();
+  expect(work()).toEqual(['Edited', 'small', 'edited', 'small']);
+  changeDevice();
+  openBackup(next);
+  expect(work().sort()).toEqual(['Edited', 'Large', 'edited', 'small', 'small', large, large, large]);
+  failedSaves.setState(failedSaves.getInitialState());
 });
 
 test('a newer or incomplete backup is refused before anything is added', () => {
   const file = JSON.parse(backupOf(SOLVED));
-  expect(openBackup(JSON.stringify({ ...file, version: 3 }))).toBe('newer');
+  expect(openBackup(JSON.stringify({ ...file, version: 4 }))).toBe('newer');
   expect(openBackup(JSON.stringify({ ...file, lectures: undefined }))).toBe('notBackup');
   expect(stored.size).toBe(0);
 });
