@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect } from '@playwright/test';
-import { createLecture, encodeLecture } from '../src/engine/share/lecture-file';
+import { createLecture, encodeLecture, lectureToJson } from '../src/engine/share/lecture-file';
 import { ANY, captionOf, en, matching, turnOf } from '../src/testing/wording';
 import { chunkNamed } from './chunks';
 import { test } from './class-fixture.ts';
@@ -98,6 +98,36 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
     await expect(page.getByText(matching(en.classPoll.lost, en.classPoll.outages.away))).toBeVisible();
   await phone.close();
   await context.close();
+});
+
+test('both windows show another tab’s edit after the projector reloads', async ({
+  page,
+  context,
+  classServer: { forYou },
+}) => {
+  const errors: Error[] = [];
+  context.on('weberror', (event) => errors.push(event.error()));
+  await page.goto(forYou);
+  await page.getByRole('link', { name: en.classPoll.desk.lectures }).click();
+  const steps = ['One', 'Two', 'Three'].map((title) => ({ type: 'text', title }) as const);
+  const buffer = Buffer.from(lectureToJson(createLecture('', steps)));
+  const file = { name: 'mine.lecture.json', mimeType: 'application/json', buffer };
+  await page.locator('.lectures input[accept*=raft]').setInputFiles(file);
+  await page.getByRole('link', { name: en.lectureEditor.present, exact: true }).click();
+  await expect(page.locator('.text-slide h2')).toHaveText('One');
+  const [presenter] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+  await expect(presenter.getByText(en.lecture.presenter.inStep)).toBeVisible();
+  const editor = await context.newPage();
+  await editor.goto(page.url().replace(/#lecture=saved&id=([^&]*).*/, '#teach=$1'));
+  const remove = editor.getByRole('button', { name: en.lectureEditor.removeStep(2), exact: true });
+  await remove.first().click();
+  await page.reload();
+  // A window adds the time to its URL once it has loaded the edited lecture.
+  for (const window of [page, presenter]) await expect(window).toHaveURL(/&t=0&with=[^&]+-turn/);
+  await expect(presenter.getByText(en.lecture.presenter.inStep)).toBeVisible();
+  await presenter.keyboard.press('PageDown');
+  for (const window of [page, presenter]) await expect(window.locator('.text-slide h2').first()).toHaveText('Three');
+  expect(errors).toEqual([]);
 });
 
 // A browser opens only six connections to a host.
