@@ -7,7 +7,7 @@ import {
   type Lecture,
   type LectureStep,
   questionSourceOf,
-  sharesId,
+  unsplitId,
   withoutIdentity,
 } from '../engine/share/lecture-file';
 import type { SlideStep } from './plan/lecture-plan';
@@ -111,8 +111,8 @@ export function restoreLectureStep(
   latest: Lecture,
 ): { lecture: Lecture; at: number } | null {
   const step = before.steps[at];
-  // Another tab may have brought the step back already, and then split it or not.
-  const back = latest.steps.findIndex((other) => sharesId(step, other));
+  // Another tab may have brought the step back already, on its own or as a whole part.
+  const back = latest.steps.findIndex(({ id }) => [id, unsplitId(id)].includes(step.id) || id === unsplitId(step.id));
   if (back >= 0) return { lecture: latest, at: back };
   if (latest.steps.length >= LECTURE_LIMITS.steps) return null;
   const rest = before.steps.toSpliced(at, 1);

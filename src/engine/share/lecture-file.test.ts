@@ -109,6 +109,14 @@ describe('a bad file', () => {
     expect(stepFault({ run: 'AQcA' })).toBe('invalid: step 2: run is damaged');
     expect(stepFault({ id: undefined })).toBe('invalid: step 2: id is missing');
     expect(stepFault({ id: '1' })).toBe('invalid: step 2 has the ID of an earlier step');
+    expect(
+      faultOf({
+        steps: [
+          { ...mine.steps[0], id: '1-votes' },
+          { ...mine.steps[0], type: 'part' },
+        ],
+      }),
+    ).toBe('invalid: step 2 has the ID of an earlier step');
     expect(faultOf({ version: 4 })).toBe('invalid: step 1: "id" is not known here');
     expect(stepFault({ at: undefined })).toBe('invalid: step 2: at is missing');
     expect(stepFault({ cue: 'votes' })).toBe('invalid: step 2: "cue" is not known here');

@@ -174,16 +174,19 @@ export function lectureFromJson(json: string): LectureReading {
   if (problem !== null) return fault('invalid', problem);
   const [name, steps] = [value.name as string, value.steps as Lecture['steps']];
   if (!hasIds) return { ok: true, value: createLecture(name, steps) };
-  const clash = steps.findIndex((step, i) => steps.some((other, j) => j < i && sharesId(step, other)));
+  const parts = new Set(steps.flatMap(({ id, type }) => (type === 'part' ? id : [])));
+  const seen = new Set<string>();
+  const clash = steps.findIndex(({ id }) => {
+    // A part also owns the IDs that splitting it would create.
+    const owner = parts.has(unsplitId(id)) ? unsplitId(id) : id;
+    return seen.has(owner) || !seen.add(owner);
+  });
   if (clash >= 0) return fault('invalid', `step ${clash + 1} has the ID of an earlier step`);
   return { ok: true, value: { name, steps } };
 }
 
-/** A part also owns the IDs that splitting it would create. */
-export const sharesId = (one: IdentifiedStep, other: IdentifiedStep): boolean =>
-  one.id === other.id ||
-  (one.type === 'part' && other.id.startsWith(`${one.id}-`)) ||
-  (other.type === 'part' && one.id.startsWith(`${other.id}-`));
+/** The ID of the part that a step was split from, or else its own. */
+export const unsplitId = (id: string): string => id.split('-')[0];
 
 /** Encodes a lecture for a link, as the version, the compressed JSON, and a checksum. */
 export function encodeLecture({ name, steps }: Lecture): string {

@@ -16,6 +16,7 @@ import {
   type LectureRunStep,
   type LectureScenarioStep,
   type LectureStep,
+  unsplitId,
   withoutIdentity,
 } from '../../engine/share/lecture-file';
 import { type AnyRun, asScript } from '../../engine/sim';
@@ -69,10 +70,10 @@ export async function loadLinkedLecturePlan(source: CustomSource, context: PlanC
 const stepOfSlide = (steps: Lecture['steps'], { id }: SlideStep): IdentifiedStep | undefined =>
   steps[Number.parseInt(id, 10) - 1];
 
-/** Uses a step's ID only up to its hyphen, so that splitting a part keeps its slides' keys. */
+/** Splitting a part doesn't change its slides' keys. */
 function keyOf({ origin, follows, name, time, isQuestion }: SlideStep, step: IdentifiedStep | undefined): string {
   const shown = origin?.story ? [origin.story, origin.stepId] : [follows?.stepId, name, time];
-  return `${step?.id.split('-')[0] ?? ''}-${hashOf(String([isQuestion, shown]))}`;
+  return `${unsplitId(step?.id ?? '')}-${hashOf(String([isQuestion, shown]))}`;
 }
 
 /** Rejects when loading fails. */
