@@ -5,7 +5,7 @@ import { withServerNames } from '../i18n/server-display-names';
 import { situationSentence } from '../i18n/situation-text-params';
 import type { StageMoment } from '../picture/stage/stage-view';
 import { namingSites } from '../steps/narration/across-sites';
-import { isSymptom, slowElections } from '../steps/narration/lasting-trouble';
+import { isSymptom, sameTimeouts, slowElections } from '../steps/narration/lasting-trouble';
 import { asWord, type NarratedSituation, withWord } from '../steps/narration/narrated-situation';
 import { situationWithoutEventsAt } from '../steps/narration/situation';
 import { holds, writeOf } from '../steps/narration/writes';
@@ -24,6 +24,8 @@ export function narrate(
   const situation = situationWithoutEventsAt(trace, frame, jumps);
   const slow = isSymptom(situation) && slowElections(trace, frame);
   if (slow) return { situation: slow, says: texts.slowMessages(slow) };
+  const tied = isSymptom(situation) && sameTimeouts(trace, frame);
+  if (tied) return { situation: tied, says: withServerNames(trace.run.config.names, () => texts.sameTimeouts(tied)) };
   const inWords = view.without?.includes('keys') === true;
   const usual = () =>
     situationSentence(texts.situations, namingSites(frame, inWords ? withWord(situation) : situation), true);

@@ -242,7 +242,7 @@ export const situationText = (
 
 type Timed = Pick<RunConfig, 'timing'>;
 
-/** The causes of lasting trouble. To stay small, figures load only the text for `slowMessages`. */
+/** The causes of lasting trouble. To stay small, figures load only the texts for `slowMessages` and `sameTimeouts`. */
 export interface TroubleFacts {
   totalLoss: { readonly leader: ServerId | null };
   /** `loss` is in millionths. */
@@ -251,6 +251,7 @@ export interface TroubleFacts {
   slowMessages: Timed & { readonly roundTrip: Microseconds; readonly hasSites: boolean; readonly remedy?: Action };
   rareHeartbeats: Timed;
   similarTimeouts: Timed;
+  sameTimeouts: { readonly servers: readonly ServerId[]; readonly timeout: Microseconds };
   shakyLeader: { readonly leader: ServerId };
   silentLinks: { readonly leader: ServerId };
   hungDisks: { readonly servers: readonly ServerId[]; readonly leader: ServerId };

@@ -24,7 +24,7 @@ export async function loadTurnCase(language: Language, { id, key }: CourseExerci
   const all = scenes.flatMap(({ steps }) => steps);
   const index = all.findIndex(({ name }) => name === stepId);
   const steps = all.slice(index, index + 2).map(({ line }) => line);
-  const lesson = compileLesson(otherCaseOf(joinExcerpts(stepId, [{ text, steps }]), number, language), true);
+  const lesson = compileLesson(otherCaseOf(joinExcerpts(stepId, [{ text, steps }]), number, language));
   if (!lesson.ok) throw new Error(`Line ${lesson.error.line} of case ${number} of ${id} is faulty.`);
   const [asked, answer] = stepsOfLesson(lesson.value, { hasHues: true })
     .slice(-2)

@@ -15,7 +15,7 @@ test.each(['tour', 'tour-2', 'tour-3'])('%s loses nothing but the text of its ru
       ]),
     );
   };
-  const lesson = compileLesson(text, true);
+  const lesson = compileLesson(text);
   expect(JSON.parse(JSON.stringify(compileTour(text)))).toEqual({
     ...(withoutText(lesson.ok && lesson.value) as object),
     text,

@@ -1,11 +1,14 @@
 /** Extracts some of a lesson's steps as a standalone lesson. */
 import { linesOf, parseLesson } from './parse/parse-lesson';
 import type { ParsedScenario } from './scenario-types';
+import { TRICKS_LINE } from './syntax/line-kinds';
 
 const SETTING = /^\s*(?:(?:language|word|label) |语言|读者的词|标签)/i;
 const SCENE = /^\s*(?:scene|场景)\s*$/i;
 const HEADING = /^\s*[#＃]/;
 const NAME = /^(\s*(?:name|名称)[\s:：]+)(\S+)\s*$/i;
+
+const isSetting = (line: string) => SETTING.test(line) || TRICKS_LINE.test(line);
 
 export interface LessonExcerpt {
   readonly text: string;
@@ -18,7 +21,7 @@ export interface LessonExcerpt {
  * `skip`, so they still run but aren't shown.
  */
 export function joinExcerpts(title: string, excerpts: readonly LessonExcerpt[]): string {
-  const settings = linesOf(excerpts[0].text).filter((line) => SETTING.test(line));
+  const settings = linesOf(excerpts[0].text).filter((line) => isSetting(line));
   const isChinese = settings.some((line) => line.includes('语言'));
   const scenes = excerpts.flatMap((excerpt) => scenesOf(excerpt, isChinese ? '跳过' : 'skip'));
   const body = scenes.flatMap(({ lines, isSecondCase }, i) =>
@@ -43,7 +46,7 @@ function scenesOf({ text, steps: wanted }: LessonExcerpt, skip: string) {
       const line = scene.line + offset;
       const step = steps.find((one) => one.line >= line);
       if (HEADING.test(typed)) return /^\s*##/.test(typed) && step?.part && isWanted(step) ? typed : [];
-      if (SETTING.test(typed) || SCENE.test(typed)) return [];
+      if (isSetting(typed) || SCENE.test(typed)) return [];
       return step?.line === line && !isSecondCase && !isWanted(step) ? [typed, skip] : typed;
     });
     return { lines: linesOf(kept.join('\n').trim()), isSecondCase };

@@ -392,5 +392,7 @@ export interface Lesson<Scene = CompiledScenario> {
   readonly labels: Readonly<Partial<Record<LessonLabel, string>>>;
   /** The value that the runs use for the placeholder `{word}`. Sentences keep the placeholder. */
   readonly word: string | null;
+  /** Set if the lesson fixes delays and timeouts only to tell its story; see hand-over.ts. */
+  readonly hasTricks?: true;
   readonly scenes: readonly Scene[];
 }

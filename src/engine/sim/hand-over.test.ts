@@ -3,7 +3,7 @@ import { compileLesson } from '../scenario-text';
 import { handOver, latencyAcross, MILLISECOND, movesOf, type Run, SECOND, simulateRaftRun, withMove } from '.';
 
 function sceneOf(lines: string, hasTricks = false) {
-  const lesson = compileLesson(lines.replaceAll(' / ', '\n'), hasTricks);
+  const lesson = compileLesson(`${hasTricks ? 'reset timing after the story / ' : ''}${lines}`.replaceAll(' / ', '\n'));
   return lesson.ok ? lesson.value.scenes[0] : expect.fail(lesson.error.type);
 }
 
@@ -11,7 +11,7 @@ const termsAt = (run: Run, time: number) => simulateRaftRun(run, time).hosts.map
 
 const PINNED = 'servers 3 / delay 5 ms / delay S1 to S2 40 ms / timeout S2 120 ms / elect S1';
 
-test('our own pins end with the script, and a user’s stay', () => {
+test('pins end with the script only if its text says so', () => {
   const [ours, theirs] = [true, false].map((hasTricks) => {
     const { run, end } = sceneOf(PINNED, hasTricks);
     const taken = handOver(run, end);

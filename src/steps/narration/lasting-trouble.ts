@@ -194,6 +194,35 @@ export function slowElections(trace: Trace, frame: Frame) {
   return { type: 'trouble', cause: 'slowMessages', roundTrip, timing, hasSites: !!network.sites } as const;
 }
 
+/** Detects rivals that have tied in their last two elections, and whose identical timeouts will make them tie again. */
+export function sameTimeouts(trace: Trace, frame: Frame) {
+  const { time, timing } = frame;
+  const since = ableLeaderOf(frame) || frame.options.off.length > 0 ? null : unrestSince(trace, frame);
+  if (since === null || frame.network.quality.loss > 0) return null;
+  const able = frame.servers.filter((one) => reachesMajority(frame, one));
+  const term = Math.max(...able.map((one) => one.term)) - 1;
+  const hadRole = (id: number, role: string, asked: number) =>
+    trace.spans[id - 1].some((one) => one.role === role && one.term === asked && one.from <= time);
+  const terms = [term - 1, term];
+  const servers = able.map(({ id }) => id).filter((id) => terms.every((one) => hadRole(id, 'candidate', one)));
+  const lastMove = moveAt(trace.run, time)?.at ?? 0;
+  const isSinceMove = (id: number) =>
+    trace.spans[id - 1].some((one) => one.term === term && one.role === 'candidate' && one.from > lastMove);
+  if (
+    servers.length < 2 ||
+    !servers.every(isSinceMove) ||
+    frame.servers.some(({ id }) => terms.some((one) => hadRole(id, 'leader', one)))
+  )
+    return null;
+  const { electionTimeouts } = clusterAt(trace as RaftTrace, time);
+  const ranges = servers.map(
+    (id) => electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax - 1 },
+  );
+  const timeout = ranges[0].min;
+  const isTied = ranges.every(({ min, max }) => min === timeout && max <= timeout) && !isSlow(frame);
+  return isTied ? ({ type: 'trouble', cause: 'sameTimeouts', servers, timeout } as const) : null;
+}
+
 /** Finds the setting to blame while one election follows another. */
 function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble | null {
   const { timing, network, time } = frame;
@@ -210,7 +239,11 @@ function unrest(trace: Trace, frame: Frame, usual: Usual): Situation | Trouble |
     const culprit = troublemaker(trace, frame);
     if (culprit?.type === 'deaf' && culprit.replayWith !== undefined) return culprit;
   }
+  const tied = sameTimeouts(trace, frame);
+  if (tied) return tied;
   if (leader !== undefined || timing.electionMax - timing.electionMin > roundTrip) return null;
+  // Servers with timeouts of their own don't draw from the cluster's range.
+  if (Object.keys(clusterAt(trace as RaftTrace, time).electionTimeouts ?? {}).length > 0) return null;
   const isTied = usual.type === 'splitVote' || (usual.type === 'election' && usual.isAfterTie);
   return isTied ? { type: 'trouble', cause: 'similarTimeouts', timing } : null;
 }

@@ -705,6 +705,15 @@ const TROUBLES: {
     const isSplit = terms.some((term) => Object.values(splitClauses(past, term)).every(Boolean));
     return { 'the vote was split': isSplit, ...hasTiming(facts, past) };
   },
+  sameTimeouts: ({ servers, timeout }, { steps }) => {
+    const lastTwo = servers.map((id) =>
+      steps.filter((one) => one.kind === 'electionTimeout' && one.server === id).slice(-2),
+    );
+    return {
+      'each waited this long between its elections': lastTwo.every(([a, b]) => Math.abs(b.at - a.at - timeout) < 2000),
+      'nobody has won since': !steps.some(({ at, rules }) => at > lastTwo[0][0].at && rules.includes('winElection')),
+    };
+  },
   shakyLeader: ({ leader }, past) => ({
     'it is the leader': leads(past, leader),
     'a heartbeat can be lost or late':

@@ -160,6 +160,15 @@ export const RARE_RUNS: Record<string, ActionAt[]> = {
   heavyLoss: [setNetwork({ loss: 800_000 })],
   rareHeartbeats: [setTiming({ heartbeat: 3_000_000 })],
   similarTimeouts: [setTiming({ electionMax: 151_000 }), crash(400, 1)],
+  sameTimeouts: [
+    crash(200, 1),
+    ...[2, 3, 4, 5].map(
+      (server): ActionAt => [
+        250 + server,
+        { type: 'setElectionTimeout', server, timeout: { min: 200_000, max: 200_000 } },
+      ],
+    ),
+  ],
   twoMuteFollowers: cutTo(1, 2, 3),
   oneWayLinks: [crash(150, 4), crash(151, 5), ...cutTo(1, 2), [210, { type: 'cut', from: 2, to: 3 }]],
   threeSides: [[200, { type: 'partition', groups: [[1, 2], [3]] }]],

@@ -62,14 +62,9 @@ const EXACT: readonly Instruction['type'][] = [
   'waitUntilTime',
 ];
 
-/**
- * Compiles a lesson deterministically. Each scene's run stores the lesson's full source. Never throws.
- *
- * @param hasTricks whether the lesson fixes delays and timeouts only to tell its story, as our tours do. A scene with a
- * range of timeouts is about timing, so it keeps its settings.
- */
-export function compileLesson(text: string, hasTricks = false): ScenarioResult<Lesson> {
-  const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0], hasTricks));
+/** Compiles a lesson deterministically. Each scene's run stores the lesson's full source. Never throws. */
+export function compileLesson(text: string): ScenarioResult<Lesson> {
+  const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0]));
   const result = compile(text);
   // A published figure must keep playing, even if it relies on a write that a crash would now lose.
   let released = result;
@@ -144,7 +139,7 @@ export function sceneWithout(rule: RuleSwitch, run: Run): { run: Run; typedUntil
   const parsed = readLesson(lesson.value.text).scenes[partings.indexOf(typedUntil)];
   const scene = { ...parsed, options: { ...parsed.options, off: [...parsed.options.off, rule] } };
   const recorder = new RunRecorder(runOf(scene, version), 0, version);
-  const played = attempt(() => compileScene(scene, scene.steps, recorder).run);
+  const played = attempt(() => compileScene(scene, scene.steps, recorder, lesson.value.hasTricks).run);
   const partial = played.ok ? played : attempt(() => recorder.finish());
   return partial.ok ? { run: partial.value, typedUntil } : null;
 }
@@ -159,7 +154,7 @@ export function decisionNotesIn(scene: ParsedScenario): readonly ReadingNote[] {
   return played.ok ? played.value.notes.filter(({ type }) => type === 'neverDecided' || type === 'decidedLate') : [];
 }
 
-function lessonOf(typed: string, requested: CompilerVersion, hasTricks = false): Lesson {
+function lessonOf(typed: string, requested: CompilerVersion): Lesson {
   // Links are UTF-8, which cannot encode a lone surrogate.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
   // A game's link stores only its moves, so puzzles use a pinned compiler version to keep their starting state the
@@ -173,7 +168,7 @@ function lessonOf(typed: string, requested: CompilerVersion, hasTricks = false):
         0,
         version,
       );
-      const compiled = compileScene(scene, steps, recorder, hasTricks);
+      const compiled = compileScene(scene, steps, recorder, lesson.hasTricks);
       events += recorder.cluster.transitions;
       atLine(scene.line, () => withinLimit('events', events));
       if (isLuckyScene(compiled)) return { ...compiled, isLucky: true };
@@ -230,6 +225,7 @@ function compileScene(
   const isTimed = isExact || types.includes('waitUntil');
   const later = [...[...timing, ...setup].map(({ instruction }) => instruction), ...instructionsUpToTurn(parsedSteps)];
   const runner = new InstructionRunner(recorder, names, isExact);
+  // A scene with a range of timeouts is about timing, so it keeps its settings.
   runner.hasTricks = hasTricks && !linesOfScene(scene).some(({ instruction }) => isRangeOfTimeouts(instruction));
   const notes = [...scene.notes];
   const play = (lines: readonly NumberedInstruction[]) => {

@@ -1,5 +1,5 @@
 /** Warns about a scene that runs without errors but probably tells a different story than its author meant. */
-import { isSlow, latencyAcross, MILLISECOND, simulateRaftRun } from '../../sim';
+import { handOver, isSlow, latencyAcross, MILLISECOND, simulateRaftRun } from '../../sim';
 import type {
   CompiledScenario,
   Instruction,
@@ -34,7 +34,8 @@ export function endlessElections(lines: readonly NumberedInstruction[], { run, e
   const lastOf = (type: string) => lines.findLast(({ instruction }) => instruction.type === type);
   const line = (lastOf('electionTimeout') ?? lastOf('delay'))?.line;
   if (line === undefined) return [];
-  const { hosts, network, timing, electionTimeouts } = simulateRaftRun(run, end);
+  const taken = handOver(run, end);
+  const { hosts, network, timing, electionTimeouts } = simulateRaftRun(taken.run, taken.time);
   const timeouts = hosts.map(
     ({ id }) => electionTimeouts?.[id] ?? { min: timing.electionMin, max: timing.electionMax },
   );

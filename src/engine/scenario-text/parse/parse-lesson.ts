@@ -13,7 +13,7 @@ import {
 } from '../scenario-errors';
 import type { Lesson, NumberedInstruction, ParsedScenario, ParsedStep } from '../scenario-types';
 import { LESSON_LABELS, type LessonLabel } from '../syntax/lesson-words';
-import { SCENE_LINE, SECOND_CASE_LINE, withoutTrailingNote, withUsualMarks } from '../syntax/line-kinds';
+import { SCENE_LINE, SECOND_CASE_LINE, TRICKS_LINE, withoutTrailingNote, withUsualMarks } from '../syntax/line-kinds';
 import { sequenceErrorIn } from '../syntax/sequence-syntax';
 import { normalize } from '../syntax/typography';
 import { refuseLine } from '../syntax/unknown-lines';
@@ -72,6 +72,7 @@ export function readLesson(text: string): Lesson<ParsedScenario> {
 class LessonReader {
   private language: string | null = null;
   private word: string | null = null;
+  private hasTricks = false;
   private readonly labels: Partial<Record<LessonLabel, string>> = {};
   private readonly headings: { readonly line: number; readonly level: number; readonly title: string }[] = [];
   private readonly scenes = [new SceneReader(1)];
@@ -95,6 +96,8 @@ class LessonReader {
     } else if (isSecondCase || SCENE_LINE.test(statement)) {
       this.endPart();
       this.beginScene(line, isSecondCase);
+    } else if (TRICKS_LINE.test(statement)) {
+      this.hasTricks = true;
     } else if (setting !== null) {
       this.set((setting[1] ?? setting[2]).toLowerCase(), setting[3], statement);
     } else {
@@ -162,7 +165,7 @@ class LessonReader {
     const [last] = scenes[scenes.length - 1].steps.slice(-1);
     if (last?.prediction) atLine(last.line, () => refuse({ type: 'unansweredPrediction' }));
     for (const { steps } of scenes) checkInvitations(steps);
-    return { title, language, labels, word, scenes };
+    return { title, language, labels, word, ...(this.hasTricks && { hasTricks: true }), scenes };
   }
 }
 

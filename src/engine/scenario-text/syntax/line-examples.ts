@@ -87,6 +87,7 @@ export const LESSON_EXAMPLES = examples([
   ['language de', '语言 de'],
   ['label leader "Boss"', '标签 leader "主节点"'],
   ['word tea', '读者的词 茶'],
+  ['reset timing after the story', '故事结束后恢复时间设置'],
   ['name first-vote', '名称 first-vote'],
   ['note Ask the class.', '备注 先问问大家。'],
   ['about S1, entry 2, client', '关于 S1，条目 2，客户端'],

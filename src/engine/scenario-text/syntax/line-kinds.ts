@@ -98,3 +98,6 @@ export function withoutTrailingNote(typed: string): string {
   const note = [...typed.matchAll(pattern)].find(([, comment]) => comment !== undefined);
   return note === undefined ? typed : typed.slice(0, note.index).trimEnd();
 }
+
+/** Matches the line that ends a lesson's fixed delays and timeouts when the reader takes over. */
+export const TRICKS_LINE = /^\s*(?:reset timing after the story|故事结束后恢复时间设置)\s*$/i;

@@ -1,6 +1,6 @@
 /** Everything a figure says, apart from its author's captions. */
 import { startupTexts } from '../core/startup-texts';
-import { situationSentences, slowMessages } from '../explanations/situations';
+import { sameTimeouts, situationSentences, slowMessages } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
 
 export const figureTexts = {
@@ -8,6 +8,7 @@ export const figureTexts = {
   errors: refusalTexts,
   situations: situationSentences,
   slowMessages,
+  sameTimeouts,
   back: 'Back',
   next: 'Next',
   again: 'Start over',

@@ -133,6 +133,8 @@ export const reasonTexts: ReasonTexts = {
   slowMessages: () =>
     'Raft stays safe, but it needs timeouts that are much longer than a round trip to make steady progress.',
   rareHeartbeats: () => 'The heartbeat interval should be well below the shortest election timeout.',
+  sameTimeouts: () =>
+    'Servers with the same timeout start every election together. A random timeout lets one of them go first.',
   similarTimeouts: () => 'With a wider range, one server usually times out first and wins before the others start.',
   shakyLeader: () => 'A follower can’t tell lost or late heartbeats from a crashed leader.',
   silentLinks: () => NEEDS_MAJORITY,

@@ -12,6 +12,9 @@ const { capital, list, number, server, servers, share } = commonPhrases;
 export const slowMessages = ({ roundTrip, timing, hasSites }: TroubleFacts['slowMessages']): string =>
   `Servers keep timing out. A round trip ${hasSites ? 'between sites takes up to' : 'takes about'} ${formatDuration(roundTrip)}, and timeouts are ${formatMillisecondRange(timing.electionMin, timing.electionMax)}.`;
 
+export const sameTimeouts = ({ servers: ids, timeout }: TroubleFacts['sameTimeouts']): string =>
+  `The vote keeps splitting, because ${ids.length > 3 ? `${number(ids.length)} servers` : servers(ids)} have the same timeout (${formatDuration(timeout)}).`;
+
 const sizeOf = (members: number): string =>
   members === 1 ? 'Only one member is left.' : `A majority is now ${share(Math.floor(members / 2) + 1, members)}.`;
 

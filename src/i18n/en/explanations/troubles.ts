@@ -1,7 +1,7 @@
 import { formatDuration, formatMillisecondRange, formatPercent } from '../../format-numbers';
 import type { TroubleTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
-import { slowMessages } from './situations';
+import { sameTimeouts, slowMessages } from './situations';
 
 const { server, servers } = commonPhrases;
 
@@ -25,6 +25,7 @@ export const troubleTexts: TroubleTexts = {
   similarTimeouts: ({ timing }) => ({
     says: `The vote was split. With timeouts this similar (${formatMillisecondRange(timing.electionMin, timing.electionMax)}), it may happen again.`,
   }),
+  sameTimeouts: (facts) => ({ says: sameTimeouts(facts) }),
   shakyLeader: ({ leader }) => ({
     says: `${server(leader)} is the leader, but its heartbeats may not arrive before a follower times out.`,
   }),

@@ -1,6 +1,6 @@
 import type { figureTexts as en } from '../../en/embed/figure';
 import { startupTexts } from '../core/startup-texts';
-import { situationSentences, slowMessages } from '../explanations/situations';
+import { sameTimeouts, situationSentences, slowMessages } from '../explanations/situations';
 import { refusalTexts } from '../scenario-text/scenario-errors';
 
 export const figureTexts: typeof en = {
@@ -8,6 +8,7 @@ export const figureTexts: typeof en = {
   errors: refusalTexts,
   situations: situationSentences,
   slowMessages,
+  sameTimeouts,
   back: '上一步',
   next: '下一步',
   again: '从头再看',

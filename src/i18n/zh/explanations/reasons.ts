@@ -112,6 +112,7 @@ export const reasonTexts: ReasonTexts = {
   heavyLoss: () => '跟随者分不清是心跳丢了还是领导者宕机了；而请求和回复都送到，一张选票才算数。',
   slowMessages: () => 'Raft 依然安全，但超时必须远长于往返时间，集群才能稳定工作。',
   rareHeartbeats: () => '心跳间隔应当明显短于最短的选举超时。',
+  sameTimeouts: () => '超时时间相同的节点每次都会同时参选。把超时随机化，才会有一个节点抢先。',
   similarTimeouts: () => '把范围拉大，通常就会有一个节点先超时，赶在别人参选之前当选。',
   shakyLeader: () => '心跳是丢了、晚了，还是领导者宕机了，跟随者分不清。',
   silentLinks: () => NEEDS_MAJORITY,

@@ -11,6 +11,9 @@ const { number, server, servers } = commonPhrases;
 export const slowMessages = ({ roundTrip, timing, hasSites }: TroubleFacts['slowMessages']): string =>
   `节点在不断超时。${hasSites ? '机房之间往返最长需要' : '消息往返约需'} ${formatDuration(roundTrip)}，而超时时间是 ${formatMillisecondRange(timing.electionMin, timing.electionMax)}。`;
 
+export const sameTimeouts = ({ servers: ids, timeout }: TroubleFacts['sameTimeouts']): string =>
+  `选票一再被瓜分，因为${ids.length > 3 ? `${number(ids.length)}个节点` : ` ${servers(ids)} `}的超时时间相同（${formatDuration(timeout)}）。`;
+
 const sizeOf = (members: number): string =>
   members === 1
     ? '只剩一个成员了。'

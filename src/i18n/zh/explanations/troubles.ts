@@ -1,7 +1,7 @@
 import { formatDuration, formatMillisecondRange, formatPercent } from '../../format-numbers';
 import type { TroubleTexts } from '../../situation-text-params';
 import { commonPhrases } from '../core/common-phrases';
-import { slowMessages } from './situations';
+import { sameTimeouts, slowMessages } from './situations';
 
 const { server, servers } = commonPhrases;
 
@@ -25,6 +25,7 @@ export const troubleTexts: TroubleTexts = {
   similarTimeouts: ({ timing }) => ({
     says: `选票被瓜分了。超时时间这么接近（${formatMillisecondRange(timing.electionMin, timing.electionMax)}），下一轮可能还会这样。`,
   }),
+  sameTimeouts: (facts) => ({ says: sameTimeouts(facts) }),
   shakyLeader: ({ leader }) => ({
     says: `${server(leader)} 是领导者，但它的心跳未必能赶在跟随者超时之前送到。`,
   }),
