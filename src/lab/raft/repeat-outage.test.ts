@@ -182,3 +182,11 @@ test.each([160, 200, 300])('with the same settings, votes split as often as in t
   // The standard error of the difference is at most 0.03.
   expect(Math.abs(ours - theirs)).toBeLessThan(0.1);
 });
+
+test.each<[string, ActionAt[]]>([
+  ['removed', [[600, { type: 'changeMembers', server: 1, voters: [1, 3, 4, 5], joint: false }], crash(690, 2)]],
+  ['cut off', [[600, { type: 'cut', from: 1, to: 2 }], crash(690, 2)]],
+])('a %s server that crashed before its timeout doesn’t depose the leader in the replays', (_, before) => {
+  const { run } = ledTrace(...before, crash(950));
+  expect(repeatRun(run as Run, 1000 * MS, [], 20).outcomes).toHaveLength(20);
+});

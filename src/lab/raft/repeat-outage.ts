@@ -9,6 +9,7 @@ import {
   cloneRaftCluster,
   createRaftCluster,
   hostClockTime,
+  isLinkCut,
   type Microseconds,
   qualityOfLink,
   type RecordedAction,
@@ -111,17 +112,21 @@ function restartTimers(cluster: SimulatedCluster, leader: ServerId, seed: number
   const { heartbeat, electionMin, electionMax } = timing;
   const latency = (from: ServerId, to: ServerId) => qualityOfLink(network, from, to).latency.max;
   const roundTrip = Math.max(...hosts.map(({ id }) => latency(leader, id) + latency(id, leader)));
+  // A whole timeout gives lost heartbeats the time to matter, and the upper bound limits the work.
+  const settled = time + roundTrip + Math.max(3 * heartbeat, Math.min(electionMax, 10 * heartbeat));
+  const ready = settled + seededRandomBetween(seed, STREAM, 0, 0, heartbeat);
+  const { peers } = hosts[leader - 1].server;
   cluster.flights = [];
   for (const host of hosts) {
     const { min, max } = electionTimeouts?.[host.id] ?? { min: electionMin, max: electionMax };
     const timeout = latency(leader, host.id) + seededRandomBetween(seed, STREAM, host.id, min, max);
-    if (Number.isFinite(host.electionAt)) host.electionAt = time + timeout;
+    // A server that gets no heartbeats, such as a removed one, had no time to run for election in the real run either.
+    const isLed = peers.includes(host.id) && !isLinkCut(network, leader, host.id);
+    if (Number.isFinite(host.electionAt)) host.electionAt = isLed ? time + timeout : host.electionAt + ready - time;
     if (Number.isFinite(host.heartbeatAt)) host.heartbeatAt = time;
     host.server.heardAt = host.server.heardAt.map((at) => Math.max(at, hostClockTime(host, time + roundTrip)));
   }
-  // A whole timeout gives lost heartbeats the time to matter, and the upper bound limits the work.
-  const settled = time + roundTrip + Math.max(3 * heartbeat, Math.min(electionMax, 10 * heartbeat));
-  return settled + seededRandomBetween(seed, STREAM, 0, 0, heartbeat);
+  return ready;
 }
 
 function outcomeOf(cluster: SimulatedCluster, run: Run, since: Microseconds): OutageOutcome {

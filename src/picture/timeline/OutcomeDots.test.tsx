@@ -19,7 +19,9 @@ test('when nothing recovers, the axis spans the time that the replays waited', (
 
 test('a slow round trip is named in place of split votes', () => {
   const markup = plot([{ ...NEVER, isSlow: true }]);
-  expect(markup).toContain(texts.slow(1));
+  expect(markup).toContain(texts.slow(1, 1));
+  const slow = { ...NEVER, length: 9_000_000, isSlow: true };
+  expect(plot([NEVER, slow, slow, 'deposed'])).toContain('In 2 of 3 runs');
   expect(markup).not.toContain(texts.splits(0, 1));
 });
 

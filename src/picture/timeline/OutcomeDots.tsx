@@ -107,7 +107,7 @@ export function OutcomeDots({ outcomes: all, original = [], own, ownLabel, width
         <p>
           {deposed > 0 && <b>{texts.deposed(deposed)} </b>}
           {texts.summary({ median: lengths[(lengths.length - 1) >> 1], slowest: ended.at(-1) ?? 0, never, limit })}{' '}
-          {slow > 0 && `${texts.slow(slow)} `}
+          {slow > 0 && `${texts.slow(slow, outcomes.length)} `}
           {splits > 0 && <span className="spread__splits">{texts.splits(splits, outcomes.length)}</span>}
           {splits + slow === 0 && texts.splits(0, outcomes.length)}
         </p>

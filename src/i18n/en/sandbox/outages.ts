@@ -27,7 +27,8 @@ export const outageTexts = {
   },
   splits: (count: number, all: number) =>
     count === 0 ? 'No vote was split.' : `${count} of ${all} had a split vote and needed another election.`,
-  slow: (count: number) => `In ${count} of them, a candidate’s timeout was shorter than the round trip to a majority.`,
+  slow: (count: number, all: number) =>
+    `In ${count} of ${all} runs, a candidate’s timeout was shorter than the round trip to a majority.`,
   deposed: (count: number) => `In ${count} runs, these settings lost the leader before anything failed.`,
   unstable: (count: number, all: number) =>
     `These settings can’t keep a leader. In ${count} of ${all} runs, the cluster lost it before the failure. A stable leader needs its heartbeats and their replies to get through in time.`,

@@ -19,7 +19,7 @@ export const outageTexts: typeof en = {
   },
   splits: (count, all) =>
     count === 0 ? '没有出现选票被瓜分。' : `${all} 次中有 ${count} 次选票被瓜分，只能重新选举。`,
-  slow: (count) => `有 ${count} 次，候选人的超时比到多数派的往返时间还短。`,
+  slow: (count, all) => `${all} 次中有 ${count} 次，候选人的超时比到多数派的往返时间还短。`,
   deposed: (count) => `这组设置有 ${count} 次在故障发生之前就失去了领导者。`,
   unstable: (count, all) =>
     `这组设置保不住领导者：${all} 次中有 ${count} 次，故障还没发生，集群就失去了领导者。心跳和回复都能及时送达，领导者才稳得住。`,
