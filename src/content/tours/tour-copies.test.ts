@@ -31,6 +31,8 @@ test('if identical timeouts outlast the story, the sandbox and a figure both bla
   for (const at of [time, time + 37_000, time + 1_234_000]) {
     const frame = frameAt(trace, at);
     expect(troubleOrSituationAt(trace, frame)).toMatchObject({ cause: 'sameTimeouts' });
-    expect(narrate({ trace, time: at, view: { arrangement: 'ring' } }, frame, figureTextsIn('en')).says).toContain('the same timeout');
+    expect(narrate({ trace, time: at, view: { arrangement: 'ring' } }, frame, figureTextsIn('en')).says).toContain(
+      'the same timeout',
+    );
   }
 });

@@ -112,7 +112,12 @@ function marksOf(
     };
   });
   const { verdicts } = scene.texts;
-  const lost = gone.find(isFault);
+  // The label names an entry that's drawn beside it, and a write matters more than a no-op.
+  const faults = gone.filter(isFault);
+  const lost =
+    afterLog.findLast(({ entry }) => isFault(entry))?.entry ??
+    faults.find(({ command }) => command.type === 'client') ??
+    faults.at(0);
   const word = lost === undefined ? verdicts.changes.deleted : isGone(lost) ? verdicts.lost : verdicts.deletedCopy;
   const commandOf = (entry: Entry) => (scene.view.hidesCommands ? '' : scene.labelOf(entry));
   const nameOf = (entry: Entry) => commandOf(entry) || String(entry.term);

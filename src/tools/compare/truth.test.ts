@@ -5,7 +5,7 @@ import { createSafetyMonitor } from '../../engine/invariants';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { type Run, SECOND } from '../../engine/sim';
 import { compareRuns } from '../../engine/trace/compare/compared-runs';
-import { SAFETY_RULES } from '../../engine/trace/compare/rule-decisions';
+import { ABOUT_A_MESSAGE, LEADER_RULES, SAFETY_RULES } from '../../engine/trace/compare/rule-decisions';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -161,6 +161,34 @@ test('the logs are drawn if a client writes, even if no action started it', () =
     return sideView(runs, 0, frameAt(runs.traces[0], 400_000)).arrangement;
   };
   expect(['AQDXhwskAK9f', 'AQBAAP-4'].map(arrangementOf)).toEqual(['rows', 'ring']);
+});
+
+test('a run directed by hand names the event in which each rule really acted', () => {
+  const link =
+    'A-mqVjURFzFxoNLqHocIvNaIjiUPKShaeDEymJ6evqjonTWKmw-1cShzXi_zb-dWz9uvyNiIZouLB5G5JbwxVC6pLLB29VnwVTVK-N-PjUSGV7Cu';
+  const { needed } = checkRulesPanel(runOf(link));
+  expect(needed.find(({ rule }) => rule === 'noTruncate')?.decision?.sender).toBeGreaterThan(0);
+});
+
+test('a sentence names a sender only for the rules that need a message', () => {
+  const namesSender = [...SAFETY_RULES, ...LEADER_RULES].filter((rule) =>
+    en.dialogs.comparison.decision({ rule, isOn: true, at: 0, server: 1, sender: 7 }).includes('S7'),
+  );
+  expect(namesSender.toSorted()).toEqual(ABOUT_A_MESSAGE.toSorted());
+});
+
+test('a lost entry’s label names the write that’s drawn beside it, not the no-op before it', () => {
+  const { runs } = sidesOf(runOf('Af3jVNHQiG7bA4IyYV_jAUTqdf_jAR5NLLy06w'), 'acceptStaleLeader');
+  const labels = range(990_000, 1_030_000, 2000).flatMap((time) =>
+    [260, 320, 420].flatMap((height) => {
+      const frame = frameAt(runs.traces[1], time);
+      const moment = { trace: runs.traces[1], time, view: sideView(runs, 1, frame) };
+      return stagePicture(moment, null, { size: { width: 620, height }, texts: en.stage }).marks.flatMap((mark) =>
+        mark.type === 'text' && mark.text.endsWith(`: ${en.stage.verdicts.lost}`) ? mark.text : [],
+      );
+    }),
+  );
+  expect(new Set(labels)).toEqual(new Set([`x←3: ${en.stage.verdicts.lost}`]));
 });
 
 test('each rule’s row has its own sentence', () => {

@@ -87,9 +87,28 @@ export function findRuleDecisions(
   const found = find();
   return [true, false].map((isOn, side) => {
     const event = found[side];
-    return event?.server ? { rule, isOn, at: event.at, server: event.server, sender: senderIn(event) } : null;
+    if (!event?.server || (ABOUT_A_MESSAGE.includes(rule) && senderIn(event) === 0)) return null;
+    return { rule, isOn, at: event.at, server: event.server, sender: senderIn(event) };
   });
 }
+
+/** The rules that decide how to handle another server's message, so that no other event can be their decision. */
+export const ABOUT_A_MESSAGE: readonly DecidingRule[] = [
+  'voteTwice',
+  'noElectionRestriction',
+  'lengthOnly',
+  'lastTermOnly',
+  'noConsistencyCheck',
+  'commitNoMin',
+  'acceptStaleLeader',
+  'sameTermClearsVote',
+  'noTruncate',
+  'overTruncate',
+  'countStaleReplies',
+  'snapshotRules',
+  'matchWholeLog',
+  'stickyLeader',
+];
 
 /** What a server does instead when one of the rules in `REPORTED` is off. */
 const ACCEPTS: readonly RuleId[] = ['grantVote', 'appendEntries', 'acceptHeartbeat', 'keepEntries', 'commitByCounting'];
@@ -130,8 +149,10 @@ function isSafeIfSwitched(trace: RaftTrace, rule: SafetyRule, isOn: boolean, aft
   const cluster = trace.kit.copy(clusterAt(trace, after));
   const switchRule = () => {
     const others = cluster.options.off.filter((one) => one !== rule);
-    cluster.options = { ...cluster.options, off: isOn ? others : [...others, rule] };
-    for (const { server } of cluster.hosts) server.options = cluster.options;
+    const off = isOn ? others : [...others, rule];
+    cluster.options = { ...cluster.options, off };
+    // A server's own options differ from the cluster's while it's directed by hand.
+    for (const { server } of cluster.hosts) server.options = { ...server.options, off };
   };
   switchRule();
   advanceCluster(cluster, trace.run, until, (transition) => {
