@@ -99,6 +99,12 @@ function idleMessagesAt(step: Step): number[] {
 /** Whether the picture needs tallies, which show the configuration. */
 const needsCounts = ({ situation }: PosedChallenge): boolean => hasHappened(situation, 'changeMembers');
 
+/** If the question is about a write that's still to come, an earlier write's result would look like its answer. */
+function answersSince({ situation: { run, instant } }: PosedChallenge): number | undefined {
+  const [next] = requestsIn({ ...run, actions: run.actions.filter(({ at }) => at > instant) });
+  return next?.type === 'put' ? instant : undefined;
+}
+
 export function questionStep(posed: PosedChallenge): Step {
   const { run, instant } = posed.situation;
   const picture = posed.hidesCommits ? leavingOut(pictureOf(posed), 'commit') : pictureOf(posed);
@@ -106,7 +112,7 @@ export function questionStep(posed: PosedChallenge): Step {
   return {
     ...step,
     picture: { ...(needsCounts(posed) ? picture : leavingOut(picture, 'tallies')), isQuestion: true },
-    about: { untold: idleMessagesAt(step), timers: true },
+    about: { untold: idleMessagesAt(step), timers: true, answersSince: answersSince(posed) },
   };
 }
 
@@ -134,6 +140,7 @@ export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }
     about: {
       ...(isDecided ? { timers: true, messages: true, untold } : { since: until + 1, messages: false }),
       claim: tally ?? undefined,
+      answersSince: answersSince(posed),
     },
   };
   return [{ ...question, run, time: from === posed.situation.instant ? question.time : from }, last];

@@ -156,3 +156,12 @@ test('the check notices each kind of gap', () => {
   const text = 'S1 is cut off while x←1 and “tea” are in flight.';
   expect(gapsIn({ text, marks: [] })).toHaveLength(5);
 });
+
+test.each([1, 2, 3])('variant %i of minority-leader shows no earlier write as done', async (variant) => {
+  const challenge = (await findChallenge('minority-leader')?.load()) ?? expect.fail();
+  const step = questionStep({ ...challenge, situation: challengeInstanceOf(challenge, variant) });
+  const { marks } = stagePicture(stillOfStep(step, [step]), null, { size: SIZE, texts: texts.stage });
+  const said = marks.flatMap((mark) => (mark.type === 'text' ? mark.text : []));
+  expect(said).toContain(`${texts.stage.verdicts.client} 1`);
+  expect(said.join()).not.toContain('✓');
+});

@@ -12,7 +12,7 @@ import { RAFT_RULES } from '../../engine/raft';
 import { EXPLANATION_TEXTS, LEVEL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { Button, Icon, onSingleClick } from '../../ui';
 import { PaperCitation } from '../../views/why/PaperCitation';
-import { decisionAnswerText, decisionPromptContent, decisionReasonText, judgedDecisionText } from './decision-texts';
+import { decisionAnswerText, decisionPromptContent, decisionReasonText } from './decision-texts';
 
 const isFocusUnused = (): boolean => document.hasFocus() && document.activeElement?.closest('button, a, input') == null;
 
@@ -84,7 +84,7 @@ export function LevelDecisionPrompt({ due, given, onDecide }: AskProps) {
 }
 
 interface LastLevelDecisionProps extends JudgedLevelDecision {
-  readonly text?: string;
+  readonly text: string;
 }
 
 /** Shows the last decision, followed by the mistake in it or the rule that makes it correct. */
@@ -98,7 +98,7 @@ export function LastLevelDecision({ text, ...made }: LastLevelDecisionProps) {
   return (
     <div className="server__last" role="status">
       <p>
-        <Icon name={isRight ? 'check' : 'close'} size={16} /> {text ?? judgedDecisionText(made, words)}{' '}
+        <Icon name={isRight ? 'check' : 'close'} size={16} /> {text}{' '}
         <strong>{isRight ? words.right : words.wrong}</strong>
       </p>
       <p className="quiet">

@@ -60,6 +60,8 @@ export interface StepSubject {
    */
   readonly since?: Microseconds;
   readonly messages?: boolean;
+  /** Hides what clients were told before this time. */
+  readonly answersSince?: Microseconds;
   /** The keys of flights to hide. Neither they nor the decisions to send them are drawn. */
   readonly untold?: readonly number[];
   /** Labels each server's bar with its commitIndex. */

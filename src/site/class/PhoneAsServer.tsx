@@ -2,7 +2,7 @@
 import '../../activities/level/level.css';
 import { useMemo, useState } from 'react';
 import { LastLevelDecision, LevelDecisionPrompt } from '../../activities/level/ClassDecision';
-import { decisionPromptContent } from '../../activities/level/decision-texts';
+import { decisionAnswerText, decisionPromptContent } from '../../activities/level/decision-texts';
 import type { JudgedLevelDecision } from '../../content/levels/judge-decisions';
 import type { Run } from '../../engine/sim';
 import { CLASS_POLL_TEXTS, LEVEL_TEXTS, useTexts } from '../../i18n';
@@ -27,6 +27,7 @@ export interface PhoneAsServerProps {
 export function PhoneAsServer({ steering, server, undelivered, given, onServer, onAnswer }: PhoneAsServerProps) {
   const { groups: words } = useTexts(CLASS_POLL_TEXTS);
   const { common } = useTexts();
+  const levels = useTexts(LEVEL_TEXTS);
   const { question, look, groups = 0 } = steering;
   const shown = useProjectedRunState(look);
   const [last, setLast] = useState<JudgedLevelDecision | null>(null);
@@ -61,7 +62,10 @@ export function PhoneAsServer({ steering, server, undelivered, given, onServer, 
         />
       ) : (
         <div className="class__decision">
-          {last === null ? null : <LastLevelDecision {...last} />}
+          {/* The rest of the group may have decided otherwise, so this names the answer and not what the server did. */}
+          {last && (
+            <LastLevelDecision {...last} text={words.answered(decisionAnswerText(last.due, last.answer, levels))} />
+          )}
           <p role="status">{question?.server === undefined ? words.wait : words.upTo(question.server)}</p>
         </div>
       )}

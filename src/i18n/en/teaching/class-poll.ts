@@ -113,6 +113,7 @@ export const classPollTexts = {
     skip: 'Continue without them',
     earlier: (id: number, isRight: boolean): string =>
       `On the last question, ${server(id)} ${isRight ? 'was right' : 'made a mistake'}.`,
+    answered: (answer: string): string => `You answered “${answer}”.`,
     did: (id: number, answer: string): string => `${server(id)}: “${answer}”.`,
   },
 };

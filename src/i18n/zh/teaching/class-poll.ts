@@ -98,6 +98,7 @@ export const classPollTexts: typeof en = {
     decide: '按他们的答案继续',
     skip: '不等了，继续',
     earlier: (id, isRight) => `上一题 ${server(id)} ${isRight ? '答对了' : '答错了'}。`,
+    answered: (answer) => `你的回答是“${answer}”。`,
     did: (id, answer) => `${server(id)}：“${answer}”。`,
   },
 };

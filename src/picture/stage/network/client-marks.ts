@@ -62,7 +62,7 @@ export function clientMarks(scene: StageScene): Mark[] {
   return scene.clients.flatMap((id, i): Mark[] => {
     const { pending, recent, crashed } = frame.clients[id - 1];
     const { x, y, label } = layout.clients[i];
-    const done = recent.at(-1);
+    const done = recent.slice(-1).find(({ finishedAt }) => finishedAt >= (scene.subject.answersSince ?? 0));
     const isWaiting = (pending.at(-1)?.serial ?? 0) > (done?.serial ?? 0);
     const latest = isWaiting ? pending.at(-1) : done;
     const asked = latest?.operation as Operation | undefined;
