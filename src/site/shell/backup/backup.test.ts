@@ -14,6 +14,7 @@ import { nextStepOf } from '../../../activities/progress/next-step';
 import { getPractice, saveAttempt, saveExplanation, saveTourStep } from '../../../activities/progress/practice-record';
 import { getProgress } from '../../../activities/progress/progress';
 import { saveReadingStep } from '../../../activities/progress/reading-progress';
+import { openPlaythrough } from '../../../activities/progress/saved-playthroughs';
 import { hasBeenRight } from '../../../activities/progress/schedule';
 import { answerTo, selfTest } from '../../../activities/progress/self-test';
 import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
@@ -323,4 +324,12 @@ test('code that was set aside in a backup waits for consent to run', () => {
   changeDevice();
   openBackup(file);
   expect([loadReplaced('own'), isUnapproved('set aside')]).toEqual([[{ source: 'set aside', at: 1 }], true]);
+});
+
+test('a test that this tab had begun doesn’t keep its own results beside the merged ones', () => {
+  const name = '#quiz=twice.1';
+  openPlaythrough(name, 'visit').set('score', { timesBefore: {}, results: { twice: false } });
+  expect(openPlaythrough(name, 'visit').get('score')).toBeDefined();
+  openBackup(backupText());
+  expect(openPlaythrough(name, 'visit').get('score')).toBeUndefined();
 });

@@ -12,11 +12,13 @@ import {
   practiceOf,
 } from '../../../activities/progress/practice-record';
 import { isProgressSaved } from '../../../activities/progress/progress-store';
+import { QUIZ_PREFIX } from '../../../activities/progress/quiz-score';
 import {
   changeReadingProgress,
   getReadingProgress,
   readingProgressOf,
 } from '../../../activities/progress/reading-progress';
+import { forgetPlaythroughs } from '../../../activities/progress/saved-playthroughs';
 import {
   saveSolvedPuzzle,
   saveWonGame,
@@ -90,4 +92,6 @@ function addProgress(file: Readonly<Record<string, unknown>>): void {
   for (const [id, moves] of Object.entries(solvedPuzzlesOf(file.puzzles))) saveSolvedPuzzle(id, moves);
   for (const [id, moves] of Object.entries(wonGamesOf(file.games))) if (!wonGames()[id]) saveWonGame(id, moves);
   changeChallengeProgress((own) => mergedChallenges(own, challengeProgressOf(file)));
+  // A test that this tab has begun would mix its own results into the merged ones. The saved answers resume it.
+  forgetPlaythroughs(QUIZ_PREFIX);
 }
