@@ -9,8 +9,12 @@ import { leaderWhoseIndexesAreShown } from '../picture/primitives/geometry';
 /**
  * The server to contact when the reader doesn't pick one. Returns null if the client's last known leader hasn't crashed
  * and still considers itself the leader. Otherwise, it returns the leader with the highest term, if there is one.
+ *
+ * A request that names a server waits for that server even if it crashes. So if the protocol doesn't let the reader
+ * retry by hand, this always returns null, and the client finds the leader itself.
  */
-export function defaultRequestReceiver({ clients, servers }: Frame, client: number): ServerId | null {
+export function defaultRequestReceiver({ kit }: Trace, { clients, servers }: Frame, client: number): ServerId | null {
+  if (!protocolSupportsAction(kit, 'retryRequest')) return null;
   const last = clients[client - 1]?.leader ?? null;
   if (last !== null && servers[last - 1].status !== 'crashed' && servers[last - 1].role === 'leader') return null;
   return leaderWhoseIndexesAreShown(servers, null)?.id ?? null;
@@ -22,16 +26,16 @@ export function defaultRequestReceiver({ clients, servers }: Frame, client: numb
  * `chosen` is null, `defaultRequestReceiver` picks the server or leaves that to the client.
  */
 export function requestByHand(
-  { kit }: Trace,
+  trace: Trace,
   frame: Frame,
   client: number,
   operation: Operation,
   chosen: ServerId | null = null,
 ): Action {
-  const to = chosen ?? defaultRequestReceiver(frame, client);
+  const to = chosen ?? defaultRequestReceiver(trace, frame, client);
   const receiver = frame.servers[(to ?? frame.clients[client - 1]?.leader ?? 0) - 1];
   const leads = receiver?.role === 'leader' && receiver.status !== 'crashed';
-  if (leads && protocolSupportsAction(kit, 'retryRequest'))
+  if (leads && protocolSupportsAction(trace.kit, 'retryRequest'))
     return { type: 'clientRequest', client, operation, to: receiver.id, once: true };
   return { type: 'clientRequest', client, operation, to };
 }

@@ -19,7 +19,10 @@ export function QuickActions({ onDraw }: Pick<ClusterMenuProps, 'onDraw'>) {
   // The row has room for one write. It goes to the selected leader, or else to the one that the client knows.
   const selection = useAppState(({ view }) => view.selection);
   const client = useAppState(({ session }) => session.client);
-  const known = useFrameSelector((frame) => defaultRequestReceiver(frame, client) ?? frame.clients[client - 1]?.leader);
+  const trace = useAppState(({ session }) => session.trace);
+  const known = useFrameSelector(
+    (frame) => defaultRequestReceiver(trace, frame, client) ?? frame.clients[client - 1]?.leader,
+  );
   const writeTo = (id: unknown) => writes.find(({ target }) => target === id);
   const write = writeTo(selection?.type === 'server' && selection.id) ?? writeTo(known) ?? writes[writes.length - 1];
   const undo = useUiCommand('undo', null);

@@ -4,6 +4,7 @@ import { type Action, MILLISECOND, withRecordedAction } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { clientTexts as words } from '../../i18n/en/sandbox/client';
+import { ledTrace } from '../../testing/runs/led-trace';
 import { en } from '../../testing/wording';
 import { targetLabels } from './request-targets';
 
@@ -20,7 +21,7 @@ function labelsAfter(action: Action): string[][] {
   };
   const run = withRecordedAction(emptyRun('viewstamped-replication', 1, 3), 10 * MILLISECOND, write);
   const trace = createTrace(withRecordedAction(run, 200 * MILLISECOND, action));
-  return [0, 199, 250, 900].map((at) => targetLabels(frameAt(trace, at * MILLISECOND), 1, words));
+  return [0, 199, 250, 900].map((at) => targetLabels(trace, frameAt(trace, at * MILLISECOND), 1, words));
 }
 
 const toldAfter = (action: Action) => labelsAfter(action).map(([automatic]) => automatic);
@@ -31,17 +32,22 @@ test('two leaders are told apart', () => {
   expect(after.slice(1)).toEqual([words.toOldLeader(1), words.toNewLeader(2), words.toServer(3)]);
 });
 
-test('clients know only who answered them, and readers see who leads', () => {
+test('in other protocols, a client knows only who answered it', () => {
   expect(toldAfter({ type: 'isolate', server: 1 })).toEqual([
-    en.client.toLeader(1),
+    en.client.toAnybody,
     en.client.toLast(1),
     en.client.toLast(1),
     en.client.toLast(1),
   ]);
   expect(toldAfter({ type: 'crash', server: 1 })).toEqual([
-    en.client.toLeader(1),
+    en.client.toAnybody,
     en.client.toLast(1),
     en.client.toCrashed(1),
-    en.client.toLeader(2),
+    en.client.toCrashed(1),
   ]);
+});
+
+test('in Raft, a request goes straight to the leader', () => {
+  const trace = ledTrace();
+  expect(targetLabels(trace, frameAt(trace, 200 * MILLISECOND), 1, words)[0]).toBe(en.client.toLeader(1));
 });

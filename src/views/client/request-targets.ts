@@ -1,5 +1,6 @@
 import type { ServerId } from '../../engine/cluster-model';
 import type { Frame } from '../../engine/trace/frame-types';
+import type { Trace } from '../../engine/trace/trace-types';
 import { CLIENT_TEXTS, useTexts } from '../../i18n';
 import type { ClientTexts } from '../../i18n/text-bundles';
 import { defaultRequestReceiver, useAppState, useFrameSelector } from '../../store';
@@ -15,8 +16,8 @@ export const requestTargetOf = (value: string): ServerId | null =>
  * Says which server the client will try next, if that's known. The client's idea of the leader may be stale after an
  * election.
  */
-function expectedReceiverText(frame: Frame, client: number, words: ClientTexts): string {
-  const leader = defaultRequestReceiver(frame, client);
+function expectedReceiverText(trace: Trace, frame: Frame, client: number, words: ClientTexts): string {
+  const leader = defaultRequestReceiver(trace, frame, client);
   if (leader !== null) return words.toLeader(leader);
   const last = frame.clients[client - 1]?.leader ?? null;
   if (last === null) return words.toAnybody;
@@ -26,19 +27,20 @@ function expectedReceiverText(frame: Frame, client: number, words: ClientTexts):
 }
 
 /** The labels of the automatic target and of each server. */
-export function targetLabels(frame: Frame, client: number, words: ClientTexts): string[] {
+export function targetLabels(trace: Trace, frame: Frame, client: number, words: ClientTexts): string[] {
   const leaders = frame.servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed');
   const servers = frame.servers.map((one) => {
     if (!leaders.includes(one)) return words.toServer(one.id);
     if (leaders.some(({ term }) => term > one.term)) return words.toOldLeader(one.id);
     return leaders.some(({ term }) => term < one.term) ? words.toNewLeader(one.id) : words.toServer(one.id);
   });
-  return [expectedReceiverText(frame, client, words), ...servers];
+  return [expectedReceiverText(trace, frame, client, words), ...servers];
 }
 
 export function useRequestTargets() {
   const texts = useTexts(CLIENT_TEXTS);
   const client = useAppState(({ session }) => session.client);
-  const labels = useFrameSelector((frame) => targetLabels(frame, client, texts), shallowEqual);
+  const trace = useAppState(({ session }) => session.trace);
+  const labels = useFrameSelector((frame) => targetLabels(trace, frame, client, texts), shallowEqual);
   return labels.map((label, id) => ({ value: String(id), label }));
 }
