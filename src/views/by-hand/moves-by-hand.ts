@@ -1,6 +1,6 @@
 /** The moves that direct the store's cluster by hand: their labels, their actions, and their menu items. */
 import { talkKindOf, termOfTalk } from '../../engine/board/board-move';
-import type { ServerId } from '../../engine/cluster-model';
+import { isMember, type ServerId } from '../../engine/cluster-model';
 import type { Action, ServerHost } from '../../engine/sim';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import type { Texts } from '../../i18n';
@@ -24,9 +24,11 @@ export function labelOfTalk(store: AppStore, server: ServerId, to: ServerId | nu
   if (reason === 'recorded') return byHand.recorded;
   if (!protocolSupportsAction(store.getState().session.trace.kit, 'talk')) return byHand.unsupported;
   if (reason === 'crashed' || reason === 'paused') return byHand.down(server);
-  if (reason !== null) return byHand.notVoter(reason === 'notVoter' && to !== null ? to : server);
   const host = store.cluster().hosts[server - 1] as ServerHost;
-  return to === null ? null : byHand[talkKindOf(host, to)](to, termOfTalk(host, to));
+  if (reason === 'noSay')
+    return isMember(host.server.configuration, server) ? byHand.noPriority(server) : byHand.notVoter(server, server);
+  if (reason === 'notVoter' && to !== null) return byHand.notVoter(to, server);
+  return to === null || reason !== null ? null : byHand[talkKindOf(host, to)](to, termOfTalk(host, to));
 }
 
 /** Appends a word that the run hasn't written yet, so that every entry looks different. */

@@ -54,8 +54,9 @@ function refuseServer(
       return server.role === 'candidate' && server.peers.includes(action.to) ? null : 'noChange';
     case 'talk':
       if (status !== 'up') return status;
-      if (action.to !== null && !server.peers.includes(action.to)) return action.to === host.id ? 'noLink' : 'notVoter';
-      return server.role === 'leader' || mayStartElection(server) ? null : 'noSay';
+      if (server.role !== 'leader' && !mayStartElection(server)) return 'noSay';
+      if (action.to === null || server.peers.includes(action.to)) return null;
+      return action.to === host.id ? 'noLink' : 'notVoter';
     case 'submit':
       if (cluster.clients.length === 0) return 'noClient';
       return cluster.clients[0].crashed ? 'clientCrashed' : refuseLeader(host);

@@ -133,7 +133,9 @@ export const startupTexts = {
       read: (id: number) => `Read from ${server(id)}`,
       /** Why a drag does nothing. */
       down: (id: number) => `${server(id)} isn’t running`,
-      notVoter: (id: number) => `${server(id)} isn’t a voter`,
+      notVoter: (id: number, sender: number) =>
+        `${server(id)} isn’t a voter in ${id === sender ? 'its own' : `${server(sender)}’s`} configuration`,
+      noPriority: (id: number) => `${server(id)} has priority 0, so it never starts an election`,
       recorded: 'A recording can’t be changed',
       unsupported: 'Only Raft can be directed by hand',
     },

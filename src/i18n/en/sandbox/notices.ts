@@ -8,6 +8,7 @@ const { server } = commonPhrases;
 
 /** The server, link or client that a refused action was about. */
 export interface RefusedActionTextParams {
+  readonly type?: string;
   readonly server?: number;
   readonly from?: number;
   readonly to?: number | null;
@@ -59,8 +60,16 @@ export const actionRefusalTexts = {
   ownTermFirst: sentence(
     (facts) => `${name(facts)} must commit an entry from its own term before it can change the configuration.`,
   ),
-  noSay: sentence((facts) => `${name(facts)} is the coordinator, so it doesn’t vote. Choose a participant instead.`),
-  notVoter: sentence((facts) => `${target(facts)} is not a voter, so it cannot take over.`),
+  noSay: sentence((facts) =>
+    facts.type === 'talk'
+      ? `${name(facts)} can’t start an election.`
+      : `${name(facts)} is the coordinator, so it doesn’t vote. Choose a participant instead.`,
+  ),
+  notVoter: sentence((facts) =>
+    facts.type === 'talk'
+      ? `${target(facts)} is not a voter in the sender’s configuration.`
+      : `${target(facts)} is not a voter, so it cannot take over.`,
+  ),
   targetDown: sentence((facts) => `${target(facts)} is not running, so it cannot take over.`),
   leadsAlready: sentence((facts) => `${target(facts)} is already the leader.`),
   nothingToCompact: sentence((facts) => `${name(facts)} hasn’t applied anything since its last snapshot.`),

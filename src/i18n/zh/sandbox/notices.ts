@@ -49,8 +49,12 @@ export const actionRefusalTexts: typeof enRefusals = {
   oneAtATime: () => '不用联合共识时，一次只能添加或移除一个节点。',
   changePending: () => '成员变更正在进行，请等它提交。',
   ownTermFirst: (facts) => `${name(facts)} 须先提交一个自己任期的条目，才能变更成员。`,
-  noSay: (facts) => `${name(facts)} 只负责询问和计票。请让某个参与者拒绝。`,
-  notVoter: (facts) => `${target(facts)} 不是投票成员，不能接管领导权。`,
+  noSay: (facts) =>
+    facts.type === 'talk' ? `${name(facts)} 不能发起选举。` : `${name(facts)} 只负责询问和计票。请让某个参与者拒绝。`,
+  notVoter: (facts) =>
+    facts.type === 'talk'
+      ? `${target(facts)} 在发送方的配置里不是投票成员。`
+      : `${target(facts)} 不是投票成员，不能接管领导权。`,
   targetDown: (facts) => `${target(facts)} 没有运行，不能接管领导权。`,
   leadsAlready: (facts) => `${target(facts)} 已经是领导者。`,
   nothingToCompact: (facts) => `${name(facts)} 已应用的内容都已在快照中。`,
