@@ -175,7 +175,7 @@ test('an entry, a no-op and the crown explain themselves', async ({ page }) => {
   const entry = page.locator('[data-cell]', { hasText: 'x←8' }).first();
   await entry.hover({ force: true });
   await expect(sentenceOf(page)).toContainText(
-    en.mark.entry(facts({ index: 2, holders: 2, all: 5, state: 'minority' })),
+    en.mark.entry(facts({ id: 1, index: 2, term: null, holders: 2, all: 5, state: 'minority' })),
   );
   await page.locator('[data-cell]', { hasText: '∅' }).first().hover({ force: true });
   await expect(sentenceOf(page)).toContainText(en.mark.noop(facts({})));
@@ -202,7 +202,7 @@ test.describe('on a phone', () => {
     await openPage(page, '#story=tour-2&cue=differ');
     await page.locator('[data-cell]', { hasText: 'jam' }).tap({ force: true });
     await expect(page.locator('.tour__sentence')).toContainText(
-      en.mark.entry(facts({ index: 2, holders: 1, all: 3, state: 'minority' })),
+      en.mark.entry(facts({ id: 1, index: 2, term: 1, holders: 1, all: 3, state: 'minority' })),
     );
   });
 

@@ -11,10 +11,14 @@ interface FactsByType {
   crown: { readonly id: ServerId; readonly isWon: boolean };
   noop: unknown;
   timer: { readonly id: ServerId; readonly milliseconds: number };
-  /** `index` is null if the picture doesn't show indexes. */
+  /**
+   * `index` is null if the picture doesn't show indexes. `term` is null unless the picture shows terms and another
+   * server has a different entry at this index.
+   */
   entry: {
     readonly id: ServerId;
     readonly index: number | null;
+    readonly term: number | null;
     readonly holders: number;
     readonly all: number;
     readonly state: 'plain' | 'known' | 'unaware' | 'minority' | 'uncounted';

@@ -85,6 +85,7 @@ export function LessonScene(props: LessonSceneProps) {
   const [pointed, point] = usePointing(step);
   // An explanation could give away a question's answer, and it's no use in a language that the site doesn't support.
   const explains = position.goal === null && !question && hint === undefined && !voice?.isForeign;
+  const entries = explains && pointed?.type === 'entries' ? pointed : undefined;
   // A listener doesn't see the red marks that tell a wrong answer's outcome from the story itself.
   const isDetour = position.turn?.detour != null && step === player.steps[position.turn.index + 1];
   // The focus moves to a question's answers when its step has played, which would cut off a screen reader midsentence.
@@ -98,7 +99,7 @@ export function LessonScene(props: LessonSceneProps) {
           (picture ?? (
             <LiveStage
               player={player}
-              view={view}
+              view={(one) => ({ ...(typeof view === 'function' ? view(one) : view), pointed: entries })}
               selection={null}
               onSelect={undefined}
               onPoint={explains ? point : undefined}

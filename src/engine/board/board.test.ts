@@ -119,7 +119,7 @@ test('a win names the entry that the player saw deleted, and any entry appended 
 test('a leader that waits says why, and never of a word that is committed', () => {
   const [raft, five] = [puzzleIn(en.raft), puzzleIn(en['figure-8-five'])];
   expect(told(play(raft, '12-w1-12-23')).at(-1)).toMatchInlineSnapshot(
-    `"S2 wins term 2 with S3’s vote and replicates “tea” to S3. It doesn’t know yet that “tea” is committed."`,
+    `"S2 wins term 2 with S3’s vote and replicates “tea” to S3. S2 doesn’t know yet that “tea” is committed."`,
   );
   expect(play(puzzleIn(en.longest), 'w1-21-23-w2-23-12').at(-1)?.outcome).not.toMatchObject({
     waits: { type: 'unaware' },

@@ -65,6 +65,8 @@ export type MoveOutcome =
   | (Pair & Replication & { readonly type: 'won' })
   /** `joins` is true if the request changed the receiver's term or made it step down to follower. */
   | (Pair & Replication & { readonly type: 'taken'; readonly joins: boolean })
+  /** CheckQuorum made the leader step down when it was about to send its log. */
+  | { readonly type: 'stepsDown'; readonly server: ServerId }
   | { readonly type: 'write'; readonly server: ServerId; readonly word: Word }
   | { readonly type: 'answered'; readonly server: ServerId; readonly value: Word }
   | { readonly type: 'unanswered'; readonly server: ServerId; readonly awaits: 'majority' | 'ownTerm' }
@@ -139,6 +141,7 @@ function outcomeOfTalk(from: ServerId, to: ServerId, record: MoveRecord): MoveOu
       ? { type: 'silent', cause: silenceOf(to, record) }
       : refusalBy(otherAfter, before, pair.term, rulesOf(record, to));
   if (kind === 'send') {
+    if (rulesOf(record, from).includes('quorumLost')) return { type: 'stepsDown', server: from };
     const isTaken = replies.some((reply) =>
       reply.type === 'AppendEntriesResponse' ? reply.success : reply.type === 'InstallSnapshotResponse',
     );

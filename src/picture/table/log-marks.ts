@@ -40,6 +40,14 @@ const isThin = (scene: StageScene, column: number): boolean =>
 /** In a short log that shows only terms, a bare number would be mistaken for an index. */
 const namesTerms = ({ view: { hidesCommands, entries = Infinity } }: StageScene) => hidesCommands && entries <= 3;
 
+function pointedMarks(scene: StageScene): Mark[] {
+  if (scene.view.pointed === undefined) return [];
+  const { server, from, count } = scene.view.pointed;
+  const index = from + count - 1;
+  const isThere = index <= (scene.frame.servers[server - 1]?.log.index ?? 0);
+  return isThere ? outlineMarks(scene, 'pointed', { server, index }, 'named', from) : [];
+}
+
 export function logMarks(scene: StageScene): Mark[] {
   const { logs } = scene.layout;
   if (logs === null || !scene.shows('logs')) return [];
@@ -56,6 +64,7 @@ export function logMarks(scene: StageScene): Mark[] {
     ...rows,
     ...slotMarks(scene, logs),
     ...named,
+    ...pointedMarks(scene),
     ...(logs.table === null ? [] : [...indexMarks(scene, logs.table), ...pointerMarks(scene)]),
   ];
 }

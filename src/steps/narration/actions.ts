@@ -97,10 +97,11 @@ export function situationOfAction(trace: Trace, frame: Frame, recorded: ActionOf
       return brokenLink(frame, action.from, action.to);
     case 'heal':
       return { type: 'healed' };
-    case 'addServer':
-      return frameBefore(trace, recorded).servers.length < frame.servers.length
-        ? { type: 'spare', server: frame.servers.length }
-        : null;
+    case 'addServer': {
+      const server = frame.servers.length;
+      const isSpare = frame.servers.every(({ configuration }) => !isMember(configuration, server));
+      return isSpare && frameBefore(trace, recorded).servers.length < server ? { type: 'spare', server } : null;
+    }
     case 'drop': {
       const packet = transitionAt(trace, at)?.events.find((event) => event.type === 'lose')?.flight.packet;
       if (packet === undefined || !isServerToServerPacket(packet)) return null;

@@ -67,7 +67,7 @@ test('Figure 8', () => {
       "S2 votes for S1 in term 1. S1 has 2 of the 3 votes it needs.",
       "S1 wins term 1 with S3’s vote.",
       "S1 appends “jam”.",
-      "S1 replicates “jam” to S2. It has confirmed only two of five replicas in this term, so it can’t commit.",
+      "S1 replicates “jam” to S2. S1 has confirmed only two of five replicas in this term, so it can’t commit.",
       "S1 has crashed.",
       "S5 runs in term 1, but S3 votes no because it already voted for S1.",
       "S3 votes for S5 in term 2. S5 has 2 of the 3 votes it needs.",
@@ -77,13 +77,13 @@ test('Figure 8', () => {
       "S1 has restarted with only what was saved on disk.",
       "S1 runs in term 2, but S3 votes no because it already voted for S5.",
       "S3 votes for S1 in term 3. S1 has 2 of the 3 votes it needs.",
-      "S1 wins term 3 with S2’s vote and learns that S2 has “jam”. It can’t commit an entry from an earlier term by counting replicas.",
+      "S1 wins term 3 with S2’s vote and learns that S2 has “jam”. S1 can’t commit an entry from an earlier term by counting replicas.",
       "“jam” is on three of five servers but isn’t committed. S1 only counts entries from its own term, not term 1.",
       "S1 has crashed.",
       "S5 has restarted with only what was saved on disk.",
       "S5 runs in term 3, but S3 votes no because it already voted for S1.",
       "S3 votes for S5 in term 4. S5 has 2 of the 3 votes it needs.",
-      "S5 wins term 4 with S4’s vote and replicates “cake” to S4. It can’t commit an entry from an earlier term by counting replicas.",
+      "S5 wins term 4 with S4’s vote and replicates “cake” to S4. S5 can’t commit an entry from an earlier term by counting replicas.",
       "S5 replicates “cake” to S2 in place of “jam”. That’s safe because “jam” was never committed.",
       "S5 appends its no-op. Committing an entry from its own term also commits all earlier ones.",
     ]
@@ -118,7 +118,7 @@ test('a split vote, an out-of-date log, and servers that can’t answer', () => 
       "S3 votes for S1 in term 2. S1 has 2 of the 3 votes it needs.",
       "S1 wins term 2 with S2’s vote.",
       "S1 appends “tea”.",
-      "S1 replicates “tea” to S2. It has confirmed only two of five replicas in this term, so it can’t commit.",
+      "S1 replicates “tea” to S2. S1 has confirmed only two of five replicas in this term, so it can’t commit.",
       "S1 replicates “tea” to S3 and commits it.",
       "S4 runs in term 2, but S2 votes no because it already voted for S1.",
       "S4 runs in term 3, but S2 votes no because its own log is longer. S4 can’t win term 3 because its log is behind.",
@@ -143,6 +143,23 @@ test('PreVote', () => {
   `);
 });
 
+test.each<[string, Action, Action]>([
+  ['down', crash(5), restart(5)],
+  ['paused', { type: 'pause', server: 5 }, { type: 'resume', server: 5 }],
+  ['cut off', { type: 'isolate', server: 5 }, { type: 'heal' }],
+])('a candidate isn’t written off while a server that would elect it is %s', (_, leave, comeBack) => {
+  const start = [...talk(1, 2, 3), write(1, 'tea'), ...talk(1, 2)];
+  const captions = captionsOf([...start, leave, ...talk(3, 4, 2), comeBack, ...talk(3, 5)]);
+  expect(captions).toContain('S3 wins term 2 with S5’s vote.');
+  expect(captions.join()).not.toContain('can’t win');
+});
+
+test('a sentence about a leader names it when the one before is about a follower', () => {
+  expect(captionsOf([...talk(1, 2, 3), write(1, 'tea'), ...talk(1, 2, 3), ...talk(2, 3, 4, 1)])).toContain(
+    'S1 hears from S2 and follows it in term 2. S2 doesn’t know yet that “tea” is committed.',
+  );
+});
+
 test('no caption is false, or about timers, whatever the moves', async () => {
   const server = fc.integer({ min: 1, max: 5 });
   const move = fc.oneof(
@@ -153,7 +170,7 @@ test('no caption is false, or about timers, whatever the moves', async () => {
     server.map((id): Action[] => [{ type: 'isolate', server: id }]),
     fc.constant<Action[]>([{ type: 'heal' }]),
   );
-  const options = fc.record({ preVote: fc.boolean(), stickyLeader: fc.boolean() });
+  const options = fc.record({ preVote: fc.boolean(), stickyLeader: fc.boolean(), checkQuorum: fc.boolean() });
   const start = fc.constantFrom(0, 600 * MILLISECOND);
   await fc.assert(
     fc.property(fc.array(move, { minLength: 6, maxLength: 12 }), options, start, (moves, chosen, time) => {

@@ -24,6 +24,7 @@ const DECIDING: readonly RuleId[] = [
   'holdBackOldTerm',
   'commitByCounting',
   'winElection',
+  'quorumLost',
   'refuseOlderTerm',
   'refuseSecondVote',
   'refuseStaleLog',

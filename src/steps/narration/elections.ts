@@ -98,12 +98,15 @@ function deafServer(frame: Frame): SituationOf<'deaf'> | null {
   return { type: 'deaf', server: deaf.id, replayWith: protectsLeader(frame) ? undefined : 'noPreVote' };
 }
 
-/** Whether a candidate's votes so far, plus any it could get from servers that pass `mayVote`, make a majority. */
+/**
+ * Whether a candidate's votes so far, plus any it could get from servers that pass `mayVote`, make a majority. By
+ * default, those are the servers that it can reach now.
+ */
 const canWinWith = (
   { spans }: Trace,
   frame: Frame,
   candidate: ServerView,
-  mayVote = (_: ServerView) => true,
+  mayVote = (voter: ServerView) => isUp(voter) && talksTo(frame, candidate.id, voter.id),
 ): boolean =>
   hasMajority(frame, candidate, (voter) => {
     const vote = candidate.votes?.[voter.id - 1];
@@ -113,7 +116,7 @@ const canWinWith = (
     // A voter that has moved on has forgotten its vote in this term, which may have gone to this candidate.
     if (voter.term > candidate.term)
       return spans[voter.id - 1].some(({ role, term }) => role === 'follower' && term === candidate.term);
-    return isUp(voter) && talksTo(frame, candidate.id, voter.id) && mayVote(voter);
+    return mayVote(voter);
   });
 
 const hasVoted = (voter: ServerView, term: Term): boolean => voter.term === term && voter.votedFor !== null;
@@ -149,6 +152,7 @@ function followsTie(trace: Trace, server: ServerView): boolean {
 /** When a candidate was first denied a vote because of its log, if its log is all that keeps it from winning. */
 function refusalOfStaleLog(trace: Trace, frame: Frame, stale: ServerView, since: Microseconds) {
   const { id, term, log } = stale;
+  // A server that's down or cut off counts too, because it may come back before the term ends.
   const accepts = (voter: ServerView) => isUpToDate(log.term, log.index, voter.log);
   if (frame.options.off.length > 0 || !canWinWith(trace, frame, stale) || canWinWith(trace, frame, stale, accepts))
     return undefined;

@@ -1,6 +1,6 @@
 /** Narrates a membership change, from a new server's first appearance until the last entry commits. */
 import { isMember } from '../../engine/cluster-model';
-import type { Microseconds } from '../../engine/sim';
+import { type Microseconds, moveAt } from '../../engine/sim';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { ableLeaderOf, isUp } from '../../engine/trace/reach';
@@ -13,10 +13,14 @@ import { situationOfAction } from './actions';
 import { type ActionOfRun, followsRules } from './per-action';
 import { holds } from './writes';
 
-/** Describes the server that the last action created, or the one that it made a leader start bringing up to date. */
+/** Describes the server that the last move created, or the one that it made a leader start bringing up to date. */
 export function newcomer(trace: Trace, frame: Frame, recorded: ActionOfRun, since: Microseconds): Situation | null {
-  const { at, action } = recorded;
-  if (action.type === 'addServer') return at < since ? null : situationOfAction(trace, frame, recorded);
+  const last = moveAt(trace.run, frame.time)?.actions.findLast(({ at }) => at <= frame.time) ?? recorded;
+  const isCreated = recorded.action.type === 'addServer' && recorded.at >= since;
+  return joining(frame, last) ?? (isCreated ? situationOfAction(trace, frame, recorded) : null);
+}
+
+function joining(frame: Frame, { action }: ActionOfRun): Situation | null {
   if (action.type !== 'changeMembers' || action.joint || action.server > frame.servers.length) return null;
   const leader = frame.servers[action.server - 1];
   const server = action.voters.find((id) => leader.leaderActivity?.catchUp?.newcomers.includes(id));

@@ -1,6 +1,7 @@
 /** Checks every sentence against what happened in its run. The checks are in `src/testing/narration`. */
 import { describe, expect, test } from 'vitest';
 import { SCENARIOS } from '../../content/scenarios';
+import { decodeRun } from '../../engine/share/run-link';
 import { defaultRunConfig, MILLISECOND as MS, type Run, SECOND } from '../../engine/sim';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
@@ -93,6 +94,36 @@ test.each([
     [at, { type: 'setLink', from: 2, to: 1, quality: taking(latency) }, at < 250 ? { joins: true } : {}],
   );
   expect(narrationAt(trace, (at + 1) * MS).says).toContain(phrase);
+});
+
+test.each([
+  [
+    'a leader that CheckQuorum stops from sending',
+    'BwAAA8wKqgMAl_-gNZyaqT3XQRB0NVQmkN8UuNfO4rU_MybvNKqqEGyoSY04OKkloLEpX0DMVaXQp2K1ooOrR7RvdSepmNCLoohWgnt6EDIyopw',
+    3_558_007,
+    { parts: [{ type: 'stepsDown', server: 3 }] },
+  ],
+  [
+    'a new server that has the joint entry',
+    'BwAABM2WKagBAEf-D6JGQ0BAfBz_ADAYGA3RlYT-AMBgYDdGVhPwBgMDAboysJYB2rISBPFJCAcwnNB6XpeoP__-tYXzuCPz-Hz3oP30',
+    56_010,
+    { type: 'changing', phase: 'joint' },
+  ],
+  ['a new server that a leader is adding', 'BwAAAYIBARBAf__3QkH0vU58aLA', 1_000_001, { type: 'joining', server: 6 }],
+])('%s is described as such', (_, link, time, situation) => {
+  const decoded = decodeRun(link);
+  const run = (decoded.ok ? decoded.value : expect.fail(link)) as Run;
+  const told = narrationAt(createTrace(run), time);
+  expect(told.situation).toMatchObject(situation);
+  expect(falseClauses(told, historyOf(run, time)(time))).toEqual([]);
+});
+
+test.each([false, true])('no sentence is false after one move creates and adds a server (joint: %s)', (joint) => {
+  const { run } = ledTrace(
+    [200, { type: 'addServer' }],
+    [200.001, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4, 5, 6], joint }, { joins: true }],
+  );
+  expect(falseOnes(judge(run as Run, 700 * MS))).toEqual([]);
 });
 
 type Case = keyof typeof HARD_CASES;

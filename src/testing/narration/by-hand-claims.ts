@@ -2,7 +2,18 @@
 import type { Refusal, Replication } from '../../engine/board';
 import type { Entry } from '../../engine/cluster-model';
 import type { ByHandPart } from '../../steps/narration/narrated-situation';
-import { type Clauses, committedIn, deletedIn, isBehind, isSameEntry, isWin, sentIn, serverOf, votesIn } from './facts';
+import {
+  type Clauses,
+  committedIn,
+  deletedIn,
+  isBehind,
+  isSameEntry,
+  isWin,
+  leads,
+  sentIn,
+  serverOf,
+  votesIn,
+} from './facts';
 import { entriesOf, isBlocked, leadersIn, type RunPast, stores } from './history';
 
 const wordsOf = (entries: readonly Entry[]) =>
@@ -105,10 +116,19 @@ export function byHandClauses(part: ByHandPart, past: RunPast): Clauses | null {
         'it needs more': part.votes < part.needed && part.votes <= votes.length + 1,
       };
     }
+    case 'stepsDown':
+      return {
+        'it has stepped down': before[part.server - 1].role === 'leader' && !leads(past, part.server),
+        'it sent nothing': steps.flatMap(sentIn).every(({ from }) => from !== part.server),
+        'only CheckQuorum can have done it':
+          past.now.options.checkQuorum &&
+          serverOf(past, part.server).currentTerm === before[part.server - 1].currentTerm,
+      };
     case 'noVote':
     case 'noPreVote':
     case 'notTaken':
       return {
+        'it sent a request': steps.flatMap(sentIn).some(({ from, to }) => from === part.from && to === part.to),
         'it didn’t win': !steps.some(isWin),
         ...refusalClauses(part.refusal, part.from, part.to, part.term, past),
       };

@@ -164,6 +164,7 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
   staleCandidate: ({ server, term, deposed }, past) => {
     const own = serverOf(past, server);
     const votes = votesIn(past, term);
+    const mayVote = (voter: typeof own) => voter.currentTerm <= term && !isBehind(own, voter);
     const isFree = (id: number) =>
       (votes.get(id) ?? server) === server && (votes.has(id) || answers(past.now, server, id));
     return {
@@ -179,6 +180,9 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
           before !== null &&
           isBehind(own, before) &&
           after?.votedFor !== server,
+      ),
+      'it couldn’t win if every server were back': !isMajority(own.configuration, (id) =>
+        votes.has(id) ? votes.get(id) === server : mayVote(serverOf(past, id)),
       ),
       'with a better log, it could win': isMajority(own.configuration, isFree),
     };

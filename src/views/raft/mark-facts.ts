@@ -69,10 +69,12 @@ export function factsOfMark(
     };
   const members = membersOf(configuration);
   const holders = members.filter((one) => one <= frame.servers.length && holds(frame.servers[one - 1].log, entry));
+  const hasRival = frame.servers.some(({ log }) => log.index >= entry.index && !holds(log, entry));
   const where = {
     type: 'entry',
     id,
     index: hides('indexes') ? null : entry.index,
+    term: hasRival && !hides('terms') ? entry.term : null,
     holders: holders.length,
     all: members.length,
   } as const;

@@ -31,8 +31,8 @@ export const useHasStage = (): boolean =>
 
 export function useShareView({ trace, view }: Pick<StageMoment, 'trace' | 'view'>): void {
   const shared = stageOf(useAppStore());
-  // The stage builds a new view object for each frame, so compare views by their JSON.
-  const text = JSON.stringify(view);
+  // The stage builds a new view object for each frame, so compare views by their JSON. An export has no pointer.
+  const text = JSON.stringify({ ...view, pointed: undefined });
   useBrowserLayoutEffect(() => {
     shared.setState({ trace, view: JSON.parse(text) });
     return () => shared.setState({ trace: undefined, view: undefined });

@@ -49,11 +49,13 @@ function deedsOf(
   ].filter((deed) => deed !== false);
 }
 
-function waitOf({ waits }: Replication): string {
+function waitOf({ waits, from }: Replication & { readonly from: number }): string {
   if (waits === null) return '';
-  if (waits.type === 'unaware') return ` It doesn’t know yet that ${quoted(waits.word, 'this entry')} is committed.`;
-  if (waits.type === 'oldTerm') return ' It can’t commit an entry from an earlier term by counting replicas.';
-  return ` It has confirmed only ${share(waits.copies, waits.of)} replicas in this term, so it can’t commit.`;
+  const leader = server(from);
+  if (waits.type === 'unaware')
+    return ` ${leader} doesn’t know yet that ${quoted(waits.word, 'this entry')} is committed.`;
+  if (waits.type === 'oldTerm') return ` ${leader} can’t commit an entry from an earlier term by counting replicas.`;
+  return ` ${leader} has confirmed only ${share(waits.copies, waits.of)} replicas in this term, so it can’t commit.`;
 }
 
 function outcome(what: MoveOutcome): string {
@@ -66,6 +68,8 @@ function outcome(what: MoveOutcome): string {
       return what.awaits === 'ownTerm'
         ? `${server(what.server)} can’t answer reads until it commits an entry from its own term.`
         : `${server(what.server)} can’t answer until a majority confirms that it’s still the leader.`;
+    case 'stepsDown':
+      return `${server(what.server)} hasn’t heard from a majority for too long, so it steps down and sends nothing.`;
     case 'wipe':
       return `${server(what.server)} loses its disk, along with its term, vote, and log.`;
     case 'restart': {

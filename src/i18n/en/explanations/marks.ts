@@ -24,8 +24,9 @@ export const markTexts: MarkTexts = {
   noop: () => 'This is a no-op, an empty entry. When a new leader commits it, every earlier entry commits too.',
   timer: ({ id, milliseconds }) =>
     `${server(id)} will start an election in ${milliseconds} ms unless this timer is reset.`,
-  entry: ({ id, index, holders, all, state }) => {
-    const name = index === null ? 'This entry' : `Entry ${index}`;
+  entry: ({ id, index, term, holders, all, state }) => {
+    const entry = index === null ? 'This entry' : `${server(id)}’s entry ${index}`;
+    const name = term === null ? entry : `${entry}, from term ${term},`;
     const where = `${name} is on ${share(holders, all)} servers`;
     return {
       plain: `${where}.`,

@@ -46,10 +46,10 @@ function deedsOf(
   ].filter((deed) => deed !== false);
 }
 
-function waitOf({ waits }: Replication): string {
+function waitOf({ waits, from }: Replication & { readonly from: number }): string {
   if (waits === null) return '';
-  if (waits.type === 'unaware') return `它还不知道${quoted(waits.word, '这个条目')}已经提交。`;
-  if (waits.type === 'oldTerm') return '它先不提交：旧任期的条目不能靠数副本提交。';
+  if (waits.type === 'unaware') return `${server(from)} 还不知道${quoted(waits.word, '这个条目')}已经提交。`;
+  if (waits.type === 'oldTerm') return `${server(from)} 先不提交：旧任期的条目不能靠数副本提交。`;
   return `${number(waits.of)}个里只有${number(waits.copies)}个在本任期确认过，不够多数派。`;
 }
 
@@ -63,6 +63,8 @@ function outcome(what: MoveOutcome): string {
       return what.awaits === 'ownTerm'
         ? `${server(what.server)} 还没提交本任期的条目，暂不回答读请求。`
         : `多数派还没确认 ${server(what.server)} 在位，它暂不回答读请求。`;
+    case 'stepsDown':
+      return `${server(what.server)} 太久没有收到多数派的回复，于是退位，什么也没有发送。`;
     case 'wipe':
       return `${server(what.server)} 的磁盘被清空，任期、选票和日志全没了。`;
     case 'restart': {
@@ -82,7 +84,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
     case 'noPreVote':
       return `${to} 不愿在任期 ${what.term} 投给 ${from}${reason}。`;
     case 'preVote':
-      return `${to} 愿意在任期 ${what.term} 投给 ${from}。它有了 ${what.votes} 张预投票，发起选举要 ${what.needed} 张。`;
+      return `${to} 愿意在任期 ${what.term} 投给 ${from}。${from} 有了 ${what.votes} 张预投票，发起选举要 ${what.needed} 张。`;
     case 'noVote':
       return what.refusal.type === 'silent'
         ? `${from} 向 ${to} 拉票，没有回音${reason}。`
@@ -94,7 +96,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
         ? `${from} 没有收到 ${to} 的回复${reason}。`
         : `${to} 拒收 ${from} 的日志。`;
     case 'vote':
-      return `${to} 在任期 ${what.term} 投给 ${from}。它有了 ${what.votes} 票，当选要 ${what.needed} 票。`;
+      return `${to} 在任期 ${what.term} 投给 ${from}。${from} 有了 ${what.votes} 票，当选要 ${what.needed} 票。`;
     case 'won':
       return `${[`${from} 靠 ${to} 的选票在任期 ${what.term} 当选`, ...deedsOf(what, to)].join('，')}。${waitOf(what)}`;
     case 'taken': {

@@ -22,8 +22,9 @@ export const markTexts: MarkTexts = {
       : `空心王冠表示 ${server(id)} 想当领导者，还需要过半的选票。`,
   noop: () => '这是一个空条目。新领导者提交它，就连带提交了前面的所有条目。',
   timer: ({ id, milliseconds }) => `${server(id)} 的定时器：如果不被重置，${milliseconds} 毫秒后它就参选。`,
-  entry: ({ id, index, holders, all, state }) => {
-    const name = index === null ? '这个条目' : `条目 ${index} `;
+  entry: ({ id, index, term, holders, all, state }) => {
+    const entry = index === null ? '这个条目' : `${server(id)} 的条目 ${index} `;
+    const name = term === null ? entry : `${entry.trim()}（任期 ${term}）`;
     const where = `${name}存在${share(holders, all)}上`;
     return {
       plain: `${where}。`,
