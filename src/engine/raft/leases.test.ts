@@ -1,5 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import { ms, type TimedTestActions, testRun } from '../../testing/runs/simulator-test-helpers';
+import {
+  ms,
+  roleLetters,
+  simulateTestRun,
+  type TimedTestActions,
+  testRun,
+} from '../../testing/runs/simulator-test-helpers';
 import { findViolations } from '../invariants/safety-monitor';
 import type { Action, Run } from '../sim';
 import type { RaftOptions, ServerId } from '.';
@@ -26,6 +32,52 @@ const broken = (run: Run) => findViolations(run, ms(1000)).map(({ property }) =>
 
 describe('a leader that was cut off does not return old values because of a lease', () => {
   const isolate: Action = { type: 'isolate', server: 1 };
+
+  /** Reads from S1 while it still acts as the leader and its successor has committed x←2. `readAt` is in ms. */
+  function expectNoStaleRead(actions: TimedTestActions, readAt: number) {
+    const run = runWith({ stickyLeader: true }, [...actions, [readAt, read]]);
+    const { cluster } = simulateTestRun(run, readAt + 3);
+    expect(roleLetters(cluster)).toMatch(/^L.*L/);
+    expect(cluster.clients[0].recent.map(({ status }) => status)).toEqual(['ok', 'ok']);
+    expect(broken(run)).toEqual([]);
+  }
+
+  it('that only a minority renews', () => {
+    const split: Action = {
+      type: 'partition',
+      groups: [
+        [1, 2],
+        [3, 4, 5],
+      ],
+    };
+    expectNoStaleRead(
+      [
+        [200, split],
+        [360, stand(3)],
+        [450, put('2', 3)],
+      ],
+      500,
+    );
+  });
+
+  it('that would count from when delayed acknowledgments arrive', () => {
+    const slow = (from: ServerId, to: ServerId, delay: number): Action => ({
+      type: 'setLink',
+      from,
+      to,
+      quality: { ...testRun().config.network, latency: { min: ms(delay), max: ms(delay) } },
+    });
+    const followers = [2, 3, 4, 5];
+    // The last heartbeat that gets through is sent between 185 and 260 ms, and acknowledged 400 ms later.
+    expectNoStaleRead(
+      [
+        ...followers.map((id) => [150, slow(id, 1, 400)] as const),
+        ...followers.map((id) => [260, slow(1, id, 5000)] as const),
+        [600, put('2', 2)],
+      ],
+      680,
+    );
+  });
 
   it('that longer timeouts would extend', () => {
     const timing = { electionMin: ms(1000), electionMax: ms(2000), heartbeat: ms(50) };

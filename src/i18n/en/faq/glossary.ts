@@ -63,7 +63,7 @@ export const glossaryTexts = {
   'read-index': {
     name: 'ReadIndex',
     forms: ['ReadIndex'],
-    says: 'A way to read safely without a log entry. For each read, the leader waits until an entry from its current term has committed, records its commitIndex, confirms its leadership with a new round of heartbeats, and applies up to that index before answering.',
+    says: 'A way to read safely without a log entry. For each read, the leader waits until an entry from its current term has committed, records its commitIndex, waits for a majority to acknowledge a new round of heartbeats, and applies up to that index before answering.',
   },
   'joint-consensus': {
     name: 'Joint consensus',
@@ -88,7 +88,7 @@ export const glossaryTexts = {
   'serial-number': {
     name: 'Serial number',
     forms: ['serial number'],
-    says: 'A number that a client gives each command so that the servers can recognize a retry and run the command only once.',
+    says: 'A number that a client gives each command. Together with the client’s ID, it lets the state machine recognize a retry and run the command only once.',
   },
   'no-op': {
     name: 'No-op',
@@ -188,7 +188,7 @@ export const glossaryTexts = {
   lease: {
     name: 'Lease',
     forms: ['lease'],
-    says: 'A period during which a leader assumes that no other leader can be elected, so it answers reads on its own. This is safe only if clock drift stays within a known bound.',
+    says: 'A period in which a leader that has committed an entry from its own term can answer reads alone. It needs a majority to acknowledge a heartbeat and then ignore vote requests for the minimum election timeout. The lease counts from when that heartbeat was sent, and is shorter than the timeout to allow for bounded clock drift.',
   },
   learner: {
     name: 'Learner',
@@ -198,7 +198,7 @@ export const glossaryTexts = {
   snapshot: {
     name: 'Snapshot',
     forms: ['snapshot'],
-    says: 'A saved copy of the state machine as of some entry. It replaces that entry and everything before it.',
+    says: 'A saved copy of the state machine and the configuration as of an applied entry, with that entry’s index and term. Once it’s on disk, it replaces that entry and everything before it.',
   },
   heartbeat: {
     name: 'Heartbeat',
@@ -238,12 +238,12 @@ export const glossaryTexts = {
   election: {
     name: 'Election',
     forms: ['election'],
-    says: 'How servers choose a leader. A candidate asks for votes and wins if it gets a majority.',
+    says: 'How servers choose a leader. A candidate asks for votes and wins if a majority votes for it in the same term.',
   },
   vote: {
     name: 'Vote',
     forms: ['vote'],
-    says: 'Each server has one vote per term. It goes to the first candidate to ask whose log is at least as up-to-date as the voter’s.',
+    says: 'Each server has one vote per term. It goes to the first candidate in its current term whose log is at least as up-to-date as the voter’s.',
   },
   entry: {
     name: 'Entry',
@@ -298,7 +298,7 @@ export const glossaryTexts = {
   persist: {
     name: 'Persist',
     forms: ['persist'],
-    says: 'To write state to disk so that it survives a crash. Raft persists currentTerm, votedFor, and the log.',
+    says: 'To write state to disk so that it survives a crash. A server persists currentTerm, votedFor, and its log before it sends any message that depends on them.',
   },
   'log-compaction': {
     name: 'Log compaction',

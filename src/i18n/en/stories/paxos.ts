@@ -19,13 +19,13 @@ export const chapterCaptions = {
       ask: 'Ask why S1 doesn’t send its value at first. The answer comes when S5 has to give up its own.',
     },
     promise: {
-      say: 'They promise to reject any ballot below {number}, so no older proposal can succeed behind S1’s back.',
+      say: 'They promise to reject any ballot below {number}, and write that to disk before replying. Now no older proposal can succeed behind S1’s back.',
     },
     propose: {
       say: 'A majority has promised, and none of them had accepted a value before. So in the **accept** phase, {asks} is free to propose x=5.',
     },
     chosen: {
-      say: 'A value is **chosen** once a majority has accepted it, and then it can never change. The proposer finds out by counting their replies.',
+      say: 'Once a majority accepts a value in the same ballot, it’s **chosen** and can never change. The proposer finds out by counting their replies.',
     },
     crash: {
       say: 'This time every server accepts x=5, but {dead} crashes before it can count the replies. Nobody knows that the value is chosen.',

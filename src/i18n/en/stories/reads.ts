@@ -24,17 +24,17 @@ export const chapterCaptions = {
       say: 'A leader that has been replaced couldn’t commit this read, so the answer is never stale. But each read costs every server a disk write.',
     },
     'index-note': {
-      say: '**ReadIndex** skips the log. Once {leader} has committed an entry from its own term, it notes its commitIndex and checks that it’s still the leader.',
+      say: '**ReadIndex** skips the log. Once {leader} has committed an entry from its own term, it notes its commitIndex and sends a new round of heartbeats.',
     },
     'index-yes': {
-      say: 'A majority confirms, so {leader} answers once it has applied up to that index. Consul’s “consistent” reads work this way.',
+      say: 'A majority confirms that {leader} is still the leader, so it answers once it has applied up to that index. Consul calls this a “consistent” read.',
       ask: 'Ask what ReadIndex saves. It avoids the log entry and the disk writes, but not the round trip.',
     },
     lease: {
-      say: 'A **lease** skips even that round trip. Followers won’t vote for a while after a heartbeat, and meanwhile {leader} can answer on its own.',
+      say: 'Once a majority acknowledges a heartbeat, {leader} has a short **lease** and can answer alone. The lease counts from when that heartbeat was sent.',
       tryIt:
         '{leader} is cut off. Under “Clock and disk”, set its clock speed to 0.1. Its lease will turn red if it outlasts the next election. Does it?',
-      ask: 'Ask what a lease relies on. The clocks have to run at about the same speed, but they don’t have to show the same time.',
+      ask: 'Ask what a lease relies on. Followers ignore vote requests for the minimum election timeout, and the lease is shorter. Clocks must run at about the same speed.',
     },
     stale: {
       say: 'A **stale read** checks nothing, so any server can answer it. {actor} returns “milk”, although the leader has already committed “tea”.',
@@ -60,7 +60,7 @@ export const chapterCaptions = {
       ask: 'Ask what the client should do with this answer. It chose a stale read, so it has to expect old values.',
     },
     leased: {
-      say: 'What about a lease? {actor} is cut off but still answers. That’s safe, because nobody else can be elected yet, unless a clock drifts too far.',
+      say: '{actor} is cut off but still answers. The majority that gave it the lease won’t vote until the lease is over, unless a clock drifts too far.',
       ask: 'Ask why a leader that’s cut off can answer on its own. Its lease expires before another server can be elected, as long as clock drift is bounded.',
     },
     'lease-over': {
@@ -86,7 +86,7 @@ export const chapterCaptions = {
       say: '{leader} has committed an entry from its own term. As with any ReadIndex read, it notes its commitIndex and confirms that it’s still the leader.',
     },
     'follower-told': {
-      say: 'Once a majority confirms that it’s still the leader, {leader} sends {reader} a read index, which says how far the log is committed.',
+      say: '{leader} makes the usual ReadIndex checks. Once a majority confirms, it sends {reader} the read index, which says how far the log is committed.',
     },
     'follower-answers': {
       say: '{actor} has applied its log up to that index, so it returns “tea”. etcd and TiKV both support this to take load off the leader.',

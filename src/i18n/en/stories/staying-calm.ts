@@ -47,7 +47,7 @@ export const chapterCaptions = {
     },
     stray: { say: '{actor} stops getting heartbeats, so it asks for votes in term {actorTerm}.' },
     ignore: {
-      say: '{gone} asks for votes in term {raised}, but this cluster has a **sticky leader**. As long as there’s a leader, its servers ignore such requests.',
+      say: '{gone} asks for votes in term {raised}, but this cluster has a **sticky leader**. Servers ignore such requests if they’ve just heard from a leader.',
     },
     deaf: {
       say: 'A link can fail in just one direction. {leader}’s heartbeats still prevent any election, but it gets no replies and can’t commit anything.',

@@ -28,7 +28,7 @@ export const chapterCaptions = {
       say: 'A view is like a term. The backups time out and start a **view change**. Once a majority agrees on view {view}, they send {next} their logs.',
     },
     best: {
-      say: '{next} adopts the most recent of those logs, which includes x=5. In Raft, it would have needed that entry before it could win.',
+      say: 'With logs from a majority, {next} adopts the most recent one, which includes x=5. In Raft, it would have needed that entry before it could win.',
     },
     kept: { say: 'The backups have copied that log too. {next} picks up where the old primary left off.' },
     blank: {

@@ -33,7 +33,7 @@ export const chapterCaptions = {
       ask: 'Ask for examples of commands that are safe to repeat and commands that aren’t.',
     },
     refused: {
-      say: 'The retry commits, but its condition fails, so nobody pays twice. The client can then read the count to learn that its first try worked.',
+      say: 'The retry commits, but its condition fails, so nobody pays twice. If nobody else changes the count, the first try must have worked.',
     },
     outside: {
       say: 'All {all} servers applied the payment, so they mustn’t move real money. Have just one call the bank, with an ID that lets it spot repeats.',

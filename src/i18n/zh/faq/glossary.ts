@@ -64,7 +64,7 @@ export const glossaryTexts: typeof en = {
   'read-index': {
     name: 'ReadIndex',
     forms: ['ReadIndex'],
-    says: '不写日志也能安全读取的办法：对每个读请求，领导者等当前任期有条目提交后，记下 commitIndex，用新发的一轮心跳确认自己仍在任，应用到该索引再回复。',
+    says: '不写日志也能安全读取的办法：对每个读请求，领导者等当前任期有条目提交后，记下 commitIndex，新发一轮心跳，等多数派确认，并应用到该索引，再回复。',
   },
   'joint-consensus': {
     name: '联合共识（Joint consensus）',
@@ -89,7 +89,7 @@ export const glossaryTexts: typeof en = {
   'serial-number': {
     name: '序列号（Serial number）',
     forms: ['序列号', '序号'],
-    says: '客户端给每条命令的编号，重复发送的命令因此只执行一次。',
+    says: '客户端给每条命令的编号。状态机凭它和客户端的 ID 认出重试，让命令只执行一次。',
   },
   'no-op': {
     name: '空条目（No-op）',
@@ -189,7 +189,7 @@ export const glossaryTexts: typeof en = {
   lease: {
     name: '租约（Lease）',
     forms: ['租约'],
-    says: '领导者认定不会选出别的领导者的一段时间，期间它可以独自处理读请求。只有时钟漂移不超过已知的上限，这样做才安全。',
+    says: '提交过本任期条目的领导者可以独自处理读请求的一段时间。前提是多数派确认了一次心跳，并在此后的最短选举超时内不理会投票请求。租约从那次心跳发出时算起，比这个超时短，以容忍有限的时钟漂移。',
   },
   learner: {
     name: '学习者（Learner）',
@@ -199,7 +199,7 @@ export const glossaryTexts: typeof en = {
   snapshot: {
     name: '快照（Snapshot）',
     forms: ['快照'],
-    says: '状态机在某个条目处的完整副本，用来取代该条目及之前的日志。',
+    says: '状态机和配置在某个已应用条目处的副本，并记有该条目的索引和任期。落盘之后，它就取代该条目及之前的日志。',
   },
   heartbeat: {
     name: '心跳（Heartbeat）',
@@ -239,12 +239,12 @@ export const glossaryTexts: typeof en = {
   election: {
     name: '选举（Election）',
     forms: ['选举', '选主'],
-    says: '选出领导者的过程：一个节点参选，得到多数票就当选。',
+    says: '选出领导者的过程：一个节点参选，在同一个任期里得到多数派的选票就当选。',
   },
   vote: {
     name: '投票（Vote）',
     forms: ['投票', '选票'],
-    says: '每个节点每个任期只有一票，投给第一个日志至少和自己一样新的候选人。',
+    says: '每个节点每个任期只有一票，投给当前任期里第一个日志至少和自己一样新的候选人。',
   },
   entry: {
     name: '条目（Entry）',
@@ -299,7 +299,7 @@ export const glossaryTexts: typeof en = {
   persist: {
     name: '持久化（Persist）',
     forms: ['持久化'],
-    says: '把状态写进磁盘，宕机后也不丢。Raft 持久化 currentTerm、votedFor 和日志。',
+    says: '把状态写进磁盘，宕机后也不丢。节点必须先持久化 currentTerm、votedFor 和日志，才能发出依赖它们的消息。',
   },
   'log-compaction': {
     name: '日志压缩（Log compaction）',

@@ -15,7 +15,7 @@ export const chapterTitles: typeof en = {
   },
   'replicated-state': {
     title: '复制状态机',
-    about: '只有一个节点，它一坏，数据就没了。几个节点保存同一份日志，就一个字也不会丢。',
+    about: '只有一个节点，它一坏，数据就没了。几个节点保存同一份日志，就经得起一次宕机。',
   },
   majorities: {
     title: '多数派',

@@ -42,7 +42,7 @@ export const chapterCaptions: typeof en = {
     },
     stray: { say: '{actor} 收不到心跳，在任期 {actorTerm} 请求投票。' },
     ignore: {
-      say: '{gone} 在任期 {raised} 请求投票。这个集群另有一道防线（sticky leader）：只要领导者还在任，节点就不理会这种请求。',
+      say: '{gone} 在任期 {raised} 请求投票。这个集群另有一道防线（sticky leader）：节点只要刚收到过领导者的消息，就不理会这种请求。',
     },
     deaf: {
       say: '链路也可能只断一个方向。{leader} 的心跳照样送到，谁也不会参选，可它收不到回复，什么也提交不了。',
