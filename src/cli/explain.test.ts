@@ -29,7 +29,9 @@ test('--json names the lines of each finding, and lists warnings apart', () => {
 }, 60_000);
 
 test('a report with no findings says so', () => {
-  expect(explain('--lines', LOG.slice(0, 1))).toContain('No problems were found');
+  expect(explain('--lines', LOG.slice(0, 1))).toContain(
+    'The Raft elections in these files show no term with two leaders',
+  );
 }, 60_000);
 
 test('a panic is shown even if nothing else is recognized', () => {

@@ -2,6 +2,7 @@
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import {
+  allClearOf,
   buildLogReport,
   createArchiveUnpacker,
   explainEmptyReport,
@@ -216,9 +217,10 @@ function textOf(report: LogReport, problem: string | null, linesOf: LinesOf): st
   ]);
   const open = problem === null ? reportCaveats(report) : [];
   const { notable, warnings } = groupFindingsByHeading(findings);
+  const allClear = allClearOf(report);
   return [
     ...section(words.page.findings, notable, MAX_FINDINGS),
-    ...(problem === null && notable.length + warnings.length === 0 ? [words.page.nothingFound, ''] : []),
+    ...(allClear === null ? [] : [words.page.allClear[allClear], '']),
     ...led,
     ...section(words.page.warnings, warnings, MAX_WARNINGS),
     ...(problem === null ? [] : [problem]),

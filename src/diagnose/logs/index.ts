@@ -2,6 +2,7 @@ export type { BoundedDuration } from './analysis/leadership-periods';
 export type { VoteRefusalReason } from './parse/log-facts';
 export { LogFileReader } from './parse/log-reader';
 export { createArchiveUnpacker, type UnpackedTextSink } from './parse/unpack-archives';
+export { allClearOf } from './report/all-clear';
 export { buildLogReport, type LogReport } from './report/build-report';
 export { type ReportCaveat, reportCaveats } from './report/caveats';
 export type { EvidenceLines, LogFilePosition } from './report/evidence-lines';

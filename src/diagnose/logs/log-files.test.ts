@@ -1,6 +1,7 @@
 import { gzipSync, zipSync } from 'fflate';
 import { describe, expect, test } from 'vitest';
 import { clusterAt, extendTrace, transitionsBetween } from '../../engine/trace/trace-operations';
+import { findContradictions } from '../../testing/real-clusters/find-contradictions';
 import { traceOfRecording } from '../recordings';
 import {
   buildLogReport,
@@ -68,7 +69,9 @@ function read(...files: readonly (readonly string[])[]): LogReport {
     for (let at = 0; at < text.length; at += 701) reader.feed(text.slice(at, at + 701));
     reader.close();
   }
-  return buildLogReport(reader);
+  const report = buildLogReport(reader);
+  expect(findContradictions(report)).toEqual([]);
+  return report;
 }
 
 const leaders = ({ groups }: LogReport): string[] =>

@@ -6,6 +6,8 @@ type Leadership = RaftGroupReport['leaderships'][number];
 
 /** Members are polled ten times a second, and some log lines have only whole seconds. */
 const TOLERANCE_MS = 1400;
+/** etcd logs the result of a failed probe up to this much later. */
+const PROBE_DELAY_MS = 5000;
 const LEARNER = 'm4';
 
 /** How the logs were distorted. A claim that explicitly assumes that this didn't happen isn't checked. */
@@ -225,6 +227,34 @@ function isTrue(finding: ReportFinding, past: Past, { lacksLines, isSkewed }: Lo
       return isSkewed === true;
     case 'notice':
       if (finding.notice === 'announced') return past.leaderships.some(({ member }) => member === finding.other);
+      if (finding.notice === 'noLeader')
+        return (
+          isSkewed ||
+          !past.leaderships.some(
+            (one) =>
+              one.member === past.member(finding.server) &&
+              from > one.from + TOLERANCE_MS &&
+              from < one.earliest - TOLERANCE_MS,
+          )
+        );
+      // A wiped member crashes by itself whenever it starts.
+      if (
+        finding.notice === 'cannotReach' &&
+        past.did('wipe', past.member(finding.other), 0, isSkewed ? past.end : from)
+      )
+        return true;
+      if (finding.notice === 'cannotReach')
+        return [finding.other, finding.server].some((one) =>
+          past.wasAway(
+            past.member(one),
+            isSkewed ? 0 : from - PROBE_DELAY_MS,
+            isSkewed ? past.end : from + (finding.over ?? 0) + TOLERANCE_MS,
+          ),
+        );
+      if (finding.notice === 'cannotStand')
+        return (
+          past.member(finding.server) in past.truth.ids ? [past.member(finding.server)] : Object.keys(past.truth.ids)
+        ).some((one) => past.did('remove', one));
       return finding.notice === 'noPeers';
     case 'broken':
     case 'mistake':

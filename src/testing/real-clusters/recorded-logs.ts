@@ -1,8 +1,10 @@
 /** The logs of the recorded clusters, with their ground truth. */
+import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { buildLogReport, LogFileReader, type LogReport } from '../../diagnose/logs';
+import { findContradictions } from './find-contradictions';
 import type { RealClusterGroundTruth } from './ground-truth';
 
 const FOLDER = process.env.RAFTARIUM_CLUSTER_LOGS ?? 'src/testing/real-clusters/recorded';
@@ -29,6 +31,7 @@ function victoriesIn({ name, lines }: MemberLog): RealClusterGroundTruth['leader
   });
 }
 
+/** Throws if the report contradicts itself. */
 export function reportOn(logs: readonly MemberLog[]): LogReport {
   const reader = new LogFileReader();
   for (const { name, lines } of logs) {
@@ -36,7 +39,9 @@ export function reportOn(logs: readonly MemberLog[]): LogReport {
     reader.feed(lines.join('\n'));
     reader.close();
   }
-  return buildLogReport(reader);
+  const report = buildLogReport(reader);
+  assert.deepEqual(findContradictions(report), []);
+  return report;
 }
 
 export const SCENARIOS = readdirSync(FOLDER).flatMap((program) =>

@@ -13,9 +13,16 @@ import {
   REQUEST_RETRY_WINDOW_MS,
   type VoteRefusalReason,
 } from '../parse/log-facts';
-import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from '../report/evidence-lines';
+import {
+  type EvidenceLines,
+  type LogFilePosition,
+  limitEvidenceLines,
+  logFilePositionOf,
+  toEvidenceLines,
+} from '../report/evidence-lines';
 import type { LeadershipContext } from './leadership-periods';
 import { isSameStep, isStepDown, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
+import { LEADER_ONLY_LOG_FACTS } from './term-leaders';
 
 export interface VoteRefusalGroup {
   /** The servers that denied the vote. Empty if the logs don't identify them. */
@@ -33,11 +40,13 @@ export interface FailedElections extends LogFilePosition {
   readonly isEndExact: boolean;
   /** Whether the server is still asking for votes when its log ends. */
   readonly isOpen: boolean;
+  /** Whether any line shows a leader after the first request, even one that this server never heard from. */
+  readonly isLedLater: boolean;
   readonly isWon: boolean;
   /** Whether the candidate was removed from the cluster shortly before or during these elections. */
   readonly isRemoved: boolean;
   readonly refusals: readonly VoteRefusalGroup[];
-  /** Servers that the candidate couldn't send its vote request to. */
+  /** Servers that the candidate failed to reach while it was asking for votes. */
   readonly unreachable: readonly string[];
   /** Servers whose responses arrived after the candidate had started its next election. */
   readonly late: readonly string[];
@@ -87,6 +96,11 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
   const wins = run.filter(({ kind, term }) => kind === 'led' || (kind === 'heard' && term !== null));
   const news = new Set([...groupBy(wins, ({ term, place }) => term ?? -place).values()].map(([first]) => first));
   const seekers = new Set(run.flatMap(({ kind, server }) => (REQUEST_FACTS.has(kind) ? server : [])));
+  const signs = run.filter(showsLeader);
+  const latestSign = signs.reduce<LoggedEvent | undefined>(
+    (latest, one) => ((one.until ?? 0) >= (latest?.until ?? 0) ? one : latest),
+    undefined,
+  );
   return [...seekers]
     .flatMap((seeker) => {
       const events = run.filter((one) => one.server === seeker || one.other === seeker || news.has(one));
@@ -95,10 +109,19 @@ export function findFailedElections(run: readonly LoggedEvent[], context: Leader
       );
       const during = eventsDuringSearch(events);
       return withoutOverlaps(searchesOf(seeker, events, news)).map((search) =>
-        summaryOf(search, during(search), changes, learners, context),
+        summaryOf(search, during(search), changes, learners, latestSign, context),
       );
     })
     .sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
+}
+
+const showsLeader = ({ kind }: LoggedEvent): boolean =>
+  kind === 'led' || kind === 'heard' || kind === 'rumoured' || LEADER_ONLY_LOG_FACTS.has(kind);
+
+/** A server logs the loss of its old leader along with its first request, so that line shows no later leader. */
+function showsLaterLeader(sign: LoggedEvent, request: LoggedEvent): boolean {
+  if (sign.kind === 'lostLeader' && isSameStep(sign, request)) return false;
+  return sign.place > request.place || (sign.until ?? 0) > (request.at ?? Number.POSITIVE_INFINITY);
 }
 
 const lastLineOf = ({ file, lastLine, until }: LoggedEvent): LogFilePosition => ({ file, line: lastLine, at: until });
@@ -127,7 +150,7 @@ function searchesOf(seeker: string, events: readonly LoggedEvent[], news: Readon
       search.requests.push(event);
       search.isWaiting = isOwn;
       if ((event.until ?? 0) >= (search.last.at ?? 0)) search.last = lastLineOf(event);
-    } else if (news.has(event) || endsSearch(event, seeker)) {
+    } else if (news.has(event) || endsSearch(event, seeker) || actsAsLeader(event, search)) {
       // A leader's threads may keep logging as the leader for a moment after it steps down.
       if (stepDown !== null && !(server === seeker && isSameStep(stepDown, event))) stepDown = null;
       for (const [witness, open] of openByWriter) {
@@ -152,6 +175,13 @@ function searchesOf(seeker: string, events: readonly LoggedEvent[], news: Readon
   }
   return searches;
 }
+
+/** Whether the candidate has won, although the line that says so is missing. */
+const actsAsLeader = (event: LoggedEvent, search: Search | undefined): boolean =>
+  event.kind === 'leads' &&
+  event.isOwn &&
+  event.server === search?.requests[0].server &&
+  !isSameStep(search.requests[0], event);
 
 function endsSearch({ kind, server, writer, isOwn }: LoggedEvent, seeker: string): boolean {
   if (kind === 'lostLeader' || kind === 'leads')
@@ -259,7 +289,8 @@ function summaryOf(
   events: readonly LoggedEvent[],
   membershipChanges: readonly LoggedEvent[],
   allLearners: readonly LoggedEvent[],
-  { nameOf, logsEnd }: LeadershipContext,
+  latestSignOfLeader: LoggedEvent | undefined,
+  { nameOf, logsEnd, isLast, failedContacts }: LeadershipContext,
 ): FailedElections {
   const {
     requests: [first],
@@ -278,9 +309,17 @@ function summaryOf(
   const since = search.stepDown ?? first;
   const length = (last.at ?? 0) - (since.at ?? 0) - (first.isCoarse && !isEndExact ? 1000 : 0);
   const { asked, answers, refused, outnumbered, unreachable, late, silent } = outcomesOf(first.server, events);
-  const listsVoters =
-    LOG_ANSWERS.has(first.program) && first.isOwn && asked.size > 0 && lastRequestAt - start >= MAX_RESPONSE_MS;
+  const hasWaited =
+    lastRequestAt - start >= MAX_RESPONSE_MS ||
+    events.some(({ kind, server }) => kind === 'unanswered' && server === first.server);
+  const listsVoters = LOG_ANSWERS.has(first.program) && first.isOwn && asked.size > 0 && hasWaited;
   if (!listsVoters) silent.clear();
+  // Lines about failed connections keep coming for as long as a peer is away, but only every few seconds.
+  const margin = end === null ? NEXT_ROUND_MS * 2 : 0;
+  const contacts = failedContacts.filter(
+    ({ server, peer, from, to }) =>
+      server === first.server && silent.has(peer) && from <= lastRequestAt + margin && to >= start - margin,
+  );
   const finalRound = Math.max(start + NEXT_ROUND_MS, (last.at ?? 0) - NEXT_ROUND_MS);
   const returned = [...answers.values()].flatMap((all) => (listsVoters && (all[0].at ?? 0) > finalRound ? all[0] : []));
   const learners = allLearners.filter(
@@ -305,6 +344,7 @@ function summaryOf(
       isWaiting &&
       end === null &&
       (logsEnd([first])?.at ?? 0) - lastRequestAt <= REQUEST_RETRY_WINDOW_MS,
+    isLedLater: !isLast || (latestSignOfLeader !== undefined && showsLaterLeader(latestSignOfLeader, first)),
     isWon: (found?.other ?? found?.server) === first.server,
     isRemoved: removal !== null,
     refusals: [...groupBy(isMajority ? [outnumbered] : refused, ({ reason }) => reason)].map(([reason, all]) => ({
@@ -313,7 +353,7 @@ function summaryOf(
       reason,
       mayHaveFailed: mayBeFailure(all[0]),
     })),
-    unreachable: namesOf(unreachable.keys()),
+    unreachable: namesOf(new Set([...unreachable.keys(), ...contacts.map(({ peer }) => peer)])),
     late: serversOf(late),
     returned: serversOf(returned),
     learners: serversOf(learners),
@@ -327,6 +367,7 @@ function summaryOf(
       outnumbered,
       ...refused,
       ...unreachable.values(),
+      ...limitEvidenceLines(contacts),
       ...late,
       ...returned,
       ...silent.values(),

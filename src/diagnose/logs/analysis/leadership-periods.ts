@@ -7,7 +7,13 @@ import {
   type LeadershipEndReason,
 } from './leadership-endings';
 import { CLOCK_SKEW_TOLERANCE_MS, isSameClock, isSameStep, type LoggedEvent, possibleTermsOf } from './logged-event';
-import { peersLostAround, type TroubleOccurrence, type TroublesByServer, worstTroublesBefore } from './server-troubles';
+import {
+  type FailedContact,
+  peersLostAround,
+  type TroubleOccurrence,
+  type TroublesByServer,
+  worstTroublesBefore,
+} from './server-troubles';
 import { type AnalyzedTerm, hasExactTerm, LEADER_ONLY_LOG_FACTS, type LoggedLeader } from './term-leaders';
 
 /** A duration that's either exact or, if a log line is missing, only a bound. */
@@ -33,6 +39,8 @@ export interface LeadershipPeriod extends LogFilePosition {
   readonly term: number | null;
   /** The index of the run, starting at 0. A recreated cluster starts a new run, whose terms start over. */
   readonly run: number;
+  /** The time of the line that shows this server as the leader. Unlike `at`, it's set even if that line is late. */
+  readonly seenAt: number | null;
   /** Whether the logs show the election. If not, the leadership may have begun long before `at`. */
   readonly isElectionKnown: boolean;
   /**
@@ -87,6 +95,7 @@ export interface LeadershipContext {
   readonly run: number;
   readonly isLast: boolean;
   readonly troubles: TroublesByServer;
+  readonly failedContacts: readonly FailedContact[];
   nameOf(server: string): string;
   /** The latest line in the logs that these events came from. */
   logsEnd(known: readonly LoggedEvent[]): LogFilePosition | null;
@@ -164,6 +173,7 @@ export function findLeadershipPeriods(
       server,
       term: leader.term,
       run,
+      seenAt: leader.mention.at,
       isElectionKnown,
       until,
       isEndExact: ending.isExact,

@@ -3,6 +3,7 @@
  * its newest line first.
  */
 import { groupBy } from '../../../engine/utils';
+import type { LogFactKind } from '../parse/log-facts';
 import { isSameStep, type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 
 /** The application that uses the Raft library announces an election win within this time. */
@@ -20,7 +21,7 @@ export function resolveInContext(events: readonly LoggedEvent[]): LoggedEvent[] 
     wins.get(log)?.some((win) => at === null || Math.abs(at - (win.at ?? at)) <= MAX_ANNOUNCEMENT_DELAY_MS);
   const leaders = new Map<string, LoggedEvent>();
   const candidacies = new Set(events.filter(({ kind }) => kind === 'probed' || kind === 'stood').map(candidacyOf));
-  return withReasonsFirst(events).flatMap((event, i, all): LoggedEvent | LoggedEvent[] => {
+  return withReasonsFirst(withWinsInOrder(events)).flatMap((event, i, all): LoggedEvent | LoggedEvent[] => {
     const { kind, section, group, writer } = event;
     // An excerpt may begin after the line in which a server became a candidate. Its requests prove that it did.
     if ((kind === 'requestedPreVote' || kind === 'requestedVote') && event.term !== null) {
@@ -46,6 +47,34 @@ export function resolveInContext(events: readonly LoggedEvent[]): LoggedEvent[] 
 }
 
 const candidacyOf = ({ kind, group, server, term }: LoggedEvent): string => `${kind} ${group} ${server} ${term}`;
+
+const STEPS_OF_A_WIN: Partial<Record<LogFactKind, number>> = {
+  stood: 0,
+  gotPreVote: 0,
+  voted: 0,
+  led: 1,
+  leads: 2,
+  added: 2,
+};
+
+/**
+ * Sorts the simultaneous lines of a win in hashicorp/raft, which a log collector may have shuffled. Other libraries put
+ * the term in each line, so their order doesn't matter.
+ */
+function withWinsInOrder(events: readonly LoggedEvent[]): LoggedEvent[] {
+  const isStep = ({ program, kind, at }: LoggedEvent) =>
+    program === 'hashicorp' && at !== null && kind in STEPS_OF_A_WIN;
+  const stepOf = ({ kind }: LoggedEvent) => STEPS_OF_A_WIN[kind] ?? 0;
+  const moments: LoggedEvent[][] = [];
+  for (const event of events) {
+    const moment = moments.at(-1) ?? [];
+    const [first] = moment;
+    const isSimultaneous = first?.at === event.at && first.section === event.section && first.writer === event.writer;
+    if (isSimultaneous && isStep(first) && isStep(event)) moment.push(event);
+    else moments.push([event]);
+  }
+  return moments.flatMap((moment) => moment.sort((a, b) => stepOf(a) - stepOf(b)));
+}
 
 /**
  * Moves a leader's `lostQuorum` line ahead of the line with its new role. The leader logs them in that order, but a log

@@ -10,6 +10,7 @@ import {
   type LogFileSection,
   type LoggingProgram,
   type LogLineRange,
+  type Notice,
   type ParsedLogFact,
 } from '../parse/log-facts';
 import { isHostAndPort } from '../parse/parse-line-fields';
@@ -72,6 +73,10 @@ export class ServerIdentities {
       this.writers.set(key, writer);
     }
     return writer;
+  }
+
+  writerOfNotice({ server, section, program, group, lines: [line], lastLine }: Notice): string | null {
+    return server === null ? this.writer(section, program, group, { line, lastLine }) : this.root(server);
   }
 
   /** A server's display name. Prefers the name that the program or the operator gave it, and falls back to its ID. */

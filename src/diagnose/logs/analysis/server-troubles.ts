@@ -3,7 +3,12 @@
 import { countLeadingMatches, groupBy } from '../../../engine/utils';
 import type { LogFactCollector, TroubleKind } from '../parse/log-facts';
 import { TROUBLE_KINDS } from '../parse/log-facts';
-import { type EvidenceLines, type LogFilePosition, toEvidenceLines } from '../report/evidence-lines';
+import {
+  type EvidenceLines,
+  type LogFilePosition,
+  type LogLineReference,
+  toEvidenceLines,
+} from '../report/evidence-lines';
 import { type LoggedEvent, UNKNOWN_LOG_WRITER } from './logged-event';
 import type { LoggedEventOrder } from './order-logged-events';
 import type { ServerIdentities } from './server-identities';
@@ -49,6 +54,33 @@ export function troublesByServer(
     causes.sort((a, b) => a.at - b.at),
     ({ server }) => server,
   );
+}
+
+/** A period in which a server kept logging that it couldn't reach a peer. */
+export interface FailedContact extends LogLineReference {
+  readonly server: string;
+  readonly peer: string;
+  readonly from: number;
+  readonly to: number;
+}
+
+export function findFailedContacts(
+  { notices }: LogFactCollector,
+  servers: ServerIdentities,
+  { timeOf }: LoggedEventOrder,
+): FailedContact[] {
+  return [...notices.values()].flatMap((notice) => {
+    const { kind, section, other, bursts } = notice;
+    if (kind !== 'cannotReach' || other === null) return [];
+    const pair = { server: servers.writerOfNotice(notice) ?? UNKNOWN_LOG_WRITER, peer: servers.root(other) };
+    return bursts.map(({ from, to, line }) => ({
+      ...pair,
+      from: timeOf(section, from),
+      to: timeOf(section, to),
+      file: section.file,
+      line,
+    }));
+  });
 }
 
 /** The peers that a line's writer lost its connection to at about the same time. */

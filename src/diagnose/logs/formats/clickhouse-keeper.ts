@@ -2,6 +2,7 @@
  * Parses logs from ClickHouse Keeper and other NuRaft users. Server IDs are numbers, and only some lines say which
  * server logged them.
  */
+import { parseNetworkError } from '../parse/parse-line-fields';
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 const DENIED = '[PRE-VOTE RESP] peer $other (X), term $term';
@@ -56,6 +57,8 @@ export const clickHouseKeeperLogFormat: ServerLogFormat = {
     const { notes } = evidence;
     if (!/RaftInstance|NuRaft|leader: \d+, term: \d+/.test(text)) return null;
     if (text.startsWith('my id: ')) evidence.continueRecord();
+    const lost = /peer \((\d+)\) response error/.exec(text)?.[1];
+    if (lost !== undefined) evidence.notice('cannotReach', { other: lost }, parseNetworkError(text));
     const voter = /RESP\] peer (\d+)/.exec(text)?.[1];
     if (voter !== undefined) evidence.isOther(voter);
     // The line with the vote decision doesn't name the candidate, so get it from the preceding request.

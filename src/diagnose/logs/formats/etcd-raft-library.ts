@@ -71,5 +71,7 @@ export const ETCD_RAFT_LINE_PATTERNS = compileLinePatterns('[0-9a-f]{1,16}', [
     '$me sends MsgTimeoutNow to $other immediately',
   ],
   ['toldToStand', '$me [term $term] received MsgTimeoutNow from $other and starts'],
+  ['noLeader', '$me no leader at term $term; dropping'],
+  ['cannotStand', '$me is unpromotable and can not campaign'],
   ['lostData', 'tocommit($id) is out of range [lastIndex(', '$me state.commit $id is out of range'],
 ]);

@@ -36,6 +36,25 @@ export const etcdLogFormat: ServerLogFormat = {
       ['lostPeer', 'peer $other became inactive', 'peer became inactive…peer-id=$other'],
       ['lostPeer', 'lost the TCP streaming connection with peer $other', 'lost TCP streaming…peer-id=$other'],
       [
+        'cannotReach',
+        'prober detected unhealthy status…remote-peer-id=$other',
+        'health check for peer $other could not connect',
+        'failed to reach the peer URL…remote-member-id=$other',
+        'failed to reach the peerURL(…) of member $other',
+      ],
+      [
+        'transferBegan',
+        'leadership transfer starting…local-member-id=$me…leader-member-id=$self…transferee-member-id=$other',
+        '$me starts leadership transfer from $self to $other',
+      ],
+      // In PD, a follower can ask for a transfer too.
+      ['names', 'leadership transfer starting…local-member-id=$me…leader-member-id=$leader'],
+      [
+        'heard',
+        'leadership transfer finished…local-member-id=$me…new-leader-member-id=$other',
+        '$me finished leadership transfer from $id to $other',
+      ],
+      [
         'began',
         'starting an etcd server',
         'etcdmain: etcd Version: ',

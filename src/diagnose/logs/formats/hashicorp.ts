@@ -4,7 +4,7 @@
  */
 
 import type { LogFactCollector } from '../parse/log-facts';
-import { isHostAndPort, parseLogField } from '../parse/parse-line-fields';
+import { isHostAndPort, parseLogField, parseNetworkError } from '../parse/parse-line-fields';
 import { compileLinePatterns, type ServerLogFormat } from './log-format';
 
 /**
@@ -90,7 +90,20 @@ function checkOwnAddress(text: string, me: string | null, evidence: LogFactColle
   notes.delete('listed');
   const addresses = listed.split(', ');
   if (!addresses.includes(me) && [me, ...addresses].every((one) => IP_AND_PORT.test(one)))
-    evidence.notice('unlisted', listed);
+    evidence.notice('unlisted', { other: listed });
+}
+
+const FAILED_TO_REACH =
+  /ailed to (?:(contact)|heartbeat to|[aA]ppendEntries to|pipeline appendEntries|(?:send|install) snapshot(?: to)?)(?: \{\w+ ([^\s}]+)| ([\w.[\]-]+:\d+|[\w.-]+(?= in \d)))?/;
+
+/** Notices a leader that can't reach a follower. A request can also fail with an error that the follower returned. */
+function checkContact(text: string, evidence: LogFactCollector): void {
+  const [found, isSilent, id, address] = FAILED_TO_REACH.exec(text) ?? [];
+  if (found === undefined) return;
+  const error = parseNetworkError(text);
+  const other =
+    id ?? address ?? [...text.matchAll(PEER)][0]?.[1] ?? parseLogField(text, isSilent ? 'server-id' : 'peer');
+  if (other !== null && (isSilent || error !== null)) evidence.notice('cannotReach', { other }, error);
 }
 
 /** Messages that only a leader logs. Any other facts in them are extracted by the line patterns. */
@@ -185,6 +198,8 @@ export const hashicorpLogFormat: ServerLogFormat = {
     ['leftOffice', 'cluster leadership lost'],
     ['announced', 'New leader elected…payload=$other', 'New leader elected: $other'],
     ['noPeers', 'o known peers'],
+    ['cannotStand', 'not part of {a |}stable configuration'],
+    ['noLeader', 'No cluster leader'],
     ['names', 'EventMemberJoin: '],
     [
       'stopped',
@@ -197,6 +212,7 @@ export const hashicorpLogFormat: ServerLogFormat = {
       'rqlite server stopped',
     ],
   ]),
+  signs: ['ailed to pipeline appendEntries', 'ailed to send snapshot to', 'ailed to install snapshot'],
   rewrite: (line) => line.replace(WILDCARD, ''),
   context(text, evidence) {
     const [, name, address] = /EventMemberJoin: (\S+) (\S+)/.exec(text) ?? [];
@@ -211,6 +227,7 @@ export const hashicorpLogFormat: ServerLogFormat = {
     joinOwnId(text, term, evidence);
     joinOnlyVoter(text, evidence);
     checkOwnAddress(text, me, evidence);
+    checkContact(text, evidence);
     if (AS_LEADER.test(text)) evidence.tell('leads', {});
     // Old versions don't say whether a follower that times out had a leader, so record only that it was a follower.
     if (text.trimEnd().endsWith('Heartbeat timeout reached, starting election')) evidence.tell('follows', {});

@@ -9,13 +9,14 @@ const REJECTING = 'Rejecting …request …from {candidate|replica|prospective} 
 const VOTES = /(?<!\d)(\d+)=(?:VoterState\(.{0,1000}?state=)?(GRANTED|REJECTED|UNRECORDED)/g;
 
 /** Records the votes that a candidate had when its election ended. */
-function readVotes(state: string, me: string | null, evidence: LogFactCollector): void {
+function readVotes(state: string, me: string | null, hasTimedOut: boolean, evidence: LogFactCollector): void {
   const epoch = /^Candidate.*?epoch=(\d+)/.exec(state)?.[1];
   for (const [, other, vote] of state.matchAll(VOTES)) {
     evidence.isMember(other);
     if (other === me) continue;
     const voter = { server: me, other };
     evidence.tell('requestedPreVote', voter);
+    if (vote === 'UNRECORDED' && hasTimedOut) evidence.tell('unanswered', voter);
     if (vote === 'REJECTED') evidence.tell('gotPreVoteDenial', voter);
     if (vote === 'GRANTED' && epoch === undefined) evidence.tell('gotPreVote', voter);
     else if (vote === 'GRANTED') evidence.tell('gotVote', { ...voter, term: Number(epoch) });
@@ -69,6 +70,8 @@ export const kafkaLogFormat: ServerLogFormat = {
     ['stopped', '] Beginning graceful shutdown', 'Terminating process due to signal'],
     ['crashed', 'Encountered fatal fault', 'Exiting Kafka due to fatal exception'],
     ['otherCluster', 'INCONSISTENT_CLUSTER_ID', 'InconsistentClusterIdException'],
+    ['noVoters', 'Starting voters are VoterSet(voters={})'],
+    ['cannotReach', '[RaftManager …] Connection to node $other …could not be established'],
     ['slowWork', 'Exceptionally slow controller event … took $took'],
   ]),
   context(text, evidence) {
@@ -76,7 +79,9 @@ export const kafkaLogFormat: ServerLogFormat = {
     const me = /\[RaftManager (?:id|nodeId)=(\d+)\]/.exec(change)?.[1] ?? /localId=(\d+)/.exec(change)?.[1] ?? null;
     for (const [voter] of /voters=\[([\d, ]*)\]/.exec(text)?.[1].matchAll(/\d+/g) ?? []) evidence.isMember(voter);
     if (text.includes('sufficient vote responses')) evidence.tell('probed', { server: me });
-    readVotes(text.includes(TO) ? old : text.includes('sufficient') ? text : '', me, evidence);
+    const hasTimedOut = text.includes('before receiving sufficient');
+    readVotes(text.includes(TO) ? old : text.includes('sufficient') ? text : '', me, hasTimedOut, evidence);
+    if (/transition to Unattached.*voters=\[\]/.test(change)) evidence.notice('noVoters', { server: me });
     const isStart = old.startsWith('null');
     // A server that was the leader when it went down restarts in the Resigned state.
     const state = change.slice(change.indexOf(TO) + TO.length);

@@ -27,7 +27,7 @@ import {
   type TroubleKind,
   type VoteRefusalReason,
 } from '../parse/log-facts';
-import { parseGoDuration } from '../parse/parse-line-fields';
+import { parseGoDuration, parseNetworkError } from '../parse/parse-line-fields';
 
 /** What a line pattern yields: a fact, a kind of trouble, a notice, or just the names of servers. */
 export type LinePatternMeaning = LogFactKind | TroubleKind | NoticeKind | 'names';
@@ -154,7 +154,8 @@ export function parseLogLine(
     }
     const found = sentence.pattern.exec(context.text ?? line);
     if (found === null) continue;
-    recordFacts(sentence, found.groups ?? {}, context, evidence);
+    if (isNotice(sentence.says)) recordNotice(sentence.says, line, found.groups ?? {}, context, evidence);
+    else recordFacts(sentence.says, sentence.reason, found.groups ?? {}, context, evidence);
     return sentence.says;
   }
   if (context === null && signs?.some((sign) => line.includes(sign))) {
@@ -167,16 +168,27 @@ export function parseLogLine(
 /** The values captured by a pattern's placeholders. */
 type Slots = Partial<Record<string, string>>;
 
-function recordFacts(
-  { says, reason }: CompiledPattern,
+function recordNotice(
+  kind: NoticeKind,
+  line: string,
   slots: Slots,
   context: Context,
   evidence: LogFactCollector,
 ): void {
-  if (isNotice(says)) {
-    evidence.notice(says, slots.other ?? null);
-    return;
-  }
+  const { group = null, id = (one: string) => one } = context;
+  const { me = context.me, other, term } = slots;
+  if (me) evidence.isMe(id(me), group);
+  const fields = { group, server: me ? id(me) : null, other, term: term ? Number(term) : null };
+  evidence.notice(kind, fields, parseNetworkError(line));
+}
+
+function recordFacts(
+  says: Exclude<LinePatternMeaning, NoticeKind>,
+  reason: VoteRefusalReason | null,
+  slots: Slots,
+  context: Context,
+  evidence: LogFactCollector,
+): void {
   const { group = null, id = (one: string) => one } = context;
   const { me = context.me, term = context.term, other: named = context.other, peer, leader, index, logterm } = slots;
   const others = (slots.others?.match(/\w+/g) ?? [named]).map((one) => (one === '0' || one === me ? undefined : one));

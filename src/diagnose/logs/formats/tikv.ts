@@ -94,6 +94,7 @@ export const tikvLogFormat: ServerLogFormat = {
       'sends MsgTimeoutNow to $other immediately',
     ],
     ['toldToStand', '[term $term] received MsgTimeoutNow from $other and starts'],
+    ['noLeader', 'no leader at term $term; dropping'],
     ['lostData', 'to_commit $id is out of range [last_index', 'hs.commit $id is out of range'],
     [
       'names',

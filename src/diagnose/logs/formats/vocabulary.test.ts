@@ -30,10 +30,11 @@ function factsIn(lines: string): string[] {
   reader.open('server.log');
   reader.feed(lines);
   reader.close();
-  const { facts, sections, members } = reader.evidence;
+  const { facts, sections, members, notices } = reader.evidence;
   const read = [
     ...facts.map(({ kind, other, reason }) => [kind, other, reason].filter((part) => part !== null).join(' ')),
     ...sections.flatMap(({ totals }) => [...totals.keys()]),
+    ...[...notices.values()].map(({ kind, other }) => (other === null ? kind : `${kind} ${other}`)),
   ];
   return read.length > 0 || members.size === 0 ? read : ['members'];
 }
@@ -49,7 +50,7 @@ const ETCD: readonly Statement[] = [
   ['1 became leader at term 4', ['led']],
   ['1 is starting a new election at term 4', IGNORED.followed],
   ['1 ignoring MsgHup because already leader', IGNORED.noChange],
-  ['1 is unpromotable and can not campaign', IGNORED.noCandidacy],
+  ['1 is unpromotable and can not campaign', ['cannotStand']],
   ['1 cannot campaign at term 4 since there are still pending configuration changes to apply', IGNORED.noCandidacy],
   ['1 is unpromotable; campaign() should have been called', IGNORED.noCandidacy],
   ['error occurred during election: x', IGNORED.noCandidacy],
@@ -91,9 +92,9 @@ const ETCD: readonly Statement[] = [
   ['raft.node: 1 changed leader from 3 to 2 at term 4', ['lostLeader 3', 'heard 2']],
   ['raft.node: 1 lost leader 2 at term 4', ['lostLeader 2']],
   ['1 forgetting leader 2 at term 4', IGNORED.followed],
-  ['1 no leader at term 4; dropping proposal', IGNORED.request],
-  ['1 no leader at term 4; dropping leader transfer msg', IGNORED.request],
-  ['1 no leader at term 4; dropping index reading msg', IGNORED.request],
+  ['1 no leader at term 4; dropping proposal', ['noLeader']],
+  ['1 no leader at term 4; dropping leader transfer msg', ['noLeader']],
+  ['1 no leader at term 4; dropping index reading msg', ['noLeader']],
   ['1 not forwarding to leader 2 at term 4; dropping proposal', IGNORED.request],
   ['1 [term 4] transfer leadership to 2 is in progress; dropping proposal', IGNORED.request],
   ['ignoring MsgForgetLeader due to ReadOnlyLeaseBased', IGNORED.noChange],
@@ -132,9 +133,9 @@ const HASHICORP: readonly Statement[] = [
   ['heartbeat timeout reached, starting election: last-leader-addr=b:1 last-leader-id=b', ['lostLeader b:1']],
   ['heartbeat timeout reached, starting election: last-leader-addr= last-leader-id=', ['timedOut']],
   ['Election timeout reached, restarting election', ['timedOut']],
-  ['no known peers, aborting election', IGNORED.noCandidacy],
-  ['not part of stable configuration, aborting election', IGNORED.noCandidacy],
-  ['heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering', IGNORED.noCandidacy],
+  ['no known peers, aborting election', ['noPeers']],
+  ['not part of stable configuration, aborting election', ['cannotStand']],
+  ['heartbeat timeout reached, not part of a stable configuration or a non-voter, not triggering', ['cannotStand']],
   ['calculated votes needed: needed=2 term=5', IGNORED.noChange],
   ['voting for self: term=5 id=a', ['members']],
   ['pre-voting for self: term=5 id=a', ['members']],
@@ -182,7 +183,7 @@ const HASHICORP: readonly Statement[] = [
   ['lost leadership because received a requestVote with a newer term', ['follows']],
   [`peer has newer term, stopping replication: peer="${PEER}"`, ['leads', 'follows b']],
   ['new leader elected, stepping down', ['leads', 'follows']],
-  ['failed to contact: server-id=b time=2.5s', ['lostPeer']],
+  ['failed to contact: server-id=b time=2.5s', ['lostPeer', 'cannotReach b']],
   ['failed to contact quorum of nodes, stepping down', ['lostQuorum']],
   ['failed to commit logs: error="no space left on device"', IGNORED.shown],
   ['starting leadership transfer: id=b address=b:1', ['transferBegan b']],
@@ -223,7 +224,7 @@ const HASHICORP: readonly Statement[] = [
   ['Votes needed: 2', IGNORED.noChange],
   ['Duplicate RequestVote for same term: 5', IGNORED.unnamed],
   ['Duplicate RequestVote from candidate: b:1', IGNORED.noChange],
-  ['EnableSingleNode disabled, and no known peers. Aborting election.', IGNORED.noCandidacy],
+  ['EnableSingleNode disabled, and no known peers. Aborting election.', ['noPeers']],
   ['Node a:1 updated peer set (2): [a:1 b:1]', IGNORED.followed],
   ['Remote peer b:1 does not have local node a:1 as a peer', IGNORED.noChange],
 ];
@@ -288,7 +289,7 @@ const RAFT_RS: readonly Statement[] = [
     ['deniedKeepingTerm 2 newerTerm'],
   ],
   [slog('ignored a message with lower term from 2', `["msg term"=4] ${type('MsgAppendResponse')}`), IGNORED.noChange],
-  [slog('no leader at term 4; dropping proposal'), IGNORED.request],
+  [slog('no leader at term 4; dropping proposal'), ['noLeader']],
   [slog('stepped down to follower since quorum is not active'), ['lostQuorum']],
   [slog('[term 4] starts to transfer leadership to 2'), ['transferBegan 2']],
   [slog('sends MsgTimeoutNow to 2 immediately as 2 already has up-to-date log'), ['transferBegan 2']],
@@ -309,8 +310,8 @@ const RAFT_RS: readonly Statement[] = [
   [slog('attempted to restore snapshot but it is not in the ConfState'), IGNORED.noChange],
   [slog('reset election timeout 10 -> 12 at 0'), IGNORED.noChange],
   [slog('[term 4] transfer leadership to 2 is in progress; dropping proposal'), IGNORED.request],
-  [slog('no leader at term 4; dropping leader transfer msg'), IGNORED.request],
-  [slog('no leader at term 4; dropping read index msg'), IGNORED.request],
+  [slog('no leader at term 4; dropping leader transfer msg'), ['noLeader']],
+  [slog('no leader at term 4; dropping read index msg'), ['noLeader']],
   [slog('1 not forwarding to leader 2 at term 4; dropping proposal'), IGNORED.request],
   [old('[term: 5] ignored a MsgRequestVoteResponse message with lower term from 2 [term: 4]'), ['answeredLate 2']],
   [old('is learner. Ignored transferring leadership'), IGNORED.noChange],
@@ -424,7 +425,7 @@ const KRAFT: readonly Statement[] = [
   [to('Leader(localVoterNode=VoterNode(voterKey=ReplicaKey(id=1)), epoch=5, epochStartOffset=9)', IDLE), ['led']],
   [
     `Election timed out before receiving sufficient vote responses to become candidate. Current epoch election state: ${TALLY}`,
-    ['probed', ...TALLIED],
+    ['probed', ...TALLIED, 'unanswered 3'],
   ],
   [`Insufficient remaining votes to become candidate. Current epoch election state is ${TALLY}.`, TALLIED],
   [
@@ -471,7 +472,7 @@ const NURAFT: readonly Statement[] = [
   ['[VOTE INIT] my id 1, my role candidate, term 5, log idx 9', ['stood']],
   ['failed to send prevote request: peer 2 (b:1) is busy', ['unreachable 2']],
   ['failed to send vote request: peer 2 (b:1) is busy', ['unreachable 2']],
-  ['peer (2) response error: failed to connect to peer 2', ['unreachable 2']],
+  ['peer (2) response error: failed to connect to peer 2', ['unreachable 2', 'cannotReach 2']],
   ['total 1 nodes (including this node) responded for pre-vote (term 4, live 0, dead 1)', IGNORED.unnamed],
   [`${request('PRE-VOTE')}pre-vote decision: O (grant)`, ['grantedPreVote 2']],
   [`${request('PRE-VOTE')}pre-vote decision: X (deny)`, ['deniedKeepingTerm 2 hasLeader']],

@@ -45,6 +45,8 @@ export type LogFactKind =
   | 'gotPreVoteDenial'
   /** The writer received a peer's response to a request from an earlier election. */
   | 'answeredLate'
+  /** The writer's election timed out without a response from a peer. */
+  | 'unanswered'
   /** The server says that it was elected. */
   | 'led'
   /** The application says that its server gained or lost leadership. Its Raft library may have logged that already. */
@@ -89,19 +91,37 @@ export type VoteRefusalReason =
 export const TROUBLE_KINDS = ['slowDisk', 'lateHeartbeat', 'slowWork', 'slowApply', 'lostPeer'] as const;
 export type TroubleKind = (typeof TROUBLE_KINDS)[number];
 
-/**
- * Messages that aren't tied to a term: a peer has a different cluster ID, the server doesn't know any peers or isn't
- * in its own configuration, or a leader was announced under a name that Raft doesn't use.
- */
-export const NOTICE_KINDS = ['otherCluster', 'noPeers', 'unlisted', 'announced'] as const;
+/** Messages that describe a server's situation rather than a step in an election. */
+export const NOTICE_KINDS = [
+  /** A peer has a different cluster ID. */
+  'otherCluster',
+  'noPeers',
+  'noVoters',
+  /** The writer isn't a voter, so it doesn't start an election. */
+  'cannotStand',
+  /** The writer's address isn't in its own configuration. */
+  'unlisted',
+  /** A leader was announced under a name that Raft doesn't use. */
+  'announced',
+  'cannotReach',
+  /** A request failed because there was no leader to handle it. */
+  'noLeader',
+] as const;
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
 /** All occurrences of the same notice in one section of a log. */
-interface Notice {
+export interface Notice {
   readonly kind: NoticeKind;
   readonly program: LoggingProgram;
   readonly section: LogFileSection;
+  readonly group: string | null;
+  readonly server: string | null;
   readonly other: string | null;
+  readonly term: number | null;
+  /** The first network error that the lines state. */
+  error: string | null;
+  /** The periods in which the notice kept repeating, each with one of its lines. */
+  readonly bursts: { from: number; to: number; readonly line: number }[];
   readonly at: number | null;
   /** The line numbers of the first occurrences, up to `MAX_COUNTED_LINES`. */
   readonly lines: number[];
@@ -242,6 +262,7 @@ const REPEATING_FACTS: ReadonlySet<LogFactKind> = new Set([
   'gotPreVote',
   'gotPreVoteDenial',
   'answeredLate',
+  'unanswered',
   'learner',
   'deniedKeepingTerm',
   'outnumbered',
@@ -270,6 +291,8 @@ const THREAD_JITTER_MS = 50;
  */
 const TROUBLE_WINDOW_MS = 60_000;
 const TROUBLE_MERGE_MS = 5000;
+/** A notice that repeats within this time continues the same burst. */
+const NOTICE_BURST_MS = 60_000;
 
 export class LogFactCollector {
   readonly facts: ParsedLogFact[] = [];
@@ -449,15 +472,36 @@ export class LogFactCollector {
       this.recent = this.recent.filter((one) => Math.abs(one.to - at) <= TROUBLE_WINDOW_MS).slice(-500);
   }
 
-  notice(kind: NoticeKind, other: string | null): void {
+  notice(kind: NoticeKind, fields: FactFields, error: string | null = null): void {
     const { section, at, line, program } = this;
     if (section === null) return;
-    const key = `${section.index} ${kind} ${other}`;
-    const notice = this.notices.get(key) ?? { kind, program, section, other, at, lines: [], lastLine: line, times: 0 };
+    const { group = null, server = null, other = null, term = null } = fields;
+    const key = `${section.index} ${kind} ${group} ${server} ${other} ${term}`;
+    const notice: Notice = this.notices.get(key) ?? {
+      kind,
+      program,
+      section,
+      group,
+      server,
+      other,
+      term,
+      error,
+      at,
+      bursts: [],
+      lines: [],
+      lastLine: line,
+      times: 0,
+    };
     this.notices.set(key, notice);
     notice.times++;
     notice.lastLine = line;
     if (notice.lines.length < MAX_COUNTED_LINES) notice.lines.push(line);
+    notice.error ??= error;
+    if (at === null) return;
+    const burst = notice.bursts.at(-1);
+    if (burst === undefined || at < burst.from - NOTICE_BURST_MS || at > burst.to + NOTICE_BURST_MS)
+      notice.bursts.push({ from: at, to: at, line });
+    else Object.assign(burst, { from: Math.min(burst.from, at), to: Math.max(burst.to, at) });
   }
 
   drift(other: string | null, apart: number | null): void {

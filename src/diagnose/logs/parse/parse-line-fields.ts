@@ -38,4 +38,10 @@ const UNITS: Readonly<Record<string, number>> = {
   ns: 0.000001,
 };
 
+const NETWORK_ERROR =
+  /connection (?:refused|reset by peer|timed out)|i\/o timeout|no route to host|no such host|network is unreachable|host is down|broken pipe|deadline exceeded|\bEOF\b|\b(?:x509|tls): [\w ,.:*-]{0,150}\w/i;
+
+/** The words in which a line says why a connection failed, or null if it doesn't. */
+export const parseNetworkError = (text: string): string | null => NETWORK_ERROR.exec(text)?.[0] ?? null;
+
 export const isHostAndPort = (text: string | null): text is string => /^[\w.[\]:-]*:\d+$/.test(text ?? '');

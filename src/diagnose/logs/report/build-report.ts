@@ -9,7 +9,7 @@ import { NOTICEABLE_OUTAGE_MS } from '../analysis/leadership-periods';
 import { isStepDown, type LoggedEvent, UNKNOWN_LOG_WRITER } from '../analysis/logged-event';
 import { type LoggedEventOrder, orderLoggedEvents } from '../analysis/order-logged-events';
 import { isUnknownWriterId, logStreamKey, ServerIdentities } from '../analysis/server-identities';
-import { summarizeTroubles, troublesByServer } from '../analysis/server-troubles';
+import { findFailedContacts, summarizeTroubles, troublesByServer } from '../analysis/server-troubles';
 import { type LoggedRaftGroup, splitIntoRaftGroups } from '../analysis/split-raft-groups';
 import type { LogFactCollector } from '../parse/log-facts';
 import type { LogFileReader, ParsedLogFile } from '../parse/log-reader';
@@ -18,7 +18,7 @@ import { isFatalError, warningsNearLeaderChanges } from '../parse/warning-collec
 import { type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evidence-lines';
 import { type ReportFinding, reportFindings } from './findings';
 import { buildRaftGroupReport, logTimeSpan, type RaftGroupReport, raftGroupSafetyVerdicts } from './group-report';
-import { type ReportedNotice, reportNotices } from './notices';
+import { isTransientNotice, type ReportedNotice, reportNotices } from './notices';
 import { strayStepDowns } from './step-downs';
 import { detectFileKind } from './unsupported-files';
 import { unusedEvents } from './unused-events';
@@ -60,6 +60,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
   const servers = new ServerIdentities(evidence, names);
   const order = orderLoggedEvents(evidence, servers);
   const troubles = troublesByServer(evidence, servers, order);
+  const failedContacts = findFailedContacts(evidence, servers, order);
   const sharedFiles = new Set(evidence.sections.flatMap(({ file }, i, all) => (all[i - 1]?.file === file ? file : [])));
   const logsEnd = (known: readonly LoggedEvent[]): LogFilePosition | null =>
     [...new Set(known.flatMap(({ section }) => section ?? []))]
@@ -72,13 +73,17 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
   const found = [
     ...recordedGroups(files, servers),
     ...splitIntoRaftGroups(order.happenings, evidence, servers).map((group) =>
-      buildRaftGroupReport(group, servers, raftGroupSafetyVerdicts(group, servers), { troubles, logsEnd }),
+      buildRaftGroupReport(group, servers, raftGroupSafetyVerdicts(group, servers), {
+        troubles,
+        failedContacts,
+        logsEnd,
+      }),
     ),
   ]
     .filter(hasReportableEvents)
     .sort((a, b) => b.leaderships.length - a.leaderships.length);
   const notices = reportNotices(
-    evidence,
+    { evidence, files },
     servers,
     order,
     found.some(({ leaderships }) => leaderships.length > 0),
@@ -97,10 +102,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
   ];
   const written = new Set(writers.map((server) => servers.name(server)));
   const noticers = [...evidence.notices.values()]
-    .flatMap(
-      ({ section, program, lines: [line], lastLine }) =>
-        servers.writer(section, program, null, { line, lastLine }) ?? [],
-    )
+    .flatMap((notice) => (notice.server === null ? (servers.writerOfNotice(notice) ?? []) : []))
     .filter((writer) => notices.some(({ server }) => server === servers.name(writer)));
   const unnamed = [
     ...new Set([...writers, ...noticers].filter(isUnknownWriterId).map((server) => servers.name(server))),
@@ -122,13 +124,17 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
   const lacks = stamps.some((one) => one.lacks === 'nothing')
     ? 'nothing'
     : (stamps[0]?.lacks ?? (times.every((time) => time < YEAR_MS) ? 'date' : 'nothing'));
+  const concluded = reportFindings(groups, summarizeTroubles(evidence, servers, order));
+  const stated = notices.map((one) => ({ type: 'notice', group: null, ...one }) as const);
+  const cited = new Set(notices.flatMap(({ proof }) => proof.map(({ file, line }) => `${file} ${line}`)));
   return {
     files,
     groups,
     findings: [
-      ...notices.map((one) => ({ type: 'notice', group: null, ...one }) as const),
+      ...stated.filter(({ notice }) => !isTransientNotice(notice)),
       ...stepDowns.map((one) => ({ type: 'steppedDown', ...one }) as const),
-      ...reportFindings(groups, summarizeTroubles(evidence, servers, order)),
+      ...concluded,
+      ...stated.filter((one) => isTransientNotice(one.notice) && !repeatsOutage(one, concluded)),
       ...clocksOf(order, servers, evidence),
       ...warningsOf(files, groups, evidence, order),
     ],
@@ -140,7 +146,7 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
     ),
     unnamed,
     ledAlone: order.ledAlone.map((server) => servers.name(server)),
-    unused: unused.filter((one) => !isStepDown(one)),
+    unused: unused.filter((one) => !isStepDown(one) && !cited.has(`${one.file} ${one.line}`)),
     isMixed,
     assumesOneWriter:
       (recognized.size === 1 || (files.length === 1 && noticers.length > 0)) &&
@@ -150,6 +156,11 @@ export function buildLogReport({ evidence, files }: LogFileReader): LogReport {
         evidence.sections.some((section) => section.names.size + section.totals.size > 0)),
   };
 }
+
+/** Whether another finding already says how long this server was without a leader. */
+const repeatsOutage = ({ notice, server }: ReportedNotice, findings: readonly ReportFinding[]): boolean =>
+  notice === 'noLeader' &&
+  findings.some((one) => one.type === 'searched' && one.server === server && one.lasted !== null);
 
 /** Whether a group is worth reporting: it is a recording, or it has a leader, an election, a removal or lost data. */
 const hasReportableEvents = ({

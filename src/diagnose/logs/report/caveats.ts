@@ -7,6 +7,7 @@ import { detectFileKind, type UnsupportedFileKind } from './unsupported-files';
 export type ReportCaveat =
   | { readonly type: 'runs'; readonly count: number; readonly isRecording: boolean }
   | { readonly type: 'mixed'; readonly term: number; readonly servers: readonly string[] }
+  | { readonly type: 'severalGroups'; readonly server: string }
   | { readonly type: 'groups' | 'unusedGroups'; readonly names: readonly string[] }
   | { readonly type: 'unusedLines'; readonly file: string; readonly lines: readonly number[] }
   | { readonly type: 'silent' | 'unnamed' | 'ledAlone'; readonly servers: readonly string[] }
@@ -45,8 +46,9 @@ export function reportCaveats(report: LogReport): ReportCaveat[] {
   const { groups, findings, files, silent, unnamed, ledAlone, isMixed, assumesOneWriter, lacks, first } = report;
   if (groups.length === 0) return unreadFileCaveats(files);
   const remarks: ReportCaveat[] = [];
-  for (const { runs, program, unclear } of groups) {
+  for (const { runs, program, unclear, inSeveralGroups } of groups) {
     if (unclear.length > 0) remarks.push({ type: 'mixed', ...unclear[0] });
+    else if (inSeveralGroups !== null) remarks.push({ type: 'severalGroups', server: inSeveralGroups });
     if (runs > 1) remarks.push({ type: 'runs', count: runs, isRecording: program === 'trace' });
   }
   if (groups.length > 1) remarks.push({ type: 'groups', names: groups.map(({ name, program }) => name ?? program) });

@@ -1,7 +1,9 @@
 /** Tests the reasons, durations, and culprits in the report's sentences. */
 import { describe, expect, test } from 'vitest';
 import { LOG_REPORT_TEXTS } from '../../../i18n';
+import { findContradictions } from '../../../testing/real-clusters/find-contradictions';
 import {
+  allClearOf,
   buildLogReport,
   createArchiveUnpacker,
   detectFileKind,
@@ -27,7 +29,11 @@ function feed<T extends UnpackedTextSink>(sink: T, files: readonly string[]): T 
   return sink;
 }
 
-const read = (...files: string[]): LogReport => buildLogReport(feed(new LogFileReader(), files));
+function read(...files: string[]): LogReport {
+  const report = buildLogReport(feed(new LogFileReader(), files));
+  expect(findContradictions(report)).toEqual([]);
+  return report;
+}
 
 const [english, chinese] = await Promise.all([LOG_REPORT_TEXTS.load('en'), LOG_REPORT_TEXTS.load('zh-CN')]);
 
@@ -934,4 +940,135 @@ test.each([
     [8, 'raft: Node at 10.0.0.9:8300 [Candidate] entering Candidate state in term 21'],
   ]);
   expect(all.some((one) => one.startsWith('10.0.0.9:8300 started at an address that isn’t in'))).toBe(isMissing);
+});
+
+describe('a cause that a line states', () => {
+  const [A, B] = ['aaaa01', 'bbbb02'];
+  const probe = `prober detected unhealthy status remote-peer-id=${B} error="dial tcp b:1: connection refused"`;
+  const refused = (server: string, peer: string) =>
+    `${server} couldn’t reach ${peer}, according to 1 line. One error was “connection refused.”`;
+
+  test.each([
+    [probe, refused('0', B)],
+    [`rafthttp: health check for peer ${B} could not connect: connection refused`, refused('0', B)],
+    [`failed to reach the peerURL(http://b:1) of member ${B} (connection refused)`, refused('0', B)],
+    [`failed to reach the peer URL remote-member-id=${B} error="connection refused"`, refused('0', B)],
+    ['raft: failed to heartbeat to: peer=b:1 error="connection refused"', refused('0', 'b:1')],
+    ['raft: Failed to AppendEntries to {Voter b b:1}: connection refused', refused('0', 'b')],
+    ['raft: failed to send snapshot to: peer="{Voter b b:1}" error="connection refused"', refused('0', 'b')],
+    ['Failed to send StepRequest to 12, because: connection refused channel=sales node=1', refused('0', '12')],
+    ['RaftInstance: peer (2) response error: connection refused', refused('0', '2')],
+    [
+      '[RaftManager id=1] Connection to node 2 (b/10.0.0.2:9093) could not be established.',
+      '1 couldn’t reach 2, according to 1 line.',
+    ],
+    ['agent: coordinate update error: No cluster leader', '0 found no leader to handle requests, according to 1 line.'],
+    ['[RaftManager id=3] Starting voters are VoterSet(voters={})', '3 knew of no voters'],
+    ['[RaftManager id=3] Completed transition to Unattached(epoch=0, voters=[]) from null', '3 knew of no voters'],
+    [
+      'raft: not part of stable configuration, aborting election',
+      '0 didn’t start an election because it wasn’t eligible',
+    ],
+  ])('is reported from one line: %s', (line, sentence) => {
+    expect(sentencesAbout(['notice'], [[0, line]])).toEqual([expect.stringContaining(sentence)]);
+  });
+
+  test('is not a follower that replies with an error', () => {
+    expect(
+      sentencesAbout(['notice'], [[0, 'raft: failed to appendEntries to: peer="{Voter b b:1}" error="disk full"']]),
+    ).toEqual([]);
+  });
+
+  test('is an unreachable follower, unless that passes quickly', () => {
+    const log = (until: number): Line[] => [...elected(0, A, 2), ...every(2, until, () => [probe]), [600, 'compacted']];
+    expect(sentencesAbout(['notice'], log(4))).toEqual([]);
+    expect(sentencesAbout(['notice'], log(182))).toEqual([
+      `${A} couldn’t reach ${B}, according to 91 lines spanning 3 minutes. One error was “connection refused.”`,
+    ]);
+  });
+
+  test('is a server that drops requests', () => {
+    expect(sentences(every(0, 40, () => ['a no leader at term 3; dropping proposal']))).toEqual([
+      'a found no leader to handle requests in term 3, according to 21 lines spanning 40 s.',
+    ]);
+  });
+
+  test('replaces the guess about a silent voter', () => {
+    const asks = () => [`${A} [logterm: 4, index: 9] sent MsgPreVote request to ${B} at term 4`, probe];
+    const [sentence] = sentencesAbout(['searched'], every(0, 4, asks));
+    expect(sentence).toContain(`${B} could not be reached`);
+    expect(sentence).not.toContain('may have been');
+  });
+
+  test('is a voter that never replied', () => {
+    const line =
+      '[RaftManager id=1] Election timed out before receiving sufficient vote responses {1=GRANTED, 2=UNRECORDED, 3=REJECTED}';
+    expect(sentences([[0, line]])[0]).toContain('3 denied a vote request. No reply from 2 was logged');
+  });
+});
+
+describe('the list of leaders', () => {
+  test('is not contradicted by a candidate that never hears of the leader', () => {
+    const candidate: Line[] = [[0, enters('c:1', 'Candidate', 8)]];
+    const leader: Line[] = [
+      [0, 'raft: rejecting vote request since node is not a voter: from=c:1'],
+      [4, 'raft: updating configuration: command=AddVoter'],
+    ];
+    expect(sentencesAbout(['searched', 'failed'], candidate, leader)).toEqual([
+      expect.stringMatching(/^c:1 started an election\. /),
+      'No leader is known for term 8: c:1 ran for election. 1 was the leader afterward, but its term isn’t known.',
+    ]);
+  });
+
+  test.each(['012', '021', '102', '120', '201', '210'])(
+    'has one win for simultaneous lines in the order %s',
+    (order) => {
+      const lines = [
+        'raft: election won: term=3 tally=2',
+        enters('a:1', 'Leader'),
+        'raft: added peer, starting replication: peer=b:1',
+      ];
+      expect(sentences([...order].map((i) => [1, lines[Number(i)]]))).toEqual([
+        'a:1 led term 3; the logs show no later leader.',
+      ]);
+    },
+  );
+
+  test.each([
+    [
+      'leadership transfer starting local-member-id=aaaa01 current-leader-member-id=aaaa01 transferee-member-id=bbbb02',
+      'leadership transfer finished local-member-id=aaaa01 old-leader-member-id=aaaa01 new-leader-member-id=bbbb02',
+    ],
+    [
+      'aaaa01 starts leadership transfer from aaaa01 to bbbb02',
+      'aaaa01 finished leadership transfer from aaaa01 to bbbb02 (took 1s)',
+    ],
+  ])('has a transfer that only etcd’s server logs', (start, finish) => {
+    expect(
+      sentences([
+        [0, start],
+        [1, finish],
+      ]),
+    ).toEqual(['aaaa01 led; then it handed over to bbbb02.', 'bbbb02 led; the logs show no later leader.']);
+  });
+
+  test.each<readonly [number, string, boolean]>([
+    [0, 'candidate at term 90', true],
+    [0, 'follower at term 2', true],
+    [0, 'follower at term 90', false],
+    [0, 'follower at term 0', false],
+    [60, 'candidate at term 90', false],
+  ])('may mix groups if, after %d s, a leader becomes %s: %s', (second, role, isMixed) => {
+    const report = read(logOf([...elected(0, 'a', 20), [second, `a became ${role}`]]));
+    expect(reportCaveats(report).some(({ type }) => type === 'severalGroups')).toBe(isMixed);
+  });
+});
+
+test.each<readonly [string, Line[], string | null]>([
+  ['a new leader', elected(9, 'b', 3), 'elections'],
+  ['a lost majority', [[9, 'a stepped down to follower since quorum is not active']], null],
+  ['no leader at the end', [[9, 'a became follower at term 3']], null],
+  ['lines from other groups', elected(0, 'a', 50), null],
+])('the all-clear after %s', (_, lines, allClear) => {
+  expect(allClearOf(read(logOf([...elected(0, 'a', 2), ...lines])))).toBe(allClear);
 });

@@ -2,7 +2,7 @@
 import { groupBy } from '../../../engine/utils';
 import type { FailedElections } from '../analysis/failed-elections';
 import { type BoundedDuration, type LeadershipPeriod, NOTICEABLE_OUTAGE_MS } from '../analysis/leadership-periods';
-import { isSameClock } from '../analysis/logged-event';
+import { CLOCK_SKEW_TOLERANCE_MS, isSameClock } from '../analysis/logged-event';
 import type { MemberRemoval } from '../analysis/member-removals';
 import type { TroubleOccurrence, TroubleSummary } from '../analysis/server-troubles';
 import { REQUEST_RETRY_WINDOW_MS, type TroubleKind } from '../parse/log-facts';
@@ -14,7 +14,13 @@ import {
   logFilePositionOf,
   toEvidenceLines,
 } from './evidence-lines';
-import type { RaftGroupReport, ReportedDataLoss, ReportedMistake, ReportedViolation } from './group-report';
+import {
+  mayBeSeveralGroups,
+  type RaftGroupReport,
+  type ReportedDataLoss,
+  type ReportedMistake,
+  type ReportedViolation,
+} from './group-report';
 import type { ReportedNotice } from './notices';
 import type { ReportedStepDown } from './step-downs';
 
@@ -66,6 +72,8 @@ export type ReportFinding = LogFilePosition & {
         readonly from: number | null;
         readonly to: number;
         readonly stood: readonly string[];
+        /** The next known leader, if its term is unknown and so may be one of these. */
+        readonly laterLeader: string | null;
       }
     | {
         readonly type: 'slow';
@@ -103,7 +111,7 @@ export function reportFindings(groups: readonly RaftGroupReport[], sums: readonl
   // Skip these findings if several groups may be mixed together, which makes them unreliable. Skip them for recordings
   // too, where a leader change isn't a problem in itself.
   const clear = (find: (group: RaftGroupReport) => readonly Ungrouped[]) =>
-    of((group) => (group.unclear.length > 0 || group.program === 'trace' ? [] : find(group)));
+    of((group) => (mayBeSeveralGroups(group) || group.program === 'trace' ? [] : find(group)));
   return [
     ...of(({ mistakes }) => mistakes.map((one) => ({ type: 'mistake', ...one }))),
     ...of(({ broken }) => broken.map((one) => ({ type: 'broken', ...one }))),
@@ -199,6 +207,9 @@ function leaderlessFindings({ leaderships, searches }: RaftGroupReport): Extract
     // server that lost its connection may look for a leader without logging that.
     if (mayHaveHadLeader && vacancy.disconnected.length === 0 && !isSpentSearching(searches, vacancy.at, next.at))
       continue;
+    const [from, to] = [vacancy.at, next.at];
+    if (leaderships.some(({ seenAt }) => seenAt !== null && seenAt > from + CLOCK_SKEW_TOLERANCE_MS && seenAt < to))
+      continue;
     longest = {
       type: 'leaderless',
       lasted: { ms, bound: isEndExact ? 'exact' : 'atLeast' },
@@ -250,7 +261,7 @@ function searchFindings(group: RaftGroupReport): Extract<Ungrouped, { type: 'sea
   });
 }
 
-function failedElectionFindings({ failed: all, isCounted }: RaftGroupReport): Ungrouped[] {
+function failedElectionFindings({ failed: all, isCounted, leaderships }: RaftGroupReport): Ungrouped[] {
   const rows: (typeof all)[number][][] = [];
   for (const one of all) {
     const before = rows.at(-1)?.at(-1);
@@ -260,11 +271,13 @@ function failedElectionFindings({ failed: all, isCounted }: RaftGroupReport): Un
   return rows.map((row) => {
     const [first, last] = [row[0], row[row.length - 1]];
     const firsts = new Map(row.toReversed().flatMap((one) => one.stood.map((server) => [server, one] as const)));
+    const next = leaderships.find(({ run, seenAt }) => run === first.run && (seenAt ?? 0) >= (first.at ?? 0));
     return {
       type: 'failed',
       from: isCounted ? null : first.term,
       to: last.term,
       stood: [...firsts.keys()].sort(),
+      laterLeader: next?.term === null && next.seenAt !== null ? next.server : null,
       ...logFilePositionOf(first),
       proof: toEvidenceLines(first, last, ...[...firsts.values()].flatMap(({ proof }) => proof)),
     };

@@ -10,6 +10,7 @@ import { findMemberRemovals, type MemberRemoval } from '../analysis/member-remov
 import type { ServerIdentities } from '../analysis/server-identities';
 import type { LoggedRaftGroup } from '../analysis/split-raft-groups';
 import { type AnalyzedTerm, analyzeTerms, LEADER_ONLY_LOG_FACTS } from '../analysis/term-leaders';
+import { serverInSeveralGroups } from '../analysis/unlabeled-groups';
 import type { LoggingProgram } from '../parse/log-facts';
 import { type EvidenceLines, type LogFilePosition, logFilePositionOf, toEvidenceLines } from './evidence-lines';
 
@@ -71,6 +72,8 @@ export interface RaftGroupReport {
   readonly mistakes: readonly ReportedMistake[];
   /** Terms that several servers led, without proof that this breaks Election Safety. */
   readonly unclear: readonly { readonly term: number; readonly servers: readonly string[] }[];
+  /** A server whose terms suggest that the lines come from several groups. */
+  readonly inSeveralGroups: string | null;
   /** The times of the first and last events. */
   readonly first: number | null;
   readonly last: number | null;
@@ -81,6 +84,9 @@ export interface RaftGroupReport {
   /** Returns the display name for a server ID. */
   call(server: string): string;
 }
+
+export const mayBeSeveralGroups = ({ unclear, inSeveralGroups }: RaftGroupReport): boolean =>
+  unclear.length > 0 || inSeveralGroups !== null;
 
 export type RaftGroupSafetyVerdicts = Pick<RaftGroupReport, 'broken' | 'mistakes' | 'unclear'>;
 
@@ -112,7 +118,11 @@ export function buildRaftGroupReport(
   group: LoggedRaftGroup,
   servers: ServerIdentities,
   verdicts: RaftGroupSafetyVerdicts,
-  { troubles, logsEnd }: Pick<LeadershipContext, 'troubles' | 'logsEnd'> = { troubles: new Map(), logsEnd: () => null },
+  { troubles, failedContacts, logsEnd }: Pick<LeadershipContext, 'troubles' | 'failedContacts' | 'logsEnd'> = {
+    troubles: new Map(),
+    failedContacts: [],
+    logsEnd: () => null,
+  },
 ): RaftGroupReport {
   const { program, name, runs, isCounted } = group;
   const terms = runs.map(analyzeTerms);
@@ -125,10 +135,12 @@ export function buildRaftGroupReport(
       run,
       isLast: run === runs.length - 1,
       troubles,
+      failedContacts,
       nameOf,
       logsEnd,
     }),
   );
+  const inSeveralGroups = serverInSeveralGroups(known);
   return {
     program,
     name,
@@ -144,6 +156,7 @@ export function buildRaftGroupReport(
     elections: terms.flat().filter(isElection).length,
     failed: terms.flatMap((all, run) => failedOf(all, contexts[run])),
     ...verdicts,
+    inSeveralGroups: inSeveralGroups && nameOf(inSeveralGroups),
     happenings: runs,
     call: nameOf,
     ...span,

@@ -166,7 +166,8 @@ function outcomes({
   learners,
   voters,
 }: Extract<ReportFinding, { type: 'searched' }>): string[] {
-  const isAlone = silent.length > 0 && voters !== null && (silent.length + unreachable.length) * 2 >= voters;
+  const isAlone = silent.length > 0 && voters !== null && new Set([...silent, ...unreachable]).size * 2 >= voters;
+  const isExplained = silent.some((server) => unreachable.includes(server));
   return [
     ...(isRemoved ? ['It was removed from the cluster.'] : []),
     ...refusals.map(({ servers, isMajority, reason, mayHaveFailed }) => {
@@ -178,11 +179,8 @@ function outcomes({
     ...(unreachable.length > 0 ? [`${list(unreachable)} could not be reached at least once.`] : []),
     ...(late.length > 0 ? [`${list(late)} replied after the next election had begun.`] : []),
     ...(silent.length > 0 ? [`No reply from ${list(silent)} was logged during that time.`] : []),
-    ...(isAlone
-      ? [
-          `They may have been down, cut off, or following a leader. If the cluster has ${voters} voters, it had no majority without them.`,
-        ]
-      : []),
+    ...(isAlone && !isExplained ? ['They may have been down, cut off, or following a leader.'] : []),
+    ...(isAlone ? [`If the cluster has ${voters} voters, it had no majority without them.`] : []),
     ...(returned.length > 0 ? [`Replies from ${list(returned)} appear only at the end.`] : []),
     ...(learners.length > 0
       ? [`${list(learners)} joined as ${learners.length > 1 ? 'non-voting learners' : 'a non-voting learner'}.`]
@@ -198,7 +196,16 @@ function handling(message: Extract<ReportFinding, { type: 'broken' }>['message']
 
 function notice(f: Extract<ReportFinding, { type: 'notice' }>): string {
   const server = f.server || 'A server';
+  const lines = `according to ${count(f.times, 'line', 'lines')}${f.over === null ? '' : ` spanning ${span(f.over, Math.floor)}`}`;
   switch (f.notice) {
+    case 'cannotReach':
+      return `${server} couldn’t reach ${f.other ?? 'a peer'}, ${lines}.${f.error === null ? '' : ` One error was “${f.error}.”`}`;
+    case 'noLeader':
+      return `${server} found no leader to handle requests${f.term === null ? '' : ` in term ${f.term}`}, ${lines}.`;
+    case 'noVoters':
+      return `${server} knew of no voters, so it couldn’t hold an election and could only wait to find an existing leader. If this is a new cluster, check that its storage was formatted with the initial controllers.`;
+    case 'cannotStand':
+      return `${server} didn’t start an election because it wasn’t eligible. Check that its own configuration lists it as a voter.`;
     case 'otherCluster':
       return `${server} and a peer have different cluster IDs, according to ${count(f.times, 'line', 'lines')}. They belong to different clusters and ignore each other. Check how each was first started and which data directory it uses.`;
     case 'noPeers':
@@ -233,14 +240,16 @@ function finding(f: ReportFinding): string {
     case 'searched': {
       const search =
         f.lasted === null
-          ? `${f.server} started an election${f.isOpen ? ', and no leader is known after that' : ''}.`
+          ? `${f.server} started an election${f.isOpen && !f.isLedLater ? ', and no leader is known after that' : ''}.`
           : `As far as the logs show, ${f.server} found no leader for ${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}${f.isOpen ? ', until its log ends' : ''}.`;
       return [search, ...outcomes(f)].join(' ');
     }
     case 'failed': {
-      if (f.from === null) return `${list(f.stood)} ran for election, and nobody is known to have won.`;
+      const later =
+        f.laterLeader === null ? '' : ` ${f.laterLeader} was the leader afterward, but its term isn’t known.`;
+      if (f.from === null) return `${list(f.stood)} ran for election, and nobody is known to have won.${later}`;
       const terms = f.from === f.to ? `term ${f.from}` : `terms ${f.from} to ${f.to}`;
-      return `No leader is known for ${terms}: ${list(f.stood)} ran for election.`;
+      return `No leader is known for ${terms}: ${list(f.stood)} ran for election.${later}`;
     }
     case 'ended':
       return leadership(f);
@@ -334,6 +343,8 @@ function open(f: ReportCaveat): string {
         : `Terms start over, as if the cluster had been recreated or restored. The files are treated as ${f.count} runs, each with its own terms.`;
     case 'mixed':
       return `Term ${f.term} was led by ${list(f.servers)}. A server may have lost its state or been restored from an older copy, or lines from several Raft groups may be mixed together, so this doesn’t prove that there’s a bug. For the same reason, the report draws no conclusions about this group’s elections.`;
+    case 'severalGroups':
+      return `The terms logged by ${f.server} don’t fit a single Raft group, so the lines may come from several groups or clusters. If so, the list of leaders mixes them up. The report draws no conclusions about these elections.`;
     case 'groups':
       return `The lines are treated as ${f.names.length} Raft groups, each with its own terms and leaders: ${f.names.join(', ')}.`;
     case 'unusedGroups':
@@ -392,7 +403,11 @@ const page = {
   copy: 'Copy as Markdown',
   copied: 'Copied',
   findings: 'What stands out',
-  nothingFound: 'No problems were found in these files.',
+  allClear: {
+    elections:
+      'The Raft elections in these files show no term with two leaders and no long outage. That doesn’t prove that the cluster was healthy, because most other lines aren’t checked.',
+    recording: 'The recorded events show no safety violation, and none of the mistakes that Raftarium looks for.',
+  },
   warnings: 'Warnings and errors near leader changes and at the end of each log',
   leaders: 'Leadership history',
   open: 'What the files don’t tell us',

@@ -119,7 +119,8 @@ function outcomes({
   learners,
   voters,
 }: Extract<ReportFinding, { type: 'searched' }>): string[] {
-  const isAlone = silent.length > 0 && voters !== null && (silent.length + unreachable.length) * 2 >= voters;
+  const isAlone = silent.length > 0 && voters !== null && new Set([...silent, ...unreachable]).size * 2 >= voters;
+  const isExplained = silent.some((server) => unreachable.includes(server));
   return [
     ...(isRemoved ? ['它已被移出集群。'] : []),
     ...refusals.map(({ servers, isMajority, reason, mayHaveFailed }) => {
@@ -129,9 +130,8 @@ function outcomes({
     ...(unreachable.length > 0 ? [`它至少有一次联系不上 ${list(unreachable)}。`] : []),
     ...(late.length > 0 ? [`${list(late)} 的回复到达时，下一轮选举已经开始。`] : []),
     ...(silent.length > 0 ? [`这段时间的日志里没有 ${list(silent)} 的回复。`] : []),
-    ...(isAlone
-      ? [`它们可能已经停止、网络不通，或者仍在跟随领导者。如果集群有 ${voters} 个投票成员，缺了它们就凑不够多数。`]
-      : []),
+    ...(isAlone && !isExplained ? ['它们可能已经停止、网络不通，或者仍在跟随领导者。'] : []),
+    ...(isAlone ? [`如果集群有 ${voters} 个投票成员，缺了它们就凑不够多数。`] : []),
     ...(returned.length > 0 ? [`直到最后，日志里才有 ${list(returned)} 的回复。`] : []),
     ...(learners.length > 0 ? [`${list(learners)} 以学习者身份加入，没有投票权。`] : []),
   ];
@@ -145,7 +145,16 @@ function handling(message: Extract<ReportFinding, { type: 'broken' }>['message']
 
 function notice(f: Extract<ReportFinding, { type: 'notice' }>): string {
   const server = f.server ? `${f.server} ` : '某个节点';
+  const lines = `（有 ${formatNumber(f.times)} 行提到${f.over === null ? '' : `，前后跨 ${span(f.over, Math.floor)}`}）`;
   switch (f.notice) {
+    case 'cannotReach':
+      return `${server}联系不上${f.other === null ? '对端' : ` ${f.other}`}${lines}。${f.error === null ? '' : `其中一条错误是“${f.error}”。`}`;
+    case 'noLeader':
+      return `${server}${f.term === null ? '' : `在任期 ${f.term} `}找不到领导者来处理请求${lines}。`;
+    case 'noVoters':
+      return `${server}不知道任何投票成员，因此无法举行选举，只能等着找到现有的领导者。如果这是新集群，请检查格式化存储时是否指定了初始控制器。`;
+    case 'cannotStand':
+      return `${server}没有参选资格，因此没有发起选举。请检查它自己的配置是否把它列为投票成员。`;
     case 'otherCluster':
       return `${server}与对端的集群 ID 不同（有 ${formatNumber(f.times)} 行提到），两者分属两个集群，互不理睬。请检查它们最初的启动参数和数据目录。`;
     case 'noPeers':
@@ -182,14 +191,15 @@ function finding(f: ReportFinding): string {
     case 'searched': {
       const search =
         f.lasted === null
-          ? `${f.server} 发起过选举${f.isOpen ? '，此后没有已知的领导者' : ''}。`
+          ? `${f.server} 发起过选举${f.isOpen && !f.isLedLater ? '，此后没有已知的领导者' : ''}。`
           : `就现有的日志看，${f.server} 有${bounded({ ms: f.lasted, bound: f.isEndExact ? 'exact' : 'atLeast' })}找不到领导者${f.isOpen ? '，直到它的日志结束' : ''}。`;
       return [search, ...outcomes(f)].join('');
     }
     case 'failed': {
-      if (f.from === null) return `${list(f.stood)} 发起了选举，没有已知的胜者。`;
+      const later = f.laterLeader === null ? '' : `此后 ${f.laterLeader} 担任过领导者，但任期不明。`;
+      if (f.from === null) return `${list(f.stood)} 发起了选举，没有已知的胜者。${later}`;
       const terms = f.from === f.to ? `任期 ${f.from}` : `任期 ${f.from} 到 ${f.to}`;
-      return `${terms} 没有已知的领导者：${list(f.stood)} 发起了选举。`;
+      return `${terms} 没有已知的领导者：${list(f.stood)} 发起了选举。${later}`;
     }
     case 'ended':
       return leadership(f);
@@ -286,6 +296,8 @@ function open(f: ReportCaveat): string {
         : `任期出现回退，集群可能重建或恢复过：这里按 ${f.count} 次运行读取，任期各自计数。`;
     case 'mixed':
       return `${list(f.servers)} 都在任期 ${f.term} 当过领导者。可能有节点丢失了状态或从旧备份恢复，也可能混有几个 Raft 组的日志，因此不作判断。`;
+    case 'severalGroups':
+      return `${f.server} 记下的任期不像出自同一个 Raft 组，这些行可能来自多个组或多个集群。如果是这样，领导者列表也把它们混在了一起，因此这里不对选举作判断。`;
     case 'groups':
       return `这里按 ${f.names.length} 个 Raft 组读取，任期和领导者各自独立：${list(f.names)}。`;
     case 'unusedGroups':
@@ -340,7 +352,11 @@ const page: (typeof english)['page'] = {
   copy: '复制为 Markdown',
   copied: '已复制',
   findings: '值得注意',
-  nothingFound: '这些文件里没有发现问题。',
+  allClear: {
+    elections:
+      '从这些文件里的 Raft 选举来看，没有哪个任期出现两个领导者，也没有长时间的中断。其余的行大多没有检查，所以这不能证明集群一切正常。',
+    recording: '记录下来的事件没有违反安全性，也没有出现 Raftarium 能识别的那些错误。',
+  },
   warnings: '领导者更替前后和日志末尾的警告与错误',
   leaders: '谁曾领导，为何结束',
   open: '文件没有说明的内容',
