@@ -130,7 +130,7 @@ function groups(servers: number): fc.Arbitrary<ServerId[][]> {
 }
 
 /** One generator for each action type except `inGroup`. The return type ensures that none is missing. */
-function plainByType(servers: number): {
+export function ungroupedActionsByType(servers: number): {
   [T in UngroupedAction['type']]: fc.Arbitrary<Extract<UngroupedAction, { type: T }>>;
 } {
   const server = fc.integer({ min: 1, max: servers });
@@ -230,7 +230,7 @@ function plainByType(servers: number): {
 }
 
 function actionsByType(servers: number): { [T in Action['type']]: fc.Arbitrary<Extract<Action, { type: T }>> } {
-  const plain = plainByType(servers);
+  const plain = ungroupedActionsByType(servers);
   const own = fc.oneof(...SINGLE_GROUP_ACTION_TYPES.map((type): fc.Arbitrary<SingleGroupAction> => plain[type]));
   const inGroup = fc.record({
     type: fc.constant('inGroup' as const),

@@ -53,6 +53,8 @@ export class CheckerCluster implements TraceCheckContext {
     const { state } = server;
     server.durable = durableStateOf(state);
     server.applied = state.lastApplied;
+    // A server that starts as the leader got its votes before the trace began.
+    server.memory.granted = new Set(state.votes);
     recordBindingVote(server, state.term, state.votedFor, this.report);
     this.history.log(state.log);
     this.history.given(state.log, Math.max(state.commitIndex, state.base.index));

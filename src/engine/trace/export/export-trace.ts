@@ -8,6 +8,7 @@ import { type Message, messageInfoOf, type RaftOptions, type RuleId, type Snapsh
 import {
   type Action,
   advanceCluster,
+  BY_HAND_ACTION_TYPES,
   createRaftCluster,
   ELECTION_TIMER_ACTION_TYPES,
   type Flight,
@@ -95,6 +96,8 @@ class Exporter {
       );
     }
     write(header);
+    for (const { id, status } of cluster.hosts)
+      if (status === 'crashed') write({ t: 0, node: exportedServerId(id), kind: 'crash' });
   }
 
   transition(transition: Transition): void {
@@ -120,7 +123,11 @@ class Exporter {
         return;
       case 'deliver':
         if (flight?.packet.type === 'ClientRequest') {
-          if (transition.before?.role !== 'leader' || flight.packet.command.operation.type === 'read') return;
+          if (transition.before?.role !== 'leader') return;
+          const sends = transition.events.some(
+            (one) => one.type === 'send' && isServerToServerPacket(one.flight.packet),
+          );
+          if (flight.packet.command.operation.type === 'read' && !sends) return;
           const cmd = commandJson(flight.packet.command);
           this.line(transition, { node, kind: 'clientRequest', cmd, state: this.changedState(transition, host) });
         } else if (flight !== null) {
@@ -161,6 +168,7 @@ class Exporter {
     this.line(transition, { kind: 'note', action });
     if (host === null) this.newHostLines(transition);
     else if (action.type === 'changeMembers') this.membersLine(transition, host, action);
+    else if (action.type === 'lead' || action.type === 'transfer') this.leaderLine(transition, host, action);
     for (const line of this.network.changes(this.cluster)) this.line(transition, line);
   }
 
@@ -189,6 +197,19 @@ class Exporter {
       cmd,
       state: this.changedState(transition, host),
     });
+  }
+
+  /**
+   * In the format, a server acts only on an input. So a transfer is written as a request, and so is the no-op that a
+   * leader skipped when it was elected by hand. Without that no-op, `lead` is a round of heartbeats.
+   */
+  private leaderLine(transition: Transition, host: ServerHost, action: Action): void {
+    const { before, rules, events } = transition;
+    if (before?.role !== 'leader' || rules.length + events.length === 0) return;
+    const noop = rules.includes('appendNoop') ? commandJson({ type: 'noop' }) : null;
+    const cmd = action.type === 'transfer' ? { transfer: exportedServerId(action.to) } : noop;
+    const input = cmd === null ? { kind: 'tick' } : { kind: 'clientRequest', cmd };
+    this.line(transition, { node: exportedServerId(host.id), ...input, state: this.changedState(transition, host) });
   }
 
   private eventLine(transition: Transition, event: TransitionEvent, host: ServerHost | null): void {
@@ -338,6 +359,17 @@ class Exporter {
 
 // The header: the first line of raft-trace/1, which describes the whole run.
 
+const CHANGES_TIMEOUTS = ['setTiming', 'setClock', 'setElectionTimeout', 'setElectionMin', ...BY_HAND_ACTION_TYPES];
+
+const MOVES_DEADLINES = [
+  'setClock',
+  'setElectionTimeout',
+  'resetTimeout',
+  'awaitHeartbeats',
+  ...ELECTION_TIMER_ACTION_TYPES,
+  ...BY_HAND_ACTION_TYPES,
+];
+
 /** The features that are on throughout the run. Any that are toggled during the run are omitted. */
 function featuresOf(run: Run): JsonFields {
   const all = allOptions(run);
@@ -354,15 +386,10 @@ function allOptions({ config, actions }: Run): RaftOptions[] {
 
 /**
  * The range of election timeouts, which is optional in the format. It lets others check how long a server ignores vote
- * requests. Omitted if timing or clocks change during the run.
+ * requests. Omitted if timing or clocks change during the run, or if a move by hand holds the timers.
  */
 function timeoutOf({ config: { timing }, actions }: Run): JsonFields {
-  if (
-    actions.some(({ action: { type } }) =>
-      ['setTiming', 'setClock', 'setElectionTimeout', 'setElectionMin'].includes(type),
-    )
-  )
-    return {};
+  if (actions.some(({ action }) => CHANGES_TIMEOUTS.includes(action.type))) return {};
   return { electionTimeout: { min: timing.electionMin / 1000, max: timing.electionMax / 1000 } };
 }
 
@@ -373,7 +400,7 @@ function movesTimers(run: Run): boolean {
   const frees = ({ priorities, off }: RaftOptions): boolean =>
     priorities.includes(0) || off.includes('removeSelfEarly');
   if (all.length > 1 && all.some(frees)) return true;
-  return run.actions.some(({ action: { type } }) => type === 'setClock' || ELECTION_TIMER_ACTION_TYPES.includes(type));
+  return run.actions.some(({ action }) => MOVES_DEADLINES.includes(action.type));
 }
 
 // Messages.
