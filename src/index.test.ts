@@ -8,6 +8,7 @@ import {
   readTrace,
   SECOND,
   type Setup,
+  type Simulation,
   simulate,
   writeTrace,
 } from '.';
@@ -88,6 +89,46 @@ describe('an action', () => {
     expect(() => simulation.act({ type: 'crash', server: 6 })).toThrow(/server must be between 1 and 5/);
     expect(() => simulation.act({ type: 'explode' } as unknown as PlainAction)).toThrow(/type must be one of/);
     expect(simulation.run).toEqual(busy);
+  });
+
+  const timing = { electionMin: 2 * SECOND, electionMax: 3 * SECOND, heartbeat: 50 * MILLISECOND };
+  const endOf = (text: string) => {
+    const { run, time } = readRun(text);
+    const simulation = simulate(run);
+    simulation.seek(time);
+    return simulation;
+  };
+
+  /** The first server to start an election after S1 crashes, and how long that takes. */
+  function firstTimeout(simulation: Simulation) {
+    simulation.seek(simulation.time + 200 * MILLISECOND);
+    const { time } = simulation.act({ type: 'crash', server: 1 });
+    const { id } = simulation.waitFor(({ servers }) => servers.find(({ role }) => role === 'candidate'));
+    return { id, after: simulation.time - time };
+  }
+
+  test.each(['timeout 400 to 800 ms', 'timeout S2 400 ms'])('sets the timing after a scenario’s “%s”', (line) => {
+    const simulation = endOf(`servers 3\n${line}\nelect S1`);
+    simulation.act({ type: 'setTiming', timing });
+    expect(firstTimeout(simulation).after).toBeGreaterThan(1.9 * SECOND);
+  });
+
+  test('that sets the timing keeps a timeout that the program gave one server', () => {
+    const simulation = endOf('servers 3\ntimeout 400 to 800 ms\nelect S1');
+    simulation.act({ type: 'setElectionTimeout', server: 3, timeout: { min: SECOND, max: SECOND } });
+    simulation.act({ type: 'setTiming', timing });
+    const { id, after } = firstTimeout(simulation);
+    expect([id, Math.round(after / SECOND)]).toEqual([3, 1]);
+  });
+
+  test('ends a script’s tricks, even if it changes nothing itself', () => {
+    const { run } = readRun('S1: 1 1 1 | leader\nS2: 1\nS3: 1\ncopy S1 to S2 up to entry 2');
+    const simulation = simulate(run);
+    simulation.seek((run.actions.find(({ by }) => by === 'trick')?.at ?? 0) + MILLISECOND);
+    simulation.act({ type: 'restart', server: 1 });
+    expect(simulation.run.actions.at(-1)).toMatchObject({ at: simulation.time, action: { type: 'restart' } });
+    const options = simulation.run.actions.flatMap(({ action }) => ('options' in action ? action.options : []));
+    expect(options.map(({ batchMax }) => batchMax)).toEqual([1, run.config.options.batchMax]);
   });
 
   test('applies to the selected group', () => {

@@ -25,13 +25,14 @@ import { runFromJson, runToJson } from './engine/share/run-json';
 import { encodeRun as linkText } from './engine/share/run-link';
 import { validateAction } from './engine/share/validate-run';
 import {
-  type Action,
+  actionsOfRequest,
   allMessagesInFlight,
   type FinishedOperation,
   type Flight,
   type HostStatus,
   keyValueContents,
   type SimulatedCluster as LiveCluster,
+  lastActionTime,
   type Microseconds,
   type PendingOperation,
   type Run,
@@ -39,9 +40,8 @@ import {
   runOfRaftGroup,
   SECOND,
   type Transition,
-  toRaftGroupAction,
   type UngroupedAction,
-  withRecordedAction,
+  withMove,
 } from './engine/sim';
 import { exportTrace } from './engine/trace/export/export-trace';
 import {
@@ -160,7 +160,7 @@ export interface Simulation {
   waitFor<Found>(look: (cluster: Cluster) => Found, within?: Microseconds): NonNullable<Found>;
   /**
    * Applies an action one microsecond from now and advances to it, discarding any later actions. Throws if the action
-   * is invalid.
+   * is invalid. Taking over from a scenario can add set-up actions, which take a microsecond each.
    */
   act(action: UngroupedAction): Cluster;
   /** The transitions between two times, inclusive. By default, it returns all of them up to now. */
@@ -317,8 +317,9 @@ class Player implements Simulation {
   act(action: UngroupedAction): Cluster {
     if (isImportedRecording(this.trace)) throw new Error('A recording can be looked at, but not acted on.');
     const checked = orThrow(validateAction(action, this.now.servers.length)) as UngroupedAction;
-    const at = this.time + 1;
-    const run = withRecordedAction(this.run, at, toRaftGroupAction(checked, this.group) as Action);
+    const from = this.time + 1;
+    const run = withMove(this.run, from, actionsOfRequest(this.run, from, checked), { group: this.group });
+    const at = lastActionTime(run);
     const trace = forkTrace(this.trace, runOfRaftGroup(run, this.group));
     extendOrThrow(trace, at);
     this.trace = trace;

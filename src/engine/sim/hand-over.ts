@@ -68,6 +68,23 @@ export function setUpToHandOver(
 }
 
 /**
+ * The actions that a program's request at `time` stands for. New timing also ends the timeouts that a scenario or its
+ * set-up gave to single servers, which would otherwise override it.
+ */
+export function actionsOfRequest(run: AnyRun, time: Microseconds, action: AnyAction): AnyAction[] {
+  if (action.type !== 'setTiming') return [action];
+  const from = firstTimeToMove(run, time);
+  const scripted = new Map<string, AnyAction>();
+  for (const { at, action: earlier, by } of run.actions) {
+    const reset = at < from ? resetOf(earlier, run) : null;
+    if (reset?.type !== 'resetTimeout') continue;
+    if (by === undefined || earlier.type === reset.type) scripted.delete(JSON.stringify(reset));
+    else scripted.set(JSON.stringify(reset), reset);
+  }
+  return [action, ...scripted.values()];
+}
+
+/**
  * The run that the reader continues from `time`, and the time at which it's theirs. It keeps the sites and the
  * scenario's settings, drops the rest of the script, ends its tricks, and starts the timers.
  *

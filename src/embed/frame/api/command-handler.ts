@@ -6,7 +6,7 @@ import { validateActionForRun } from '../../../engine/protocols/validate-action'
 import type { EmbedOptions } from '../../../engine/share/embed-options';
 import { embedSnippet } from '../../../engine/share/embed-snippet';
 import { formatLinkTime } from '../../../engine/share/link-time-format';
-import { SLICE_EVENTS } from '../../../engine/sim';
+import { actionsOfRequest, SLICE_EVENTS } from '../../../engine/sim';
 import { clusterHashAt, extendTrace } from '../../../engine/trace/trace-operations';
 import type { AppStore } from '../../../store';
 import { branchNumber } from '../../../store/branch-list';
@@ -239,7 +239,12 @@ function act({ store }: EmbedModel, action: unknown): void {
   const { run } = store.getState().session;
   const checked = validateActionForRun(action, run, store.frame().servers.length);
   if (!checked.ok) throw new Error(checked.error);
-  const done = store.act(checked.value);
+  const [asked, ...resets] = actionsOfRequest(run, store.time() + 1, checked.value);
+  if (resets.length > 0) {
+    store.actTogether([asked, ...resets], { setUp: resets });
+    return;
+  }
+  const done = store.act(asked);
   if (!done.ok) throw new Error(`This is not possible now: ${done.error}.`);
 }
 
