@@ -80,7 +80,12 @@ test('a few trials give the same numbers as in Node, in a file with parameters a
     await button(page, en.lab.export).click();
     const [picture] = await Promise.all([page.waitForEvent('download'), page.getByRole('menuitem', { name }).click()]);
     const bytes = readFileSync(await picture.path());
-    const inFile = ['seeds=77..80', ...(await page.locator('.plot__key li').allTextContents()), en.lab.shareAxis];
+    const inFile = [
+      'seeds=77..80',
+      en.lab.paperBehind,
+      ...(await page.locator('.plot__key li').allTextContents()),
+      en.lab.shareAxis,
+    ];
     if (name === 'SVG') for (const text of inFile) expect(bytes.toString()).toContain(text);
     else expect(bytes.subarray(1, 4).toString()).toBe('PNG');
   }

@@ -171,5 +171,14 @@ describe('summaries of trials', () => {
       outcomes[0].map(({ value, at }, i) => ({ seed: 7 + i, value, at })),
     );
     expect(JSON.stringify(resultsToJson(one, outcomes))).not.toContain('Infinity');
+    expect(text).not.toContain('unfinished');
+    expect(never).toContain('# unfinished: only 1 of 2 trials have run\n');
+  });
+
+  it('are saved with the names that numbers stand for, and each line’s own number of trials', () => {
+    const regions = '1=virginia 2=saoPaulo 3=ireland 4=tokyo 5=sydney';
+    const text = resultsToCsv(findExperiment('continents')!, []);
+    expect(text).toContain(`# values of leader: ${regions}\n# values of client: ${regions}\n`);
+    expect(resultsToCsv(FIGURE_16, [])).toContain('# line 150-150 electionMin=150 electionMax=150 trials=100\n');
   });
 });

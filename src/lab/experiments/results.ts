@@ -1,5 +1,9 @@
 /** Results of an experiment: the outcome of each trial, and their text formats. */
-import { group } from 'd3';
+import { group, sum } from 'd3';
+import { COMPARED_PROTOCOLS } from '../../content/protocols/comparison-runs';
+import { trialSetupOf } from './bases';
+import { AWS_REGIONS } from './bases/continents';
+import { READ_STRATEGIES } from './bases/reads';
 import {
   type Experiment,
   type ExperimentSeries,
@@ -8,6 +12,7 @@ import {
   fixedExperimentParameters,
   trialSeed,
 } from './experiment';
+import type { ExperimentParameterId } from './experiment-parameters';
 import { experimentMeasureById } from './measures';
 import type { TrialOutcome } from './run-trials';
 import { type SampleSummary, summarizeSample } from './statistics';
@@ -45,7 +50,9 @@ export function seriesSummaryValue({ measure }: Experiment, summary: SampleSumma
 /** One line per trial, after comment lines (#) that describe the experiment. Equal results give equal text. */
 export function resultsToCsv(experiment: Experiment, results: ExperimentResults): string {
   const { sweep } = experiment;
-  const head = [...resultsMetadataLines(experiment), ...leftOutLines(experiment, results)].map((text) => `# ${text}`);
+  const head = [...resultsMetadataLines(experiment, results), ...leftOutLines(experiment, results)].map(
+    (text) => `# ${text}`,
+  );
   const columns = [
     'line',
     ...(sweep === null ? [] : [sweep.parameter]),
@@ -89,20 +96,36 @@ export function resultsToJson(experiment: Experiment, results: ExperimentResults
   return { experiment: id, base, measure, unit: experimentUnit(experiment), trials, seed, lines };
 }
 
+const numbered = (names: readonly string[], first: number) => names.map((name, i) => `${first + i}=${name}`).join(' ');
+
+/** The parameters whose numbers stand for names. */
+const VALUE_NAMES: Partial<Record<ExperimentParameterId, string>> = {
+  leader: numbered(AWS_REGIONS, 1),
+  client: numbered(AWS_REGIONS, 1),
+  protocol: numbered(COMPARED_PROTOCOLS, 1),
+  reads: numbered(READ_STRATEGIES, 0),
+};
+
 /** What a reader needs to repeat the experiment. */
-export function resultsMetadataLines(experiment: Experiment): string[] {
+export function resultsMetadataLines(experiment: Experiment, results: ExperimentResults): string[] {
   const { id, base, measure, trials, seed } = experiment;
-  const [{ settings: all }] = experimentSeriesOf(experiment);
+  const series = experimentSeriesOf(experiment);
+  const [{ settings: all }] = series;
+  const [done, total] = [results.flat().length, sum(series, (line) => line.trials)];
   const fixed = fixedExperimentParameters(experiment).map((name) => `${name}=${all[name]}`);
   return [
     `raftarium experiment=${id} base=${base} measure=${measure} unit=${experimentUnit(experiment)}`,
     `trials=${trials} seeds=${seed}..${trialSeed(experiment, trials - 1)}, one for each trial, the same for all lines`,
+    ...(done < total ? [`unfinished: only ${done} of ${total} trials have run`] : []),
     `settings ${fixed.join(' ')}`,
     ...experiment.variants.map(
-      ({ id: name, settings }) =>
-        `line ${name}${Object.entries(settings)
+      ({ id: name, settings, trials: own = trials }) =>
+        `line ${name}${Object.entries({ ...settings, ...(own < trials && { trials: own }) })
           .map(([key, value]) => ` ${key}=${value}`)
           .join('')}`,
+    ),
+    ...trialSetupOf(base).parameters.flatMap((name) =>
+      name in VALUE_NAMES ? `values of ${name}: ${VALUE_NAMES[name]}` : [],
     ),
     'an empty value: the trial was left out, or it did not happen within the time that the run was watched',
   ];

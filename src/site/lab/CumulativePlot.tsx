@@ -37,6 +37,17 @@ export function CumulativePlot({ experiment, results, panel, width, height }: Pl
   const legend = (
     <>
       <PlotKey names={names} />
+      {scene.references.length > 0 && (
+        <p className="plot__note">
+          <KeySample>
+            <g style={{ stroke: 'var(--ink)', fill: 'var(--ink)' }}>
+              <path className="plot__paper" d="M-14 0H14" />
+              <circle className="plot__reading" r={3.5} stroke="none" />
+            </g>
+          </KeySample>
+          {texts.paperBehind}
+        </p>
+      )}
       {noted && (
         <p className="plot__note">
           <KeySample>

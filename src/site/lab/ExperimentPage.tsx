@@ -69,7 +69,7 @@ export function ExperimentPage({ preset, address }: { readonly preset: Experimen
       </div>
       <div className="lab-page__main">
         <ExperimentConclusion experiment={shown} results={results} />
-        <ExperimentRunControls runner={runner} state={state} disabled={!isSound} />
+        <ExperimentRunControls runner={runner} state={state} plotted={inPanel} disabled={!isSound} />
         <PlotPane experiment={shown} results={inPanel} panel={place} onPanel={setPanel} />
         <ExperimentFindings experiment={shown} results={results} />
         <ResultTable experiment={shown} results={inPanel} />

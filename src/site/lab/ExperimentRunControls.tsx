@@ -1,5 +1,6 @@
 import { type FocusEvent, useLayoutEffect, useRef, useState } from 'react';
 import { LAB_TEXTS, type LabTexts, type Texts, useTexts } from '../../i18n';
+import type { SeriesResult } from '../../lab';
 import { currentUrl } from '../../store/address/url-writer';
 import { Button, Icon, MenuButton, type MenuItem, onSingleClick } from '../../ui';
 import { CopyText } from '../../views/CopyLink';
@@ -9,12 +10,14 @@ import { downloadPlots, downloadResultsCsv } from './export-results';
 interface RunBarProps {
   readonly runner: ExperimentRunner;
   readonly state: ExperimentRunnerState;
+  /** The series in the chart on the screen. */
+  readonly plotted: readonly SeriesResult[];
   /** Whether a typed value is invalid, which prevents a run. */
   readonly disabled: boolean;
 }
 
 /** The progress of the experiment, with its controls. */
-export function ExperimentRunControls({ runner, state, disabled }: RunBarProps) {
+export function ExperimentRunControls({ runner, state, plotted, disabled }: RunBarProps) {
   const texts = useTexts(LAB_TEXTS);
   const { common } = useTexts();
   const { status, done, total } = state;
@@ -52,7 +55,7 @@ export function ExperimentRunControls({ runner, state, disabled }: RunBarProps) 
         {status !== 'running' && status !== 'paused' && done > 0 ? (
           <Button onClick={onSingleClick(runner.clear)}>{texts.startAnew}</Button>
         ) : null}
-        <ExportButton state={state} />
+        <ExportButton state={state} plotted={plotted} />
         <CopyText icon="share" text={texts.copyLink} copied={texts.copied} content={currentUrl} />
       </div>
     </div>
@@ -110,12 +113,22 @@ function statusText(state: ExperimentRunnerState, texts: LabTexts, common: Texts
   }
 }
 
-function ExportButton({ state: { experiment, results, done } }: { readonly state: ExperimentRunnerState }) {
+function ExportButton({ state: { experiment, results, done }, plotted }: Pick<RunBarProps, 'state' | 'plotted'>) {
   const texts = useTexts(LAB_TEXTS);
   const items = (): MenuItem[] => [
     { type: 'item', id: 'csv', label: 'CSV', onSelect: () => downloadResultsCsv(experiment, results) },
-    { type: 'item', id: 'svg', label: 'SVG', onSelect: () => void downloadPlots(experiment, texts, 'svg') },
-    { type: 'item', id: 'png', label: 'PNG', onSelect: () => void downloadPlots(experiment, texts, 'png') },
+    {
+      type: 'item',
+      id: 'svg',
+      label: 'SVG',
+      onSelect: () => void downloadPlots(experiment, results, plotted, texts, 'svg'),
+    },
+    {
+      type: 'item',
+      id: 'png',
+      label: 'PNG',
+      onSelect: () => void downloadPlots(experiment, results, plotted, texts, 'png'),
+    },
   ];
   if (done === 0) return null;
   return (

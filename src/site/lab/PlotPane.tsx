@@ -5,7 +5,6 @@ import { SegmentedControl, useSize } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { CumulativePlot } from './CumulativePlot';
 import { DotPlot } from './DotPlot';
-import { matchesPaperSetup } from './paper-comparison';
 import { chartCount } from './plot-labels';
 import type { PlotKind } from './plot-types';
 import { TrendPlot } from './TrendPlot';
@@ -49,7 +48,6 @@ export function PlotPane({ experiment, results, panel, onPanel }: PlotPaneProps)
           choices={[first, 'dots' as const].map((value) => ({ value, label: texts.view[value] }))}
           onChange={setView}
         />
-        {matchesPaperSetup(experiment) && shown === 'curves' ? <p className="quiet">{texts.paperBehind}</p> : null}
       </div>
       <div ref={box} className="plot-pane__box" style={{ minHeight: height }}>
         {width < 200 ? null : (

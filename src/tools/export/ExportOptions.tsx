@@ -190,7 +190,11 @@ function Pictures() {
     <section className="share-part">
       <h3>{texts.picture}</h3>
       <ImageExport draw={draw} />
-      <Checkbox label={texts.captioned} checked={isCaptioned} onChange={setCaptioned} />
+      <Checkbox
+        label={site !== null && place !== '' ? texts.captionedWithLink : texts.captioned}
+        checked={isCaptioned}
+        onChange={setCaptioned}
+      />
       <VideoExport prepare={prepare} />
     </section>
   );

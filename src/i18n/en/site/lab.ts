@@ -164,7 +164,10 @@ const inSentence = (text: string): string =>
 interface CaptionFacts {
   readonly title: string;
   readonly about: string;
-  readonly trials: number;
+  /** The fewest and the most trials that have run for a setting in the plot. */
+  readonly fewest: number;
+  readonly most: number;
+  readonly isUnfinished: boolean;
   readonly seed: number;
   readonly settings: readonly string[];
 }
@@ -222,8 +225,8 @@ export const labTexts = {
   /** Labels a line in the chart with its name and the value that varies. */
   lineAt: (name: string, value: string) => `${name}, ${inSentence(value)}`,
   /** The caption of an exported plot. */
-  caption: ({ title, about, trials, seed, settings }: CaptionFacts) =>
-    `${title} ${about} Each setting got ${formatNumber(trials)} simulated trials, starting with seed ${seed}. The other settings were: ${settings.map(inSentence).join('; ')}.`,
+  caption: ({ title, about, fewest, most, isUnfinished, seed, settings }: CaptionFacts) =>
+    `${title} ${about} ${isUnfinished ? 'The experiment is unfinished. So far, each setting has had' : 'Each setting got'} ${fewest < most ? `${formatNumber(fewest)} to ` : ''}${formatNumber(most)} simulated ${fewest === 1 && most === 1 ? 'trial' : 'trials'}, starting with seed ${seed}. The other settings were: ${settings.map(inSentence).join('; ')}.`,
   faults: {
     number: 'Enter a number.',
     whole: 'Enter a whole number.',

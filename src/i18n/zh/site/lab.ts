@@ -172,8 +172,8 @@ export const labTexts: typeof en = {
     unit in units ? `${value}${unit === 'percent' ? '' : SPACE}${units[unit as keyof typeof units]}` : String(value),
   parameterAt: (parameter, value) => `${parameter} ${value}`,
   lineAt: (name, value) => `${name}，${value}`,
-  caption: ({ title, about, trials, seed, settings }) =>
-    `${title} ${about}每组设置模拟 ${formatNumber(trials)} 次，随机种子从 ${seed} 开始。其余设置：${settings.join('；')}。`,
+  caption: ({ title, about, fewest, most, isUnfinished, seed, settings }) =>
+    `${title} ${about}${isUnfinished ? '实验尚未完成，目前' : ''}每组设置模拟了 ${fewest < most ? `${formatNumber(fewest)} 到 ` : ''}${formatNumber(most)} 次，随机种子从 ${seed} 开始。其余设置：${settings.join('；')}。`,
   faults: {
     number: '请输入一个数。',
     whole: '请输入一个整数。',
