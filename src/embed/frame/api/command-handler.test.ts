@@ -1,6 +1,9 @@
 import { expect, test, vi } from 'vitest';
 import { BUILT_IN_PROTOCOL_IDS } from '../../../engine/protocols/protocol-registry';
+import { runFromAnyText } from '../../../engine/scenario-text';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../../engine/share/embed-options';
+import { encodeRun } from '../../../engine/share/run-link';
+import type { Run } from '../../../engine/sim';
 import { openHostMessageQueue } from '../../protocol/host-message-queue';
 import { fetchEmbedContent } from '../content/load-content';
 import { createEmbedModel } from '../embed-model';
@@ -113,4 +116,19 @@ test('each action is reported once, even if nothing is drawn in between', async 
     crash(3),
   ]);
   expect(received.filter(({ type }) => type === 'raft:crash').map(({ server }) => server)).toEqual([1, 2, 3]);
+});
+
+test('timing that the host sets replaces a scenario’s timeouts', async () => {
+  const read = runFromAnyText('servers 3\ntimeout 400 to 800 ms\nelect S1', () => '');
+  const { run } = read.ok ? read.value : expect.fail();
+  const options = { ...EMBED_DEFAULTS, run: encodeRun(run as Run) };
+  const embed = createEmbedModel(visibility, options, await fetchEmbedContent(options));
+  embed.store.seek(100_000);
+  expect(embed.store.cluster().electionTimeouts).toHaveProperty('2');
+  const timing = { electionMin: 2_000_000, electionMax: 3_000_000, heartbeat: 50_000 };
+  await runEmbedCommand(embed, { type: 'act', action: { type: 'setTiming', timing } }, host);
+  const { electionTimeouts, hosts } = embed.store.cluster();
+  expect(electionTimeouts).toEqual({});
+  expect(hosts[1].electionAt).toBeGreaterThan(timing.electionMin);
+  embed.store.dispose();
 });
