@@ -13,8 +13,8 @@ import {
   simulateRaftRun,
   withRecordedAction,
 } from '../engine/sim';
+import { actionRefusalReason } from '../engine/trace/action-refusal';
 import { simulateRun } from '../engine/trace/trace-operations';
-import { actionRefusalReason } from './action-refusal';
 import { linkCodec } from './address/link-codec';
 
 const MS = MILLISECOND;

@@ -25,6 +25,7 @@ import {
   withBookmarks,
   withMove,
 } from '../engine/sim';
+import { actionRefusalReason } from '../engine/trace/action-refusal';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
 import { protocolSupportsAction } from '../engine/trace/supported-actions';
 import {
@@ -41,7 +42,6 @@ import {
 import type { RaftTrace, Trace } from '../engine/trace/trace-types';
 import { errorResult, okResult, type Result } from '../engine/utils';
 import { violationBetween } from '../steps/safety-status';
-import { actionRefusalReason } from './action-refusal';
 import { branchesOf, newlyOpened, type RunBranch, type RunSession, type ScenarioClimaxState } from './app-state';
 import {
   branchesAfterChange,

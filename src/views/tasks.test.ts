@@ -4,10 +4,10 @@ import { SCENARIOS } from '../content/scenarios';
 import { scenarioClimaxTime } from '../content/scenarios/scenario-climaxes';
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-definition';
 import type { AnyAction, AnyRun, Microseconds } from '../engine/sim';
+import { actionRefusalReason } from '../engine/trace/action-refusal';
 import { clusterAt, createTrace } from '../engine/trace/trace-operations';
 import { scenarioClimaxTexts as englishMoments } from '../i18n/en/core/scenarios';
 import { nonRaftProtocolTexts as english } from '../i18n/en/protocols/protocols';
-import { actionRefusalReason } from '../store/action-refusal';
 
 /** The first action that a task's text asks for. */
 function firstOf(task: string): AnyAction | null {

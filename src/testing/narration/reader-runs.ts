@@ -13,9 +13,9 @@ import {
   type SimulatedCluster,
   withActions,
 } from '../../engine/sim';
+import { actionRefusalReason } from '../../engine/trace/action-refusal';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { seededRandomBetween } from '../../engine/utils';
-import { actionRefusalReason } from '../../store/action-refusal';
 import { TEST_SEED } from '../seeded-sample';
 
 /** The length of each run. The reader does nothing in about the last 600 ms. */

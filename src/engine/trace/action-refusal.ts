@@ -1,6 +1,6 @@
 /** Decides whether an action makes sense now. A refused action is not recorded, and the user sees the reason. */
 
-import type { ServerId } from '../engine/cluster-model';
+import type { ServerId } from '../cluster-model';
 import {
   type AnyAction,
   type AnyCluster,
@@ -14,13 +14,12 @@ import {
   type ServerHost,
   WORLD_ACTION_TYPES,
   type WorldAction,
-} from '../engine/sim';
-import { type ActionRefusalReason, refuseUnlessChanged } from '../engine/trace/action-refusal-reasons';
-import type { ProtocolKit } from '../engine/trace/protocol-kit';
-import { isHealthy } from '../engine/trace/reach';
-import { protocolSupportsAction } from '../engine/trace/supported-actions';
-import { assertNever } from '../engine/utils';
-import type { LinkCodec } from './link-codec-type';
+} from '../sim';
+import { assertNever, type Result } from '../utils';
+import { type ActionRefusalReason, refuseUnlessChanged } from './action-refusal-reasons';
+import type { ProtocolKit } from './protocol-kit';
+import { isHealthy } from './reach';
+import { protocolSupportsAction } from './supported-actions';
 
 type KitActionRules = Pick<ProtocolKit, 'actions' | 'idle' | 'operations' | 'refuse'>;
 type AnyWorldAction = WorldAction<AnyProtocolTypes['operation']>;
@@ -39,7 +38,7 @@ export function actionRefusalReason(
   kit: KitActionRules,
   cluster: AnyCluster,
   action: AnyAction,
-  links: Pick<LinkCodec, 'validateAction'> | null,
+  links: { validateAction(action: AnyAction, servers: number): Result<unknown> } | null,
 ): ActionRefusalReason | null {
   if (!protocolSupportsAction(kit, action.type)) return 'noChange';
   if (action.type === 'clientRequest' && !kit.operations.includes(action.operation.type)) return 'onlyWrites';
