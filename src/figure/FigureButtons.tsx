@@ -81,6 +81,6 @@ function SandboxButtons({ player, selected, texts }: FigureButtonsProps) {
   const { trace, time } = useSyncExternalStore(player.subscribe, player.picture, player.picture);
   const frame = frameAt(trace, time);
   const writes = figureMovesAt(trace, frame, texts.stage.moves.words).filter(({ name }) => name === 'write');
-  const rest = player.isLive ? [] : [...writes, ...siteCrashesAt(frame)];
-  return <MoveButtons moves={[...serverMovesAt(frame, selected), ...rest]} player={player} texts={texts} />;
+  const rest = player.isLive ? [] : [...writes, ...siteCrashesAt(trace, frame)];
+  return <MoveButtons moves={[...serverMovesAt(trace, frame, selected), ...rest]} player={player} texts={texts} />;
 }

@@ -24,7 +24,7 @@ export function LiveControls({ player, texts }: LiveControlsProps) {
   const { isLooping: isRunning } = player.state();
   const { trace, view } = player.picture();
   const isInWords = view.without?.includes('keys') || undefined;
-  const rows = [figureMovesAt(trace, frame, texts.stage.moves.words, isInWords), siteCrashesAt(frame)];
+  const rows = [figureMovesAt(trace, frame, texts.stage.moves.words, isInWords), siteCrashesAt(trace, frame)];
   return (
     <div className="live">
       <Narration player={player} texts={texts} frame={frame} />

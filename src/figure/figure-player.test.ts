@@ -310,7 +310,7 @@ test('an action in a live cluster reuses the past instead of simulating it again
 
 test('crashing a site is one move, even with reduced motion', () => {
   const { player } = liveFigureOf(`${threeSites(['Virginia', 'Ohio', 'Oregon'])}\nelect S1\nfigure live`, true);
-  player.perform(...siteCrashesAt(player.frame())[0].actions);
+  player.perform(...siteCrashesAt(player.picture().trace, player.frame())[0].actions);
   const moves = movesOf(player.state().step.run).filter(({ isReaders }) => isReaders);
   expect(moves.map(({ actions, at, to }) => [actions.length, to - at])).toEqual([[2, 1]]);
 });

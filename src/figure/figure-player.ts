@@ -5,7 +5,7 @@ import { continueRun, type ScenarioError } from '../engine/scenario-text';
 import { type Action, lastActionTime, type Microseconds, type Run, withMove } from '../engine/sim';
 import type { Frame } from '../engine/trace/frame-types';
 import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
-import { crashOrRestart } from '../steps/cluster-actions';
+import { serverMoveAt } from '../steps/cluster-actions';
 import type { TextStep } from '../steps/scenario-steps';
 import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/standalone-playback';
 import { narratedStepIndex } from '../steps/step';
@@ -209,7 +209,8 @@ export class FigurePlayer {
   /** Whether the simulator's budget has stopped the cluster. */
   readonly isOverBudget = (): boolean => this.playback.limit() !== null;
 
-  readonly crashOrRestart = (server: ServerId): void => this.perform(...crashOrRestart(this.frame(), server).actions);
+  readonly crashOrRestart = (server: ServerId): void =>
+    this.perform(...serverMoveAt(this.playback.trace(), this.frame(), server, 'crash').actions);
 
   /**
    * Goes back to the author's step. Returns whether the reader had left it, which is always true for a live cluster.

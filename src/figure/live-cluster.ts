@@ -83,6 +83,6 @@ export function figureMovesAt(
 }
 
 /** The moves that crash or restart each site. */
-export function siteCrashesAt(frame: Frame): ClusterMove[] {
-  return frame.network.sites?.map((_, i) => siteMovesAt(frame, i)[0]) ?? [];
+export function siteCrashesAt(trace: Trace, frame: Frame): ClusterMove[] {
+  return frame.network.sites?.map((_, i) => siteMovesAt(trace, frame, i)[0]) ?? [];
 }

@@ -9,6 +9,7 @@ import { frameAt } from '../engine/trace/frame-at';
 import type { Frame } from '../engine/trace/frame-types';
 import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../i18n';
 import type { StagePart } from '../picture/stage/stage-view';
+import { SERVER_MOVES } from '../steps/cluster-actions';
 import { useAppState, useAppStore, useFrameSelector } from '../store';
 import { ByHand } from '../views/by-hand/ByHand';
 import type { HandOptions } from '../views/by-hand/moves-by-hand';
@@ -41,8 +42,6 @@ const partsHiddenByHand = ({ picture }: SlideStep): StagePart[] => [
   ...(['timers', 'clock', 'tallies', 'values'] as const),
 ];
 
-const SERVER_COMMANDS = ['crash', 'expireTimer', 'isolate', 'transfer', 'wipe'] as const;
-
 export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   const store = useAppStore();
   const { improvised } = useLectureState();
@@ -67,7 +66,7 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
     words: picture?.words,
     hasReads: task?.allows?.includes('read'),
   };
-  const commands = { server: SERVER_COMMANDS.filter(allows), message: [] };
+  const commands = { server: SERVER_MOVES.filter(allows), message: [] };
   const show = (next: LogTable) => {
     const compiled = compileScenario(textOfEdit(next, store.frame()));
     if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);

@@ -18,7 +18,7 @@ function offerAfter(lines: string, selected?: number): string {
 test.each([
   ['', undefined, 'Crash S1, Restart (notCrashed), Partition, Write'],
   ['', 3, 'Crash S3, Restart (notCrashed), Partition, Write'],
-  ['crash S1', undefined, 'Crash (notLeader), Restart S1, Partition, Write'],
+  ['crash S1', undefined, 'Crash (noLeader), Restart S1, Partition, Write'],
   ['crash S1\nelect S2', undefined, 'Crash S2, Restart S1, Partition, Write'],
   ['crash S2\ncrash S4', undefined, 'Crash S1, Restart S4, Partition, Write'],
   ['crash S2\ncrash S4', 2, 'Crash (crashed), Restart S2, Partition, Write'],

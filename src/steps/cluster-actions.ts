@@ -1,12 +1,17 @@
-/** Decides what a reader can do to a cluster right now. Every page draws its buttons, menus, and keys from here. */
+/**
+ * Lists the moves that a reader can make in a frame. Every page draws its buttons, menus, and keys from here, and
+ * `action-refusal.ts` decides which of them are possible.
+ */
 import type { ServerId } from '../engine/cluster-model';
-import { RUN_LIMITS } from '../engine/share/run-limits';
 import { type Action, groupsWithout, groupsWithSiteApart, linksBetween } from '../engine/sim';
 import { directedLinkIndex } from '../engine/sim/cluster-state';
+import { refusalInTrace } from '../engine/trace/action-refusal';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
 import type { Frame } from '../engine/trace/frame-types';
 import { minorityPartition } from '../engine/trace/minority-partition';
 import { isHealthy, isUp, leaderOrCandidate, leadersOf } from '../engine/trace/reach';
+import { protocolSupportsAction } from '../engine/trace/supported-actions';
+import { clusterAt } from '../engine/trace/trace-operations';
 import type { Trace } from '../engine/trace/trace-types';
 import type { Texts } from '../i18n';
 import { putX, requestByHand } from './requests-by-hand';
@@ -19,7 +24,7 @@ export interface ClusterMove {
   readonly target: ServerId | string | null;
   readonly actions: readonly Action[];
   /** Why the move is unavailable. */
-  readonly refusal?: ActionRefusalReason;
+  readonly refusal?: ActionRefusalReason | 'noLeader';
 }
 
 /** A move's label, which names no target while the move is unavailable, and its accessible name if that's longer. */
@@ -31,20 +36,52 @@ export function wordsOfMove({ name, target, refusal }: ClusterMove, { labels, in
 const keyOf = ({ name, target, refusal }: ClusterMove) => `${name} ${target} ${refusal}`;
 export const lookTheSame = (a: ClusterMove[], b: ClusterMove[]) => a.map(keyOf).join() === b.map(keyOf).join();
 
-export const moveOnServer = (
-  name: 'crash' | 'restart' | 'resume' | 'expireTimer' | 'isolate',
+/** Adds the engine's reason if it refuses every action of the move. It takes precedence over the move's own. */
+function checked(trace: Trace, { time }: Frame, move: ClusterMove): ClusterMove {
+  const cluster = clusterAt(trace, time);
+  const reasons = move.actions.map((action) => refusalInTrace(trace, cluster, action));
+  return { ...move, refusal: (reasons.every(Boolean) && reasons[0]) || move.refusal };
+}
+
+const moveOnServer = (
+  name: 'crash' | 'restart' | 'resume' | 'expireTimer' | 'isolate' | 'rejoin' | 'wipe',
   server: ServerId,
-  refusal?: ActionRefusalReason,
+  refusal?: ClusterMove['refusal'],
 ): ClusterMove => ({ name, target: server, actions: [{ type: name, server }], refusal });
 
-export const crashOrRestart = ({ servers }: Frame, id: ServerId): ClusterMove =>
-  moveOnServer(servers[id - 1].status === 'crashed' ? 'restart' : 'crash', id);
+/** The moves in a server's menu. `crash` restarts a crashed server, and `isolate` reconnects an isolated one. */
+export const SERVER_MOVES = ['crash', 'expireTimer', 'isolate', 'transfer', 'wipe'] as const;
+export type ServerMoveKind = (typeof SERVER_MOVES)[number];
+
+export function serverMoveAt(trace: Trace, frame: Frame, id: ServerId, kind: ServerMoveKind): ClusterMove {
+  const { status, role, isolated } = frame.servers[id - 1];
+  const leader = leadersOf(frame).at(0)?.id;
+  // The engine lets scripts expire these timers, but a leader would only send heartbeats, and a paused server nothing.
+  const idles = status === 'paused' ? status : role === 'leader' && trace.kit.needsLeader ? 'leadsAlready' : undefined;
+  const moves: Record<ServerMoveKind, ClusterMove> = {
+    crash: moveOnServer(status === 'crashed' ? 'restart' : 'crash', id),
+    expireTimer: moveOnServer('expireTimer', id, idles),
+    isolate: moveOnServer(isolated ? 'rejoin' : 'isolate', id),
+    transfer: {
+      name: 'transfer',
+      target: id,
+      actions: leader ? [{ type: 'transfer', server: leader, to: id }] : [],
+      refusal: leader ? undefined : 'noLeader',
+    },
+    wipe: moveOnServer('wipe', id),
+  };
+  return checked(trace, frame, moves[kind]);
+}
 
 /** Leaves the leader in a minority, or heals the network. */
-export const partitionOrHeal = (frame: Frame): ClusterMove =>
-  isHealthy(frame)
-    ? { name: 'partition', target: null, actions: [minorityPartition(frame)] }
-    : { name: 'heal', target: null, actions: [{ type: 'heal' }] };
+export const partitionOrHeal = (trace: Trace, frame: Frame): ClusterMove =>
+  checked(
+    trace,
+    frame,
+    isHealthy(frame)
+      ? { name: 'partition', target: null, actions: [minorityPartition(frame)] }
+      : { name: 'heal', target: null, actions: [{ type: 'heal' }] },
+  );
 
 interface ReadersChoices {
   readonly selected?: ServerId | null;
@@ -69,46 +106,58 @@ export function clusterMovesAt(
   const chosen = servers.find(({ id }) => id === selected);
   const crashed = servers.filter(({ status }) => status === 'crashed');
   const down = crashed.find((one) => one === chosen) ?? crashed.sort((a, b) => crashedAt(b.id) - crashedAt(a.id)).at(0);
-  const up = chosen ?? servers[leaderOrCandidate(frame) - 1];
-  // After a crash, Crash waits for a new leader instead of targeting some other server.
-  const waits = !chosen && down && !(up.role === 'leader' && up.term >= down.term);
-  const [newer, older] = leadersOf(frame).filter(isUp);
+  const leaders = leadersOf(frame);
+  const [newer, older] = leaders.filter(isUp);
+  const leader = newer ?? leaders.at(0);
+  const victim = (chosen ?? leader)?.id ?? leaderOrCandidate(frame);
+  // After a crash, Crash waits for a leader, so that a second click doesn't kill a follower.
+  const waits = !chosen && down && !leader;
   return [
-    moveOnServer('crash', up.id, up.status === 'crashed' ? 'crashed' : waits ? 'notLeader' : undefined),
-    moveOnServer('restart', (down ?? up).id, down ? undefined : 'notCrashed'),
-    partitionOrHeal(frame),
-    ...(older ? [older.id, newer.id] : [null]).map(
-      (target): ClusterMove => ({
-        name: 'write',
-        target,
-        actions: [requestByHand(trace, frame, clientFor(target), putX(value), target)],
-        refusal: frame.clients.length === 0 ? 'noClient' : undefined,
-      }),
-    ),
+    checked(trace, frame, moveOnServer('crash', victim, waits ? 'noLeader' : undefined)),
+    checked(trace, frame, moveOnServer('restart', down?.id ?? victim)),
+    partitionOrHeal(trace, frame),
+    ...(older ? [older.id, newer.id] : [null]).map((target) => {
+      const request = requestByHand(trace, frame, clientFor(target), putX(value), target);
+      return checked(trace, frame, { name: 'write', target, actions: [request] });
+    }),
   ];
 }
 
-/** The moves on one server, for a page that has no menu for it. */
-export function serverMovesAt(frame: Frame, id: ServerId): ClusterMove[] {
-  const { status, role } = frame.servers[id - 1];
+/** The main moves on one server, for a page that has no menu for it. */
+export function serverMovesAt(trace: Trace, frame: Frame, id: ServerId): ClusterMove[] {
+  const move = (kind: ServerMoveKind) => serverMoveAt(trace, frame, id, kind);
   return [
-    status === 'paused' ? moveOnServer('resume', id) : crashOrRestart(frame, id),
-    moveOnServer('expireTimer', id, status !== 'up' ? status : role === 'leader' ? 'leadsAlready' : undefined),
-    isHealthy(frame) ? moveOnServer('isolate', id) : partitionOrHeal(frame),
+    frame.servers[id - 1].status === 'paused' ? checked(trace, frame, moveOnServer('resume', id)) : move('crash'),
+    move('expireTimer'),
+    isHealthy(frame) ? move('isolate') : partitionOrHeal(trace, frame),
   ];
+}
+
+/** The groups of a partition after a site joins the servers that aren't in any, or else the largest group. */
+function groupsWithSiteBack(groups: readonly number[], site: readonly ServerId[]): ServerId[][] {
+  const others = groups.filter((_, i) => !site.includes(i + 1));
+  const sizeOf = (side: number) => others.filter((group) => group === side).length;
+  const joined = others.includes(0) ? 0 : others.sort((a, b) => sizeOf(b) - sizeOf(a))[0];
+  return groupsWithout(
+    groups.map((group) => (group === joined ? 0 : group)),
+    site,
+  );
 }
 
 /** The moves on the site at this position. The first one crashes what's left of it, or restarts it if all of its servers are down. */
-export function siteMovesAt({ servers, network }: Frame, at: number): ClusterMove[] {
+export function siteMovesAt(trace: Trace, frame: Frame, at: number): ClusterMove[] {
+  const { servers, network } = frame;
   const { groups, cuts, sites = [] } = network;
   const site = sites[at];
   const running = site.servers.filter((id) => servers[id - 1].status !== 'crashed');
   const [type, affected] = running.length > 0 ? (['crash', running] as const) : (['restart', site.servers] as const);
   const side = groups[site.servers[0] - 1];
-  const isApart = side > 0 && groups.every((group, i) => (group === side) === site.servers.includes(i + 1));
-  const sides = (isApart ? groupsWithout : groupsWithSiteApart)(groups, site.servers);
+  const isApart =
+    site.servers.length < servers.length &&
+    groups.every((group, i) => (group === side) === site.servers.includes(i + 1));
+  const sides = (isApart ? groupsWithSiteBack : groupsWithSiteApart)(groups, site.servers);
   const heals = sides.length === 0 && isHealthy({ network: { ...network, groups: [] } });
-  return [
+  const moves: ClusterMove[] = [
     { name: type, target: site.name, actions: affected.map((server) => ({ type, server })) },
     {
       name: isApart ? 'rejoin' : 'isolate',
@@ -121,11 +170,9 @@ export function siteMovesAt({ servers, network }: Frame, at: number): ClusterMov
       const name = links.every(({ from, to }) => cuts[directedLinkIndex(from, to)]) ? 'repair' : 'cut';
       return [{ name, target: other.name, actions: links.map((link) => ({ type: name, ...link })) }];
     }),
-    {
-      name: 'addServer',
-      target: site.name,
-      actions: [{ type: 'addServer', site: at }],
-      refusal: servers.length < RUN_LIMITS.serversMost ? undefined : 'tooManyServers',
-    },
+    { name: 'addServer', target: site.name, actions: [{ type: 'addServer', site: at }] },
   ];
+  return moves
+    .filter(({ actions }) => protocolSupportsAction(trace.kit, actions[0].type))
+    .map((move) => checked(trace, frame, move));
 }

@@ -35,9 +35,12 @@ export function requestByHand(
   const to = chosen ?? defaultRequestReceiver(trace, frame, client);
   const receiver = frame.servers[(to ?? frame.clients[client - 1]?.leader ?? 0) - 1];
   const leads = receiver?.role === 'leader' && receiver.status !== 'crashed';
-  if (leads && protocolSupportsAction(trace.kit, 'retryRequest'))
-    return { type: 'clientRequest', client, operation, to: receiver.id, once: true };
-  return { type: 'clientRequest', client, operation, to };
+  if (!leads || !protocolSupportsAction(trace.kit, 'retryRequest'))
+    return { type: 'clientRequest', client, operation, to };
+  // While the reader directs the cluster, a request left in flight would be lost if they crashed the leader next.
+  if (frame.isByHand && client === 1 && operation.type === 'put')
+    return { type: 'submit', server: receiver.id, operation };
+  return { type: 'clientRequest', client, operation, to: receiver.id, once: true };
 }
 
 /** The reader's writes all go to one key, so that each server shows the latest. */

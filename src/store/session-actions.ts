@@ -25,7 +25,7 @@ import {
   withBookmarks,
   withMove,
 } from '../engine/sim';
-import { actionRefusalReason } from '../engine/trace/action-refusal';
+import { refusalInTrace } from '../engine/trace/action-refusal';
 import type { ActionRefusalReason } from '../engine/trace/action-refusal-reasons';
 import { protocolSupportsAction } from '../engine/trace/supported-actions';
 import {
@@ -54,7 +54,7 @@ import {
 } from './branch-list';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
-import { finishExchange, playByHand } from './playback/play-by-hand';
+import { endOfExchange, finishExchange, playByHand } from './playback/play-by-hand';
 import {
   isClimaxTaskPending,
   isMotionReduced,
@@ -225,7 +225,7 @@ function playToAnswer(core: StoreInternals, waits: boolean): void {
 }
 
 /**
- * Why an action would be refused at the play head, or null. Recordings refuse everything.
+ * Why an action would be refused as the next move, or null.
  *
  * @param preparations the actions that would come just before it
  */
@@ -234,9 +234,12 @@ export function refusalReasonAtPlayhead(
   action: AnyAction,
   preparations: readonly AnyAction[] = [],
 ): ActionRefusalReason | null {
-  const { trace } = core.playhead;
-  if (isImportedRecording(trace)) return 'recorded';
-  return actionRefusalReason(trace.kit, clusterAfter(core, preparations), action, core.links);
+  return refusalInTrace(
+    core.playhead.trace,
+    clusterAfter(core, preparations, endOfExchange(core) ?? undefined),
+    action,
+    core.links,
+  );
 }
 
 /** What the cluster would be after these actions, by default at the play head. */

@@ -54,7 +54,7 @@ function makeMove(store: AppStore, move: typeof moveArbitrary extends fc.Arbitra
   else if ('site' in move)
     store.actTogether(
       sites
-        ? siteMovesAt(store.frame(), move.site % sites.length)[0].actions
+        ? siteMovesAt(store.getState().session.trace, store.frame(), move.site % sites.length)[0].actions
         : [1, 2].map((server) => ({ type: 'crash', server })),
     );
   else if ('roundTrip' in move)

@@ -5,7 +5,7 @@ import { useTexts } from '../i18n';
 import { boxOfMark } from '../picture/marks/mark-box';
 import type { Mark } from '../picture/marks/mark-types';
 import { siteMovesAt, wordsOfMove } from '../steps/cluster-actions';
-import { protocolSupportsAction, type UiCommandId, useAppStore } from '../store';
+import { type UiCommandId, useAppStore } from '../store';
 import { commandOfMove, makeMove } from '../store/commands/cluster-moves';
 import { Menu, menuItem, type Rect } from '../ui';
 
@@ -67,9 +67,9 @@ export interface SiteMenuProps extends OpenSite {
 export function SiteMenu({ site, sites, anchor, allows, onClose }: SiteMenuProps) {
   const store = useAppStore();
   const texts = useTexts().stage.moves;
-  const { kit } = store.getState().session.trace;
-  const items = siteMovesAt(store.frame(), site)
-    .filter((move) => allows(commandOfMove(move)) && protocolSupportsAction(kit, move.actions[0].type))
+  const { trace } = store.getState().session;
+  const items = siteMovesAt(trace, store.frame(), site)
+    .filter((move) => allows(commandOfMove(move)))
     .map((move) =>
       menuItem(wordsOfMove(move, texts).label, () => makeMove(store, move), { disabled: move.refusal !== undefined }),
     );

@@ -1,12 +1,11 @@
 import { useCallback } from 'react';
 import type { ServerId } from '../engine/cluster-model';
-import type { Frame } from '../engine/trace/frame-types';
 import { useTexts } from '../i18n';
 import { type ClusterMove, lookTheSame } from '../steps/cluster-actions';
 import { putX, unusedValue } from '../steps/requests-by-hand';
 import { useAppState, useAppStore, useFrameSelector } from '../store';
 import { clusterMovesOf, makeMove } from '../store/commands/cluster-moves';
-import { sendByHand, valuesByHand } from '../store/commands/send-by-hand';
+import { canSendByHand, sendByHand, valuesByHand } from '../store/commands/send-by-hand';
 
 /** The value that Write stores next. */
 export function useNextValue(): string {
@@ -14,10 +13,11 @@ export function useNextValue(): string {
   return useAppState((state) => unusedValue(valuesByHand(state), words));
 }
 
-/** Returns a function that writes the next value to the given server. */
-export function useExampleWrite(): (to: ServerId) => void {
+/** Returns a function that writes the next value to the given server, or undefined while that would be refused. */
+export function useExampleWrite(to: ServerId | null): (() => void) | undefined {
   const [store, value] = [useAppStore(), useNextValue()];
-  return (to) => sendByHand(store, putX(value), to);
+  const canWrite = useFrameSelector(useCallback(() => canSendByHand(store, putX(''), to), [store, to]));
+  return canWrite ? () => sendByHand(store, putX(value), to) : undefined;
 }
 
 /** The main moves at the play head, and a function that makes one. */
@@ -26,7 +26,7 @@ export function useClusterMoves() {
   const selection = useAppState(({ view }) => view.selection);
   const moves = useFrameSelector(
     // biome-ignore lint/correctness/useExhaustiveDependencies: the moves also depend on the selection.
-    useCallback((frame: Frame) => clusterMovesOf(store, '', frame), [store, selection]),
+    useCallback(() => clusterMovesOf(store), [store, selection]),
     lookTheSame,
   );
   // The buttons are redrawn only when their labels change, so a move's actions are worked out again when it's made.

@@ -58,6 +58,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     id,
     safetyPropertiesOf: ({ config }) => definition.createChecks(config.servers).map((check) => check.id),
     actions,
+    idle: definition.idle,
     refuse: definition.refuse,
     refusal: definition.refusal,
     operations: ['put'],

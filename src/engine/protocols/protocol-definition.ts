@@ -96,6 +96,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   stateOf(host: ServerHost<P>): Readonly<Record<string, unknown>>;
   /** The actions that only this protocol has. */
   readonly actions?: readonly string[];
+  readonly idle?: ProtocolKit['idle'];
   refuse?(cluster: SimulatedCluster<P>, action: P['action']): ActionRefusalReason | null;
   readonly refusal?: ProtocolKit['refusal'];
   /**

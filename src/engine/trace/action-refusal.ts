@@ -20,8 +20,11 @@ import { type ActionRefusalReason, refuseUnlessChanged } from './action-refusal-
 import type { ProtocolKit } from './protocol-kit';
 import { isHealthy } from './reach';
 import { protocolSupportsAction } from './supported-actions';
+import { isImportedRecording } from './trace-operations';
+import type { Trace } from './trace-types';
 
 type KitActionRules = Pick<ProtocolKit, 'actions' | 'idle' | 'operations' | 'refuse'>;
+type LinkRules = { validateAction(action: AnyAction, servers: number): Result<unknown> };
 type AnyWorldAction = WorldAction<AnyProtocolTypes['operation']>;
 type ServerAction = Extract<AnyWorldAction, { server: ServerId }>;
 type LinkAction = Extract<AnyWorldAction, { from: ServerId }>;
@@ -38,7 +41,7 @@ export function actionRefusalReason(
   kit: KitActionRules,
   cluster: AnyCluster,
   action: AnyAction,
-  links: { validateAction(action: AnyAction, servers: number): Result<unknown> } | null,
+  links: LinkRules | null,
 ): ActionRefusalReason | null {
   if (!protocolSupportsAction(kit, action.type)) return 'noChange';
   if (action.type === 'clientRequest' && !kit.operations.includes(action.operation.type)) return 'onlyWrites';
@@ -46,6 +49,10 @@ export function actionRefusalReason(
   const reason = isOfWorld(action) ? reasonAgainst(cluster, action) : refuseProtocolAction(kit, cluster, action);
   return reason ?? (isFaulty() ? 'outOfRange' : null);
 }
+
+/** Like `actionRefusalReason`, for a cluster of this trace. Recordings refuse everything. */
+export const refusalInTrace = (trace: Trace, cluster: AnyCluster, action: AnyAction, links: LinkRules | null = null) =>
+  isImportedRecording(trace) ? 'recorded' : actionRefusalReason(trace.kit, cluster, action, links);
 
 /** Checks a protocol-specific action. Only the protocol knows whether those make sense. */
 function refuseProtocolAction(

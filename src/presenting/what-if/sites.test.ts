@@ -33,7 +33,8 @@ test('a scenario that was taken over at its end still has its steps', () => {
 });
 
 test('a what-if keeps the round trips, and names the site that crashes', () => {
-  const run = withMove(slide.run as Run, slide.time + 1, siteMovesAt(frameOf(slide.run, slide.time), 0)[0].actions);
+  const [crash] = siteMovesAt(createTrace(slide.run as Run), frameOf(slide.run, slide.time), 0);
+  const run = withMove(slide.run as Run, slide.time + 1, crash.actions);
   const [first] = momentsOf(run, slide, story.steps);
   expect(first.says).toEqual([{ type: 'crashSite', site: 'Virginia' }]);
   expect(roundTripsIn(nextConsequence(run, slide, story.steps, first.at)!.run)).toEqual([12, 70, 50]);

@@ -4,13 +4,7 @@ import type { Action, Run } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { HOME_TEXTS, useTexts } from '../../i18n';
 import type { StageSelectionTarget } from '../../picture/stage/stage-types';
-import {
-  type ClusterMove,
-  clusterMovesAt,
-  crashOrRestart,
-  lookTheSame,
-  partitionOrHeal,
-} from '../../steps/cluster-actions';
+import { type ClusterMove, clusterMovesAt, lookTheSame, serverMoveAt } from '../../steps/cluster-actions';
 import {
   importLinkCodec,
   unusedNumber,
@@ -162,7 +156,8 @@ function Cluster({ isShared }: { readonly isShared: boolean }) {
   const deletedAt = saying?.type === 'replaced' ? narration?.at : undefined;
   const view = useMemo(() => ({ ...HOME_VIEW, deletedAt }), [deletedAt]);
   const select = (target: StageSelectionTarget | null) => {
-    if (target?.type === 'server') onMove(crashOrRestart(store.frame(), target.id));
+    if (target?.type === 'server')
+      onMove(serverMoveAt(store.getState().session.trace, store.frame(), target.id, 'crash'));
   };
   return (
     <section
@@ -182,7 +177,7 @@ function Cluster({ isShared }: { readonly isShared: boolean }) {
       </p>
       <div className="hero__next">
         <MoveButton move={next} onMove={onMove} />
-        <MoveButton move={network} onMove={() => onMove(partitionOrHeal(store.frame()))} />
+        <MoveButton move={network} onMove={() => onMove(movesAt(store.frame())[2])} />
         <WordField onWord={(word, key) => act(storeWordAction(word, key))} />
         <div className="hero__more">
           {demo.isRunning ? null : <ShareButton />}

@@ -3,6 +3,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import type { Action, AnyAction, HostStatus } from '../../engine/sim';
 import { protocolSupportsAction } from '../../engine/trace/supported-actions';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { type ServerMoveKind, serverMoveAt } from '../../steps/cluster-actions';
 import type { PanelId } from '../app-state';
 import type { UiCommand, UiCommandContext, UiCommandGroup } from './ui-command';
 
@@ -11,7 +12,7 @@ interface ActionEntry<Id extends string> {
   readonly id: Id;
   readonly keys?: readonly string[];
   readonly acts: UiCommand['acts'];
-  /** The action to run now, or null if the command has no target. */
+  /** The action to run now, or null if there's none, as when the command has no target. */
   action(context: UiCommandContext): AnyAction | null;
   state?(context: UiCommandContext): 0 | 1;
 }
@@ -77,20 +78,15 @@ const hasStatus = (context: UiCommandContext, status: HostStatus): 0 | 1 =>
 
 const isIsolated = (context: UiCommandContext): 0 | 1 => (serverView(context)?.isolated ? 1 : 0);
 
-/** Defines a toggle that runs the first action in state 0 and the second in state 1. */
-function opposites(
-  types: readonly ['crash' | 'pause' | 'isolate', 'restart' | 'resume' | 'rejoin'],
-  state: (context: UiCommandContext) => 0 | 1,
-) {
-  return {
-    acts: types,
-    state,
-    action: (context: UiCommandContext): Action | null => {
-      const id = commandTargetServer(context);
-      return id === null ? null : { type: types[state(context)], server: id };
-    },
+/** The action of a move on the target server, or null if the list of moves doesn't offer it now. */
+export const serverMove =
+  (kind: ServerMoveKind) =>
+  (context: UiCommandContext): Action | null => {
+    const { store } = context;
+    const view = serverView(context);
+    const move = view && serverMoveAt(store.getState().session.trace, store.frameToMove(), view.id, kind);
+    return move && !move.refusal ? move.actions[0] : null;
   };
-}
 
 function onMessage(type: 'drop' | 'duplicate' | 'deliver') {
   return {
@@ -151,24 +147,38 @@ const hasServer = (context: UiCommandContext): boolean => commandTargetServer(co
 
 export const serverUiCommands = [
   selectServer,
-  server({ id: 'crash', keys: ['c'], ...opposites(['crash', 'restart'], (c) => hasStatus(c, 'crashed')) }),
-  server({ id: 'freeze', keys: ['z'], ...opposites(['pause', 'resume'], (c) => hasStatus(c, 'paused')) }),
+  server({
+    id: 'crash',
+    keys: ['c'],
+    acts: ['crash', 'restart'],
+    state: (context) => hasStatus(context, 'crashed'),
+    action: serverMove('crash'),
+  }),
+  server({
+    id: 'freeze',
+    keys: ['z'],
+    acts: ['pause', 'resume'],
+    state: (context) => hasStatus(context, 'paused'),
+    action: (context) => {
+      const id = commandTargetServer(context);
+      return id === null ? null : { type: hasStatus(context, 'paused') ? 'resume' : 'pause', server: id };
+    },
+  }),
   server({
     id: 'expireTimer',
     keys: ['t'],
     acts: ['expireTimer'],
     action: (context) => {
-      const id = commandTargetServer(context);
-      if (id === null) return null;
+      const expire = serverMove('expireTimer')(context);
+      if (expire?.type !== 'expireTimer') return null;
       // While the run is paused, the server becomes a candidate at once, and the reader chooses whom it asks.
       const { store } = context;
-      const stand = { type: 'talk', server: id, to: null } as const;
+      const stand = { type: 'talk', server: expire.server, to: null } as const;
       const isPaused = store.isHeld() || store.frame().isByHand;
-      const stands = isPaused && store.refusal(stand) === null && store.frame().servers[id - 1].role !== 'leader';
-      return stands ? stand : { type: 'expireTimer', server: id };
+      return isPaused && store.refusal(stand) === null ? stand : expire;
     },
   }),
-  server({ id: 'isolate', keys: ['i'], ...opposites(['isolate', 'rejoin'], isIsolated) }),
+  server({ id: 'isolate', keys: ['i'], acts: ['isolate', 'rejoin'], state: isIsolated, action: serverMove('isolate') }),
   server({
     id: 'slowDisk',
     acts: ['setDisk'],

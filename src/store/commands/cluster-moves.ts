@@ -4,15 +4,16 @@ import type { AppStore } from '../app-store';
 import { addMember } from './protocol-commands';
 import { sendByHand } from './send-by-hand';
 
-export function clusterMovesOf(store: AppStore, value?: string, frame = store.frame()): ClusterMove[] {
+export function clusterMovesOf(store: AppStore, value?: string): ClusterMove[] {
   const { session, view } = store.getState();
   const selected = view.selection?.type === 'server' ? view.selection.id : null;
-  return clusterMovesAt(session.trace, frame, { selected, value, clientFor: () => session.client });
+  return clusterMovesAt(session.trace, store.frameToMove(), { selected, value, clientFor: () => session.client });
 }
 
 export function makeMove(store: AppStore, { actions, target }: ClusterMove): void {
   const [first] = actions;
-  if (first.type === 'clientRequest') sendByHand(store, first.operation, typeof target === 'number' ? target : null);
+  if (first.type === 'clientRequest' || first.type === 'submit')
+    sendByHand(store, first.operation, typeof target === 'number' ? target : null);
   else if (first.type === 'addServer') addMember({ store }, first);
   else if (actions.length === 1) store.act(first);
   else store.actTogether(actions);

@@ -3,7 +3,6 @@
  * they're kept out of that registry and load with the lecture or the help panel.
  */
 
-import { partitionOrHeal } from '../../steps/cluster-actions';
 import { clusterMovesOf, makeMove } from './cluster-moves';
 import { UI_COMMAND_REGISTRY, type UiCommandId, uiCommandById } from './registry';
 import { type KeyPress, unclaimedShortcutKey } from './shortcuts';
@@ -61,14 +60,14 @@ const PARTITION_NOW: LectureEntry = {
   id: 'partition',
   keys: ['p'],
   needs: 'heal',
-  enabled: () => true,
-  run: ({ store }) => makeMove(store, partitionOrHeal(store.frame())),
+  enabled: ({ store }) => !clusterMovesOf(store)[2].refusal,
+  run: ({ store }) => makeMove(store, clusterMovesOf(store)[2]),
 };
 
 /** With nothing selected, C crashes the leader if there is one, which is what a class usually asks about. */
 const CRASH: LectureEntry = {
   ...uiCommandById('crash'),
-  enabled: () => true,
+  enabled: ({ store }) => store.getState().view.selection !== null || !clusterMovesOf(store)[0].refusal,
   run: (context, key) => {
     const { store } = context;
     const [{ target }] = clusterMovesOf(store);

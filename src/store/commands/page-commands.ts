@@ -5,7 +5,7 @@ import { isImportedRecording } from '../../engine/trace/trace-operations';
 import { putX, unusedValue } from '../../steps/requests-by-hand';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
 import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
-import { readByHand, sendByHand, valuesByHand } from './send-by-hand';
+import { canSendByHand, readByHand, readOf, sendByHand, valuesByHand } from './send-by-hand';
 import type { UiCommand, UiCommandContext, UiCommandGroup } from './ui-command';
 
 const commandsOf =
@@ -64,7 +64,7 @@ const write: UiCommand<'write'> = {
   group: 'client',
   keys: ['w'],
   acts: ['clientRequest'],
-  enabled: (context) => clientOf(context) !== null,
+  enabled: ({ store }) => canSendByHand(store, putX('')),
   run: (context) => sendByHand(context.store, putX(unusedValue(valuesByHand(context.store.getState()), []))),
 };
 
@@ -76,10 +76,11 @@ const read = <Id extends 'read' | 'readHere'>(id: Id): UiCommand<Id> => ({
   group: 'client',
   keys: [],
   acts: ['clientRequest'],
+  operation: id === 'read' ? 'get' : 'read',
   enabled: (context) => {
-    const { trace } = context.store.getState().session;
-    const isPossible = trace.kit.operations.includes(id === 'read' ? 'get' : 'read') && !isImportedRecording(trace);
-    return isPossible && clientOf(context) !== null && (id === 'read' || commandTargetServer(context) !== null);
+    if (id === 'read') return canSendByHand(context.store, readOf('x', 'log'));
+    const server = commandTargetServer(context);
+    return server !== null && canSendByHand(context.store, readOf('x', 'stale'), server);
   },
   run: (context) =>
     id === 'read' ? readByHand(context.store, null) : readByHand(context.store, commandTargetServer(context), 'stale'),

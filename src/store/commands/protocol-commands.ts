@@ -2,8 +2,15 @@
 import { isMember, membersOf, type ServerId } from '../../engine/cluster-model';
 import { type Action, readersLastMove } from '../../engine/sim';
 import type { ServerView } from '../../engine/trace/frame-types';
+import { leadersOf } from '../../engine/trace/reach';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
-import { clusterCommand, commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
+import {
+  clusterCommand,
+  commandTargetServer,
+  defineActionCommand,
+  definePanelCommand,
+  serverMove,
+} from './cluster-commands';
 import type { UiCommandContext } from './ui-command';
 
 /**
@@ -11,10 +18,7 @@ import type { UiCommandContext } from './ui-command';
  * crashed. Null if there's none.
  */
 function leaderOf({ store }: Pick<UiCommandContext, 'store'>): ServerView | null {
-  return store
-    .frame()
-    .servers.filter(({ role, status }) => role === 'leader' && status !== 'crashed')
-    .reduce<ServerView | null>((best, one) => (best !== null && best.term >= one.term ? best : one), null);
+  return leadersOf(store.frameToMove()).at(0) ?? null;
 }
 
 const isIn = (leader: ServerView | null, id: ServerId | null): boolean =>
@@ -57,18 +61,10 @@ export function waitingJoin(context: Pick<UiCommandContext, 'store'>, id: Server
   return { server: id, isReady, perform };
 }
 
-function transferLeadership(context: UiCommandContext): Action | null {
-  const leader = leaderOf(context);
-  const to = commandTargetServer(context);
-  return leader === null || to === null ? null : { type: 'transfer', server: leader.id, to };
+function compact(context: UiCommandContext): Action | null {
+  const server = commandTargetServer(context);
+  return server === null ? null : { type: 'compact', server };
 }
-
-const onServer =
-  (type: 'compact' | 'wipe') =>
-  (context: UiCommandContext): Action | null => {
-    const server = commandTargetServer(context);
-    return server === null ? null : { type, server };
-  };
 
 /**
  * Returns 1 if a two-phase commit participant is set to vote no. It checks whether the action would change anything,
@@ -93,9 +89,9 @@ export const membershipUiCommands = [
       return server === null ? null : { type: 'refuse', server, refuses: refuses(context) === 0 };
     },
   }),
-  defineActionCommand('server', { id: 'transfer', keys: ['v'], acts: ['transfer'], action: transferLeadership }),
-  defineActionCommand('server', { id: 'compact', keys: ['Shift+c'], acts: ['compact'], action: onServer('compact') }),
-  defineActionCommand('server', { id: 'wipe', acts: ['wipe'], action: onServer('wipe') }),
+  defineActionCommand('server', { id: 'transfer', keys: ['v'], acts: ['transfer'], action: serverMove('transfer') }),
+  defineActionCommand('server', { id: 'compact', keys: ['Shift+c'], acts: ['compact'], action: compact }),
+  defineActionCommand('server', { id: 'wipe', acts: ['wipe'], action: serverMove('wipe') }),
   defineActionCommand('server', {
     id: 'membership',
     keys: ['u'],

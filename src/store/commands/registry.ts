@@ -33,9 +33,11 @@ export function uiCommandById(id: UiCommandId): UiCommand<UiCommandId> {
 
 /** Whether a command runs no actions, or at least one that the protocol supports. */
 export const commandSuitsProtocol = (
-  { acts }: Pick<UiCommand, 'acts'>,
-  kit: Pick<ProtocolKit, 'actions' | 'idle'>,
-): boolean => acts.length === 0 || acts.some((type) => protocolSupportsAction(kit, type));
+  { acts, operation }: Pick<UiCommand, 'acts' | 'operation'>,
+  kit: Pick<ProtocolKit, 'actions' | 'idle' | 'operations'>,
+): boolean =>
+  (operation === undefined || kit.operations.includes(operation)) &&
+  (acts.length === 0 || acts.some((type) => protocolSupportsAction(kit, type)));
 
 /** The commands of a group in display order. */
 export function uiCommandsInGroup(group: UiCommandGroup): readonly UiCommand<UiCommandId>[] {

@@ -27,6 +27,12 @@ export function sendByHand(store: AppStore, operation: Operation, chosen: Server
   return true;
 }
 
+/** Whether the selected client can send this request now. */
+export function canSendByHand(store: AppStore, operation: Operation, chosen: ServerId | null = null): boolean {
+  const { trace, client } = store.getState().session;
+  return store.refusal(requestByHand(trace, store.frameToMove(), client, operation, chosen)) === null;
+}
+
 export const waitingRequest = (store: AppStore, request: Request) => ({
   ...request,
   isReady: () => !isBlocked(store, request.client) && requestsInFlight(store).length === 0,
@@ -57,13 +63,10 @@ interface Request {
  */
 function send(store: AppStore, { client, operation, server }: Request, sequel?: 'waited'): boolean {
   const { session } = store.getState();
-  const request = requestByHand(session.trace, store.frame(), client, operation, server);
+  const request = requestByHand(session.trace, store.frameToMove(), client, operation, server);
   const { pending = [], interval } = store.frame().clients[client - 1] ?? {};
   const waiting = pending.at(-1);
   const to = request.type === 'clientRequest' && request.once ? request.to : null;
-  // While the reader directs the cluster, a request left in flight would be lost if they crashed the leader next.
-  if (to !== null && client === 1 && operation.type === 'put' && store.frame().isByHand)
-    return store.act({ type: 'submit', server: to, operation }, { sequel }).ok;
   const isBehind = to !== null && interval === 0 && waiting !== undefined && !waiting.once;
   if (!isBehind || logIndexOfOperation(store.frame().servers[to - 1].log, client, waiting.serial) > 0)
     return store.act(request, { sequel }).ok;

@@ -72,6 +72,8 @@ export interface UiCommand<Id extends string = string> {
   readonly keys: readonly string[];
   /** The simulator actions that this command can run. */
   readonly acts: readonly AnyAction['type'][];
+  /** The client operation that the command sends, if some protocols lack it. */
+  readonly operation?: string;
   /** The panel that the command opens. */
   readonly panel?: PanelId;
   /** Where the command works besides the sandbox. Commands that act on the cluster work in lectures by default. */

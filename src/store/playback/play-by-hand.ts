@@ -1,5 +1,7 @@
 /** Plays a move by hand, and stops while the cluster is still held. */
 import { type AnyAction, MILLISECOND, type Microseconds, PREVIEW_EVENTS } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame } from '../../engine/trace/frame-types';
 import { clusterAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { clamp } from '../../engine/utils';
@@ -35,8 +37,19 @@ export function playByHand(core: StoreInternals, action: AnyAction): void {
   if (!isExchange) finishPlayRequest(core);
 }
 
+/** The time at which the exchange that's playing ends, or null if there's none. The next move is made there. */
+export function endOfExchange({ playhead, playRequest, state }: StoreInternals): Microseconds | null {
+  const isExchanging = state.getState().playback.playing && clusterAt(playhead.trace, playhead.time).byHand;
+  return isExchanging && playRequest && Number.isFinite(playRequest.until) ? playRequest.until : null;
+}
+
+/** The frame that the next move acts on, which decides what the controls offer. */
+export function frameToMove(core: StoreInternals): Frame {
+  const end = endOfExchange(core);
+  return end === null ? core.publisher.frame() : frameAt(core.playhead.trace, end);
+}
+
 /** Jumps to the end of an exchange that's still playing, so that a quick next move doesn't cut it short. */
 export function finishExchange(core: StoreInternals): void {
-  const { trace, time } = core.playhead;
-  if (core.state.getState().playback.playing && clusterAt(trace, time).byHand) finishPlayRequest(core);
+  if (endOfExchange(core) !== null) finishPlayRequest(core);
 }

@@ -3,7 +3,6 @@ import type { Frame } from '../../engine/trace/frame-types';
 import { ableLeaderOf } from '../../engine/trace/reach';
 import { ALGORITHM_TEXTS, serverName, useTexts } from '../../i18n';
 import { useAppStore, useFrameSelector } from '../../store';
-import { useUiCommand } from '../../store/commands/command-hooks';
 import { Button } from '../../ui';
 import { useExampleWrite } from '../../views/useClusterMoves';
 
@@ -23,8 +22,7 @@ export function IdleOffer({ server, onActed }: IdleOfferProps) {
   const store = useAppStore();
   const words = useTexts(ALGORITHM_TEXTS);
   const leader = useFrameSelector(leaderOf);
-  const hasClient = useUiCommand('write', null).enabled;
-  const write = useExampleWrite();
+  const write = useExampleWrite(leader);
   const thenStep = (act: () => unknown) => () => {
     act();
     onActed();
@@ -34,7 +32,7 @@ export function IdleOffer({ server, onActed }: IdleOfferProps) {
       <p>{words.idle(server === null ? null : serverName(server), leader !== null)}</p>
       {leader !== null && (
         <p className="algorithm__links">
-          {hasClient && <Button onClick={thenStep(() => write(leader))}>{words.sendWrite}</Button>}
+          {write && <Button onClick={thenStep(write)}>{words.sendWrite}</Button>}
           <Button onClick={thenStep(() => store.act({ type: 'crash', server: leader }))}>{words.crashLeader}</Button>
         </p>
       )}

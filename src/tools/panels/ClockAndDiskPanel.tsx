@@ -1,6 +1,6 @@
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
-import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { protocolSupportsAction, useAppState, useAppStore, useFrameSelector } from '../../store';
 import { NumberSetting, RangeSetting } from './NumberSetting';
 import { MILLISECONDS_INPUT_RANGE, type NumberInputRange } from './number-input';
 
@@ -20,6 +20,7 @@ export function ClockAndDiskPanel() {
   const rate = useFrameSelector(({ servers }) => servers[server - 1]?.clockRate);
   const offset = useFrameSelector(({ servers }) => servers[server - 1]?.clockOffset);
   const disk = useFrameSelector(() => store.cluster().hosts[server - 1]?.disk);
+  const hasDisk = useAppState(({ session }) => protocolSupportsAction(session.trace.kit, 'setDisk'));
   if (rate === undefined || disk === undefined) return <p>{words.noServer}</p>;
   const clock = { type: 'setClock', server, rate, offset } as const;
   return (
@@ -38,11 +39,13 @@ export function ClockAndDiskPanel() {
         range={OFFSET}
         onChange={(to) => store.act({ ...clock, offset: to })}
       />
-      <RangeSetting
-        labels={[words.diskMin, words.diskMax]}
-        value={disk}
-        onChange={(latency) => store.act({ type: 'setDisk', server, latency })}
-      />
+      {hasDisk && (
+        <RangeSetting
+          labels={[words.diskMin, words.diskMax]}
+          value={disk}
+          onChange={(latency) => store.act({ type: 'setDisk', server, latency })}
+        />
+      )}
     </div>
   );
 }

@@ -7,7 +7,7 @@ import type { MessageField } from '../../engine/trace/protocol-kit';
 import { useTexts } from '../../i18n';
 import { ServerBadge } from '../../picture/marks/badges';
 import { type StageSelection, type UiCommandId, useAppState, useAppStore, useFrameSelector } from '../../store';
-import { uiCommandContextOf, useUiCommand } from '../../store/commands/command-hooks';
+import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { commandMenuItems } from '../../store/commands/command-menu-items';
 import { Button, Icon, MenuButton, onSingleClick } from '../../ui';
 import { itemsByHand } from '../by-hand/moves-by-hand';
@@ -40,8 +40,7 @@ function ServerCard({ id }: { readonly id: ServerId }) {
   const store = useAppStore();
   const texts = useTexts();
   const { app, common, stage } = texts;
-  const write = useExampleWrite();
-  const hasClient = useUiCommand('write', null).enabled;
+  const write = useExampleWrite(id);
   const state = useFrameSelector(
     useCallback((frame: Frame) => stateOf(frame, id), [id]),
     isSame,
@@ -63,7 +62,7 @@ function ServerCard({ id }: { readonly id: ServerId }) {
   );
   return (
     <Card target={{ type: 'server', id }} label={common.server(id)} title={title} fields={fields}>
-      <Button variant="primary" disabled={!hasClient} onClick={() => write(id)}>
+      <Button variant="primary" disabled={!write} onClick={write}>
         {app.few.writeHere}
       </Button>
       <MenuButton

@@ -24,6 +24,8 @@ const VIEWSTAMPED_REPLICATION_DEFINITION: ProtocolDefinition<ViewstampedTypes> =
   id: 'viewstamped-replication',
   create: createViewstampedReplication,
   firstDurable: () => ({}),
+  // Replicas keep nothing on disk.
+  idle: ['setDisk'],
   serverOf: (_, __, clock) => createReplica(clock),
   switches: VIEWSTAMPED_RULE_SWITCHES,
   modes: [],

@@ -23,6 +23,8 @@ export const clusterMoveTexts = {
     cut: naming('Cut the link to'),
     repair: naming('Repair the link to'),
     addServer: (): string => 'Add a server',
+    transfer: (): string => 'Make leader',
+    wipe: (): string => 'Wipe disk',
   },
   inFull: { partition: 'Partition the network', heal: 'Heal the network' },
   /** The values that Write stores in a cluster that holds words. */

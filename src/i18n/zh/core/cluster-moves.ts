@@ -22,6 +22,8 @@ export const clusterMoveTexts: typeof en = {
     cut: naming('切断到', '的链路'),
     repair: naming('修复到', '的链路'),
     addServer: () => '添加节点',
+    transfer: () => '设为领导者',
+    wipe: () => '清空磁盘',
   },
   inFull: { partition: '制造网络分区', heal: '恢复网络' },
   words: ['茶', '牛奶', '果酱', '蛋糕', '米饭', '鸡蛋', '饺子', '汤', '苹果', '花生', '玉米', '面条'],
