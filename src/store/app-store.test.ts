@@ -275,14 +275,11 @@ test('undo removes actions that came with a link', () => {
   expect(store.getState().session.branches).toMatchObject([{ run: whole }]);
 });
 
-test('undo ignores later actions of a link, and saves the original once', () => {
+test('undo takes out a link’s moves one by one, and saves the original once', () => {
   const { store } = createFakeEnvironment({ reduced: true });
   const actions = [50, 60, 90].map((at, i) => ({ at: at * MS, action: crash(i + 1) }));
   const whole = { ...run, actions };
   store.openRun(whole, 80 * MS);
-  store.undo();
-  expect(notice(store)?.type).toBe('nothingToUndo');
-  expect(store.getState().session.run).toBe(whole);
   store.seek(90 * MS);
   for (let left = 2; left >= 0; left--) {
     store.undo();
@@ -490,43 +487,31 @@ test('who drops a message of a paused run can drop the next, whatever the page i
   }
 });
 
-test('with few tools, an action on a paused run plays it up to what follows', async () => {
-  const { store, page } = paused(400 * MS);
+test('with reduced motion, an action on a paused run jumps to what follows', async () => {
+  const { store } = paused(400 * MS);
   const write = {
     type: 'clientRequest',
     client: 1,
     operation: { type: 'put', key: 'x', value: '1' },
     to: null,
   } as const;
-  store.setSettings({ motion: 'full' });
+  store.setSettings({ motion: 'reduce' });
   store.act(write);
-  expect(store.getState().playback.playing).toBe(false);
+  expect(store.frame().clients[0].pending).toHaveLength(1);
   store.undo();
   store.showOutcomes(true);
   store.act(write);
-  expect(store.getState().playback.playing).toBe(true);
-  expect(store.frame().clients[0].pending).toHaveLength(1);
-  for (let i = 0; i < 2000 && store.getState().playback.playing; i++) page.pass(50);
-  expect(store.getState().playback.playing).toBe(false);
-  expect(store.frame().clients[0].pending).toEqual([]);
+  expect([store.getState().playback.playing, store.frame().clients[0].pending]).toEqual([false, []]);
 
   const leader = () => store.frame().servers.find(({ role }) => role === 'leader')?.id ?? 0;
   const first = leader();
   store.act({ type: 'crash', server: first });
-  expect(store.getState().playback.playing).toBe(true);
-  for (let i = 0; i < 2000 && store.getState().playback.playing; i++) page.pass(50);
   expect([0, first]).not.toContain(leader());
 
   const follower = store.frame().servers.find(({ role, status }) => role === 'follower' && status === 'up')?.id ?? 0;
   store.act({ type: 'crash', server: follower });
-  expect(store.getState().playback.playing).toBe(true);
-  for (let i = 0; i < 2000 && store.getState().playback.playing; i++) page.pass(50);
-  expect(store.getState().playback.playing).toBe(false);
-
-  store.act({ type: 'setClients', interval: 100 * MS });
-  const since = store.time();
-  for (let i = 0; i < 2000 && store.time() < since + 2000 * MS; i++) page.pass(50);
-  expect(store.getState().playback.playing).toBe(true);
+  store.setSettings({ motion: 'full' });
+  store.play();
 
   // If the reader has paused, an action does not resume playback, even during a task.
   store.toggle();

@@ -76,7 +76,9 @@ const COMMANDS = {
   play: playback.play,
   pause: playback.pause,
   hold: playback.hold,
-  isHeld: ({ isHeld }: StoreInternals) => isHeld,
+  isHeld: playback.isHeld,
+  /** Whether the reader has paused or stepped since the run was opened or last played. */
+  hasReaderPaused: ({ isHeld }: StoreInternals) => isHeld,
   toggle: (core: StoreInternals) =>
     core.state.getState().playback.playing ? playback.hold(core) : playback.play(core),
   /** Moves the play head, simulating up to the new time if necessary. */
@@ -111,7 +113,7 @@ const COMMANDS = {
   setAuto: playback.setAutoSpeed,
   /** Switches to the next slower or faster speed. */
   changeRate: playback.stepPlaybackRate,
-  /** Sets whether an action on a paused run starts playback, up to the action's outcome. */
+  /** Turns on the sandbox's handling of actions on a paused run; see `isHeld`. */
   showOutcomes: (core: StoreInternals, shows: boolean) => {
     core.showsOutcomes = shows;
   },
@@ -130,7 +132,7 @@ const COMMANDS = {
   show: session.showRun,
   replaceRun: afterKeepingInHistory(session.replaceRun),
   amend: session.replaceRunKeepingPast,
-  newCluster: afterKeepingInHistory(session.openNewCluster),
+  newCluster: afterKeepingInHistory(session.startOver),
   setDisabledRules: session.setDisabledRules,
   showGroup: showRaftGroup,
   importRun,

@@ -15,6 +15,7 @@ import {
   lastActionTime,
   type Microseconds,
   type Move,
+  moveAt,
   PREVIEW_EVENTS,
   plannedBy,
   readersLastMove,
@@ -56,7 +57,10 @@ import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
 import { endOfExchange, finishExchange, playByHand } from './playback/play-by-hand';
 import {
+  hold,
   isClimaxTaskPending,
+  isHeld,
+  isInvited,
   isMotionReduced,
   pause,
   pauseAtScenarioClimax,
@@ -144,7 +148,7 @@ function recordMove(
   playhead.goal = null;
   const { session, playback } = core.state.getState();
   const { climax } = playback;
-  const isInvited = climax !== null && playhead.time >= climax.from && playhead.time <= climax.until;
+  const [wasInvited, wasHeld] = [isInvited(core), isHeld(core)];
   const isOnMessage = ['drop', 'deliver', 'duplicate'].includes(action.type);
   const resumes = isOnMessage && core.interruptedAt === playhead.time && !core.isHeld;
   core.interruptedAt = null;
@@ -186,7 +190,7 @@ function recordMove(
   // A run that was already paused stays paused after an action on a message, because the user may want to act on the
   // next one too.
   const waits =
-    core.isHeld ||
+    (wasHeld && !resumes) ||
     (!playback.playing && trace.head.byHand !== undefined) ||
     (!playback.playing && isOnMessage && !resumes);
   const hasTask = core.state.getState().view.task !== null;
@@ -194,7 +198,7 @@ function recordMove(
     core.showsOutcomes && !playback.playing && !resumes && !waits && (!hasTask || action.type === 'clientRequest');
   // A steady client load has no single outcome, and pausing would make it look stalled.
   const isSteady = action.type === 'setClients' && action.interval > 0;
-  const isAnswered = isInvited || isShown;
+  const isAnswered = wasInvited || isShown;
   if (BY_HAND_ACTION_TYPES.includes(action.type)) {
     patchAppState(core, 'playback', { climax: null });
     playByHand(core, action);
@@ -262,7 +266,7 @@ export function undo(core: StoreInternals): void {
   const move = undoableMove(core.state.getState().session);
   if (last?.onUndo) core.past.pop()?.onUndo?.();
   else if (last !== undefined) restore(core, last);
-  else if (move !== undefined && move.from <= core.playhead.time) takeOut(core, move);
+  else if (move !== undefined) takeOut(core, move);
   else showNotice(core, { type: 'nothingToUndo' });
 }
 
@@ -454,13 +458,25 @@ export function openNewCluster(
   playUnlessStill(core);
 }
 
+/** Like `openNewCluster`, but a reader who has paused stays paused, and can direct the first election. */
+export function startOver(
+  core: StoreInternals,
+  servers: number,
+  seed?: number | null,
+  setup?: NewClusterOptions,
+): void {
+  const wasHeld = isHeld(core);
+  openNewCluster(core, servers, seed, setup);
+  if (wasHeld) hold(core);
+}
+
 /**
  * Disables exactly these rules from the play head on. If the protocol can't change its rules while running, the run
  * restarts from the beginning instead. Other branches keep their rules.
  *
- * @param isInvited whether the scenario suggested this change, in which case its task stays visible during the replay
+ * @param isSuggested whether the scenario suggested this change, in which case its task stays visible during the replay
  */
-export function setDisabledRules(core: StoreInternals, off: readonly string[], isInvited = false): void {
+export function setDisabledRules(core: StoreInternals, off: readonly string[], isSuggested = false): void {
   const { session } = core.state.getState();
   if (protocolSupportsAction(session.trace.kit, 'setOptions')) {
     const [options, ...setUp] = actionsToTurnOff(
@@ -474,11 +490,11 @@ export function setDisabledRules(core: StoreInternals, off: readonly string[], i
     core,
     withRulesDisabled(session.run, off),
     0,
-    isInvited ? session.scenario : null,
+    isSuggested ? session.scenario : null,
     undoStackWithCurrent(core),
     { branches: session.branches, current: session.current, tree: session.tree },
   );
-  if (isInvited) patchAppState(core, 'playback', { climax: ALWAYS_ACTIVE_CLIMAX });
+  if (isSuggested) patchAppState(core, 'playback', { climax: ALWAYS_ACTIVE_CLIMAX });
   playUnlessStill(core);
 }
 
@@ -527,6 +543,10 @@ export function restoreFuture(core: StoreInternals, until: Microseconds): void {
  */
 function timeToAct({ playhead, state }: StoreInternals, { actions, bookmarks = [], config }: AnyRun): Microseconds {
   const { trace, time } = playhead;
+  // A move's tick on the slider leads to its first instant, where a move by hand has done nothing yet.
+  const begun = moveAt({ actions }, time);
+  const isReplaced = begun?.to === time && BY_HAND_ACTION_TYPES.includes(begun.actions[0].action.type);
+  if (isReplaced && bookmarks.every(({ at }) => at !== time)) return begun.from;
   let free = time === 0 || transitionAt(trace, time)?.at === time ? time + 1 : time;
   // Skip any times at which other Raft groups have an action, so that this action doesn't replace theirs.
   if (trace.run.actions.length < actions.length) while (actions.some(({ at }) => at === free)) free++;

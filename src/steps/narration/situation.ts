@@ -262,6 +262,8 @@ const TOLD: readonly ExplanationTopic[] = [
   'adoptConfiguration',
   'retryRequest',
   'sendSnapshot',
+  'talk',
+  'submit',
 ];
 
 function recentEvent(trace: Trace, { time }: Frame, since: Microseconds, action?: ActionOfRun): RecentEvent | null {

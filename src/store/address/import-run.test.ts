@@ -18,11 +18,10 @@ const write = {
 
 test.each(BUILT_IN_PROTOCOL_IDS)('%s: a saved run opens where an action leaves the reader', async (id) => {
   await loadProtocol(id);
-  const { store, page } = createFakeEnvironment();
+  const { store } = createFakeEnvironment({ reduced: true });
   store.openRun(emptyRun(id, 7, 5), 400 * MS);
   store.showOutcomes(true);
   store.act(write);
-  for (let i = 0; i < 2000 && store.getState().playback.playing; i++) page.pass(50);
   const { run } = store.getState().session;
   const saved = store.time();
   expect(store.frame().clients[0].pending).toEqual([]);

@@ -1,6 +1,7 @@
 /** Finds the events that Next and Previous stop at, which leave out idle heartbeats and repeated retries. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { AnyTransition, Microseconds, Transition } from '../../engine/sim';
+import { leaderSteppedDown, truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import { findTransitionAfter, findTransitionBefore } from '../../engine/trace/find-transitions';
 import { transitionAt } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
@@ -53,4 +54,11 @@ export function adjacentNotableTime(
   const isIdle = here?.at === time && !isNotable(here) && next(isWanted) === null;
   if (isIdle && only === null) return null;
   return findTransitionBefore(trace, time, isIdle ? isOwn : isWanted)?.at ?? 0;
+}
+
+/** The time at which a leader next or last steps down, or a message makes a server delete entries. */
+export function adjacentUpsetTime(trace: Trace, time: Microseconds, direction: TimeDirection): Microseconds | null {
+  const isUpset = (one: AnyTransition) =>
+    one.action === null && (leaderSteppedDown(one as Transition) || truncatedEntriesOf(one as Transition) !== null);
+  return (direction > 0 ? findTransitionAfter : findTransitionBefore)(trace, time, isUpset)?.at ?? null;
 }

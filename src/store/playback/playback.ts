@@ -26,7 +26,7 @@ import {
   syncStateWithPlayhead,
 } from '../store-internals';
 import { keepPlayheadInLoop } from './loop';
-import { adjacentNotableTime } from './notable-events';
+import { adjacentNotableTime, adjacentUpsetTime } from './notable-events';
 import { advancePlayhead, movePlayheadTo, simulateTowardSeekTarget } from './playhead';
 
 /**
@@ -202,6 +202,23 @@ export function hold(core: StoreInternals): void {
   core.isHeld = true;
 }
 
+/**
+ * Whether the reader's next action leaves playback paused. In the sandbox, it doesn't matter how playback came to be
+ * paused, unless a scenario or a task is waiting for that action. With reduced motion, nothing ever plays by itself, so
+ * an action jumps to its outcome unless the reader has asked to hold.
+ */
+export function isHeld(core: StoreInternals): boolean {
+  const { playback, view } = core.state.getState();
+  if (core.isHeld) return true;
+  return core.showsOutcomes && !playback.playing && !isMotionReduced(core) && !isInvited(core) && view.task === null;
+}
+
+/** Whether a scenario is waiting for the reader to try something at the play head. */
+export function isInvited({ state, playhead: { time } }: StoreInternals): boolean {
+  const { climax } = state.getState().playback;
+  return climax !== null && time >= climax.from && time <= climax.until;
+}
+
 /** Pauses at the given time and shows a notice that says why. */
 function stopAt(core: StoreInternals, time: Microseconds, why: NoticeContent): void {
   movePlayheadTo(core.playhead, time);
@@ -289,7 +306,9 @@ export function seekToAdjacentKeyMoment(core: StoreInternals, direction: TimeDir
   hold(core);
   const { trace, time } = core.playhead;
   const mark = direction < 0 ? keyMomentBefore(trace, time) : keyMomentAfter(trace, time);
-  if (mark !== null) seek(core, mark.at);
+  const upset = canShowAlgorithm(core.state.getState()) ? adjacentUpsetTime(trace, time, direction) : null;
+  const times = [mark?.at ?? [], upset ?? []].flat();
+  if (times.length > 0) seek(core, (direction < 0 ? Math.max : Math.min)(...times));
   else if (direction < 0) seek(core, 0);
   else
     showNotice(

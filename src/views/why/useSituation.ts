@@ -21,7 +21,7 @@ export function useSituation(inWords = false): NarratedSituation | null {
   const select = useCallback(
     (frame: Frame): NarratedSituation | null => {
       if (!hasSituations(trace)) return null;
-      const [jumps, isStepping] = [store.isMotionReduced(), store.isHeld()];
+      const [jumps, isStepping] = [store.isMotionReduced(), store.hasReaderPaused()];
       return narrateSituation(trace, frame, { ...narration, isOwn, inWords, jumps, isStepping, hasVariables });
     },
     [store, trace, narration, isOwn, inWords, hasVariables],
