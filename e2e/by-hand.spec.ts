@@ -2,7 +2,7 @@
 import type { Locator } from '@playwright/test';
 import { encodeRun } from '../src/engine/share/run-link';
 import { ANY, describeServer, en, startingWith } from '../src/testing/wording';
-import { beginDrag, drag, swipe } from './drag.ts';
+import { beginDrag, centerOf, drag, swipe } from './drag.ts';
 import {
   descriptionOf,
   emulateReducedMotion,
@@ -23,7 +23,7 @@ for (const hasTouch of [false, true])
   test.describe(hasTouch ? 'on a phone @slow' : 'on a laptop', () => {
     test.use({ hasTouch, ...(hasTouch && { viewport: { width: 390, height: 664 } }) });
 
-    test('Figure 8 takes at most 22 gestures', async ({ page }) => {
+    test('Figure 8 takes at most 18 gestures', async ({ page }) => {
       await openPage(page, '#play');
       await expect(page.getByText(byHand.hint)).toBeVisible();
       const first = await serverIdOf(serversInState(page, 'leader'));
@@ -39,15 +39,14 @@ for (const hasTouch of [false, true])
         gestures++;
         await (hasTouch ? swipe : drag)(page, from, to, words);
       };
-      const restart = async (id: number) => {
-        await press(serverLocator(page, id));
-        await press(page.locator('.selection-card [data-crash]'));
-      };
+      const restart = (id: number) => press(button(byHand.restartServer(id)));
       const lastEntries = () => Promise.all([s1, s2, s3, s5].map(async (id) => (await entriesOf(page, id)).at(-1)));
       const [tea, milk] = en.stage.moves.words.map((word) => `x←${word}`);
 
-      await press(button(transport.pause));
+      const { width, height } = (await button(byHand.write(s1)).boundingBox()) ?? { width: 0, height: 0 };
+      expect(Math.round(Math.min(width, height))).toBeGreaterThanOrEqual(hasTouch ? 44 : 24);
       await press(button(byHand.write(s1)));
+      await expect(button(transport.play)).toBeVisible();
       await talk(s1, s2, byHand.send(s2));
       await press(button(en.move.crash(s1)));
       await talk(s5, s3, byHand.stand(s3, 2));
@@ -55,7 +54,7 @@ for (const hasTouch of [false, true])
       await press(button(byHand.write(s5)));
       await press(button(en.move.crash(s5)));
       await restart(s1);
-      await talk(s1, s3, byHand.stand(s3, 2));
+      await talk(s1, s3, en.board.warnings.won(s5, 2));
       await talk(s1, s3, byHand.stand(s3, 3));
       await talk(s1, s2, byHand.ask(s2));
       await talk(s1, s3, byHand.send(s3));
@@ -73,7 +72,7 @@ for (const hasTouch of [false, true])
       const ticks = page.getByRole('toolbar', { name: en.tables.timeline.moments }).getByRole('button');
       await expect(ticks.first()).toHaveAccessibleName(new RegExp(en.playback.ticks.request(tea, `S${s1}`)));
       await expect(ticks.last()).toHaveAccessibleName(new RegExp(moves.send(`S${s5}`, `S${s2}`)));
-      expect(gestures).toBeLessThanOrEqual(22);
+      expect(gestures).toBeLessThanOrEqual(18);
     });
   });
 
@@ -122,4 +121,38 @@ test('an embed’s permissions apply to the drag and to + @slow', async ({ page 
   await drag(page, leader, follower, byHand.send(follower));
   await expect(page.getByRole('button', { name: transport.play, exact: true })).toBeVisible();
   await expect(write).toBeHidden();
+});
+
+test.describe('with a finger @slow', () => {
+  test.use({ hasTouch: true, viewport: { width: 390, height: 664 } });
+
+  test('an embed leaves a vertical swipe to the page, and a second finger cancels a drag', async ({ page }) => {
+    await emulateReducedMotion(page);
+    await page.goto(`embed.html?run=${encodeRun(quietRun(3, 3))}&t=10`);
+    await page.setContent(`<iframe src="${page.url()}" width="370" height="600"></iframe><p style="height: 200vh">`);
+    const embed = page.frameLocator('iframe');
+    const arrow = embed.locator('.board-handles__arrow');
+    await embed.locator('[data-server="1"] .hit').tap();
+    await embed.locator('.board-handles').waitFor({ state: 'attached' });
+    const session = await page.context().newCDPSession(page);
+    const touch = (type: 'touchStart' | 'touchMove' | 'touchEnd', ...points: { x: number; y: number }[]) =>
+      session.send('Input.dispatchTouchEvent', { type, touchPoints: points.map((point, id) => ({ ...point, id })) });
+    const swipeUp = async (id: number) => {
+      const { x, y } = await centerOf(embed, id);
+      await touch('touchStart', { x, y });
+      for (const dy of [20, 40, 60]) await touch('touchMove', { x, y: y - dy });
+      return { x, y: y - 60 };
+    };
+
+    const finger = await swipeUp(1);
+    await expect(arrow).toBeAttached();
+    await touch('touchStart', finger, await centerOf(embed, 3));
+    await touch('touchEnd');
+    await expect(arrow).not.toBeAttached();
+    expect(await page.evaluate(() => scrollY)).toBe(0);
+
+    await swipeUp(2);
+    await expect.poll(() => page.evaluate(() => scrollY)).toBeGreaterThan(0);
+    await expect(arrow).not.toBeAttached();
+  });
 });

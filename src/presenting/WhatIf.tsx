@@ -12,7 +12,7 @@ import type { StagePart } from '../picture/stage/stage-view';
 import { SERVER_MOVES } from '../steps/cluster-actions';
 import { useAppState, useAppStore, useFrameSelector } from '../store';
 import { ByHand } from '../views/by-hand/ByHand';
-import type { HandOptions } from '../views/by-hand/moves-by-hand';
+import type { HandOptions } from '../views/by-hand/hand-on-store';
 import { LiveStage, type LiveStageProps } from '../views/LiveStage';
 import { StageMenu, type StageMenuState } from '../views/StageMenu';
 import { useSiteMenus } from '../views/useSiteMenus';
@@ -90,7 +90,7 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
         overlay={(layout, columns, marks) => (
           <>
             {editor.overlay(layout, columns)}
-            <ByHand layout={layout} columns={columns} marks={marks} {...hand} />
+            <ByHand layout={layout} columns={columns} marks={marks} isPuzzle={task !== undefined} {...hand} />
             {sites.overlay(layout, columns, marks)}
           </>
         )}

@@ -21,7 +21,7 @@ import type { StoreEnvironment } from './environment-types';
 import { createNewClusterRun, SERVER_COUNT_RANGE } from './new-cluster-run';
 import type { FrameListener, FramePublisher } from './playback/frame-publisher';
 import { beginLoop, endLoop, setPlaybackLoop } from './playback/loop';
-import { frameToMove } from './playback/play-by-hand';
+import { finishExchange, frameToMove } from './playback/play-by-hand';
 import * as playback from './playback/playback';
 import { raftGroupStates, raftGroupTraces, showRaftGroup } from './raft-groups';
 import * as session from './session-actions';
@@ -71,6 +71,7 @@ const COMMANDS = {
   /** Why the action would be refused now, or null. */
   refusal: session.refusalReasonAtPlayhead,
   frameToMove,
+  finishExchange,
   isMotionReduced: playback.isMotionReduced,
 
   play: playback.play,

@@ -3,7 +3,7 @@ import { type StageSelection, type UiCommandId, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
 import { commandMenuItems } from '../store/commands/command-menu-items';
 import { Menu, type MenuItem, type Rect } from '../ui';
-import { type HandOptions, itemsByHand } from './by-hand/moves-by-hand';
+import { type HandOptions, itemsByHand } from './by-hand/hand-on-store';
 
 export interface StageMenuState {
   readonly target: StageSelection;

@@ -108,6 +108,10 @@ export function StageDrawing(props: StageDrawingProps) {
     mark.message !== undefined && layout.seats.some((seat) => distance(seat, mark) < Math.max(layout.r, 25));
   const reachOf = ({ type, opacity }: Mark) =>
     onSelect === undefined || opacity === 0 ? 'none' : type === 'server' || animation === null ? 'keyboard' : 'pointer';
+  const cancel = () => {
+    cutting.onPointerCancel();
+    events.onPointerCancel();
+  };
   return (
     // biome-ignore lint/a11y/useSemanticElements: SVG has no element for a group of buttons.
     <svg
@@ -120,15 +124,14 @@ export function StageDrawing(props: StageDrawingProps) {
       aria-label={texts.name}
       {...events}
       onClickCapture={cutting.onClickCapture}
-      onPointerDown={(event: PointerEvent) => cutting.onPointerDown(event) || events.onPointerDown(event)}
+      onPointerDown={(event: PointerEvent) =>
+        event.isPrimary ? cutting.onPointerDown(event) || events.onPointerDown(event) : cancel()
+      }
       onPointerMove={(event: PointerEvent) =>
         cutting.onPointerMove(event) ? events.onPointerCancel() : events.onPointerMove(event)
       }
       onPointerUp={() => cutting.onPointerUp() || events.onPointerUp()}
-      onPointerCancel={() => {
-        cutting.onPointerCancel();
-        events.onPointerCancel();
-      }}
+      onPointerCancel={cancel}
     >
       {marks.map((mark) => (
         <MarkView

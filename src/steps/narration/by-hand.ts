@@ -93,7 +93,7 @@ function ofMove(trace: Trace, frame: Frame, recorded: ActionOfRun): ByHand | nul
   if (action.type === 'submit') {
     if (isReadOperation(action.operation))
       return isOver ? told([outcomeOf({ type: 'read', server: from }, record)]) : null;
-    const accepted = transitions.find(({ server, rules }) => server === from && rules.includes('acceptCommand'));
+    const accepted = transitions.findLast(({ server, rules }) => server === from && rules.includes('acceptCommand'));
     return accepted?.after ? told([{ type: 'write', server: from, word: wordOf(accepted.after.log) }]) : null;
   }
   const { to } = action;

@@ -64,16 +64,46 @@ interface Request {
 function send(store: AppStore, { client, operation, server }: Request, sequel?: 'waited'): boolean {
   const { session } = store.getState();
   const request = requestByHand(session.trace, store.frameToMove(), client, operation, server);
-  const { pending = [], interval } = store.frame().clients[client - 1] ?? {};
-  const waiting = pending.at(-1);
+  if (request.type === 'submit') return submitInOrder(store, request, sequel);
   const to = request.type === 'clientRequest' && request.once ? request.to : null;
-  const isBehind = to !== null && interval === 0 && waiting !== undefined && !waiting.once;
-  if (!isBehind || logIndexOfOperation(store.frame().servers[to - 1].log, client, waiting.serial) > 0)
-    return store.act(request, { sequel }).ok;
-  const retry: Action = { type: 'retryRequest', client, to };
+  const [retry] = to === null ? [] : retryOfEarlier(store, client, to);
+  if (retry === undefined) return store.act(request, { sequel }).ok;
   const [second, first] = allMessagesInFlight(store.clusterAfter([retry, request])).sort((a, b) => b.key - a.key);
   const hurry: Action[] = first && second.arrivesAt <= first.arrivesAt ? [{ type: 'deliver', message: first.key }] : [];
   return store.act(request, { setUp: [retry, ...hurry], sequel }).ok;
+}
+
+/** Sends a client's last request to this leader, if that request is still looking for one. */
+function retryOfEarlier(store: AppStore, client: number, to: ServerId): Action[] {
+  const { clients, servers } = store.frame();
+  const { pending = [], interval } = clients[client - 1] ?? {};
+  const waiting = pending.at(-1);
+  const seeks = interval === 0 && waiting !== undefined && !waiting.once;
+  const isMissing = seeks && logIndexOfOperation(servers[to - 1].log, client, waiting.serial) <= 0;
+  return isMissing ? [{ type: 'retryRequest', client, to }] : [];
+}
+
+type Submit = Extract<Action, { type: 'submit' }>;
+
+/** Pauses and hands a request to a leader at once. Earlier requests reach the leader first, even the queued ones. */
+export function submitByHand(store: AppStore, submit: Submit): void {
+  store.finishExchange();
+  store.hold();
+  const queued = waitingRequests(store.getState()).filter(({ at }) => at <= store.time());
+  if (queued.length > 0) store.restoreWaiting(store.getState().session.waiting.filter((one) => !queued.includes(one)));
+  for (const { perform } of queued) perform();
+  submitInOrder(store, submit);
+}
+
+function submitInOrder(store: AppStore, submit: Submit, sequel?: 'waited'): boolean {
+  // A request in flight may arrive during the exchange that's playing.
+  store.finishExchange();
+  const retry = retryOfEarlier(store, store.getState().session.client, submit.server);
+  const deliveries = allMessagesInFlight(store.clusterAfter(retry))
+    .filter(({ packet, dropReason }) => packet.type === 'ClientRequest' && packet.to === submit.server && !dropReason)
+    .sort((a, b) => a.key - b.key)
+    .map(({ key }): Action => ({ type: 'deliver', message: key }));
+  return store.act(submit, { setUp: [...retry, ...deliveries], sequel }).ok;
 }
 
 /** Reads go through the log like a write, or use one of the faster modes. */

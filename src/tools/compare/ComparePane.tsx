@@ -136,7 +136,9 @@ function Side({ runs, side }: SideProps) {
           view={sideView(runs, side, frame)}
           broken={latestViolationAt(trace, frame.time)}
           {...(!runs.nearMiss && { selection, ...gestures, ...handlers })}
-          overlay={(layout, columns, marks) => isOwn && <ByHand layout={layout} columns={columns} marks={marks} />}
+          overlay={(layout, columns, marks) =>
+            isOwn && <ByHand layout={layout} columns={columns} marks={marks} keepsButtons />
+          }
           {...(!runs.nearMiss && !isOwn && { onSelect: select, onMenu: openMenu })}
         />
       </div>

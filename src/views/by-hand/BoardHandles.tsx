@@ -1,21 +1,17 @@
-/** The controls that are drawn over the stage: a drag handle on each server, and a + button after each leader's log. */
+/** The controls that are drawn over the stage: drag handles, each leader's + button, and Restart buttons. */
 import './board-handles.css';
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { BoardMove } from '../../engine/board';
 import type { ServerId } from '../../engine/cluster-model';
+import { clamp } from '../../engine/utils';
 import { useTexts } from '../../i18n';
 import type { Mark } from '../../picture/marks/mark-types';
-import {
-  estimateTextWidth,
-  interpolatePoint,
-  type Point,
-  type QuadraticCurve,
-  toward,
-} from '../../picture/primitives/geometry';
+import { type Box, interpolatePoint, type Point, type QuadraticCurve, toward } from '../../picture/primitives/geometry';
 import { arrowHeadPath, curvePath } from '../../picture/primitives/svg-paths';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import { reachOf } from '../../picture/stage/pointer/server-at';
 import type { LogColumns } from '../../picture/table/log-columns';
+import { restartHandleBox } from './restart-handle-box';
 import type { BoardGesture } from './useBoardGesture';
 import { useServerDrag } from './useServerDrag';
 import { writeHandleBox } from './write-handle-box';
@@ -30,10 +26,14 @@ export interface BoardHandlesProps {
   readonly canSend: (id: ServerId) => boolean;
   /** The leaders that get a + button, and where their logs end. */
   readonly writable: readonly { readonly id: ServerId; readonly lastIndex: number }[];
+  /** The servers that get a Restart button. */
+  readonly restartable?: readonly ServerId[];
+  /** In an embed, only the selected server takes a vertical swipe from the page. */
+  readonly selected?: ServerId | null;
   /** Makes each server a button with this name. Leave it out where clicking a server does something else. */
   readonly tapLabelOf?: (id: ServerId) => string;
-  /** Shown beside the arrow. */
-  readonly label?: string | null;
+  /** Draws a label beside the arrow. */
+  readonly label?: (way: QuadraticCurve) => ReactNode;
   /** A move to suggest. */
   readonly guide?: BoardMove | null;
   /**
@@ -44,9 +44,10 @@ export interface BoardHandlesProps {
 
 export function BoardHandles(props: BoardHandlesProps) {
   const { layout, columns, marks, gesture, canSend, writable, tapLabelOf, label, guide, isPlaying } = props;
+  const { restartable = [], selected } = props;
   const { byHand } = useTexts().app;
   const group = useRef<SVGGElement>(null);
-  const pointer = useServerDrag(group, { layout, gesture, canSend });
+  const pointer = useServerDrag(group, { layout, gesture, canSend, selected });
   const { from, to } = gesture;
   const lookOf = (id: ServerId) => {
     if (from === null)
@@ -89,7 +90,7 @@ export function BoardHandles(props: BoardHandlesProps) {
       {writable.map(({ id, lastIndex }) => {
         if (layout.logs === null || !layout.seating.includes(id)) return null;
         const box = writeHandleBox({ layout, columns, marks }, id, lastIndex);
-        if (layout.machines && box.x + box.width > layout.machines.left) return null;
+        if (layout.machines && box.x + box.width > layout.machines.start) return null;
         const isGuided = guide?.type === 'write' && guide.server === id;
         return (
           <Handle
@@ -97,7 +98,8 @@ export function BoardHandles(props: BoardHandlesProps) {
             label={byHand.write(id)}
             onPress={() => gesture.make({ type: 'write', server: id })}
           >
-            <g className={`board-handles__write${isGuided ? ' is-target' : ''}`}>
+            <TouchTarget box={box} layout={layout} awayFrom={layout.seats[id - 1]} />
+            <g className={`board-handles__button${isGuided ? ' is-target' : ''}`}>
               <title>{byHand.write(id)}</title>
               <rect {...box} rx={6} />
               <path d={`M${box.x + box.width / 2 - 7} ${box.y + box.height / 2}h14m-7 -7v14`} />
@@ -105,7 +107,32 @@ export function BoardHandles(props: BoardHandlesProps) {
           </Handle>
         );
       })}
-      {way && label && <Label text={label} way={way} layout={layout} />}
+      {restartable.map((id) => {
+        if (!layout.seating.includes(id)) return null;
+        const { box, font } = restartHandleBox({ layout, marks }, id, byHand.restart);
+        const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
+        return (
+          <Handle
+            key={`restart ${id}`}
+            label={byHand.restartServer(id)}
+            onPress={() => gesture.make({ type: 'restart', server: id })}
+          >
+            <TouchTarget box={box} layout={layout} awayFrom={layout.seats[id - 1]} />
+            <g className="board-handles__button is-restart">
+              <title>{byHand.restartServer(id)}</title>
+              <rect {...box} rx={box.height / 2} />
+              {font === null ? (
+                <path d={`M${x + 5.5} ${y + 2}a5.8 5.8 0 1 1 -.8 -5.4m.8 -3.1v4h-4`} />
+              ) : (
+                <text x={x} y={y + 0.35 * font} fontSize={font}>
+                  {byHand.restart}
+                </text>
+              )}
+            </g>
+          </Handle>
+        );
+      })}
+      {way && label?.(way)}
     </g>
   );
 }
@@ -122,30 +149,18 @@ const Arrow = ({ way, isGuide }: { readonly way: QuadraticCurve; readonly isGuid
   </g>
 );
 
-/** Sits beside the arrow if it can do so without covering either end, and otherwise above or below them. */
-function Label({ text, way, layout: { size, sizes, r } }: { text: string; way: QuadraticCurve; layout: StageLayout }) {
-  const font = Math.min(sizes.cause + 1, (size.width - 24) / estimateTextWidth(text, 1));
-  const [width, height] = [estimateTextWidth(text, font) + 16, font + 12];
-  const { a, b } = way;
-  const middle = interpolatePoint(interpolatePoint(a, b), way.control);
-  const centered = Math.max(0, Math.min(size.width - width, middle.x - width / 2));
-  const beside = Math.abs(b.y - a.y) < r + height ? [] : [middle.x + 12, middle.x - 12 - width];
-  const places = [
-    ...beside.map((x) => ({ x, y: middle.y - height / 2 })),
-    { x: centered, y: Math.min(a.y, b.y) - 2 * r - height },
-  ];
-  const { x, y } = places.find(({ x, y }) => x >= 0 && x + width <= size.width && y >= 0) ?? {
-    x: centered,
-    y: Math.min(size.height - height, Math.max(a.y, b.y) + 1.5 * r),
+const FINGER = 44;
+
+/** Enlarges a button for a finger. It grows away from its server, so that a tap there still selects the server. */
+function TouchTarget({ box, layout, awayFrom }: { box: Box; layout: StageLayout; awayFrom: Point }) {
+  const [width, height] = [Math.max(FINGER, box.width), Math.max(FINGER, box.height)];
+  const start = (from: number, length: number, wanted: number, server: number, room: number) => {
+    const share = server < from ? 0 : server > from + length ? 1 : 0.5;
+    return clamp(from - share * (wanted - length), 0, room - wanted);
   };
-  return (
-    <g className="board-handles__label" transform={`translate(${x} ${y})`}>
-      <rect width={width} height={height} rx={8} />
-      <text x={width / 2} y={height / 2 + font * 0.35} fontSize={font}>
-        {text}
-      </text>
-    </g>
-  );
+  const x = start(box.x, box.width, width, awayFrom.x, layout.size.width);
+  const y = start(box.y, box.height, height, awayFrom.y, layout.size.height);
+  return <path className="board-handles__touch" d={`M${x} ${y}h${width}v${height}H${x}z`} />;
 }
 
 interface HandleProps {

@@ -1,39 +1,30 @@
-import type { ServerId } from '../../engine/cluster-model';
-import { useTexts } from '../../i18n';
 import { useAppState, useAppStore } from '../../store';
-import { BoardHandles, type BoardHandlesProps } from './BoardHandles';
-import { freshWrite, type HandOptions, labelOfTalk } from './moves-by-hand';
-import { useBoardGesture } from './useBoardGesture';
+import { HandOverlay, type HandOverlayProps } from './HandOverlay';
+import { type HandOptions, moveByHand, usedValues } from './hand-on-store';
 
-export type ByHandProps = HandOptions & Pick<BoardHandlesProps, 'layout' | 'columns' | 'marks'>;
+export interface ByHandProps extends HandOptions, Pick<HandOverlayProps, 'layout' | 'columns' | 'marks' | 'isPuzzle'> {
+  /** Whether the + and Restart buttons also appear during playback. */
+  readonly keepsButtons?: boolean;
+}
 
-/** A stage's overlay for directing the store's cluster by hand, with drags and the leaders' + buttons. */
-export function ByHand({ allows = () => true, words, ...picture }: ByHandProps) {
+const COMMAND_OF = { talk: 'deliver', submit: 'write', restart: 'crash' } as const;
+
+/** Connects `HandOverlay` to the store's cluster. */
+export function ByHand({ allows = () => true, words, keepsButtons = false, ...picture }: ByHandProps) {
   const store = useAppStore();
-  const texts = useTexts();
   const isPlaying = useAppState(({ playback }) => playback.playing);
-  const writeAt = (server: ServerId) => freshWrite(store, server, texts, { words });
-  const gesture = useBoardGesture((move) => {
-    const action =
-      move.type === 'talk' ? ({ type: 'talk', server: move.from, to: move.to } as const) : writeAt(move.server);
-    // The label has already said why a move is refused.
-    if (store.refusal(action) === null) store.act(action);
-  });
-  const begin = (from: ServerId | null) => {
-    // The next move starts from the end of an exchange that's still playing, so its label has to as well.
-    if (from !== null && isPlaying && store.frame().isByHand) store.finishPlayRequest();
-    gesture.begin(from);
-  };
-  const writable = (isPlaying || !allows('write') ? [] : store.frame().servers)
-    .filter(({ id, role }) => role === 'leader' && store.refusal(writeAt(id)) === null)
-    .map(({ id, log }) => ({ id, lastIndex: log.index }));
+  const trace = useAppState(({ session }) => session.trace);
+  const selected = useAppState(({ view: { selection } }) => (selection?.type === 'server' ? selection.id : null));
   return (
-    <BoardHandles
+    <HandOverlay
       {...picture}
-      gesture={{ ...gesture, begin }}
-      canSend={() => allows('deliver')}
-      writable={writable}
-      label={gesture.from === null ? null : labelOfTalk(store, gesture.from, gesture.to, texts)}
+      trace={trace}
+      frame={store.frameToMove()}
+      onMove={(actions) => moveByHand(store, actions)}
+      onDragStart={store.finishExchange}
+      offers={(type) => allows(COMMAND_OF[type]) && (type === 'talk' || keepsButtons || !isPlaying)}
+      used={usedValues(store, { words })}
+      selected={selected}
     />
   );
 }

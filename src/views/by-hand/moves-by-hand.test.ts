@@ -23,6 +23,6 @@ test.each<[ActionAt[], number, number | null, string | null]>([
 ])('a refused drag names the server that’s in the way (%#)', (actions, from, to, label) => {
   const { store } = createFakeEnvironment({ reduced: true });
   store.openRun(ledTrace(...actions).run, 350 * MILLISECOND);
-  expect(labelOfTalk(store, from, to, loadAllTextsSync('en'))).toBe(label);
+  expect(labelOfTalk(store.getState().session.trace, store.frame(), from, to, loadAllTextsSync('en'))).toBe(label);
   store.dispose();
 });

@@ -15,6 +15,15 @@ export interface Draggable {
   readonly layout: StageLayout;
   readonly gesture: BoardGesture;
   readonly canSend: (id: ServerId) => boolean;
+  readonly selected?: ServerId | null;
+}
+
+interface Press {
+  readonly from: ServerId;
+  readonly at: Point;
+  /** Whether a vertical swipe belongs to the page around this frame. */
+  readonly mayScroll: boolean;
+  becomes: 'tap' | 'drag' | 'scroll';
 }
 
 /** Returns where the pointer is during a drag, in the coordinates of `group`. */
@@ -24,7 +33,7 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
   useEffect(() => {
     const svg = group.current?.ownerSVGElement;
     if (!svg) return;
-    let press: { readonly from: ServerId; readonly at: Point; isDrag: boolean } | null = null;
+    let press: Press | null = null;
     let wasDrag = false;
     const pointOf = ({ clientX, clientY }: PointerEvent): Point => {
       // WebKit's `getScreenCTM` ignores CSS zoom, which slides use, so measure the stage's bounds instead.
@@ -38,27 +47,35 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
     };
     const end = (to: ServerId | null) => {
       const { gesture } = latest.current;
-      if (press?.isDrag && to !== null) gesture.make({ type: 'talk', from: press.from, to });
-      else if (press?.isDrag) gesture.begin(null);
-      wasDrag = press?.isDrag === true;
+      wasDrag = press?.becomes === 'drag';
+      if (press && wasDrag && to !== null) gesture.make({ type: 'talk', from: press.from, to });
+      else if (wasDrag) gesture.begin(null);
       // The press focused a server, whose focus ring would otherwise appear at the next shortcut.
       if (wasDrag) svg.querySelector<SVGElement>(':focus')?.blur();
       press = null;
       setPointer(null);
     };
     const onDown = (event: PointerEvent) => {
-      const at = pointOf(event);
-      const from = serverAt(latest.current.layout, at);
-      const starts = from !== null && latest.current.canSend(from) && event.button === 0 && event.isPrimary;
-      press = starts ? { from, at, isDrag: false } : null;
+      // A second finger cancels the drag.
+      end(null);
       wasDrag = false;
+      const { layout, canSend, selected, gesture } = latest.current;
+      const at = pointOf(event);
+      const from = serverAt(layout, at);
+      if (from === null || !canSend(from) || event.button !== 0 || !event.isPrimary) return;
+      const isChosen = from === selected || from === gesture.from;
+      const mayScroll = event.pointerType !== 'mouse' && window.parent !== window && !isChosen;
+      press = { from, at, mayScroll, becomes: 'tap' };
     };
     const onMove = (event: PointerEvent) => {
-      if (press === null || event.buttons === 0) return;
+      if (press === null || event.buttons === 0 || !event.isPrimary) return;
       const at = pointOf(event);
-      if (!press.isDrag) {
+      if (press.becomes !== 'drag') {
+        const isVertical = Math.abs(at.y - press.at.y) > Math.abs(at.x - press.at.x);
+        press.becomes = press.mayScroll && isVertical ? 'scroll' : 'tap';
         if (distance(at, press.at) < LEAST_DRAG) return;
-        press.isDrag = true;
+        if (press.becomes === 'scroll') return end(null);
+        press.becomes = 'drag';
         svg.setPointerCapture(event.pointerId);
         latest.current.gesture.begin(press.from);
       }
@@ -66,7 +83,7 @@ export function useServerDrag(group: RefObject<SVGGElement | null>, draggable: D
       latest.current.gesture.pointAt(targetOf(event));
     };
     const onTouchMove = (event: TouchEvent) => {
-      if (press !== null && event.cancelable) event.preventDefault();
+      if (press !== null && press.becomes !== 'scroll' && event.cancelable) event.preventDefault();
     };
     // The click at the end of a drag must not select anything.
     const onClick = (event: MouseEvent) => {

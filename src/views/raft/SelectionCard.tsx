@@ -10,7 +10,7 @@ import { type StageSelection, type UiCommandId, useAppState, useAppStore, useFra
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { commandMenuItems } from '../../store/commands/command-menu-items';
 import { Button, Icon, MenuButton, onSingleClick } from '../../ui';
-import { itemsByHand } from '../by-hand/moves-by-hand';
+import { itemsByHand } from '../by-hand/hand-on-store';
 import { useExampleWrite } from '../useClusterMoves';
 import { useSelectedMessage } from '../useSelectedMessage';
 

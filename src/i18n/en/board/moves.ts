@@ -176,6 +176,15 @@ export const moveTexts = {
       `${server(id)} appends its no-op. Committing an entry from its own term also commits all earlier ones.`,
     together: (sentences: readonly string[]): string => sentences.join(' '),
   },
+  /** The lines of a drag's label that warn of a wasted move. */
+  warnings: {
+    won: (winner: number, term: number): string => `${server(winner)} already won term ${term}.`,
+    refuses: (to: number, refusal: Refusal, isVote: boolean): string =>
+      refusal.type === 'silent'
+        ? `There will be no answer${reasonOf(refusal, to)}.`
+        : `${server(to)} will ${isVote ? 'say no' : 'reject them'}${reasonOf(refusal, to)}.`,
+    again: (to: number, term: number): string => `Ask ${server(to)} now, then again to start term ${term}.`,
+  },
   /** Shown after a leader steps down, which would otherwise look like a wasted move. */
   mayStand: (id: number): string => `Now ${server(id)} can start a new election.`,
   harm,

@@ -162,6 +162,14 @@ export const moveTexts: typeof english = {
     noop: (id) => `${server(id)} 追加一个空条目（no-op）。本任期的条目一提交，之前的条目也随之提交。`,
     together: (sentences) => sentences.join(''),
   },
+  warnings: {
+    won: (winner, term) => `${server(winner)} 已经在任期 ${term} 当选了。`,
+    refuses: (to, refusal, isVote) =>
+      refusal.type === 'silent'
+        ? `不会有回音${reasonOf(refusal, to)}。`
+        : `${server(to)} ${isVote ? '不会投票' : '会拒收'}${reasonOf(refusal, to)}。`,
+    again: (to, term) => `这次问完，再问一次 ${server(to)}，就进入任期 ${term}。`,
+  },
   mayStand: (id) => `这一步不白走：${server(id)} 现在才能再次竞选。`,
   harm,
   playedOn: (leader, words) =>

@@ -65,7 +65,7 @@ export function usePartitionGesture({ svg, layout, viewBox, sides, onCut, onDrag
     line,
     onPointerDown: (event: PointerEvent): boolean => {
       wasDragged.current = false;
-      start.current = event.button === 0 && event.isPrimary && onDragCut && !onCut ? pointOf(event) : null;
+      start.current = event.button === 0 && onDragCut && !onCut ? pointOf(event) : null;
       if (start.current !== null && serverAt(layout, start.current) !== null) start.current = null;
       if (event.button !== 0 || !onCut) return false;
       begin(event, [pointOf(event)]);
