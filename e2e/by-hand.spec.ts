@@ -129,7 +129,7 @@ test.describe('with a finger @slow', () => {
   test('an embed leaves a vertical swipe to the page, and a second finger cancels a drag', async ({ page }) => {
     await emulateReducedMotion(page);
     await page.goto(`embed.html?run=${encodeRun(quietRun(3, 3))}&t=10`);
-    await page.setContent(`<iframe src="${page.url()}" width="370" height="600"></iframe><p style="height: 200vh">`);
+    await page.setContent(`<iframe src="${page.url()}" width="370" height="600"></iframe>${'<br>'.repeat(80)}`);
     const embed = page.frameLocator('iframe');
     const arrow = embed.locator('.board-handles__arrow');
     await embed.locator('[data-server="1"] .hit').tap();

@@ -11,7 +11,7 @@ import { arrowHeadPath, curvePath } from '../../picture/primitives/svg-paths';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import { reachOf } from '../../picture/stage/pointer/server-at';
 import type { LogColumns } from '../../picture/table/log-columns';
-import { restartHandleBox } from './restart-handle-box';
+import { restartHandles } from './restart-handles';
 import type { BoardGesture } from './useBoardGesture';
 import { useServerDrag } from './useServerDrag';
 import { writeHandleBox } from './write-handle-box';
@@ -107,9 +107,7 @@ export function BoardHandles(props: BoardHandlesProps) {
           </Handle>
         );
       })}
-      {restartable.map((id) => {
-        if (!layout.seating.includes(id)) return null;
-        const { box, font } = restartHandleBox({ layout, marks }, id, byHand.restart);
+      {restartHandles({ layout, marks }, restartable, byHand.restart).map(({ id, box, font }) => {
         const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
         return (
           <Handle

@@ -29,7 +29,7 @@ export function DragLabel({ text, warnings = [], way, layout: { size, sizes, r }
   ];
   const { x, y } = places.find(({ x, y }) => x >= 0 && x + width <= size.width && y >= 0) ?? {
     x: centered,
-    y: Math.min(size.height - height, Math.max(a.y, b.y) + 1.5 * r),
+    y: Math.min(size.height - height, Math.max(a.y, b.y) + 2.3 * r),
   };
   return (
     <g className="board-handles__label" transform={`translate(${x} ${y})`}>
