@@ -120,13 +120,14 @@ async function goOnUntilWriting(page: Page, inspector: Locator): Promise<void> {
   throw new Error('Nothing was ever written.');
 }
 
+/** Opens a cluster just after its leader, S1, has sent heartbeats. */
+function openWithHeartbeats(page: Page) {
+  const actions = [20_000, 400_000].map((at) => ({ at, action: { type: 'expireTimer', server: 1 } as const }));
+  return openAt(page, { ...quietRun(), actions }, 401);
+}
+
 test('messages in transit are dropped, duplicated and delivered one by one', async ({ page }) => {
-  await openAt(page, quietRun(), 400);
-  await page.keyboard.press('t');
-  const leader = await serverIdOf(serversInState(page, 'leader'));
-  await page.keyboard.press(String(leader));
-  await page.keyboard.press('t');
-  await page.keyboard.press('>');
+  await openWithHeartbeats(page);
   await expect.poll(() => messages(page).count()).toBeGreaterThanOrEqual(4);
   const inspector = await openInspector(page);
   const press = (name: string) => inspector.getByRole('button', { name, exact: true }).click();
@@ -161,12 +162,8 @@ test('messages in transit are dropped, duplicated and delivered one by one', asy
 });
 
 test('a click selects a message, and its menu acts on it', async ({ page }) => {
-  await openAt(page, quietRun(), 400);
-  const leader = await serverIdOf(serversInState(page, 'leader'));
-  await page.keyboard.press(String(leader));
-  await page.keyboard.press('t');
-  for (let i = 0; i < 2; i++) await page.keyboard.press('>');
-  await page.keyboard.press('Escape');
+  await openWithHeartbeats(page);
+  await page.keyboard.press('>');
   await page.getByRole('button', { name: en.tables.timeline.zoomIn }).click();
   await waitForPaint(page);
   const message = messages(page).first();
