@@ -66,6 +66,11 @@ round trip A B 27 ms\nround trip A C 38 ms\nround trip B C 11 ms\nelect S1\ncras
   expect(reasonOf(scene, 1)).toMatch(/38\sms. S1 needs three copies outside A, and the fourth copy had to come from C/);
 });
 
+test('a majority that’s completed in the leader’s own site is put down to an acknowledgment', () => {
+  const scene = compiled(`${LAYOUT}round trip Virginia Virginia 60 ms\nelect S1\ncrash S4\nwrite x=1 at S1`);
+  expect(reasonOf(scene, 1)).toMatch(/60\sms. The acknowledgment that made a majority came from within Virginia.$/);
+});
+
 const TWO_SITES = 'servers 5\nsite East: S1 S2 S3\nsite West: S4 S5\nround trip East West 12 ms\n';
 
 test('of two sites, the smaller can’t commit without the larger', () => {

@@ -226,7 +226,10 @@ function acrossSites(
   leader: number,
   { home, last, majority, outside, isNearest, lost, areLostDown }: CommitAcrossSites,
 ): string {
-  if (last === home) return outside === 0 ? `${home} has a majority by itself.` : `The last copy came from ${home}.`;
+  if (last === home)
+    return outside === 0
+      ? `${home} has a majority by itself.`
+      : `The acknowledgment that made a majority came from within ${home}.`;
   const copy = `${['second', 'third', 'fourth', 'fifth'][majority - 2] ?? 'last'} copy had to come from ${last}.`;
   if (lost.length > 0) return `With ${lost.join(' and ')} ${areLostDown ? 'down' : 'out of reach'}, the ${copy}`;
   const needs = `${server(leader)} needs ${outside === 1 ? 'one copy' : `${commonPhrases.number(outside)} copies`} outside ${home}`;

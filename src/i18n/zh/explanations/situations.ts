@@ -203,7 +203,7 @@ function acrossSites(
   leader: number,
   { home, last, majority, outside, isNearest, lost, areLostDown }: CommitAcrossSites,
 ): string {
-  if (last === home) return outside === 0 ? `${home}一个机房就够多数派。` : `最后一份副本来自${home}。`;
+  if (last === home) return outside === 0 ? `${home}一个机房就够多数派。` : `凑够多数派的那个确认来自${home}本地。`;
   const copy = `第 ${majority} 份副本只能来自${last}。`;
   if (lost.length > 0) return `${lost.join('、')}${areLostDown ? '宕机了' : '联系不上'}，${copy}`;
   return `${server(leader)} 需要${home}之外的 ${outside} 份副本，${isNearest ? `而${last}最近。` : copy}`;
