@@ -38,6 +38,9 @@ test('an engineer builds their own sites, adds a server, and moves the leader to
   await runPaletteCommand(page, en.commands.newCluster.label);
   await page.getByRole('radio', { name: '1+1+1' }).click();
   for (const [i, name] of names.entries()) await page.getByRole('textbox', { name: words.site(i + 1) }).fill(name);
+  for (const preset of ['3+2', words.oneSite, '1+1+1']) await page.getByRole('radio', { name: preset }).click();
+  for (const [i, name] of names.entries())
+    await expect(page.getByRole('textbox', { name: words.site(i + 1) })).toHaveValue(name);
   await page.getByLabel(words.serversIn(names[0])).selectOption('2');
   const trip = page.getByLabel(sliders.roundTrip(names[0], names[2]));
   await trip.fill('38 s');

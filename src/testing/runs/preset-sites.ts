@@ -5,6 +5,6 @@ const { app, stage } = loadAllTextsSync('en');
 
 /** The options that New cluster passes on for one of its presets. */
 export function presetSites(preset = '2+2+1', names: readonly string[] = stage.sites.examples) {
-  const { sites = [], roundTrips } = readSiteRows(rowsOfPreset(preset, names), app);
+  const { sites = [], roundTrips } = readSiteRows(rowsOfPreset(preset, names, []), app);
   return { sites, roundTrips };
 }

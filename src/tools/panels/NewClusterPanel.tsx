@@ -40,6 +40,18 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
     typedRows.set(config, typed);
     showRows(typed);
   };
+  // The rows that a smaller preset left out come back with a larger one.
+  const [leftOut, setLeftOut] = useState<readonly SiteRow[]>([]);
+  const choosePreset = (preset: string) => {
+    const typed = [...rows, ...leftOut];
+    const chosen = preset === '' ? [] : rowsOfPreset(preset, examples, typed);
+    setRows(chosen);
+    setLeftOut(typed.slice(chosen.length));
+  };
+  const editRows = (edited: readonly SiteRow[]) => {
+    if (edited.length !== rows.length) setLeftOut([]);
+    setRows(edited);
+  };
   const servers = serversIn(rows) || count;
   const [seed, setSeed] = useState('');
   const [setup, setSetup] = useState<Choices>({
@@ -88,12 +100,12 @@ export function NewClusterPanel({ onClose }: { readonly onClose: () => void }) {
             label={words.sites}
             value={rows.map(({ size }) => size).join('+')}
             choices={['', ...SITE_PRESETS].map((value) => ({ value, label: value || words.oneSite }))}
-            onChange={(preset) => setRows(preset === '' ? [] : rowsOfPreset(preset, examples))}
+            onChange={choosePreset}
           />
         </div>
       )}
       {rows.length > 0 ? (
-        <SiteTable rows={rows} onChange={setRows} />
+        <SiteTable rows={rows} onChange={editRows} />
       ) : (
         <div className="field">
           <span className="field__label">{words.servers}</span>

@@ -3,7 +3,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { createNewClusterRun } from '../../store/new-cluster-run';
-import { readSiteRows, rowsOfCluster, type SiteRow, withoutRow } from './site-table';
+import { readSiteRows, rowsOfCluster, rowsOfPreset, type SiteRow, withoutRow } from './site-table';
 
 const { app } = loadAllTextsSync('en');
 const words = app.newCluster;
@@ -38,4 +38,25 @@ test('a missing name, a missing round trip, and too many servers are each named'
   expect(faultWith(1, { name: ' ' })).toBe(words.unnamed(2));
   expect(faultWith(1, { trips: [''] })).toContain('Dublin–London');
   expect(faultWith(1, { size: 6 })).toBe(words.sizeFault(3, 9));
+});
+
+const EXAMPLES = ['Virginia', 'Ohio', 'Oregon'];
+
+test('a preset changes the sizes, and keeps the names and round trips that were typed', () => {
+  expect(rowsOfPreset('3+2', EXAMPLES, ROWS)).toEqual([
+    { name: 'Dublin', size: 3, trips: [] },
+    { name: 'London', size: 2, trips: ['11'] },
+  ]);
+});
+
+test('a preset fills the blanks with examples that aren’t taken, at their own distances', () => {
+  const typed = [
+    { name: '', size: 1, trips: [] },
+    { name: 'Oregon', size: 1, trips: [''] },
+  ];
+  expect(rowsOfPreset('2+2+1', EXAMPLES, typed)).toEqual([
+    { name: 'Virginia', size: 2, trips: [] },
+    { name: 'Oregon', size: 2, trips: ['70'] },
+    { name: 'Ohio', size: 1, trips: ['12', '50'] },
+  ]);
 });

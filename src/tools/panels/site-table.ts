@@ -21,8 +21,22 @@ export const SITE_PRESETS = ['3+2', '2+2+1', '1+1+1'];
 /** Typical round trips between Amazon's regions in Virginia, Ohio, and Oregon. */
 const PRESET_TRIPS = [[], ['12'], ['70', '50']];
 
-export const rowsOfPreset = (preset: string, names: readonly string[]): SiteRow[] =>
-  preset.split('+').map((size, i) => ({ name: names[i], size: Number(size), trips: PRESET_TRIPS[i] }));
+/** A preset sets the sizes. The examples only fill in the names and round trips that `typed` doesn't have. */
+export function rowsOfPreset(preset: string, examples: readonly string[], typed: readonly SiteRow[]): SiteRow[] {
+  const sizes = preset.split('+').map(Number);
+  const given = sizes.map((_, i) => typed[i]?.name.trim());
+  const unused = examples.filter((name) => !given.includes(name));
+  const names = given.map((name, i) => name || unused.splice(Math.max(0, unused.indexOf(examples[i])), 1)[0]);
+  const typicalTrip = (one: number, other: number) => {
+    const [a, b] = [one, other].map((i) => examples.indexOf(names[i]));
+    return PRESET_TRIPS[Math.max(a, b)]?.[Math.min(a, b)] ?? PRESET_TRIPS[other][one];
+  };
+  return sizes.map((size, i) => ({
+    name: names[i],
+    size,
+    trips: range(i).map((earlier) => typed[i]?.trips[earlier] || typicalTrip(earlier, i)),
+  }));
+}
 
 export function rowsOfCluster({ network }: Frame): SiteRow[] {
   const { sites = [] } = network;
