@@ -1,3 +1,4 @@
+import { pairs } from 'd3';
 import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { outageTexts as texts } from '../../i18n/en/sandbox/outages';
@@ -27,4 +28,21 @@ test('a slow round trip is named in place of split votes', () => {
 
 test('a lost leader comes with no advice, since the replays don’t show which setting is to blame', () => {
   expect(plot(['deposed'])).not.toMatch(/\bTry\b/);
+});
+
+test.each([280, 358, 420])('at a width of %i, the labels of the axis stay apart', (width) => {
+  for (let length = 50_000; length < 30_000_000; length *= 1.15)
+    for (const rest of [[], [NEVER]]) {
+      const outcomes = [{ ...NEVER, length }, ...rest];
+      const markup = renderToStaticMarkup(
+        <OutcomeDots {...{ outcomes, texts, width }} own={null} ownLabel="" height={99} />,
+      );
+      // At 12 px, a character of these labels is about 6 px wide.
+      const labels = [...markup.matchAll(/<text x="([\d.]+)" y="96">([^<]+)/g)].map(([, x, text]) => ({
+        left: Number(x) - 3 * text.length,
+        right: Number(x) + 3 * text.length,
+      }));
+      expect(labels.length).toBeGreaterThanOrEqual(2 + rest.length);
+      for (const [one, next] of pairs(labels)) expect(next.left - one.right, `${length}`).toBeGreaterThanOrEqual(6);
+    }
 });

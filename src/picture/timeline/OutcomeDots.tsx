@@ -1,6 +1,7 @@
 import './outcome-dots.css';
-import { group, max, scaleLinear } from 'd3';
+import { group, max, pairs, range, scaleLinear } from 'd3';
 import type { outageTexts } from '../../i18n/en/sandbox/outages';
+import { estimateTextWidth } from '../primitives/geometry';
 
 /** Times are in microseconds. A `length` of null means that the outage never ended. */
 interface Outcome {
@@ -26,6 +27,7 @@ interface OutcomeDotsProps {
 
 const DOT = 4.5;
 const [TOP, AXIS, SIDE, NEVER] = [18, 20, 12, 44];
+const [FONT, LABEL_GAP] = [12, 10];
 
 /** If most leaders were deposed before they could fail, the lucky rest would give a false impression. */
 function plotted(all: Outcomes): Outcome[] {
@@ -69,18 +71,27 @@ export function OutcomeDots({ outcomes: all, original = [], own, ownLabel, width
       )
       .join('');
   };
-  const ticks = x.ticks(Math.floor(width / 70));
+  const ticksOf = (count: number) =>
+    x.ticks(count).map((time, _, times) => {
+      const text = texts.tick(time, times[times.length - 1]);
+      const half = estimateTextWidth(text, FONT) / 2;
+      return { time, text, half, at: Math.min(x(time), right + (hasNever ? 0 : SIDE) - half) };
+    });
+  const ticks =
+    range(Math.floor(width / 70), 0, -1)
+      .map(ticksOf)
+      .find((some) => pairs(some).every(([a, b]) => b.at - b.half - (a.at + a.half) >= LABEL_GAP)) ?? [];
   const side = own !== null && x(own) > width / 2 ? -1 : 1;
   return (
     <div className="spread">
       <svg viewBox={`0 0 ${width} ${height}`} aria-hidden="true">
         <path
           className="spread__axis"
-          d={`M${SIDE} ${bottom}H${right}${ticks.map((t) => `M${x(t)} ${bottom}v4`).join('')}`}
+          d={`M${SIDE} ${bottom}H${right}${ticks.map(({ time }) => `M${x(time)} ${bottom}v4`).join('')}`}
         />
-        {ticks.map((time) => (
-          <text key={time} x={Math.min(x(time), right - 12)} y={height - 3}>
-            {texts.tick(time, ticks[ticks.length - 1])}
+        {ticks.map(({ time, text, at }) => (
+          <text key={time} x={at} y={height - 3}>
+            {text}
           </text>
         ))}
         {hasNever && (
