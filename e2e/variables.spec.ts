@@ -2,6 +2,7 @@ import { MILLISECOND as MS, withRecordedAction } from '../src/engine/sim';
 import { en } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import { clipboardText, expect, linkTo, openPage, quietRun, serverLocator, test, toggleTool } from './helpers.ts';
+import { overlapsOf } from './overlaps.ts';
 
 /** S5 has just lowered its nextIndex for S1 to 3, and S1's log conflicts from its first entry on. */
 const REPAIR = '#run=AfO6M4mRB-pWxwQ9zIf4wFEK438YCO4t0_jAS33hr_xgKYwaJ_jARRmjfuAABo9E&t=1261.673';
@@ -16,6 +17,9 @@ test('a reader finds Variables, and follows one server’s repair in the paper�
   await expect(stage).toContainText(en.stage.verdicts.variables.viewpoint(5));
   await expect(stage).toContainText(/4 ?→ ?3/);
   await expect(caption).toContainText(variables.request(2, 2));
+  const crosses = stage.locator('.is-refused');
+  await expect(crosses).toHaveCount(2);
+  expect(await overlapsOf(crosses, stage.locator('.entry text'), 3)).toEqual([]);
   await serverLocator(page, 1).click();
   await expect(page.getByRole('button', { name: en.app.transport.eventOf(1, 1) })).toBeVisible();
   expect(await accessibilityViolations(page)).toEqual([]);

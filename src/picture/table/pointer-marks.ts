@@ -93,7 +93,9 @@ function refusalMarks(scene: StageScene): Mark[] {
     const { x, y } = scene.slot(server, index);
     const isEmpty = frame.servers[server - 1].log.index < index;
     const inset = height >= 36 ? height / 4.5 : 3;
-    const place = isEmpty ? { x, y } : { x: scene.endOf(server, index).x - inset, y: y - height / 2 + inset };
+    // A term can fill the top of its cell, so the cross sits on the border.
+    const [left, down] = scene.look.hasTermsInCells ? [2, 0] : [inset, inset];
+    const place = isEmpty ? { x, y } : { x: scene.endOf(server, index).x - left, y: y - height / 2 + down };
     const d = crossPath(isEmpty ? Math.min(6, scene.columns.width(index) / 4) : 4);
     return pathMark(`refused ${server} ${index}`, 'refused', d, {
       ...place,
