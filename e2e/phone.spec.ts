@@ -28,6 +28,7 @@ import {
   waitForPaint,
   withWrites,
 } from './helpers.ts';
+import { overlapsOf } from './overlaps.ts';
 
 test.use({ viewport: { width: 390, height: 844 }, isMobile: true, hasTouch: true });
 
@@ -378,4 +379,28 @@ test('at 390 pixels and at 400 % nothing scrolls sideways, in either language, w
       expect(await button.evaluate((one) => one.scrollWidth - one.clientWidth)).toBeLessThanOrEqual(0);
     }
   }
+});
+
+test('an answer doesn’t print over its question while it plays out', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  // A newcomer would get a link to the tour's start between the question and its answer.
+  await openPage(page, '#story=tour');
+  await page.locator('.controls__next').tap();
+  await expect(page).toHaveURL(/cue=/);
+  await goTo(page, '#story=tour&cue=lacks');
+  const options = page.locator('.step-question .button');
+  await options.first().tap();
+  await expect(options.first()).toBeDisabled();
+  expect(await overlapsOf(options, page.locator('.tour__question'))).toEqual([]);
+  await expect(page.locator('.tour__preamble')).toBeVisible();
+  await expect(page.locator('.tour__hand')).toBeEmpty();
+});
+
+test('the drag hint gives way to a warning about lost messages', async ({ page }) => {
+  await openAt(page, quietRun(), 400);
+  await expect(page.locator('.sandbox__hint')).toBeVisible();
+  // A quarter of the messages are lost.
+  await openPage(page, '#run=AQHQSc6EghsNP3izjQkAVH0&t=1400');
+  await expect(page.locator('.network-sign')).toBeVisible();
+  expect(await overlapsOf(page.locator('.sandbox__hint'), page.locator('.network-sign'))).toEqual([]);
 });
