@@ -64,6 +64,7 @@ export function createProtocolKit<P extends NonRaftTypes>(definition: ProtocolDe
     operations: ['put'],
     messages: Object.keys(marks),
     numbers: numberOf === undefined ? [] : ['term'],
+    hueOf: definition.hueOf,
     needsLeader,
     roles,
     hasRoles: false,

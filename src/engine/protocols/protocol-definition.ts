@@ -67,6 +67,7 @@ export interface ProtocolDefinition<P extends NonRaftTypes> {
   lastIndexOf?(summary: P['summary']): number;
   /** The server's ballot, view, or epoch, which corresponds to Raft's term. */
   numberOf?(host: ServerHost<P>): number;
+  readonly hueOf?: ProtocolKit<P>['hueOf'];
   /** The server's stored state, as a log for display. */
   logOf(host: ServerHost<P>): Log;
   /** The ballot or epoch below which the server has promised to ignore requests, or 0 before its first promise. */

@@ -92,6 +92,8 @@ export interface ProtocolKit<P extends ProtocolTypes = AnyProtocolTypes> {
   readonly messages: readonly string[];
   /** The numeric fields of a server that breakpoints can compare. */
   readonly numbers: readonly string[];
+  /** The number that picks a term's color, if it isn't the term itself. */
+  readonly hueOf?: ((term: number) => number) | undefined;
   /**
    * Whether requests have to wait until a leader is elected. It's false if the leader is fixed, or if the protocol can
    * run without one.

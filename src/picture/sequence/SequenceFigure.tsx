@@ -4,7 +4,7 @@ import { memo } from 'react';
 import { formatInstant } from '../../i18n/format-numbers';
 import { directionOf } from '../../ui/text-direction';
 import { fitName } from '../marks/fit-text';
-import { termColorClassName } from '../primitives/canvas-styles';
+import { hueIn, termColorClassName } from '../primitives/canvas-styles';
 import { arrowsSentIn, isShortStub } from './arrange-rows';
 import { outsideLargestSide, partitionBetween } from './connectivity';
 import { isPassed, LOSS_DIP } from './lost-arrows';
@@ -19,7 +19,7 @@ import {
   siteLabels,
   trackOffset,
 } from './sequence-layout';
-import { CLIENTS, type SequenceArrow, type SequenceState } from './sequence-types';
+import { CLIENTS, type Sequence, type SequenceArrow, type SequenceState } from './sequence-types';
 
 export const namesHeight = ({ sequence, grid }: SequenceLayout): number =>
   26 + Math.max(0, ...siteLabels(sequence, grid).map(({ height }) => height + 4));
@@ -71,7 +71,7 @@ export function SequenceFigure({
   return (
     <g>
       {sequence.columns.flatMap((id) =>
-        stretches((state) => lifelineClass(state, id)).map(
+        stretches((state) => lifelineClass(state, id, sequence)).map(
           ({ value, from, to }) =>
             value !== null && <path key={`${id} ${from}`} className={value} d={`M${x(id)} ${from}V${to}`} />,
         ),
@@ -123,11 +123,11 @@ export function SequenceFigure({
 }
 
 /** Returns null for a server that hasn't been added yet. */
-function lifelineClass({ lifelines, links }: SequenceState, column: number): string | null {
+function lifelineClass({ lifelines, links }: SequenceState, column: number, { kit }: Sequence): string | null {
   if (column > links.sides.length) return null;
   const { status = 'up', role = 'follower', currentTerm = 0 } = lifelines[column] ?? {};
   if (status !== 'up') return 'seq-life seq-life--down term-0';
-  return `seq-life ${role === 'leader' ? 'seq-life--leader ' : ''}${termColorClassName(currentTerm)}`;
+  return `seq-life ${role === 'leader' ? 'seq-life--leader ' : ''}${termColorClassName(hueIn(kit, currentTerm))}`;
 }
 
 function Time({ at, x, y }: Readonly<Record<'at' | 'x' | 'y', number>>) {
@@ -205,7 +205,7 @@ function ArrowShape({ arrow, start, end, layout: { grid, sequence, height } }: A
   const lands = end === undefined ? `V${y}` : `V${y - 5}q0 5 ${way * 5} 5H${tip}`;
   const isReply = arrow.request !== undefined || arrow.to === CLIENTS;
   return (
-    <g className={arrow.isStale ? 'seq-stale' : termColorClassName(arrow.term)}>
+    <g className={arrow.isStale ? 'seq-stale' : termColorClassName(hueIn(sequence.kit, arrow.term))}>
       <path
         className={isReply ? 'seq-arrow seq-arrow--reply' : 'seq-arrow'}
         d={isLevel ? `M${from} ${y}H${dip ? `${tip - way * 2 * dip}l${way * 2 * dip} ${dip}` : tip}` : leaves + lands}

@@ -1,4 +1,5 @@
 import { breakLines, fitName, wrapText } from '../marks/fit-text';
+import { hueIn } from '../primitives/canvas-styles';
 import { type Box, estimateTextWidth } from '../primitives/geometry';
 import { arrowsSentIn, endsIn, isShortStub } from './arrange-rows';
 import { statesOf } from './build-sequence';
@@ -129,7 +130,7 @@ function bannerOf({ text, kind }: SequenceNote, { width: all, font }: SequenceGr
 function labelsOf(
   row: SequenceRow,
   grid: SequenceGrid,
-  { texts, nameOf }: Sequence,
+  { texts, nameOf, kit }: Sequence,
   isDrawn: (arrow: SequenceArrow) => boolean,
 ): SequenceLabel[] {
   const { x, pitch, width, gutter } = grid;
@@ -145,7 +146,11 @@ function labelsOf(
     ];
   const sent = arrowsSentIn(events);
   const beside = (text: string, column: number, way: number, room: number, look: SequenceLabel['look'], term: number) =>
-    labelAt(grid, text, x(column) + way * 7, room - 9, { look, term, anchor: way > 0 ? 'start' : 'end' });
+    labelAt(grid, text, x(column) + way * 7, room - 9, {
+      look,
+      term: hueIn(kit, term),
+      anchor: way > 0 ? 'start' : 'end',
+    });
   const roomToEdge = (column: number, way: number) => (way > 0 ? width - x(column) : x(column) - gutter);
   if (sent.length > 0 && sent[0].request === undefined) {
     // A broadcast is labeled once, on the side with more receivers.
@@ -183,7 +188,7 @@ function labelsOf(
       return labelAt(grid, event.text, x(column), room, {
         look: event.kind,
         anchor: 'middle',
-        term: transition.after?.currentTerm ?? 0,
+        term: hueIn(kit, transition.after?.currentTerm ?? 0),
       });
     }
     const { from, term, loss, isStale, meetsCaption } = event.arrow;

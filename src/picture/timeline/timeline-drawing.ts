@@ -2,10 +2,11 @@
 
 import type { ServerRolePeriod } from '../../engine/trace/trace-types';
 import { BADGE } from '../marks/sizes';
+import { hueIn } from '../primitives/canvas-styles';
 import type { Point } from '../primitives/geometry';
 import { circlePath, crossPath, crownPath, pausePath } from '../primitives/svg-paths';
 import { faultTimes, type MessageLine, messageLineSegment, transitionDensity } from './message-lines';
-import { type CanvasPalette, termColors } from './palette';
+import { termColors } from './palette';
 import { type TimeAxis, type TimeWindow, timeToX } from './time-axis';
 import {
   knownPartsOf,
@@ -56,6 +57,8 @@ function lineAlong(axis: TimeAxis, { from, to }: TimeWindow, y: number, style: S
   return right <= left ? [] : [{ d: `M${left} ${y}H${right}`, ...style }];
 }
 
+const colorsOf = ({ palette, trace }: TimelineView, term: number) => termColors(palette, hueIn(trace.kit, term));
+
 /**
  * The lanes, their labels, and the partition lines. They reach to the end of the window, so that they don't need
  * repainting as the run grows.
@@ -80,7 +83,7 @@ export function laneShapes(view: TimelineView, upTo: number, isDense: boolean): 
   );
   const roles = lanes.flatMap((y, i) =>
     knownPartsOf(spans[i], trace, i + 1).flatMap((span) => {
-      const stroke = span.status === 'up' ? termColors(palette, span.term).line : palette.edge;
+      const stroke = span.status === 'up' ? colorsOf(view, span.term).line : palette.edge;
       return lineAlong(axis, span, y, { stroke, ...LANE_STYLES[laneRoleOf(span)] });
     }),
   );
@@ -89,17 +92,18 @@ export function laneShapes(view: TimelineView, upTo: number, isDense: boolean): 
     .flatMap((y, i) => laneLabels(spans[i], axis, trace.kit.hasRoles).map((label) => ({ label, y })))
     .sort((a, b) => Number(a.label.badge !== null) - Number(b.label.badge !== null))
     .flatMap(({ label, y }) => [
-      ...badgeShapes(palette, label, y, layout.badge / LANE_BADGE_WIDTH_PX),
-      ...chipShapes(palette, label, y, layout.chip),
+      ...badgeShapes(view, label, y, layout.badge / LANE_BADGE_WIDTH_PX),
+      ...chipShapes(view, label, y, layout.chip),
     ]);
   return [...tint, ...rails, ...roles, ...labels];
 }
 
 /** The overview strip, which shows the whole run's leaders by term, its gaps without a leader, and its failures. */
-export function overviewShapes({ palette, layout, trace }: TimelineView, axis: TimeAxis, upTo: number): Shape[] {
+export function overviewShapes(view: TimelineView, axis: TimeAxis, upTo: number): Shape[] {
+  const { palette, layout, trace } = view;
   const height = layout.overviewHeight;
   const terms = trace.leadership.flatMap(({ from, leader, term }, i): Shape | [] => {
-    const { fill, line } = termColors(palette, term);
+    const { fill, line } = colorsOf(view, term);
     const x = timeToX(axis, from);
     const width = Math.max(1, timeToX(axis, trace.leadership[i + 1]?.from ?? upTo) - x);
     const d = `M${x + 0.5} 0.5h${width - 1}V${height - 0.5}H${x + 0.5}Z`;
@@ -115,10 +119,10 @@ export function overviewShapes({ palette, layout, trace }: TimelineView, axis: T
 }
 
 /** The equivalent of `ServerBadge`. */
-function badgeShapes(palette: CanvasPalette, { badge, ownTerm, x }: LaneLabel, y: number, scale: number): Shape[] {
+function badgeShapes(view: TimelineView, { badge, ownTerm, x }: LaneLabel, y: number, scale: number): Shape[] {
   if (badge === null) return [];
-  const { deep, fill, line } = termColors(palette, badge === 'crashed' ? 0 : ownTerm);
-  const { ink, surface, fault } = palette;
+  const { deep, fill, line } = colorsOf(view, badge === 'crashed' ? 0 : ownTerm);
+  const { ink, surface, fault } = view.palette;
   const at = { x: x + LANE_BADGE_WIDTH_PX / 2, y };
   const shapes: Shape[] = [
     { d: circlePath(BADGE.r + 2), fill: surface },
@@ -138,9 +142,9 @@ function badgeShapes(palette: CanvasPalette, { badge, ownTerm, x }: LaneLabel, y
   return shapes.map((shape) => ({ at, scale, ...shape }));
 }
 
-function chipShapes(palette: CanvasPalette, { term, badge, x }: LaneLabel, y: number, height: number): Shape[] {
+function chipShapes(view: TimelineView, { term, badge, x }: LaneLabel, y: number, height: number): Shape[] {
   if (term === null) return [];
-  const { fill, line, ink } = termColors(palette, term);
+  const { fill, line, ink } = colorsOf(view, term);
   const width = termChipWidth(term);
   const at = { x: x + (badge === null ? 0 : LANE_BADGE_WIDTH_PX - 1) + width / 2, y };
   const pill = (margin: number) => {
@@ -148,7 +152,7 @@ function chipShapes(palette: CanvasPalette, { term, badge, x }: LaneLabel, y: nu
     return `M${-half} ${-r}H${half}a${r} ${r} 0 0 1 0 ${2 * r}H${-half}a${r} ${r} 0 0 1 0 ${-2 * r}Z`;
   };
   return [
-    { at, d: pill(1.5), fill: palette.surface },
+    { at, d: pill(1.5), fill: view.palette.surface },
     { at, d: pill(-0.65), fill, stroke: line, width: 1.3 },
     { at: { ...at, y: y + 0.75 }, text: String(term), fill: ink },
   ];
@@ -158,9 +162,10 @@ function chipShapes(palette: CanvasPalette, { term, badge, x }: LaneLabel, y: nu
  * A message from lane to lane. Heartbeats are thinner and rejections are dashed. A lost message ends in a cross, unless
  * it was a heartbeat.
  */
-export function messageShapes({ palette, axis, layout }: TimelineView, line: MessageLine): Shape[] {
+export function messageShapes(view: TimelineView, line: MessageLine): Shape[] {
+  const { palette, axis, layout } = view;
   const { x1, y1, x2: x, y2: y } = messageLineSegment(line, axis, layout.lanes);
-  const stroke = termColors(palette, line.term).line;
+  const stroke = colorsOf(view, line.term).line;
   // Use thinner lines when the lanes are close together, because there are more lines per pixel.
   const bold = layout.pitch < 18 ? 0.75 : 1;
   const dash = line.positive === false ? [3, 2.5] : line.kind === 'prevote' ? [1.5, 3] : [];

@@ -51,6 +51,8 @@ const PAXOS_DEFINITION: ProtocolDefinition<PaxosTypes> = {
   looks: ['plain', 'asks', 'leads'],
   factsOf: ({ server }, { hosts }) => factsOf(server, hosts.length),
   numberOf: ({ server }) => Math.max(server.ballot, server.promised),
+  // Ballots skip numbers, so cycling through the colors would give 13 and 21 the same one.
+  hueOf: proposerOf,
   logOf: ({ server }) => logOf(server),
   promisedNumberOf: ({ server }) => server.promised,
   fieldsOf: paxosMessageFields,

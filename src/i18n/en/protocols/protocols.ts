@@ -63,7 +63,7 @@ export const nonRaftProtocolTexts = {
     'viewstamped-replication': 'Recovering: lost its state and is asking the others for it',
   } as Readonly<Record<string, string | undefined>>,
   legend: {
-    servers: 'Servers (the color shows the ballot, view, or epoch)',
+    servers: 'Servers (the color shows the view, the epoch, or whose ballot it is)',
     follower: 'Idle or following. The ring is its timer',
     candidate: 'Requesting votes and waiting for replies',
     leader: 'Leader',

@@ -39,7 +39,7 @@ export const nonRaftProtocolTexts: typeof english = {
   momentKinds: { election: '询问其他节点', leader: '开始领导', commit: '有了决定' },
   doubts: { 'two-phase-commit': '已经承诺，在等决定', 'viewstamped-replication': '全忘了，正在问别的节点' },
   legend: {
-    servers: '节点：颜色代表提案编号、视图或纪元',
+    servers: '节点：颜色代表视图、纪元，或提案编号属于谁',
     follower: '待命或跟随，边缘的弧是它的定时器',
     candidate: '正在征求意见，等其他节点回复',
     leader: '领导者',

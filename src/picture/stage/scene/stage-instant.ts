@@ -13,6 +13,7 @@ import type { Trace } from '../../../engine/trace/trace-types';
 import { configurationEntryLabel, logCommandLabel, shortTerm } from '../../logs/entry-labels';
 import { configurationBefore, entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
 import { originalOf } from '../../logs/retries';
+import { hueIn } from '../../primitives/canvas-styles';
 import type { Size } from '../../primitives/geometry';
 import { type Look, lookOf } from '../looks';
 import type { StageTexts } from '../stage-types';
@@ -129,9 +130,10 @@ export class StageInstant {
 
   /** The term number to color a mark by. A lesson that never shows terms uses a single color. */
   hueOf(term: number): number {
-    if (this.shows('terms')) return term;
+    const hue = hueIn(this.kit, term);
+    if (this.shows('terms')) return hue;
     if (!this.view.keepsHues) return 1;
-    return this.kit.hasRoles ? term : Math.max(1, term);
+    return this.kit.hasRoles ? hue : Math.max(1, hue);
   }
 
   /**
