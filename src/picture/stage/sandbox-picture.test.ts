@@ -3,8 +3,9 @@ import { range } from 'd3';
 import { expect, test } from 'vitest';
 import { compileScenario } from '../../engine/scenario-text';
 import { createRaftRun, defaultRunConfig, MILLISECOND } from '../../engine/sim';
+import { truncatedEntriesOf } from '../../engine/trace/explain/detect-server-changes';
 import { frameAt } from '../../engine/trace/frame-at';
-import { createTrace } from '../../engine/trace/trace-operations';
+import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import type { Size } from '../primitives/geometry';
@@ -67,6 +68,38 @@ test('on a projector, the entry being replicated keeps its word before one that 
   const { marks } = stagePicture(moment, null, { size: { width: 620, height: 245 }, texts });
   expect(marks.find((mark) => mark.type === 'entry' && mark.cell === '5 2')).toMatchObject({ label: 'x←jam' });
 });
+
+test.each(['en', 'zh-CN'] as const)(
+  'on a projector, a deletion leaves the surviving write readable (%s)',
+  (language) => {
+    const { stage } = loadAllTextsSync(language);
+    for (const value of ['3', 'cake'])
+      for (const earlier of [0, 6]) {
+        const compiled = compileScenario(
+          `servers 5\nelect S2\n${'write x=1 at S2\n'.repeat(earlier)}isolate S2\nwrite x=8 at S2\nelect S5\nwrite x=${value} at S5\nheal\nwait 300 ms`,
+        );
+        if (!compiled.ok) throw new Error(JSON.stringify(compiled.error));
+        const { run, end: time } = compiled.value;
+        const trace = createTrace(run);
+        const { index } = frameAt(trace, time).servers[1].log;
+        const deletedAt = transitionsBetween(trace, 0, time).find(truncatedEntriesOf)?.at;
+        const moment: StageMoment = { trace, time, view: { arrangement: 'ring', look: 'projector', deletedAt } };
+        // The narrower stage is the one beside a panel.
+        for (const width of [628, 294]) {
+          const { marks } = stagePicture(moment, null, { size: { width, height: 257 }, texts: stage });
+          const survivors = marks.flatMap((mark) =>
+            mark.type === 'entry' && mark.cell?.endsWith(` ${index}`) ? mark.label : [],
+          );
+          expect(survivors, `${width} px, ${earlier} earlier writes`).toEqual(Array(5).fill(`x←${value}`));
+          const deletion = marks.filter(({ key }) => key.includes('deleted'));
+          const words = deletion.map((mark) =>
+            mark.type === 'text' ? mark.text : mark.type === 'entry' && mark.opacity ? mark.label : '',
+          );
+          expect(words.join()).toContain('x←8');
+        }
+      }
+  },
+);
 
 test('a verdict leaves the picture, but not its description', () => {
   const compiled = compileScenario('S1: 1\nS2: 1 1\nS3: 1 1\nS1 times out');

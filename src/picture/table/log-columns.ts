@@ -1,5 +1,5 @@
 /** The positions of the log columns, which all logs share. */
-import { max, range, sum } from 'd3';
+import { max, min, range, sum } from 'd3';
 import type { Log } from '../../engine/cluster-model';
 import type { Microseconds } from '../../engine/sim';
 import type { ServerView } from '../../engine/trace/frame-types';
@@ -22,7 +22,7 @@ const SAMPLES = 20;
 const RECENT_ENTRIES = 6;
 
 /** If rows are less than `gap` pixels apart, a deleted entry and its label need `width` ems after the log. */
-const DELETED = { gap: 28, width: 9 };
+const DELETED = { gap: 28, width: 9, briefWidth: 4.5 };
 
 /** Beyond this many entries, individual cells are hard to count and don't fit on a phone. */
 const MAX_COUNTABLE = 20;
@@ -38,18 +38,32 @@ export const isCountable = ({ view: { entries = Infinity }, frame }: StageInstan
 /** The gap between two cells of this width. */
 const gapOf = (width: number): number => clamp(width * 0.07, 2, 8);
 
+const hasTightRows = ({ logs }: StageLayout): boolean => (logs?.table?.gap ?? Infinity) < DELETED.gap;
+
+/** The columns of the deleted entries that the narration mentions. */
+const deletedColumns = (scene: StageInstant): number[] =>
+  scene.view.deletedAt === undefined
+    ? []
+    : scene.frame.servers.flatMap(
+        ({ id }) => scene.deletionAt(id)?.entries.map((one) => scene.columnOf(one) ?? 0) ?? [],
+      );
+
+/** The column of the write that survived a deletion. It may follow a no-op that took the deleted entry's index. */
+function survivorColumn(scene: StageInstant, logs: readonly Log[], last: number): number | undefined {
+  const deleters = logs.filter((_, i) => scene.deletionAt(scene.frame.servers[i].id) !== null);
+  const from = min(deletedColumns(scene)) ?? last + 1;
+  return range(from, Math.min(last + 1, from + RECENT_ENTRIES)).find((column) =>
+    deleters.some((log) => scene.entryIn(log, column)?.command.type === 'client'),
+  );
+}
+
 /** The columns to keep wide, which are those that the caption mentions, the last one, and those where logs diverge. */
-function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): number[] {
+function keptColumns(scene: StageInstant, logs: readonly Log[], last: number, survivor?: number): number[] {
   const named = (scene.subject.cells ?? []).flatMap(({ servers: [id], from, to }) =>
     range(to, Math.max(from - 1, to - 12), -1).map((index) => scene.columnAt(logs[id - 1] ?? logs[0], index)),
   );
   const wrong = (scene.view.findings?.wrongEntries ?? []).map(({ server, index }) =>
     scene.columnAt(logs[server - 1], index),
-  );
-  const deleted = scene.frame.servers.flatMap(({ id }) =>
-    scene.view.deletedAt === undefined
-      ? []
-      : (scene.deletionAt(id)?.entries.map((one) => scene.columnOf(one) ?? 0) ?? []),
   );
   const partings = logs.flatMap((log, i) =>
     logs.slice(i + 1).flatMap((other) => {
@@ -63,7 +77,8 @@ function keptColumns(scene: StageInstant, logs: readonly Log[], last: number): n
   return [
     ...(scene.view.running ? named : named.slice(0, 1)),
     ...wrong,
-    ...deleted,
+    ...(survivor === undefined ? [] : [survivor]),
+    ...deletedColumns(scene),
     newest,
     last,
     ...partings,
@@ -97,9 +112,11 @@ function widthOfColumn(
     if (label === '') return estimateTextWidth(termNumber, note);
     const width = Math.min(estimateTextWidth(label, note), MAX_COMMAND * note) + 2;
     if (scene.look.hasTermsInCells && termNumber !== '') {
-      // The entry that this one replaced is drawn at the column's width, too.
+      // The entry that this one replaced is drawn at the column's width, too, if it fits between the rows.
       const gone =
-        scene.view.deletedAt && scene.deletionAt(server.id)?.entries.find((one) => one.index === entry.index);
+        scene.view.deletedAt &&
+        !hasTightRows(layout) &&
+        scene.deletionAt(server.id)?.entries.find((one) => one.index === entry.index);
       const forGone = gone ? Math.min(estimateTextWidth(scene.labelOf(gone), note), MAX_COMMAND * note) + 2 : 0;
       return Math.max(forGone, widthWithTerm(layout, scene.termLabelsOf(server, entry), width, spellsTerms));
     }
@@ -132,24 +149,30 @@ function spansBefore(scene: StageInstant, layout: StageLayout, instant: Microsec
       return { ...server, log: logs[i], base: snapshot === undefined ? server.base : snapshot.from - 1 };
     });
     const last = Math.max(frame.firstIndex - 1, ...logs.map((log) => scene.columnAt(log, log.index)));
-    const kept = keptColumns(scene, logs, last);
+    const survivor = survivorColumn(scene, logs, last);
+    const kept = keptColumns(scene, logs, last, survivor);
+    const room = layout.logs?.width ?? 0;
     const { note } = layout.sizes;
-    const isTight = (layout.logs?.table?.gap ?? Infinity) < DELETED.gap;
-    const forDeleted =
-      scene.view.deletedAt && isTight ? Math.min(DELETED.width * note, (layout.logs?.width ?? 0) / 2) : 0;
+    const narrow = note * 1.5;
+    // A deletion's label has a brief wording, so it gives way to the surviving write. If only the other side of a
+    // comparison has a deletion, the label's room gives way to all the kept columns.
+    const favored = survivor !== undefined ? [survivor] : deletedColumns(scene).length === 0 ? kept : [];
+    const forFavored = sum(new Set(favored), (column) => widthOfColumn(scene, layout, servers, column, false, false));
+    const forLabel = clamp(room - forFavored - 2 * narrow, DELETED.briefWidth * note, DELETED.width * note);
+    const forDeleted = scene.view.deletedAt && hasTightRows(layout) ? Math.min(forLabel, room / 2) : 0;
+    // Widen the newest entries only if indexes are shown. Without indexes, the older entries need room for their count.
+    const recent = scene.view.expectsClient ? RECENT_ENTRIES : last + 1 - (survivor ?? last + 1);
     const spansIf = (isCrowded: boolean, spellsTerms = false) =>
       columnSpans({
         first: frame.firstIndex,
         last,
         kept,
         widthOf: (column) => widthOfColumn(scene, layout, servers, column, isCrowded, spellsTerms),
-        room: layout.logs?.width ?? 0,
+        room,
         spare: Math.max(layout.logs?.spare ?? 0, forDeleted),
         usual: layout.logs?.column ?? 0,
-        // Widen the newest entries only if indexes are shown. Without indexes, the older entries need room for their
-        // count.
-        recent: scene.view.expectsClient && scene.shows('indexes') ? RECENT_ENTRIES : 0,
-        narrow: note * 1.5,
+        recent: scene.shows('indexes') ? recent : 0,
+        narrow,
       });
     const spelled = spansIf(false, true);
     if (spelled.every(({ isWide }) => isWide)) return spelled;
