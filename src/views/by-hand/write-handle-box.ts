@@ -6,10 +6,12 @@ import type { StagePicture } from '../../picture/stage/scene/stage-scene';
 /** The gap between a + button and a label that it has moved to avoid. */
 const MARGIN = 8;
 const MIN_WIDTH = 24;
+/** The narrowest button that still holds its + sign. */
+const SLIM_WIDTH = 18;
 
 /**
- * Places a leader's + button after its log. If a label such as "committed" is in the way, the button goes after the
- * label, or below it if that spot is taken too.
+ * Places a leader's + button after its log. If a label such as "committed" is in the way, the button narrows to
+ * fit before it. Failing that, it goes after the label, or below it if that spot is taken too.
  */
 export function writeHandleBox(
   { layout, columns, marks }: Pick<StagePicture, 'layout' | 'columns' | 'marks'>,
@@ -31,6 +33,8 @@ export function writeHandleBox(
   const coveredBy = (place: Box) => boxes.find((box) => boxesOverlap(box, place));
   const word = coveredBy(usual);
   if (word === undefined) return usual;
+  const slim = { ...usual, width: word.x - usual.x - 2 };
+  if (slim.width >= SLIM_WIDTH && coveredBy(slim) === undefined) return slim;
   const behind = { ...usual, x: word.x + word.width + MARGIN };
   const hasRoom = behind.x + width <= layout.size.width && coveredBy(behind) === undefined;
   return hasRoom ? behind : { ...usual, y: word.y + word.height + 1 };
