@@ -72,6 +72,42 @@ for (const language of ['en', 'zh-CN'] as const)
     }
   });
 
+const LOST_WRITE = '#run=Af3jVNHQiG7bA4IyYV_jAUTqdf_jAR5NLLy06w&t=1060';
+
+for (const [language, width, height] of [
+  ['en', 1280, 720],
+  ['zh-CN', 1280, 720],
+  ['en', 1280, 960],
+] as const)
+  test(`in full screen, a lost write, its rule, and the comparison stay large (${language}, ${width} × ${height}) @slow`, async ({
+    page,
+  }) => {
+    const texts = language === 'en' ? en : zh;
+    await page.setViewportSize({ width, height });
+    await presetSettings(page, { language, motion: 'reduce' });
+    await openPage(page, LOST_WRITE);
+    await enterFullScreen(page);
+    await expectLegible(page, 'x←8');
+    await expect(page.locator('.stage-svg').getByText('x←3', { exact: true })).toHaveCount(6);
+
+    await page.keyboard.press('b');
+    const link = page.locator('.rule-consequence a').first();
+    await expect(link).toBeInViewport({ ratio: 1 });
+    await link.click();
+    await expect(page.locator('.compare__stage .stage-svg')).toHaveCount(2);
+    await expectLegible(page, 'x←8');
+    await expect(page.locator('.compare__stage').first().getByText('x←8', { exact: true })).toHaveCount(2);
+    for (const words of await page.locator('.compare__words p').all()) await expect(words).toBeInViewport({ ratio: 1 });
+
+    await page.locator('.compare__tools button').last().click();
+    const plus = page.getByRole('button', { name: texts.app.byHand.write(5) }).locator('rect');
+    const { y } = (await plus.boundingBox())!;
+    for (const _ of [1, 2, 3, 4, 5]) {
+      await plus.click();
+      expect((await plus.boundingBox())?.y).toBeCloseTo(y, 0);
+    }
+  });
+
 test('in full screen, the buttons show only while the pointer moves or they have the focus @slow', async ({ page }) => {
   await emulateReducedMotion(page);
   await openAt(page, quietRun(3, 3), 10);

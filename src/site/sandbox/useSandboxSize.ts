@@ -2,7 +2,7 @@
 import { useMemo, useSyncExternalStore } from 'react';
 import { MIN_FONT, sizesFor } from '../../picture/marks/sizes';
 import type { Size } from '../../picture/primitives/geometry';
-import { isComparing, useAppState } from '../../store';
+import { useAppState } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { useTheme } from '../../views/layout/document-hooks';
 import { usePageZoom, useWindowSize } from '../../views/layout/layout-hooks';
@@ -30,16 +30,18 @@ export function useSandboxSize() {
   const size = useAppState(({ settings }) => settings.scale);
   const hasProjectorTheme = useTheme() === 'projector';
   const isFullScreen = useSyncExternalStore(onFullScreenChange, () => Boolean(document.fullscreenElement));
-  // These views need the room that the projector view would give to the picture.
-  const hasOtherView = useAppState((state) => state.view.sideView !== null || isComparing(state));
+  // A side view needs the room that the projector view would give to the picture.
+  const hasSideView = useAppState(({ view }) => view.sideView !== null);
   const isRecording = useIsViewingRecording();
   const isSmall = pageLayoutFor(screen.width, screen.height, true).form === 'narrow';
-  const isProjector = isFullScreen && !isSmall && !hasOtherView && !isRecording;
+  const isProjector = isFullScreen && !isSmall && !hasSideView && !isRecording;
   const roominess = Math.max(1, ratioOf(screen, LAPTOP));
   // A reader who asks for much larger text needs it on the buttons too, as does one whose picture has no room to grow.
   const pictureShare = isSmall || size < 1 || size > PICTURE_ONLY * roominess ? 1 : Math.min(size, PICTURE_ONLY);
   const zoom = isProjector ? ratioOf(screen, PROJECTED) : usual / pictureShare;
-  const [width, height] = [Math.round(screen.width / zoom), Math.round(screen.height / zoom)];
+  const width = Math.round(screen.width / zoom);
+  // A 4:3 screen is tall enough for an upright phone's layout, but the projector view's styles need the landscape one.
+  const height = isProjector ? PROJECTED.height : Math.round(screen.height / zoom);
   const layout = useMemo(() => pageLayoutFor(width, height, hasProjectorTheme), [width, height, hasProjectorTheme]);
   // With less room, the layout switches to its smallest font, which the scale has to make up for.
   const stageScale = (stage: Size) =>
