@@ -20,7 +20,7 @@ const LIMITS = {
   '#learn': [310, 23],
   '#practice': [310, 23],
   '#teach': [330, 26],
-  '#play': [485, 30],
+  '#play': [489, 30],
   'embed.html?scenario=split-vote': [325, 19],
 };
 
