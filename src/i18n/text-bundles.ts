@@ -27,6 +27,7 @@ import type { noticeTextBundle } from './en/sandbox/notice-bundle';
 import type { playbackToolTexts } from './en/sandbox/playback-tools';
 import type { sequenceDiagramTexts } from './en/sandbox/sequence-diagram';
 import type { answerTexts } from './en/scenario-text/answers';
+import type { draftTexts } from './en/scenario-text/drafts';
 import type { exampleTexts } from './en/scenario-text/example';
 import type { scenarioExamples } from './en/scenario-text/examples';
 import type { scenarioErrorTexts } from './en/scenario-text/scenario-errors';
@@ -322,4 +323,10 @@ export const PRACTICE_TEXTS = lazyTextBundle(
 
 export const HOME_TEXTS = lazyTextBundle(
   import.meta.glob<typeof homePageTexts>('./*/site/home.ts', { import: 'homePageTexts' }),
+);
+
+/** The draft captions of a run's steps. */
+export type DraftTexts = typeof draftTexts;
+export const DRAFT_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof draftTexts>('./*/scenario-text/drafts.ts', { import: 'draftTexts' }),
 );

@@ -1,6 +1,7 @@
 /** The moves on a puzzle's board, and the scenario lines that carry them out. */
 import type { ServerId, Term } from '../cluster-model';
 import type { Instruction, ServerAction } from '../scenario-text/scenario-types';
+import type { Spelling } from '../scenario-text/syntax/line-spelling';
 import { awaitsVote, type Run, type ServerHost } from '../sim';
 
 export type BoardMove =
@@ -23,35 +24,6 @@ export function talkKindOf({ server }: ServerHost, to: ServerId): TalkKind {
 export const termOfTalk = (host: ServerHost, to: ServerId): Term =>
   host.server.currentTerm + Number(talkKindOf(host, to) === 'stand');
 
-const ENGLISH = {
-  words: ['tea', 'jam', 'cake', 'honey', 'rice', 'plum', 'salt', 'egg', 'fig', 'nut'],
-  send: (from: string, to: string) => `${from} sends heartbeats, only to ${to}`,
-  stand: (from: string, to: string) => `${from} times out, only to ${to}`,
-  ask: (from: string, to: string) => `${from} asks ${to} for its vote`,
-  write: (at: string, word: string) => `write x←${word} at ${at}, only to nobody`,
-  read: (at: string) => `read x at ${at}, only to nobody, from client 2`,
-  crash: (server: string) => `crash ${server}`,
-  restart: (server: string) => `restart ${server}`,
-  wipe: (server: string) => `wipe ${server}`,
-};
-
-export type Spelling = typeof ENGLISH;
-
-const CHINESE: Spelling = {
-  words: ['茶', '果酱', '蛋糕', '蜂蜜', '米饭', '李子', '盐', '鸡蛋', '红枣', '花生'],
-  send: (from, to) => `${from} 发送心跳，只发给 ${to}`,
-  stand: (from, to) => `${from} 超时，只发给 ${to}`,
-  ask: (from, to) => `${from} 向 ${to} 拉票`,
-  write: (at, word) => `向 ${at} 写入 x←${word}，谁也收不到`,
-  read: (at) => `从 ${at} 读取 x，谁也收不到，来自客户端 2`,
-  crash: (server) => `${server} 宕机`,
-  restart: (server) => `${server} 重启`,
-  wipe: (server) => `清空 ${server} 的磁盘`,
-};
-
-/** The wording of the moves' scenario lines in the language with this tag. */
-export const spellingOf = (language: string): Spelling => (language.startsWith('zh') ? CHINESE : ENGLISH);
-
 export const serverNameIn = ({ config }: Run, id: ServerId): string => config.names?.[id - 1] ?? `S${id}`;
 
 /** A value that the run hasn't written yet, so that every entry looks different. */
@@ -70,12 +42,17 @@ function freshWord({ actions, config }: Run, { words }: Spelling): string {
 /** The scenario lines for a move. Restarting a running server takes two lines, because it must crash first. */
 export function linesOfMove(move: BoardMove, run: Run, hosts: readonly ServerHost[], spelling: Spelling): string[] {
   const name = (id: ServerId) => serverNameIn(run, id);
-  if (move.type === 'talk')
-    return [spelling[talkKindOf(hosts[move.from - 1], move.to)](name(move.from), name(move.to))];
+  if (move.type === 'talk') {
+    const [from, to, kind] = [name(move.from), name(move.to), talkKindOf(hosts[move.from - 1], move.to)];
+    if (kind === 'ask') return [spelling.ask(from, to)];
+    return [spelling.with((kind === 'send' ? spelling.heartbeats : spelling.timeout)(from), { only: [to] })];
+  }
   const server = name(move.server);
-  if (move.type === 'write') return [spelling.write(server, freshWord(run, spelling))];
+  if (move.type === 'write')
+    return [spelling.with(spelling.write(`x←${freshWord(run, spelling)}`, server), { only: [] })];
+  if (move.type === 'read') return [spelling.with(spelling.read('x', server), { only: [] }) + spelling.secondClient];
   const mustCrash = move.type === 'restart' && hosts[move.server - 1].status !== 'crashed';
-  return [...(mustCrash ? [spelling.crash(server)] : []), spelling[move.type](server)];
+  return [...(mustCrash ? [spelling.servers.crash(server)] : []), spelling.servers[move.type](server)];
 }
 
 /**

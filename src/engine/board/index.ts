@@ -1,4 +1,5 @@
-export { type BoardMove, type Spelling, spellingOf, type TalkKind, talkKindOf, termOfTalk } from './board-move';
+export { type Spelling, spellingOf } from '../scenario-text/syntax/line-spelling';
+export { type BoardMove, type TalkKind, talkKindOf, termOfTalk } from './board-move';
 export { byRaftsRules, type RaftsGame } from './by-rafts-rules';
 export { formatMoves, parseMoves } from './move-list-format';
 export type { MoveOutcome, Refusal, Replication, Word } from './move-outcome';

@@ -3,6 +3,7 @@ import type { Entry } from '../cluster-model';
 import { knownAtStart } from '../invariants/known-at-start';
 import { continueRun } from '../scenario-text/compile/compile-scenario';
 import type { ScenarioResult } from '../scenario-text/scenario-errors';
+import type { Spelling } from '../scenario-text/syntax/line-spelling';
 import {
   advanceCluster,
   createRaftCluster,
@@ -13,7 +14,7 @@ import {
   type Transition,
 } from '../sim';
 import { holdsEntry } from '../trace/harm';
-import { type BoardMove, linesOfMove, type Spelling, serverNameIn } from './board-move';
+import { type BoardMove, linesOfMove, serverNameIn } from './board-move';
 import { type MoveOutcome, outcomeOf } from './move-outcome';
 
 export interface Position {

@@ -4,8 +4,9 @@ import { SAFETY_PROPERTY_IDS } from '../invariants/property-ids';
 import { compileLesson } from '../scenario-text/compile/compile-scenario';
 import { linesOf, parseLesson } from '../scenario-text/parse/parse-lesson';
 import type { Lesson, PuzzleGoal, ScenarioStep, Sentence, ServerAction } from '../scenario-text/scenario-types';
+import { type Spelling, spellingOf } from '../scenario-text/syntax/line-spelling';
 import { runBefore } from '../sim';
-import { type BoardMove, moveOfInstruction, type Spelling, serversOf, spellingOf } from './board-move';
+import { type BoardMove, moveOfInstruction, serversOf } from './board-move';
 import { type PlayedMove, type Position, playMove, positionAt } from './position';
 
 export const MAX_MOVES = 200;

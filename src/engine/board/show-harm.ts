@@ -4,8 +4,9 @@
  */
 import { entriesBetween, entryAt, type ServerId } from '../cluster-model';
 import type { PropertyId, Violation } from '../invariants';
+import type { Spelling } from '../scenario-text/syntax/line-spelling';
 import { deletedEntries, harmOf, holdsEntry, isLost, type RunHarm } from '../trace/harm';
-import { linesOfMove, type Spelling, serverNameIn } from './board-move';
+import { linesOfMove, serverNameIn } from './board-move';
 import { type Word, wordOf } from './move-outcome';
 import { type Position, playLines, positionAt, wasCommitted } from './position';
 
@@ -86,7 +87,9 @@ function showLoss(
     position = longer.value;
   }
   const name = (id: ServerId) => serverNameIn(end.run, id);
-  const sent = playLines(position, [spelling.send(name(leader), holders.map(({ id }) => name(id)).join(' '))]);
+  const sent = playLines(position, [
+    spelling.with(spelling.heartbeats(name(leader)), { only: holders.map(({ id }) => name(id)) }),
+  ]);
   const overwriting = sent.ok && sent.value.transitions.findLast(({ rules }) => rules.includes('truncateConflict'));
   if (!sent.ok || !overwriting) return { harm: harmIn(end) };
   const seenAt = positionAt(sent.value.run, overwriting.at);

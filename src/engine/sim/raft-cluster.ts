@@ -137,7 +137,11 @@ const usualWrite = (index: number, term: number): Operation => ({
   value: String(term),
 });
 
+/** The command that stands for a no-op in a table. */
+export const NOOP_TEXT = 'no-op';
+
 function initialCommand(index: number, term: number, operation: Operation | null): Command {
+  if (operation?.type === 'text' && operation.text === NOOP_TEXT) return { type: 'noop' };
   if (operation === null || operation.type === 'text') return { type: 'opaque', text: operation?.text ?? '' };
   return { type: 'client', client: 0, serial: term * 1000 + index, oldest: 0, operation };
 }

@@ -1,5 +1,6 @@
 /** Fits an entry's term and its command into one cell, as in the paper's Figure 6. */
 import type { Entry } from '../../engine/cluster-model';
+import { NOOP_TEXT } from '../../engine/sim/raft-cluster';
 import { firstThatFits, fitText } from '../marks/fit-text';
 import { widthBeside } from '../marks/MarkShape';
 import type { EntryMark } from '../marks/mark-types';
@@ -19,8 +20,12 @@ const isStacked = (height: number, font: number): boolean => height >= STACKED.l
 
 const fontIn = (height: number, { sizes }: StageLayout) => Math.min(sizes.note, Math.max(MIN_FONT, height * 0.75));
 
+/** A scenario can also write a no-op itself, for a leader that appends it late. */
+export const looksLikeNoop = ({ command }: Entry): boolean =>
+  command.type === 'noop' || (command.type === 'client' && Reflect.get(command.operation, 'text') === NOOP_TEXT);
+
 export const commandsOf = (scene: StageInstant, entry: Entry): string[] =>
-  entry.command.type === 'noop' ? [NOOP_SIGN] : scene.labelsOf(entry);
+  looksLikeNoop(entry) ? [NOOP_SIGN] : scene.labelsOf(entry);
 
 /** The values that the simulator makes up are numbers. */
 export const isTypedWord = ({ command }: Entry): boolean =>

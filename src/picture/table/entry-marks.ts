@@ -9,6 +9,7 @@ import { type EntryMark, LAYER } from '../marks/mark-types';
 import { MIN_FONT, type Sizes } from '../marks/sizes';
 import { estimateTextWidth, type Point, type Size } from '../primitives/geometry';
 import type { StageScene } from '../stage/scene/stage-scene';
+import { looksLikeNoop } from './cell-words';
 
 const has = (log: Entry, { index, term }: Entry): boolean => entryAtIndex(log, index)?.term === term;
 
@@ -105,7 +106,7 @@ export function commandIn(wordings: readonly string[], { width, height }: Size, 
 export function labelOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
   const { sizes, logs } = scene.layout;
   if (scene.look.hasTermsInCells && logs?.hasCommands) {
-    const command = entry.command.type === 'noop' ? null : commandIn(scene.labelsOf(entry), size, sizes);
+    const command = looksLikeNoop(entry) ? null : commandIn(scene.labelsOf(entry), size, sizes);
     return command ?? commandIn(scene.termLabelsOf(holder, entry), size, sizes);
   }
   const isBare = !logs?.hasCommands || scene.labelOf(entry) === '';

@@ -8,6 +8,7 @@ import {
   type Action,
   type ActionSource,
   advanceCluster,
+  cloneRaftCluster,
   lateFollowers,
   limitReachedBy,
   type Microseconds,
@@ -97,6 +98,20 @@ export class RunRecorder {
     this.cluster = simulateRaftRun(this.run, time);
     this.transitionsBefore = this.cluster.transitions;
     this.actionsBefore = this.actions.length;
+  }
+
+  /** An independent copy, for trying a line. */
+  fork(): RunRecorder {
+    const actions = [...this.actions];
+    return Object.assign(Object.create(RunRecorder.prototype), this, {
+      cluster: cloneRaftCluster(this.cluster),
+      run: { ...this.run, actions },
+      actions,
+      drops: [...this.drops],
+      losses: new Map(this.losses),
+      unanswered: [...this.unanswered],
+      unaskedLosses: [...this.unaskedLosses],
+    });
   }
 
   get nextTime(): Microseconds {

@@ -1,9 +1,7 @@
-/** Fills in what a table leaves out, and prints a table as text. */
+/** Fills in what a table leaves out. */
 import type { ServerId, Term } from '../../cluster-model';
 import type { InitialServerState } from '../../sim';
-import { linesOf, parseLesson } from '../parse/parse-lesson';
-import type { LogTable, TableRow } from '../scenario-types';
-import { printCommand, splitOutsideQuotes } from '../syntax/words';
+import type { LogTable } from '../scenario-types';
 import { termsOf } from './assumed-terms';
 
 /**
@@ -36,50 +34,4 @@ function leaderOfTerm({ rows }: LogTable, terms: readonly Term[], term: Term): S
   const counts = rows.map(({ log }) => log.filter((entry) => entry.term === term).length);
   const most = Math.max(...counts);
   return most === 0 ? null : counts.indexOf(most) + 1;
-}
-
-/** Prints a table in scenario syntax. */
-export function printTable({ firstIndex, rows }: LogTable): string {
-  const names = rows.map(({ name }) => name);
-  const lines = rows.map((row) => printRow(row, names));
-  const isEmpty = lines.every((line, i) => line === `S${i + 1}:`);
-  const first = firstIndex > 1 ? [`first entry ${firstIndex}`] : [];
-  const count = isEmpty || rows.length === 1 ? [`servers ${rows.length}`] : [];
-  return [...first, ...count, ...(isEmpty ? [] : lines)].join('\n');
-}
-
-function printRow(
-  { name, log, committed, leader, candidate, term, votedFor, down }: TableRow,
-  names: readonly string[],
-): string {
-  const cells = log.map(({ term, command }) => (command === null ? `${term}` : `${term}:${printCommand(command)}`));
-  if (committed > 0) cells.splice(committed, 0, '|');
-  const parts = [
-    cells.join(' '),
-    leader && 'leader',
-    candidate && 'candidate',
-    term !== undefined && `term ${term}`,
-    votedFor !== undefined && `voted for ${votedFor === null ? 'nobody' : names[votedFor - 1]}`,
-    down && 'down',
-  ];
-  return `${name}: ${parts.filter(Boolean).join(', ')}`.trimEnd();
-}
-
-/**
- * Replaces a scene's table in a lesson's source, leaving the other lines as typed. Returns null if the source doesn't
- * parse.
- */
-export function withTable(text: string, table: LogTable, scene = 0): string | null {
-  const parsed = parseLesson(text);
-  if (!parsed.ok) return null;
-  const { tableLines, steps } = parsed.value.scenes[scene];
-  const replaced = (line: string, i: number) => {
-    if (tableLines.length === 0 && i + 1 === steps[0].line) return [printTable(table), line];
-    if (!tableLines.includes(i + 1)) return line;
-    const comments = splitOutsideQuotes(line, /(?=\/\/)/)
-      .slice(1)
-      .join('');
-    return [i + 1 === tableLines[0] ? printTable(table) : '', comments].filter(Boolean);
-  };
-  return linesOf(text).flatMap(replaced).join('\n');
 }

@@ -1,0 +1,175 @@
+/** Divides a Raft run into the steps that a teacher would show, with one idea in each. */
+import type { ServerId } from '../cluster-model';
+import { type Bookmark, isLinkCut, type Microseconds, moveAt, type Run } from '../sim';
+import { holdsEntry } from '../trace/harm';
+import { appendsNoop, type Change, changesOfRun, factsBefore, REPAIRS, type RunChanges } from './run-changes';
+
+export interface OutlineStep {
+  /** The step covers what happens after `from`, up to and including `at`. */
+  readonly from: Microseconds;
+  readonly at: Microseconds;
+  readonly changes: readonly Change[];
+  readonly bookmark?: Bookmark;
+}
+
+export interface RunOutline extends RunChanges {
+  /** The time of the picture that the first step starts from. */
+  readonly opening: Microseconds;
+  readonly steps: readonly OutlineStep[];
+}
+
+/** A scenario can have 100 scenes, and each step may need its own. */
+export const MOST_STEPS = 80;
+
+/** Changes that overlap in time, so that no instant between them is free of messages that matter. */
+type Burst = readonly Change[];
+
+function burstsOf(changes: readonly Change[], run: Run): Burst[] {
+  const bursts: Change[][] = [];
+  for (const change of changes) {
+    // The actions of one move stay together.
+    const move = change.origin?.type === 'action' ? moveAt(run, change.at) : undefined;
+    const since = move?.isReaders ? move.at : change.since;
+    const burst = [change];
+    while ((bursts.at(-1)?.at(-1)?.at ?? -1) >= since) burst.unshift(...(bursts.pop() as Change[]));
+    bursts.push(burst);
+  }
+  return bursts;
+}
+
+/**
+ * What a burst is about. A `fault` or a `repair` has no effect yet, so it leads into the next idea. `background` is
+ * what goes on by itself, such as automatic writes, and gets no step of its own.
+ */
+type Idea =
+  | { readonly type: 'fault' | 'repair' | 'leaderDown' | 'rules' | 'background' | 'climb' }
+  | { readonly type: 'election' | 'split' | 'write' | 'read' | 'spread' | 'effect'; readonly actor: ServerId | null };
+
+const wins = ({ server }: Change) => server?.after.role === 'leader' && server.before.role !== 'leader';
+
+function ideaOf(burst: Burst, all: RunChanges): Idea {
+  const origins = burst.flatMap(({ origin }) => origin ?? []);
+  const { actor } = burst[0];
+  if (origins.some(({ type }) => type === 'rules')) return { type: 'rules' };
+  const request = origins.find((one) => one.type === 'read' || (one.type === 'append' && !one.isAutomatic));
+  const stops = burst.some(({ server }) => server?.before.role === 'leader' && server.after.status !== 'up');
+  if (stops) return { type: 'leaderDown' };
+  if (request && 'server' in request)
+    return { type: request.type === 'read' ? 'read' : 'write', actor: request.server };
+  const winner = burst.find(wins)?.server?.id;
+  if (winner) return { type: 'election', actor: winner };
+  const action = origins.findLast((one) => one.type === 'action')?.action;
+  if (action) return { type: REPAIRS.some((type) => type === action.type) ? 'repair' : 'fault' };
+  const isByHand = burst.some((one) => one.isByHand);
+  const candidates = origins.flatMap((one) => (one.type === 'timeout' ? one.server : []));
+  if (candidates.length > 0) {
+    const { servers, links } = factsBefore(all, burst[0].since);
+    const reached = (id: ServerId) =>
+      servers.filter(({ status }, i) => status === 'up' && (i + 1 === id || !isLinkCut(links, id, i + 1)));
+    if (!isByHand && candidates.every((id) => 2 * reached(id).length <= servers.length)) return { type: 'climb' };
+    return { type: new Set(candidates).size > 1 ? 'split' : 'election', actor: candidates[0] };
+  }
+  const isAsking = burst.some(({ server }) => server?.id === actor && server.before.role.endsWith('candidate'));
+  if (isAsking || burst.some(({ server }) => server?.after.vote === actor && server.before.vote !== actor))
+    return { type: 'election', actor };
+  if (isByHand) return { type: 'spread', actor };
+  const isNews = burst.some(
+    ({ server }) =>
+      server && (server.before.role !== server.after.role || !holdsEntry(server.after.log, server.before.log)),
+  );
+  const isAutomatic = origins.some((one) => !appendsNoop(one));
+  return (isAutomatic || burst.every(({ server }) => !server)) && !isNews
+    ? { type: 'background' }
+    : { type: 'effect', actor };
+}
+
+interface Draft {
+  readonly ideas: Idea[];
+  readonly changes: Change[];
+}
+
+const isPrelude = ({ type }: Idea) => ['fault', 'repair', 'rules', 'background'].includes(type);
+
+function continues({ ideas, changes }: Draft, next: Idea): boolean {
+  const main =
+    ideas.findLast((one) => !isPrelude(one) && one.type !== 'effect') ?? ideas.findLast((one) => !isPrelude(one));
+  const has = (type: Idea['type']) => ideas.some((one) => one.type === type);
+  if (next.type === 'rules') return false;
+  // A fault and its repair in one step would cancel out, and neither would be seen.
+  if (main === undefined)
+    return !(has('repair') ? ['fault', 'leaderDown'] : has('fault') ? ['repair'] : []).includes(next.type);
+  const isSameActor = 'actor' in main && 'actor' in next && main.actor === next.actor;
+  switch (next.type) {
+    case 'effect':
+      return main.type !== 'leaderDown' || !changes.some(wins);
+    case 'election':
+      return main.type === 'election' && isSameActor && !changes.some(wins);
+    case 'spread':
+      return isSameActor && ['write', 'read', 'spread'].includes(main.type);
+    case 'write':
+      return isSameActor && main.type === 'write' && changes.every(({ server }) => !server || server.id === next.actor);
+    default:
+      return next.type === main.type && next.type === 'climb';
+  }
+}
+
+function draftsOf(bursts: readonly Burst[], all: RunChanges): Draft[] {
+  const drafts: Draft[] = [];
+  // What went on in the background goes into the next step, so that a step's picture ends with its own idea.
+  let waiting: Draft = { ideas: [], changes: [] };
+  const add = (draft: Draft | undefined, ideas: readonly Idea[], changes: Burst) => {
+    const target = draft ?? drafts[drafts.push({ ideas: [], changes: [] }) - 1];
+    target.ideas.push(...ideas);
+    target.changes.push(...waiting.changes, ...changes);
+    waiting = { ideas: [], changes: [] };
+  };
+  // Terms that climbed in isolation explain what a repair leads to, so they get a step before it.
+  const showClimb = () => {
+    const [last, climb] = [drafts.at(-1), waiting.ideas.find(({ type }) => type === 'climb')];
+    if (climb) add(last && continues(last, climb) ? last : undefined, [climb], []);
+  };
+  for (const burst of bursts) {
+    const idea = ideaOf(burst, all);
+    if (idea.type === 'background' || idea.type === 'climb') {
+      waiting.ideas.push(idea);
+      waiting.changes.push(...burst);
+      continue;
+    }
+    if (idea.type === 'repair') showClimb();
+    const last = drafts.at(-1);
+    add(last && continues(last, idea) ? last : undefined, [idea], burst);
+    if (drafts.length > MOST_STEPS) return drafts;
+  }
+  showClimb();
+  if (waiting.changes.some(({ server }) => server)) add(drafts.at(-1), [], []);
+  return drafts;
+}
+
+/**
+ * The steps of a run up to a time. They start at the first move, and if the run has bookmarks, each of those is a step.
+ * Only what follows the last bookmark is divided automatically.
+ */
+export function outlineOfRun(run: Run, until: Microseconds): RunOutline {
+  const all = changesOfRun(run, until);
+  const bookmarks = (run.bookmarks ?? []).filter(({ at }) => at <= all.until).toSorted((a, b) => a.at - b.at);
+  const news = all.changes.filter(({ isMinor }) => !isMinor);
+  const bursts = burstsOf(news, run);
+  const first = bursts.find((burst) => burst[burst.length - 1].at >= all.begins) ?? [];
+  const opening = Math.max(0, Math.min(all.begins, all.until + 1, ...first.map(({ since }) => since)) - 1);
+  const steps: OutlineStep[] = [];
+  const end = () => steps.at(-1)?.at ?? opening;
+  for (const bookmark of bookmarks) {
+    const [from, at] = [end(), Math.max(end(), bookmark.at)];
+    steps.push({ from, at, bookmark, changes: news.filter((one) => from < one.at && one.at <= at) });
+  }
+  const rest = bursts.filter((burst) => burst[0].at > end());
+  for (const { changes } of draftsOf(rest, all))
+    steps.push({ from: end(), at: changes[changes.length - 1].at, changes });
+  if (steps.length <= MOST_STEPS) return { ...all, opening, steps };
+  const { at } = steps[MOST_STEPS - 1];
+  return { ...all, opening, steps: steps.slice(0, MOST_STEPS), until: at, end: { reason: 'tooLong', at } };
+}
+
+/** The entries that a step's leaders append. */
+export const appendsIn = ({ changes }: OutlineStep) =>
+  changes.flatMap(({ origin }) => (origin?.type === 'append' ? origin : []));

@@ -1,0 +1,91 @@
+/** Starts a scene at a state of the run, with a table of its logs. */
+import { entriesBetween, entryAt, type LogIndex } from '../../cluster-model';
+import { type ClusterFacts, clusterFactsOf } from '../../outline/cluster-facts';
+import { compileScenario } from '../compile/compile-scenario';
+import { RunRecorder } from '../compile/run-recorder';
+import { SCENARIO_OPTIONS } from '../parse/parse-scenario';
+import type { TableRow } from '../scenario-types';
+import { RULE_NAMES } from '../syntax/rule-names';
+import { printTable } from '../tables/print-table';
+import { actionsOfLinks, linesOfActions, namesOf } from './action-lines';
+import { FactComparer, operationOf } from './compare-facts';
+import type { SceneSearch, Written } from './find-lines';
+
+export interface StartedScene {
+  readonly header: readonly string[];
+  readonly scene: SceneSearch;
+  readonly written: Written;
+}
+
+export interface SceneSettings extends Omit<SceneSearch, 'comparer'> {
+  readonly siteLines: readonly string[];
+  /** Whether to turn on the run's options, such as PreVote. */
+  readonly hasOptions: boolean;
+}
+
+/** If the logs are longer than this, a table leaves out the committed entries that they share, except the last few. */
+const LONG_LOG = 12;
+const CONTEXT = 2;
+
+function firstIndexOf({ servers }: ClusterFacts, least: LogIndex): LogIndex {
+  if (servers.every(({ log }) => log.index < least + LONG_LOG)) return least;
+  let shared = Math.min(Math.max(...servers.map(({ commit }) => commit)), ...servers.map(({ log }) => log.index));
+  while (shared >= least && new Set(servers.map(({ log }) => entryAt(log, shared)?.term)).size > 1) shared--;
+  return Math.max(least, shared + 1 - CONTEXT);
+}
+
+/** The index of the first entry that the run's logs still have. */
+function leastIndexOf({ servers }: ClusterFacts): LogIndex {
+  let root = servers[0].log;
+  while (root.previous !== null) root = root.previous;
+  return root.index + 1;
+}
+
+/** Null if no table can describe the state, as when a rule that's off has let the terms in a log decrease. */
+export function startScene(settings: SceneSettings, all: ClusterFacts): StartedScene | null {
+  const { spelling, names, hasNoop, hasOptions, siteLines } = settings;
+  const facts = { ...all, servers: all.servers.slice(0, names.length) };
+  const { servers, options, links } = facts;
+  const firstIndex = firstIndexOf(facts, leastIndexOf(facts));
+  const comparer = new FactComparer(names.length, firstIndex);
+  const rows = servers.map(
+    ({ log, commit, role, status }, i): TableRow => ({
+      name: names[i],
+      log: entriesBetween(log, firstIndex, log.index).map((entry) => ({
+        term: entry.term,
+        command: operationOf(entry),
+      })),
+      committed: Math.max(0, Math.min(commit, log.index) - firstIndex + 1),
+      leader: role === 'leader',
+      ...(role === 'candidate' && { candidate: true }),
+      down: status === 'crashed',
+    }),
+  );
+  const ids = servers.map((_, i) => i + 1);
+  const others = (id: number) => namesOf(settings, ids.toSpliced(id - 1, 1)).join(' ');
+  const paused = ids.flatMap((server) =>
+    servers[server - 1].status === 'paused' ? ({ type: 'pause', server } as const) : [],
+  );
+  const isOn = (option: keyof typeof options) => (option === 'noop' ? hasNoop : hasOptions && options[option]);
+  const rest = [
+    ...Object.entries(SCENARIO_OPTIONS).flatMap(([name, option]) => (isOn(option) ? spelling.option(name) : [])),
+    ...options.off.map((rule) => spelling.ruleOff(RULE_NAMES[rule])),
+    ...siteLines,
+    // A table's candidate has just sent its requests, but the run's has had whatever answers it will get.
+    ...ids.flatMap((id) => (rows[id - 1].candidate ? spelling.link('drop', names[id - 1], others(id)) : [])),
+    ...linesOfActions([...actionsOfLinks(links), ...paused], settings),
+  ];
+  // Terms and votes are typed only if the table's own assumptions would get them wrong.
+  const withTerms = rows.map((row, i) => ({ ...row, term: servers[i].term }));
+  const withVotes = withTerms.map((row, i) => ({ ...row, votedFor: servers[i].vote }));
+  for (const typed of [rows, withTerms, withVotes]) {
+    const header = [printTable({ firstIndex, rows: typed }, spelling), ...rest];
+    const compiled = compileScenario(header.join('\n'));
+    if (!compiled.ok) continue;
+    const recorder = new RunRecorder(compiled.value.run, compiled.value.end);
+    const written = { recorder, facts: clusterFactsOf(recorder.cluster), lines: [] };
+    if (comparer.distance(written.facts, facts).shown === 0)
+      return { header, scene: { ...settings, comparer }, written };
+  }
+  return null;
+}

@@ -1,0 +1,128 @@
+/** How the lines that we write for an author are spelled, in English and in Chinese. */
+
+/** The suffixes of a line that sends messages. With `only` left out, they go to every server. */
+export interface Suffixes {
+  readonly only?: readonly string[] | undefined;
+  readonly losesReplies?: boolean;
+  readonly losesAnswer?: boolean;
+  readonly stopsWhenSent?: boolean;
+}
+
+type Names = readonly string[];
+
+const joined = (separator: string, parts: readonly (string | false | undefined)[]) =>
+  parts.filter(Boolean).join(separator);
+
+const ENGLISH = {
+  /** The values that a puzzle's writes store. */
+  words: ['tea', 'jam', 'cake', 'honey', 'rice', 'plum', 'salt', 'egg', 'fig', 'nut'],
+  with: (line: string, { only, losesReplies, losesAnswer, stopsWhenSent }: Suffixes) =>
+    joined(', ', [
+      line,
+      only && `only to ${only.join(' ') || 'nobody'}`,
+      losesReplies && 'replies lost',
+      losesAnswer && 'answer lost',
+      stopsWhenSent && 'until sent',
+    ]),
+  heartbeats: (leader: string) => `${leader} sends heartbeats`,
+  timeout: (server: string) => `${server} times out`,
+  ask: (from: string, to: string) => `${from} asks ${to} for its vote`,
+  elect: (server: string, by?: Names) => `elect ${server}${by ? ` by ${by.join(' ')}` : ''}`,
+  copy: (from: string, to: string, index: number) => `copy ${from} to ${to} up to entry ${index}`,
+  transfer: (to: string) => `transfer leadership to ${to}`,
+  write: (command: string, at: string) => `write ${command} at ${at}`,
+  retry: (at: string) => `retry at ${at}`,
+  read: (key: string, at: string) => `read ${key} at ${at}`,
+  secondClient: ', from client 2',
+  goOn: 'go on',
+  heal: 'heal',
+  partition: (groups: readonly Names[]) => `cut ${groups.map((group) => group.join(' ')).join(' | ')}`,
+  servers: {
+    crash: (who: string) => `crash ${who}`,
+    restart: (who: string) => `restart ${who}`,
+    pause: (who: string) => `pause ${who}`,
+    resume: (who: string) => `resume ${who}`,
+    wipe: (who: string) => `wipe ${who}`,
+    isolate: (who: string) => `isolate ${who}`,
+    rejoin: (who: string) => `rejoin ${who}`,
+  },
+  link: (change: 'cut' | 'repair' | 'hold' | 'release' | 'drop', from: string, to: string, isBothWays = false) =>
+    isBothWays ? `${change} between ${from} and ${to}` : `${change} ${from} to ${to}`,
+  scene: 'scene',
+  count: (servers: number) => `servers ${servers}`,
+  firstEntry: (index: number) => `first entry ${index}`,
+  row: {
+    join: (name: string, parts: readonly (string | false)[]) => `${name}: ${joined(', ', parts)}`.trimEnd(),
+    leader: 'leader',
+    candidate: 'candidate',
+    down: 'down',
+    term: (term: number) => `term ${term}`,
+    vote: (name: string | null) => `voted for ${name ?? 'nobody'}`,
+  },
+  option: (name: string) => `with ${name}`,
+  ruleOff: (name: string) => `without ${name}`,
+  site: (name: string, servers: Names) => `site ${name}: ${servers.join(' ')}`,
+  roundTrip: (one: string, other: string, ms: number) => `round trip ${one} ${other} ${ms} ms`,
+  client: (isShown: boolean): string => (isShown ? 'show client' : 'hide client'),
+  note: (text: string) => `note ${text}`,
+};
+
+export type Spelling = typeof ENGLISH;
+
+const LINK_CHANGES = { cut: '切断', repair: '修复', hold: '扣住', release: '放行', drop: '丢弃' };
+
+const CHINESE: Spelling = {
+  words: ['茶', '果酱', '蛋糕', '蜂蜜', '米饭', '李子', '盐', '鸡蛋', '红枣', '花生'],
+  with: (line, { only, losesReplies, losesAnswer, stopsWhenSent }) =>
+    joined('，', [
+      line,
+      only && (only.length > 0 ? `只发给 ${only.join(' ')}` : '谁也收不到'),
+      losesReplies && '回复丢失',
+      losesAnswer && '给客户端的回复丢失',
+      stopsWhenSent && '直到发出',
+    ]),
+  heartbeats: (leader) => `${leader} 发送心跳`,
+  timeout: (server) => `${server} 超时`,
+  ask: (from, to) => `${from} 向 ${to} 拉票`,
+  elect: (server, by) => `${server} 当选${by ? `，由 ${by.join(' ')} 投票` : ''}`,
+  copy: (from, to, index) => `${from} 复制给 ${to}，到条目 ${index} 为止`,
+  transfer: (to) => `把领导权交给 ${to}`,
+  write: (command, at) => `向 ${at} 写入 ${command}`,
+  retry: (at) => `向 ${at} 重试`,
+  read: (key, at) => `从 ${at} 读取 ${key}`,
+  secondClient: '，来自客户端 2',
+  goOn: '继续',
+  heal: '网络恢复',
+  partition: (groups) => `分区 ${groups.map((group) => group.join(' ')).join(' | ')}`,
+  servers: {
+    crash: (who) => `${who} 宕机`,
+    restart: (who) => `${who} 重启`,
+    pause: (who) => `${who} 暂停`,
+    resume: (who) => `${who} 恢复`,
+    wipe: (who) => `清空 ${who} 的磁盘`,
+    isolate: (who) => `${who} 断网`,
+    rejoin: (who) => `${who} 重新联网`,
+  },
+  link: (change, from, to, isBothWays) =>
+    isBothWays ? `${LINK_CHANGES[change]} ${from} 和 ${to} 之间` : `${LINK_CHANGES[change]} ${from} 到 ${to}`,
+  scene: '场景',
+  count: (servers) => `${servers} 个节点`,
+  firstEntry: (index) => `起始索引 ${index}`,
+  row: {
+    join: (name, parts) => `${name}: ${joined('，', parts)}`.trimEnd(),
+    leader: '领导者',
+    candidate: '候选人',
+    down: '宕机',
+    term: (term) => `任期 ${term}`,
+    vote: (name) => `投给 ${name ?? '无'}`,
+  },
+  option: (name) => `启用 ${name}`,
+  ruleOff: (name) => `关闭 ${name}`,
+  site: (name, servers) => `机房 ${name}：${servers.join(' ')}`,
+  roundTrip: (one, other, ms) => `往返 ${one} ${other} ${ms} 毫秒`,
+  client: (isShown) => (isShown ? '显示 客户端' : '隐藏 客户端'),
+  note: (text) => `备注 ${text}`,
+};
+
+/** The spelling in the language with this tag. */
+export const spellingOf = (language: string): Spelling => (language.startsWith('zh') ? CHINESE : ENGLISH);

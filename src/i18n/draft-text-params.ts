@@ -1,0 +1,48 @@
+/** The facts that a draft caption can state about a whole step, besides the sandbox's situations. */
+import type { LogIndex, ServerId, Term } from '../engine/cluster-model';
+
+interface StepFacts {
+  statusChange: {
+    readonly change: 'crash' | 'pause' | 'wipe' | 'restart' | 'resume';
+    readonly servers: readonly ServerId[];
+    /** Set if the servers are all of a site. */
+    readonly site?: string | undefined;
+    readonly wasLeader: boolean;
+  };
+  /** `servers` is null if every link works again. */
+  reconnected: { readonly servers: readonly ServerId[] | null };
+  linkChange: { readonly change: 'repair' | 'hold' | 'release'; readonly from: ServerId; readonly to: ServerId };
+  /** `voters` is empty if naming them would add nothing, or if the picture no longer shows their votes. */
+  won: { readonly server: ServerId; readonly term: Term; readonly voters: readonly ServerId[] };
+  /** Leaders from earlier terms that haven't heard of the new one. */
+  stillLeads: { readonly servers: readonly ServerId[] };
+  /** A candidate that has been given `votes` votes, including its own. */
+  running: { readonly server: ServerId; readonly term: Term; readonly votes: number; readonly all: number };
+  unelected: { readonly server: ServerId };
+  /** A leader steps down without learning of a new term. */
+  resigned: { readonly server: ServerId };
+  leads: { readonly server: ServerId; readonly term: Term };
+  /** In the step, the leader has appended `appended` writes, the last of which is this entry, and copied it to others. */
+  replicated: {
+    readonly leader: ServerId;
+    readonly write: string | null;
+    readonly index: LogIndex;
+    readonly term: Term;
+    readonly appended: number;
+    readonly copiedTo: readonly ServerId[];
+    readonly copies: number;
+    readonly all: number;
+    readonly outcome: 'onMajority' | 'commits' | 'unconfirmed' | 'tooFew' | 'noMajority' | null;
+  };
+  /** `writes` has null for an entry without a command. They're `isSafe` to lose if they were never committed. */
+  overwritten: {
+    readonly leader: ServerId;
+    readonly servers: readonly ServerId[];
+    readonly writes: readonly (string | null)[];
+    readonly isSafe: boolean;
+  };
+}
+
+export type StepFact = { [Type in keyof StepFacts]: { readonly type: Type } & StepFacts[Type] }[keyof StepFacts];
+
+export type StepFactTexts = { readonly [Type in keyof StepFacts]: (facts: StepFacts[Type]) => string };

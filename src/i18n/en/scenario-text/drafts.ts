@@ -1,0 +1,88 @@
+/** The draft captions and comments of a scenario that's made from a run. */
+import type { StepFactTexts } from '../../draft-text-params';
+import { commonPhrases } from '../core/common-phrases';
+import { situationSentences } from '../explanations/situations';
+
+const { server, servers, list, number, share, capital } = commonPhrases;
+
+const STATUS_CHANGES = {
+  crash: ['crashes', 'crash'],
+  pause: ['pauses', 'pause'],
+  wipe: ['loses its disk', 'lose their disks'],
+  restart: ['restarts', 'restart'],
+  resume: ['resumes', 'resume'],
+};
+
+const facts: StepFactTexts = {
+  statusChange: ({ change, servers: ids, site, wasLeader }) => {
+    if (site && (change === 'crash' || change === 'restart'))
+      return `${site} ${change === 'crash' ? 'goes down' : 'comes back'}.`;
+    return `${wasLeader ? `The leader, ${servers(ids)},` : servers(ids)} ${STATUS_CHANGES[change][Number(ids.length > 1)]}.`;
+  },
+  reconnected: ({ servers: ids }) => (ids === null ? 'The network heals.' : `${servers(ids)} is no longer isolated.`),
+  linkChange: ({ change, from, to }) =>
+    `The link from ${server(from)} to ${server(to)} ${{ repair: 'is repaired', hold: 'holds its messages', release: 'releases its messages' }[change]}.`,
+  won: ({ server: id, term, voters }) =>
+    voters.length === 0
+      ? `${server(id)} wins the election for term ${term}.`
+      : `${server(id)} wins term ${term} with ${voters.length === 1 ? 'a vote' : 'votes'} from ${servers(voters)}.`,
+  stillLeads: ({ servers: ids }) =>
+    `${servers(ids)} still ${ids.length === 1 ? 'thinks it’s the leader' : 'think they’re leaders'}.`,
+  running: ({ server: id, term, votes, all }) =>
+    `${server(id)} is a candidate in term ${term}, with ${votes === 1 ? 'only its own vote' : `${share(votes, all)} votes`}.`,
+  unelected: ({ server: id }) => `${server(id)} times out but isn’t elected.`,
+  resigned: ({ server: id }) => `${server(id)} steps down.`,
+  leads: ({ server: id, term }) => `${server(id)} is the leader in term ${term}.`,
+  replicated: ({ leader, write, index, appended, copiedTo, copies, all, outcome }) => {
+    const [who, what] = [server(leader), write ?? `entry ${index}`];
+    const to = copiedTo.length + 1 === all && all > 2 ? 'every follower' : servers(copiedTo);
+    const it = appended > 1 ? what : 'it';
+    const deeds = [
+      appended > 0 && `appends ${appended > 1 ? `${number(appended)} entries` : what}`,
+      copiedTo.length > 0 && `replicates ${appended > 0 ? it : what} to ${to}`,
+    ].filter((deed) => deed !== false);
+    if (deeds.length === 0) return `${who} commits ${what}.`;
+    const did = `${who} ${list(deeds)}.`;
+    if (outcome === 'onMajority') return `${did} A majority has it, so it’s committed.`;
+    if (outcome === 'commits') return `${did} It’s now committed.`;
+    if (outcome === 'noMajority') return `${did} It can’t reach a majority, so ${what} stays uncommitted.`;
+    if (outcome === 'unconfirmed') return `${did} A majority has ${it}, but ${who} hasn’t committed it.`;
+    if (outcome === null) return did;
+    return copies === 1
+      ? `${did} No other server has ${it}.`
+      : `${did} ${capital(share(copies, all))} servers is not a majority.`;
+  },
+  overwritten: ({ leader, servers: ids, writes, isSafe }) => {
+    const isOne = writes.length === 1;
+    const isNamed = writes.length <= 2 && !writes.includes(null);
+    const what = isNamed ? list(writes as string[]) : isOne ? 'an entry' : `${number(writes.length)} entries`;
+    const why = isSafe ? ` ${isOne ? 'That entry was' : 'Those entries were'} never committed.` : '';
+    return `${server(leader)} overwrites ${what} on ${servers(ids)}.${why}`;
+  },
+};
+
+export const draftTexts = {
+  /** The tag that picks the spelling of the scenario's lines. */
+  language: 'en',
+  facts,
+  situations: situationSentences,
+  together: (sentences: readonly string[]): string => sentences.join(' '),
+  /** The comment above a scene that starts from a table. */
+  tables: {
+    rules: 'A rule was switched here, so this scene starts from a table of the run’s logs.',
+    noMatch: 'No lines reproduce this step exactly, so this scene starts from a table of the run’s logs.',
+    tooManyLines: 'This step has too many writes to list, so this scene starts from a table of the run’s logs.',
+  },
+  ends: {
+    membership: 'The figure stops where the run changes its membership, which can’t be converted.',
+    snapshot: 'The figure stops where a server takes a snapshot, which can’t be converted.',
+    read: 'The figure stops at a read that has no line. A scenario’s reads always use ReadIndex.',
+    tooLong: 'The figure stops here because the run is too long. Rewind to an earlier moment, or set bookmarks.',
+    noTable: 'The figure stops here because a table can’t describe the logs that follow.',
+  },
+  refusals: {
+    protocol: 'Only a Raft run can become a figure.',
+    groups: 'A figure shows one Raft group, and this run has several.',
+    noTable: 'A table can’t describe this run’s logs at its first move, so it can’t become a figure.',
+  },
+};

@@ -1,0 +1,76 @@
+import type { StepFactTexts } from '../../draft-text-params';
+import type { draftTexts as en } from '../../en/scenario-text/drafts';
+import { commonPhrases } from '../core/common-phrases';
+import { situationSentences } from '../explanations/situations';
+
+const { server, servers, list, number } = commonPhrases;
+
+const STATUS_CHANGES = { crash: '宕机', pause: '暂停', wipe: '的磁盘被清空', restart: '重启', resume: '恢复运行' };
+
+const facts: StepFactTexts = {
+  statusChange: ({ change, servers: ids, site, wasLeader }) => {
+    if (site && (change === 'crash' || change === 'restart'))
+      return `${site}机房${change === 'crash' ? '宕机' : '恢复'}。`;
+    return `${wasLeader ? '领导者 ' : ''}${servers(ids)} ${STATUS_CHANGES[change]}。`;
+  },
+  reconnected: ({ servers: ids }) => (ids === null ? '网络恢复了。' : `${servers(ids)} 不再被单独隔离。`),
+  linkChange: ({ change, from, to }) =>
+    `${server(from)} 到 ${server(to)} 的链路${{ repair: '修好了', hold: '开始扣住消息', release: '放行了消息' }[change]}。`,
+  won: ({ server: id, term, voters }) =>
+    voters.length === 0
+      ? `${server(id)} 当选任期 ${term} 的领导者。`
+      : `${server(id)} 得到 ${servers(voters)} 的选票，当选任期 ${term} 的领导者。`,
+  stillLeads: ({ servers: ids }) => `${servers(ids)} 还以为自己是领导者。`,
+  running: ({ server: id, term, votes, all }) =>
+    `${server(id)} 是任期 ${term} 的候选人，${votes === 1 ? '只有自己的一票' : `得到了${number(all)}票中的${number(votes)}票`}。`,
+  unelected: ({ server: id }) => `${server(id)} 超时，但没能当选。`,
+  resigned: ({ server: id }) => `${server(id)} 退位了。`,
+  leads: ({ server: id, term }) => `${server(id)} 是任期 ${term} 的领导者。`,
+  replicated: ({ leader, write, index, appended, copiedTo, copies, all, outcome }) => {
+    const [who, what] = [server(leader), write === null ? `日志条目 ${index} ` : ` ${write} `];
+    const to = copiedTo.length + 1 === all && all > 2 ? '所有跟随者' : ` ${servers(copiedTo)}`;
+    const deeds = [
+      appended > 0 && (appended > 1 ? `追加了${number(appended)}个条目` : `追加了${what.trimEnd()}`),
+      copiedTo.length > 0 && `把${appended === 1 ? '它' : what}复制给${to}`,
+    ].filter((deed) => deed !== false);
+    if (deeds.length === 0) return `${who} 提交了${what.trimEnd()}。`;
+    const it = appended > 1 ? what.trimStart() : '这个条目';
+    const result = {
+      onMajority: `多数派已存下，所以${appended > 1 ? what : it}已提交。`,
+      commits: `${it}已提交。`,
+      noMajority: `${who} 联系不上多数派，所以${it}无法提交。`,
+      unconfirmed: `多数派已存下${it.trimEnd()}，但 ${who} 还没有提交它。`,
+      tooFew: copies === 1 ? '其他节点都没有收到。' : `${number(all)}个节点里只有${number(copies)}个存下，不够多数派。`,
+    };
+    return `${who} ${deeds.join('，并')}。${outcome === null ? '' : result[outcome]}`;
+  },
+  overwritten: ({ leader, servers: ids, writes, isSafe }) => {
+    const what =
+      writes.length <= 2 && !writes.includes(null) ? ` ${list(writes as string[])}` : `${number(writes.length)}个条目`;
+    return `${server(leader)} 覆盖了 ${servers(ids)} 上的${what}。${isSafe ? '被覆盖的条目从未提交过。' : ''}`;
+  },
+};
+
+export const draftTexts: typeof en = {
+  language: 'zh',
+  facts,
+  situations: situationSentences,
+  together: (sentences) => sentences.join(''),
+  tables: {
+    rules: '这里切换了一条规则，所以这个场景从当时的日志表格开始。',
+    noMatch: '没有哪几行能准确重现这一步，所以这个场景从当时的日志表格开始。',
+    tooManyLines: '这一步的写入太多，无法逐条列出，所以这个场景从当时的日志表格开始。',
+  },
+  ends: {
+    membership: '插图到成员变更为止，因为成员变更无法转换。',
+    snapshot: '插图到生成快照为止，因为快照无法转换。',
+    read: '插图到这次读取为止，因为例子里的读取只能使用 ReadIndex。',
+    tooLong: '这次运行太长，插图到这里为止。请倒回到更早的时刻，或者设置书签。',
+    noTable: '之后的日志无法用表格描述，插图到这里为止。',
+  },
+  refusals: {
+    protocol: '只有 Raft 的运行才能做成插图。',
+    groups: '插图只能展示一个 Raft 组，而这次运行有多个。',
+    noTable: '第一次操作时的日志无法用表格描述，所以这次运行不能做成插图。',
+  },
+};

@@ -1,0 +1,252 @@
+/** Chooses what to say about a step of a Raft run: the moves in it, and the most important thing that they led to. */
+import { type Entry, entriesBetween, type ServerId } from '../../engine/cluster-model';
+import { isFaultOrRepair } from '../../engine/outline/run-changes';
+import type { Microseconds, Transition } from '../../engine/sim';
+import { NOOP_TEXT } from '../../engine/sim/raft-cluster';
+import { becameLeader, leaderSteppedDown } from '../../engine/trace/explain/detect-server-changes';
+import { frameAt } from '../../engine/trace/frame-at';
+import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { deletedEntries } from '../../engine/trace/harm';
+import { hasMajority, isHealthy, isUp, leadersOf, reachesMajority } from '../../engine/trace/reach';
+import { transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
+import type { StepFact } from '../../i18n/draft-text-params';
+import type { Situation } from '../../i18n/situation-text-params';
+import { committedEntries } from '../../picture/logs/committed-entries';
+import { namingSites } from '../narration/across-sites';
+import { election } from '../narration/elections';
+import { followsRules } from '../narration/per-action';
+import { readResult, readUnderWay } from '../narration/reads';
+import { violationIn } from '../narration/situation';
+import { brokenLink, routine, withoutOneLeader } from '../narration/standing';
+import { heldBack, holdersOf, holds, overwriting, writeOf } from '../narration/writes';
+
+export type SummaryPart = Situation | StepFact;
+
+interface Step {
+  readonly trace: Trace;
+  readonly from: Microseconds;
+  readonly before: Frame;
+  readonly frame: Frame;
+  readonly events: readonly Transition[];
+  readonly isBackground: (entry: Entry) => boolean;
+}
+
+const idsOf = (servers: readonly ServerView[]) => servers.map(({ id }) => id);
+const wasIn = ({ before }: Step, { id }: ServerView) => before.servers[id - 1];
+
+const nameOf = (entry: Entry): string | null => {
+  const write = entry.command.type === 'opaque' ? entry.command.text : writeOf(entry);
+  return write === NOOP_TEXT || write === '' ? null : write;
+};
+
+/** What was done to the servers and the network, as far as it still holds at the end of the step. */
+function movesIn(step: Step): SummaryPart[] {
+  const { before, frame, events } = step;
+  const actions = events.flatMap(({ action }) => (action && isFaultOrRepair(action) ? action : []));
+  const targets = (type: string, status?: ServerView['status']) =>
+    frame.servers.filter(
+      (one) =>
+        (status ?? one.status) === one.status &&
+        actions.some((action) => action.type === type && 'server' in action && action.server === one.id),
+    );
+  const changes = (
+    [
+      ['crash', 'crashed'],
+      ['pause', 'paused'],
+      ['wipe', undefined],
+      ['restart', 'up'],
+      ['resume', 'up'],
+    ] as const
+  ).flatMap(([change, status]): StepFact[] => {
+    const servers = targets(change, status);
+    const site = frame.network.sites?.find((one) => `${one.servers}` === `${idsOf(servers)}`)?.name;
+    const wasLeader = servers.length === 1 && status !== 'up' && wasIn(step, servers[0]).role === 'leader';
+    return servers.length === 0 ? [] : [{ type: 'statusChange', change, servers: idsOf(servers), site, wasLeader }];
+  });
+  const last = actions.findLast(({ type }) => !['crash', 'pause', 'wipe', 'restart', 'resume'].includes(type));
+  return [...changes, ...(last ? networkChange(last, before, frame) : [])];
+}
+
+function networkChange(action: NonNullable<Transition['action']>, before: Frame, frame: Frame): SummaryPart[] {
+  const { groups } = frame.network;
+  if (isHealthy(frame)) return isHealthy(before) ? [] : [{ type: 'reconnected', servers: null }];
+  if (action.type === 'isolate') return [{ type: 'cutOff', servers: [action.server], sides: 2 }];
+  if (action.type === 'rejoin') return [{ type: 'reconnected', servers: [action.server] }];
+  if (action.type === 'cut')
+    return [brokenLink(frame, action.from, action.to) ?? []].flat().map((one) => ({ ...one, unled: null }));
+  if ('from' in action)
+    return [{ type: 'linkChange', change: action.type as 'hold', from: action.from, to: action.to }];
+  const sides = [...new Set(groups)].map((group) => idsOf(frame.servers).filter((id) => groups[id - 1] === group));
+  const [smallest] = sides.sort((a, b) => a.length - b.length);
+  return sides.length > 1 ? [{ type: 'cutOff', servers: smallest, sides: sides.length }] : [];
+}
+
+/** Where an entry stands: who has it, and whether its leader has committed it. */
+function standingOf(step: Step, leader: ServerView, entry: Entry, appended: number): SummaryPart {
+  const { frame, trace } = step;
+  const holders = holdersOf(frame, entry);
+  const isCommitted = committedEntries(trace, frame).some((last) => holds(last, entry));
+  const isOnMajority = hasMajority(frame, leader, (one) => holders.includes(one));
+  const isOwn = leader.role === 'leader' && leader.term === entry.term;
+  const outcome = () => {
+    if (!isCommitted && isOnMajority) return isOwn ? 'unconfirmed' : null;
+    if (!isCommitted) return isOwn && isUp(leader) && !reachesMajority(frame, leader) ? 'noMajority' : 'tooFew';
+    if (leader.commitIndex < entry.index || wasIn(step, leader).commitIndex >= entry.index) return null;
+    return isOwn && isOnMajority ? 'onMajority' : 'commits';
+  };
+  return {
+    type: 'replicated',
+    leader: leader.id,
+    write: nameOf(entry),
+    index: entry.index,
+    term: entry.term,
+    appended,
+    copiedTo: idsOf(holders.filter((one) => one !== leader && !holds(wasIn(step, one).log, entry))),
+    copies: holders.length,
+    all: leader.configuration.voters.length,
+    outcome: outcome(),
+  };
+}
+
+/** The reader's own writes in the step. */
+function appending(step: Step): SummaryPart[] {
+  const appends = step.events.flatMap(({ rules, after, server }) =>
+    rules.includes('acceptCommand') && after && !step.isBackground(after.log) && writeOf(after.log) !== NOOP_TEXT
+      ? { entry: after.log, server: server as ServerId }
+      : [],
+  );
+  const last = appends.at(-1);
+  const leader = last && step.frame.servers[last.server - 1];
+  if (!last || !leader || !holds(leader.log, last.entry)) return [];
+  return [standingOf(step, leader, last.entry, appends.filter(({ server }) => server === last.server).length)];
+}
+
+/** The entries that followers got, or that a leader committed, apart from what goes on in the background. */
+function spreading(step: Step): SummaryPart[] {
+  for (const leader of leadersOf(step.frame)) {
+    const old = wasIn(step, leader);
+    const isNews = (entry: Entry) =>
+      (entry.index > old.commitIndex && entry.index <= leader.commitIndex) ||
+      holdersOf(step.frame, entry).some((one) => !holds(wasIn(step, one).log, entry));
+    const news = entriesBetween(leader.log, Math.max(1, leader.log.index - 20), leader.log.index).filter(isNews);
+    const entry =
+      news.findLast((one) => holds(old.log, one) && nameOf(one) !== null) ??
+      news.findLast((one) => holds(old.log, one));
+    if (entry) return [standingOf(step, leader, entry, 0)];
+  }
+  return [];
+}
+
+function overwrites(step: Step): SummaryPart[] {
+  const { trace, frame } = step;
+  const losses = step.events.flatMap(({ kind, before, after, server, flight }) =>
+    kind === 'deliver' && before && after && flight
+      ? deletedEntries(before.log, after.log).map((entry) => ({
+          entry,
+          server: server as ServerId,
+          by: flight.packet.from,
+        }))
+      : [],
+  );
+  const leader = losses.at(-1)?.by;
+  if (leader === undefined) return [];
+  const own = losses.filter(({ by }) => by === leader);
+  const entries = [...new Map(own.map(({ entry }) => [`${entry.index} ${entry.term}`, entry])).values()];
+  const wasCommitted = entries.some((entry) => committedEntries(trace, frame).some((last) => holds(last, entry)));
+  const servers = [...new Set(own.map(({ server }) => server))].sort();
+  const isSafe = !wasCommitted && followsRules(trace, frame);
+  return [{ type: 'overwritten', leader, servers, writes: entries.map(nameOf), isSafe }];
+}
+
+function winning(step: Step): SummaryPart[] {
+  const { trace, frame, events } = step;
+  const win = events.findLast(becameLeader);
+  if (!win?.server || !win.after) return [];
+  const { server: id, after } = win;
+  const voters = frame.servers.filter((one) => one.id !== id && one.term === after.currentTerm && one.votedFor === id);
+  const isWhole = frame.servers.every((one) => one.term <= after.currentTerm);
+  const byVotes = isWhole && voters.length + 1 < frame.servers.length ? idsOf(voters) : [];
+  const rivals = leadersOf(frame).filter((one) => one.term < after.currentTerm);
+  const doomed = followsRules(trace, frame) ? overwriting(trace, frame, step.from) : null;
+  return [
+    { type: 'won', server: id, term: after.currentTerm, voters: byVotes },
+    ...(doomed ? [doomed] : rivals.length > 0 ? [{ type: 'stillLeads', servers: idsOf(rivals).sort() } as const] : []),
+  ];
+}
+
+function losing(step: Step): SummaryPart[] {
+  const { trace, frame, events } = step;
+  const ran = frame.servers.filter(({ id }) =>
+    events.some(
+      ({ kind, server, flight }) =>
+        (kind === 'electionTimeout' && server === id) ||
+        (flight?.packet.type === 'RequestVote' && flight.packet.from === id),
+    ),
+  );
+  if (ran.length === 0) return [];
+  const voting = election(trace, frame);
+  if (voting?.type === 'splitVote') return [voting];
+  if (voting?.type === 'staleCandidate') return [{ ...voting, deposed: undefined }];
+  const usual = routine(trace, frame);
+  if (usual.type === 'termClimbs' || usual.type === 'termStays') return [usual];
+  const last = ran.reduce((a, b) => (b.term > a.term ? b : a));
+  if (last.role !== 'candidate') return [{ type: 'unelected', server: last.id }];
+  const votes = frame.servers.filter((one) => one.term === last.term && one.votedFor === last.id).length;
+  return [{ type: 'running', server: last.id, term: last.term, votes, all: last.configuration.voters.length }];
+}
+
+function steppingDown({ frame, events }: Step): SummaryPart[] {
+  const last = events.findLast((one) => one.action === null && leaderSteppedDown(one));
+  if (!last?.server || !last.after || !last.before || frame.servers[last.server - 1].role === 'leader') return [];
+  const term = last.after.currentTerm;
+  return [
+    term > last.before.currentTerm
+      ? { type: 'deposed', server: last.server, term }
+      : { type: 'resigned', server: last.server },
+  ];
+}
+
+/**
+ * The sentences for the step after `from`, up to and including `at`. None depends on timing, so they stay true if the
+ * step is replayed with other delays.
+ *
+ * @param isBackground whether an entry is an automatic write, which isn't worth a sentence
+ */
+export function summaryOfStep(
+  trace: Trace,
+  from: Microseconds,
+  at: Microseconds,
+  isBackground: (entry: Entry) => boolean = () => false,
+): SummaryPart[] {
+  const [before, frame] = [frameAt(trace, from), frameAt(trace, at)];
+  const step = { trace, from, before, frame, events: transitionsBetween(trace as RaftTrace, from, at), isBackground };
+  const violation = followsRules(trace, frame) ? null : violationIn(trace, frame);
+  const isNew = violation && (from === at || violation.type !== violationIn(trace, before)?.type);
+  const isRead = step.events.some(({ action }) => action && 'operation' in action && action.operation.type === 'read');
+  const read = isRead ? (readResult(trace, frame, from) ?? readUnderWay(trace, frame, from)) : null;
+  const [moves, won, deposed, overwritten] = [movesIn, winning, steppingDown, overwrites].map((find) => find(step));
+  const held = heldBack(trace, frame);
+  const isHeldNews = held && JSON.stringify(held) !== JSON.stringify(heldBack(trace, before));
+  const afterWin = (parts: readonly SummaryPart[]) => (parts.length > 0 ? [...won.slice(0, 1), ...parts] : []);
+  const outcomes: SummaryPart[][] = [
+    afterWin(isNew ? [violation] : []),
+    read ? [read] : [],
+    afterWin(overwritten.length > 0 && won.length === 0 ? [...deposed, ...overwritten] : overwritten),
+    afterWin(isHeldNews ? [held] : []),
+    afterWin(appending(step)),
+    won,
+    [...losing(step), ...deposed],
+    spreading(step),
+  ];
+  const outcome = outcomes.find((parts) => parts.length > 0) ?? [];
+  const standing = withoutOneLeader(trace, frame);
+  const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
+  const parts = [...moves, ...(outcome.length === 0 && isStalled ? [standing] : outcome)];
+  const state = standing ?? routine(trace, frame);
+  const [leader] = leadersOf(frame);
+  const fallback: SummaryPart = standing ?? (leader ? { type: 'leads', server: leader.id, term: leader.term } : state);
+  return (parts.length > 0 ? parts : [fallback]).map((part) =>
+    part.type === 'cutOff' || part.type === 'brokenLink' ? namingSites(frame, part) : part,
+  );
+}
