@@ -195,6 +195,7 @@ test.describe('on a phone', () => {
     // Heal is where the card's Write was, so a tap that follows at once would count as a double tap.
     await page.waitForTimeout(400);
     await button(page, en.move.heal).tap();
+    await button(page, en.app.transport.play).tap();
     await expect(page.locator('.slot')).toContainText(
       en.situationSentences.lostWrite(facts({ writes: ['x←8'], retried: [], by: 3, isMinority: true }), true),
     );
