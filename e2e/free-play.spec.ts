@@ -32,6 +32,8 @@ const write = (at: number, value: string, to: number): Timed => [
 
 const sentenceOf = (page: Page) => page.locator('.why__sentence');
 
+const play = (page: Page) => page.getByRole('button', { name: en.app.transport.play, exact: true }).click();
+
 async function send(page: Page, operation: string): Promise<void> {
   await (await openSendForm(page)).getByLabel(en.client.operation).fill(operation);
   await page.getByRole('button', { name: en.client.send, exact: true }).click();
@@ -41,6 +43,7 @@ test('a write that waits for a leader is shown, and goes before the next one', a
   await openAt(page, runWith([200, { type: 'crash', server: 1 }], [210, { type: 'expireTimer', server: 2 }]), 205);
   await send(page, 'x←3');
   await expect(page.locator('.stage-svg')).toContainText('x←3');
+  await play(page);
   await expect(page.getByRole('button', { name: en.move.crash(2) })).toBeVisible();
   await send(page, 'x←5');
   await expect(serverLocator(page, 2)).toHaveAccessibleName(inOrder(en.stage.holds(['x = 5']), 'x←3', 'x←5'));
@@ -53,7 +56,7 @@ test('writes that wait for a leader reach it in the order in which they were sen
   await page.getByRole('button', { name: en.move.write(), exact: true }).click();
   await send(page, 'x←5');
   await expect(page.getByText(en.notices.queued({ count: 2 }))).toBeVisible();
-  await page.getByRole('button', { name: en.app.transport.play, exact: true }).click();
+  await play(page);
   await expect(serverLocator(page, 2)).toHaveAccessibleName(inOrder(en.stage.holds(['x = 5']), 'x←3', 'x←8', 'x←5'));
 });
 
@@ -100,6 +103,7 @@ test('one drag narrows the timeouts, and is one action; then the votes split', a
     .getByRole('dialog')
     .getByRole('button', { name: en.move.crash(1) })
     .click();
+  await play(page);
   const { says } = en.trouble.similarTimeouts(facts({ timing: facts({ electionMin: 150_000, electionMax: 151_000 }) }));
   await page.waitForFunction((text) => document.querySelector('.why__sentence')?.textContent?.includes(text), says);
 });
@@ -164,6 +168,7 @@ test('without the leader’s check, one press and a plain x? both read the old v
     await openAt(page, run, 700);
     await (await openSendForm(page)).getByLabel(en.client.target).selectOption('1');
     await read();
+    await play(page);
     await expect(sentenceOf(page)).toContainText(
       narration('staleRead', { server: 1, key: 'x', value: '2', newer: '7' }),
     );
