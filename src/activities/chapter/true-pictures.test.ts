@@ -139,7 +139,8 @@ test('two-phase commit’s tally speaks of neither an election nor a majority', 
 
 test('in Paxos, a chosen value keeps its ballot’s color, in the logs and in messages', async () => {
   const { marks } = await stillOfChapter('paxos', 'slots');
-  expect(new Set(marks.flatMap((mark) => (mark.type === 'entry' ? mark.term : [])))).toEqual(new Set([14]));
+  // The values were chosen in ballot 14, which has the color of its proposer, S4.
+  expect(new Set(marks.flatMap((mark) => (mark.type === 'entry' ? mark.term : [])))).toEqual(new Set([4]));
 });
 
 const { changes, counts, ofAll } = en.decisionCard;
