@@ -69,7 +69,7 @@ test('the command is executable in a clone, where npm doesn’t install it', () 
 });
 
 const examples = blocks('js');
-test('the guide has its examples', () => expect(examples).toHaveLength(4));
+test('the guide has its examples', () => expect(examples).toHaveLength(5));
 for (const { title, code } of examples) {
   test(`the example "${title}" works`, () => {
     writeFileSync(join(folder, 'example.js'), code);

@@ -18,6 +18,7 @@ const MODULES: Readonly<Record<string, string>> = {
   react: 'src/embed/react/react.tsx',
   element: 'src/embed/element/npm-element-entry.ts',
   remark: 'src/markdown/remark.ts',
+  scenario: 'src/scenario.ts',
   'markdown-it': 'src/markdown/markdown-it.ts',
 };
 
@@ -122,7 +123,8 @@ const FIGURE_GROUP = { name: 'figure', test: /\/src\/embed\/react\/Figure\.tsx$/
  * a second copy of the chunk that holds `node-worker-pool.ts`.
  */
 const GROUPS = [
-  { name: 'engine', test: /\/src\/index\.ts$/, priority: 3 },
+  { name: 'engine', test: /\/src\/index\.ts$/, priority: 4 },
+  { name: 'converter', test: /\/src\/scenario\.ts$/, priority: 3 },
   { name: 'protocols', test: /\/src\/engine\/(protocols|invariants)\//, priority: 2 },
   { name: 'texts', test: /\/src\/(i18n|content)\//, priority: 1 },
   { name: 'commands', test: /\/src\/(engine|diagnose|lab|user-code|workers|cli\/node-worker-pool)/ },

@@ -25,6 +25,7 @@ import { okResult } from '../engine/utils';
 import { chaosRun, faultFreeRun } from '../lab';
 import { defineCommand, parseCliFlags } from './arguments';
 import { slowestHintMs, twentiethMoveMs } from './board-benchmark';
+import { twentyMovesMs } from './converter-benchmark';
 import { featureTimes } from './feature-benchmark';
 import { benchmarkFrameRate } from './frame-rate-benchmark';
 
@@ -53,6 +54,7 @@ export const main = defineCommand('bench', HELP, async (argv) => {
     elections,
     history,
     board: { twentiethMoveMs: twentiethMoveMs(), slowestHintMs: slowestHintMs() },
+    makeFigure: { twentyMovesMs: twentyMovesMs() },
     features: featureTimes(),
     frames: frames.ok ? frames.value : 'not measured',
   };

@@ -13,6 +13,7 @@ import { extendOrThrow } from '../engine/trace/within-budget';
 import { drawSequence } from '../figure/draw-sequence';
 import { drawStills } from '../figure/draw-stills';
 import { storyOfRun } from '../figure/lesson-sequence';
+import { DRAFTS } from '../i18n/draft-texts';
 import { dialogTexts as englishDialogs } from '../i18n/en/sandbox/dialogs';
 import { figureTextsIn } from '../i18n/figure-texts';
 import { dialogTexts as chineseDialogs } from '../i18n/zh/sandbox/dialogs';
@@ -20,6 +21,7 @@ import { planSequence, sequenceAt } from '../picture/sequence/build-sequence';
 import { mermaidText } from '../picture/sequence/mermaid-text';
 import { SequenceReader } from '../picture/sequence/sequence-reader';
 import { raftGroupLetter } from '../picture/stage/group-columns';
+import { scenarioOfRun } from '../steps/drafts/run-scenario';
 import { latestViolationOf, violationsOf } from '../steps/safety-status';
 import { pictureOfRun } from '../steps/step-stage';
 import { caveatOf } from '../steps/step-warning';
@@ -32,6 +34,8 @@ interface RunToDraw {
   readonly group?: string;
   /** The scenario that the run was compiled from, if no time was asked for. It's drawn by its steps instead. */
   readonly lesson: Lesson | null;
+  /** The text of the scenario that the link stands for, if it's a link to a scenario rather than to a moment. */
+  readonly source?: string;
 }
 
 /**
@@ -52,8 +56,9 @@ export async function readRunToDraw(
   const asked = lengthMs * MILLISECOND || read.time || timeInName(name);
   const time = asked || (run.actions.at(-1)?.at ?? 0) + SECOND;
   const lesson = asked ? null : lessonOfRun(run);
+  const source = link.has('example') ? run.text : lesson?.text;
   const { groups = 1 } = run.config;
-  if (groups === 1) return { run, time, lesson };
+  if (groups === 1) return { run, time, lesson, source };
   const group = Number(link.get('g') ?? 1);
   if (!Number.isInteger(group) || group < 1 || group > groups) throw new RangeError(`g must be from 1 to ${groups}`);
   return { run: runOfRaftGroup(run as Run, group), time, lesson, group: raftGroupLetter(group) };
@@ -79,4 +84,18 @@ export async function drawRun(
   const reader = new SequenceReader(trace, SEQUENCE_TEXTS[language], undefined, storyOfRun(run));
   const sequence = sequenceAt({ ...planSequence(reader, time, undefined, violations), group }, time);
   return format === 'mermaid' ? mermaidText(sequence, warning) : drawSequence(sequence, { theme, width }, warning).svg;
+}
+
+const IFRAME_ADVICE = {
+  en: ' You can embed the run in an iframe instead, as docs/guides/embed.md describes.',
+  zh: '可以改用 iframe 嵌入，详见 docs/guides/embed.md。',
+};
+
+/** Throws a RangeError that says why if the run can't become a scenario. */
+export function scenarioToPrint({ run, time, group, source }: RunToDraw, language: 'en' | 'zh') {
+  if (source !== undefined) return { text: source, warning: null };
+  const texts = DRAFTS[language];
+  const made = group === undefined ? scenarioOfRun(run, time, texts) : null;
+  if (made?.ok) return made;
+  throw new RangeError((made?.message ?? texts.refusals.groups) + IFRAME_ADVICE[language]);
 }

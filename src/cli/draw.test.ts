@@ -6,6 +6,7 @@ import { createCanvas, loadImage } from '@napi-rs/canvas';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { serializeAnyRun } from '../engine/protocols/serialize-any-run';
 import { createRaftRun, defaultRunConfig } from '../engine/sim';
+import { DRAFTS } from '../i18n/draft-texts';
 import { main } from './raftarium';
 
 let folder = '';
@@ -148,4 +149,28 @@ test('--out replaces a PNG whose digest covers its carriage returns', async () =
   const digest = createHash('sha256').update(image).digest('hex').slice(0, 8);
   writeFileSync(out, `${image}sizetEXtSoftware\0Raftarium ${digest}csum`);
   expect((await drawWith('--out', out))[0]).toBe(0);
+});
+
+test('--as scenario writes a run as a scenario, and replaces no file', async () => {
+  const [given, out] = [join(folder, 'a.raft'), join(folder, 'story.raft')];
+  expect(await drawWith('--as', 'scenario')).toEqual([2, expect.stringContaining('needs a link or a saved run')]);
+  const run = {
+    ...createRaftRun(3, defaultRunConfig()),
+    actions: [
+      { at: 900_000, action: { type: 'crash', server: 2 } },
+      { at: 1_500_000, action: { type: 'addServer' } },
+    ],
+  } as const;
+  writeFileSync(given, serializeAnyRun(run));
+  expect(await drawWith('--as', 'scenario', '--for', '800')).toEqual([0, expect.not.stringContaining('crash S2')]);
+  expect(await drawWith('--as', 'scenario', '--out', out)).toEqual([0, `${DRAFTS.en.ends.membership}\n${out}\n`]);
+  expect(readFileSync(out, 'utf8')).toMatch(/^crash S2$/m);
+  expect(await drawWith('--as', 'scenario', '--out', out)).toEqual([2, expect.stringContaining('already exists')]);
+  expect(await drawWith('--as', 'scenario', '--out', out, '--force', '--lang', 'zh')).toEqual([0, expect.anything()]);
+  expect(readFileSync(out, 'utf8')).toContain(DRAFTS.zh.ends.membership);
+
+  writeFileSync(given, serializeAnyRun({ ...run, actions: [], config: { ...run.config, groups: 2 } }));
+  expect(await drawWith('--as', 'scenario')).toEqual([2, expect.stringMatching(/one Raft group.*iframe/)]);
+  writeFileSync(given, '#protocol=paxos&scenario=duel');
+  expect(await drawWith('--as', 'scenario')).toEqual([2, expect.stringMatching(/Only a Raft run.*iframe/)]);
 });

@@ -1,11 +1,11 @@
-/** `raftarium draw FILE`: writes a scenario or a run as SVG, PNG, or Mermaid text. */
+/** `raftarium draw FILE`: writes a scenario or a run as SVG, PNG, or Mermaid text, or a run as a scenario. */
 import { ASK_TEXTS } from '../ask';
 import { fileErrorMessage } from '../class-server/file-errors';
 import { type DrawOptions, drawLesson, drawLessonSequence, drawLessonSteps, lessonIn } from '../draw';
 import { isAboutDisks, isRunText, isScenarioText, notesOfLesson } from '../engine/scenario-text';
 import { defineCommand, parseCommandLine, readIntegerFlag, UsageError } from './arguments';
-import { drawRun, readRunToDraw } from './draw-run';
-import { saveDrawings, saveSlides } from './drawing-files';
+import { drawRun, readRunToDraw, scenarioToPrint } from './draw-run';
+import { saveDrawings, saveScenario, saveSlides } from './drawing-files';
 import { readLinkOrFile } from './trace';
 
 const HELP = `
@@ -15,11 +15,13 @@ Draws a scenario, a link, or a saved run as SVG or PNG for a README, paper, or s
   raftarium draw example.raft --step each --out slide.svg    writes slide-0.svg, slide-1.svg, …
   raftarium draw example.raft --as sequence --from 1 > sequence.svg
   raftarium draw "https://…#run=…&t=1044" --as mermaid
+  raftarium draw "https://…#run=…&t=1044" --as scenario > story.raft
 
   --step N     draw step N, where 0 is the start (default: the last step)
   --step all   draw every step in one image, with captions
   --step each  write one file per step, all the same size
-  --as KIND    cluster (default), sequence (a sequence diagram up to --step), or mermaid (that diagram as text)
+  --as KIND    cluster (default), sequence (a sequence diagram up to --step), mermaid (that diagram as text),
+               or scenario (a link or a saved run as a scenario that you can edit)
   --from N     start the sequence diagram at step N, where 1 leaves out the lines above the first caption
   --for MS     draw a link or a saved run up to this time (default: the time in the link or the file's name)
   --out FILE   write to a file instead of standard output (for .png, first run: npm install @napi-rs/canvas)
@@ -61,15 +63,21 @@ export const main = defineCommand('draw', HELP, async (argv) => {
     throw new UsageError('--theme must be auto, light, or dark');
   if (step !== undefined && !/^(?:\d{1,4}|all|each)$/.test(step))
     throw new UsageError('--step must be a number, "all", or "each"');
-  if (!['cluster', 'sequence', 'mermaid'].includes(kind))
-    throw new UsageError('--as must be cluster, sequence, or mermaid');
+  if (!['cluster', 'sequence', 'mermaid', 'scenario'].includes(kind))
+    throw new UsageError('--as must be cluster, sequence, mermaid, or scenario');
+  const unsuited = ['step', 'from', 'theme', 'width'].find((name) => name in flags);
+  if (kind === 'scenario' && unsuited) throw new UsageError(`--${unsuited} doesn't work with --as scenario`);
+  if (kind === 'scenario' && out !== undefined && !/\.raft$/i.test(out))
+    throw new UsageError('for a scenario, --out must name a file that ends in .raft');
   if (kind === 'cluster' && from !== undefined) throw new UsageError('--from needs --as sequence or --as mermaid');
   if (kind !== 'cluster' && [from, step].some((one) => one !== undefined && !/^\d+$/.test(one)))
     throw new UsageError('for a sequence diagram, --from and --step must be numbers');
   if (kind === 'mermaid' && out !== undefined && !/\.mmd$/i.test(out))
     throw new UsageError('for Mermaid text, --out must name a file that ends in .mmd');
-  if (kind !== 'mermaid' && out !== undefined && !/\.(?:svg|png)$/i.test(out))
-    throw new UsageError('--out must name a file that ends in .svg or .png, unless you pass --as mermaid');
+  if (['cluster', 'sequence'].includes(kind) && out !== undefined && !/\.(?:svg|png)$/i.test(out))
+    throw new UsageError(
+      '--out must name a file that ends in .svg or .png, unless you pass --as mermaid or --as scenario',
+    );
   if (step === 'each' && out === undefined) throw new UsageError('--step each needs --out, such as --out slide.svg');
   if (positionals.length !== 1) throw new UsageError('specify one link or file, or - for standard input');
   const input = readLinkOrFile(positionals[0], 'the link');
@@ -88,6 +96,13 @@ export const main = defineCommand('draw', HELP, async (argv) => {
     if (text.trim() === '') throw new UsageError(`${input.name} is empty`);
     const isRun = isRunText(text) || (length > 0 && !isScenarioText(text));
     const given = isRun ? await readRunToDraw(input, length) : null;
+    if (kind === 'scenario') {
+      if (given === null)
+        throw new UsageError(`--as scenario needs a link or a saved run, and ${input.name} is neither`);
+      const made = scenarioToPrint(given, language);
+      if (made.warning !== null) process.stderr.write(`${made.warning}\n`);
+      return out === undefined ? await write(made.text) : saveScenario(out, made.text, isForced);
+    }
     if (given?.lesson === null) {
       if (from !== undefined || step !== undefined)
         throw new UsageError('this run has no steps, so use --for MS instead of --step or --from');

@@ -58,6 +58,15 @@ export async function saveDrawings(
   return 0;
 }
 
+/** Saves a scenario and returns the exit code. It's meant to be edited, so it has no digest and replaces no file. */
+export function saveScenario(path: string, text: string, isForced: boolean): number {
+  if (!isForced && existsSync(path) && statSync(path).size > 0)
+    return printUsageError('draw', `${path} already exists; pass --force to replace it`);
+  writeFileSync(path, text);
+  process.stdout.write(`${path}\n`);
+  return 0;
+}
+
 /** Saves one numbered file per step, and removes the slides that only an earlier version of the scenario had. */
 export async function saveSlides(
   out: string,

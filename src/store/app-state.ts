@@ -257,6 +257,7 @@ const PANELS = [
   'settings',
   'newCluster',
   'share',
+  'makeFigure',
   'open',
   'goTo',
   /** The format of recordings of other Raft implementations. */

@@ -40,7 +40,7 @@ import {
 import { addWaitingAction, performWaitingAction } from './waiting-actions';
 
 /** These panels refer to the current moment in the run, so opening one pauses playback. */
-const ABOUT_THE_INSTANT: readonly PanelId[] = ['why', 'ask', 'addToLecture', 'share'];
+const ABOUT_THE_INSTANT: readonly PanelId[] = ['why', 'ask', 'addToLecture', 'share', 'makeFigure'];
 
 const afterKeepingInHistory =
   <Args extends unknown[]>(open: (core: StoreInternals, ...args: Args) => void) =>

@@ -1,10 +1,12 @@
 /** The editor for a scenario's text. */
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { StreamLanguage } from '@codemirror/language';
+import { EditorView } from '@codemirror/view';
 import { DIALOG_TEXTS, EXAMPLE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { useLatest } from '../../ui/useLatest';
 import { TextEditor, type TextEditorProps } from '../code-editor/TextEditor';
 import { completionsOf, ruleOfLine } from './completions';
+import { usePastedLink } from './usePastedLink';
 
 export interface ScenarioEditorProps extends TextEditorProps {
   /** The servers' names, for completion. */
@@ -25,10 +27,14 @@ const SCENARIO_LANGUAGE = StreamLanguage.define({
   },
 });
 
+/** Matches the start of a caption, question, note, or comment, up to where a link would be part of its sentence. */
+const BEFORE_QUOTED_LINK = /^\s*(?:[>?＞？]|\/\/|note|marking|备注|评分)(?:.*[\s(（:：])$/;
+
 export function ScenarioEditor({ names, ...editor }: ScenarioEditorProps) {
   const { spelling } = useTexts(EXAMPLE_TEXTS).grammar;
   const switches = useLocalizedResource(DIALOG_TEXTS).data?.switches;
-  const current = useLatest({ names, spelling, switches });
+  const { paste, notice } = usePastedLink(editor.source);
+  const current = useLatest({ names, spelling, switches, paste });
   const explained = (label: string) => {
     const rule = current.current.switches?.[ruleOfLine(label) ?? ''];
     return { label, detail: rule?.name, info: rule?.says };
@@ -40,10 +46,22 @@ export function ScenarioEditor({ names, ...editor }: ScenarioEditorProps) {
     const { from, options } = completionsOf(typed, current.current.names, current.current.spelling);
     return { from: line.from + from, options: options.map(explained), filter: false };
   };
+  const onPaste = ({ clipboardData }: ClipboardEvent, { state }: EditorView) => {
+    const { from } = state.selection.main;
+    const isQuoted = BEFORE_QUOTED_LINK.test(state.sliceDoc(state.doc.lineAt(from).from, from));
+    return !isQuoted && current.current.paste(clipboardData?.getData('text/plain') ?? '');
+  };
   return (
-    <TextEditor
-      {...editor}
-      language={() => [SCENARIO_LANGUAGE, autocompletion({ override: [complete], icons: false })]}
-    />
+    <>
+      {notice}
+      <TextEditor
+        {...editor}
+        language={() => [
+          SCENARIO_LANGUAGE,
+          autocompletion({ override: [complete], icons: false }),
+          EditorView.domEventHandlers({ paste: onPaste }),
+        ]}
+      />
+    </>
   );
 }

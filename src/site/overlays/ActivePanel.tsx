@@ -146,6 +146,8 @@ function Content({ panel, onClose }: ContentProps): ReactNode {
       return <NewClusterPanel onClose={onClose} />;
     case 'share':
       return <SharePanel />;
+    case 'makeFigure':
+      return <LazyMakeFigurePanel />;
     case 'open':
       return <OpenRunPanel onClose={onClose} />;
     case 'traceFormat':
@@ -162,3 +164,6 @@ const LazyAnswerPane = lazyComponent<AnswerPaneProps>(
 
 /** Lazy, because it imports the search that answers questions about logs. */
 const LazyAskPanel = lazyComponent<object>(async () => (await import('./AskPanel')).AskPanel);
+
+/** Lazy, because it imports the scenario compiler. */
+const LazyMakeFigurePanel = lazyComponent<object>(async () => (await import('./MakeFigurePanel')).MakeFigurePanel);

@@ -1,11 +1,12 @@
 import { useCallback } from 'react';
+import { movesOf } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useScenarioName, useTexts } from '../../i18n';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import type { SandboxOrigin } from '../../store/route';
-import { MenuButton } from '../../ui';
+import { Button, MenuButton } from '../../ui';
 import { useRuleNames } from '../../views/DisabledRulesNote';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
@@ -30,6 +31,7 @@ export function SandboxHeader({ back }: { readonly back: SandboxOrigin | null })
       <div className="head__space" />
       {(!isNarrow || back === null) && <RunName />}
       <RulesOff />
+      <MakeFigureButton />
       {!isNarrow && (
         <MenuButton className="button button--plain" label={label} items={views}>
           {label}
@@ -46,6 +48,23 @@ const ExampleHeading = lazyComponent<{ id: string }>(
   async () => (await import('./ExampleHeading')).ExampleHeading,
   () => null,
 );
+
+/** Appears with the reader's first move in a run that can become a figure. The menu always has the command. */
+function MakeFigureButton() {
+  const store = useAppStore();
+  const { label } = useTexts().actions.makeFigure;
+  const recorded = useIsViewingRecording();
+  const isOffered = useAppState(
+    ({ session: { run, trace } }) =>
+      trace.kit.hasRoles && run.config.groups === 1 && movesOf(run).some(({ isReaders }) => isReaders),
+  );
+  if (!isOffered || recorded) return null;
+  return (
+    <Button className="head__figure" onClick={() => store.showPanel('makeFigure')}>
+      {label}
+    </Button>
+  );
+}
 
 /** A button that warns that rules are off and opens the rules panel. Its tooltip names the rules. */
 function RulesOff() {

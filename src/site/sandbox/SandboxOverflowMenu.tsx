@@ -23,7 +23,7 @@ export function SandboxOverflowMenu() {
     const { text } = store.getState().session.run;
     return [
       ...(isNarrow ? [{ type: 'group', id: 'views', label: tools.label, items: views() } as const] : []),
-      ...commands('share', 'open', 'branches', hasLecture() ? 'addToLecture' : 'lecture'),
+      ...commands('share', 'makeFigure', 'open', 'branches', hasLecture() ? 'addToLecture' : 'lecture'),
       linkItem('example', texts.pages.example, text === undefined ? '#example' : exampleAddress(text)),
       { type: 'rule' },
       ...(isNarrow ? [{ type: 'group', id: 'pages', label: texts.pages.nav, items: pages() } as const] : []),

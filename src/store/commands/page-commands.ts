@@ -186,6 +186,7 @@ export const runUiCommands = [
   run('branchHere', ['y'], [], ({ branchHere }) => branchHere?.(), isSimulated),
   definePanelCommand('run', 'branches', 'branches', [], ['Shift+y']),
   definePanelCommand('run', 'share', 'share'),
+  definePanelCommand('run', 'makeFigure', 'makeFigure'),
   run('saveRun', [], [], ({ save }) => save('run'), isSimulated),
   run('saveTrace', [], [], ({ save }) => save('trace'), isSimulated),
   definePanelCommand('run', 'open', 'open', [], ['Shift+o']),

@@ -101,6 +101,7 @@ test.each([
     'MILLISECOND SECOND ask createRun draw drawSequenceDiagram drawSteps linkTo readRun readTrace simulate writeTrace',
   ],
   ['./react', () => import('../../embed/react/react'), 'Figure Raftarium'],
+  ['./scenario', () => import('../../scenario'), 'toScenario'],
   ['./remark', () => import('../../markdown/remark'), 'default'],
   ['./markdown-it', () => import('../../markdown/markdown-it'), 'default'],
 ])('the package entry %s keeps its exports', async (_, load, names) => {

@@ -34,6 +34,7 @@ export const uiCommandTexts = words({
   nextBookmark: { label: 'Next bookmark' },
   bookmarks: { label: 'Bookmarks…' },
   addToLecture: { label: 'Add to a lecture…' },
+  makeFigure: { label: 'Make a figure' },
 
   selectServer: { label: 'Select a server' },
   crash: {

@@ -32,6 +32,7 @@ export const uiCommandHints: Record<keyof typeof uiCommandTexts, string> = {
   nextBookmark: 'Go to the next bookmark.',
   bookmarks: 'Name, sort, and delete bookmarks to make your own lecture.',
   addToLecture: 'Add this moment, or all your bookmarks, to one of your lectures.',
+  makeFigure: 'Open the run so far in the editor, as a scenario with draft captions.',
   selectServer: 'Select a server by its number.',
   crash: 'A crash loses everything in memory. A restart reloads what’s on disk.',
   slowDisk: 'Make each write to this server’s disk take 100 ms.',

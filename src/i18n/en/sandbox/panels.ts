@@ -15,6 +15,7 @@ export const toolPanelTexts = {
     branches: 'Branches',
     bookmarks: 'Bookmarks',
     addToLecture: 'Add to a lecture',
+    makeFigure: 'Make a figure',
     stops: 'Stepping and breakpoints',
     legend: 'Legend',
     safety: 'Safety checks',
@@ -28,6 +29,11 @@ export const toolPanelTexts = {
     help: 'Help',
     write: 'Write or read',
     inspector: 'Inspector',
+  },
+
+  makeFigure: {
+    recording: 'A recording can’t become a figure. To share it, send its file.',
+    iframe: 'Embed it in an iframe instead',
   },
 
   partition: {

@@ -31,6 +31,7 @@ export const uiCommandTexts: typeof enActions = {
   nextBookmark: { label: '下一个书签' },
   bookmarks: { label: '书签…' },
   addToLecture: { label: '加到课里…' },
+  makeFigure: { label: '做成插图' },
 
   selectServer: { label: '选择节点' },
   crash: {

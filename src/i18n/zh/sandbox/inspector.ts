@@ -30,6 +30,7 @@ const hints: typeof enHints = {
   nextBookmark: '前往下一个书签。',
   bookmarks: '命名、排序和删除书签，组成你自己的讲稿。',
   addToLecture: '把此刻或全部书签放进自己的一堂课。',
+  makeFigure: '把到此刻为止的运行写成场景，配上说明草稿，在编辑器中打开。',
   selectServer: '选择对应编号的节点。',
   crash: '宕机后只留下磁盘上的内容，重启时再读回来。',
   slowDisk: '让它每次写磁盘都要 100 毫秒。',

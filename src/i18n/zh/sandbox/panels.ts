@@ -14,6 +14,7 @@ export const toolPanelTexts: typeof en = {
     branches: '分支',
     bookmarks: '书签',
     addToLecture: '加到课里',
+    makeFigure: '做成插图',
     stops: '单步、断点与循环',
     legend: '图例',
     safety: '安全性',
@@ -27,6 +28,11 @@ export const toolPanelTexts: typeof en = {
     help: '帮助',
     write: '写入或读取',
     inspector: '节点详情',
+  },
+
+  makeFigure: {
+    recording: '真实集群的记录不能做成插图。如需分享，请发送记录文件。',
+    iframe: '改用 iframe 嵌入',
   },
 
   partition: {

@@ -1,0 +1,91 @@
+/** Turning a run into a scenario, from the sandbox or from a pasted link. */
+import type { Page } from '@playwright/test';
+import { draftTexts } from '../src/i18n/en/scenario-text/drafts.ts';
+import { en } from '../src/testing/wording';
+import {
+  chooseFromMenu,
+  emulateReducedMotion,
+  expect,
+  goTo,
+  linkTo,
+  openAt,
+  openPage,
+  pageState,
+  quietRun,
+  serverIdOf,
+  serversInState,
+  test,
+} from './helpers.ts';
+
+const { label } = en.commands.makeFigure;
+const MINE = '# Mine\nservers 3\n> See ';
+const editorOf = (page: Page) => page.getByRole('textbox', { name: en.example.editor });
+const savedTexts = (page: Page) =>
+  page.evaluate(() => Object.entries(localStorage).flatMap(([key, text]) => (/\.example\b/.test(key) ? text : [])));
+
+async function paste(page: Page, text: string): Promise<void> {
+  await editorOf(page).evaluate((editor, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData('text/plain', pasted);
+    editor.dispatchEvent(new ClipboardEvent('paste', { clipboardData, bubbles: true, cancelable: true }));
+  }, text);
+}
+
+test('on a phone, a move becomes a new scenario, and Back returns to the run', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await emulateReducedMotion(page);
+  await openPage(page, '#example');
+  await editorOf(page).fill(MINE);
+  await goTo(page, linkTo(quietRun(), 900));
+  const button = page.getByRole('button', { name: label, exact: true });
+  const leader = await serverIdOf(serversInState(page, 'leader'));
+  await expect(button).toHaveCount(0);
+  await page.getByRole('button', { name: en.move.crash(leader), exact: true }).click();
+  await expect(button).toBeInViewport({ ratio: 1 });
+  await expect(serversInState(page, 'leader')).toHaveCount(1);
+  const before = await pageState(page);
+
+  await button.click();
+  await expect(editorOf(page)).toContainText(`crash S${leader}`);
+  await editorOf(page).press('ControlOrMeta+End');
+  await editorOf(page).pressSequentially('// Edited');
+  expect((await savedTexts(page)).sort()).toEqual([MINE, expect.stringContaining('// Edited')]);
+
+  await page.goBack();
+  await expect(button).toBeVisible();
+  await expect.poll(() => pageState(page)).toBe(before);
+});
+
+test('a pasted link becomes a scenario that says where it stops, unless it is part of a caption', async ({ page }) => {
+  const actions = [
+    { at: 900_000, action: { type: 'crash', server: 2 } },
+    { at: 1_500_000, action: { type: 'addServer' } },
+  ] as const;
+  const link = `https://example.org/${linkTo({ ...quietRun(), actions }, 2500)}`;
+  await openPage(page, '#example');
+  await editorOf(page).fill(MINE);
+  await paste(page, link);
+  await expect(editorOf(page)).toContainText(`> See ${link}`);
+
+  await editorOf(page).press('ControlOrMeta+a');
+  await paste(page, 'https://example.org/#run=AQBAAP-5');
+  await expect(page.getByRole('alert')).toHaveText(en.example.unreadable);
+  await paste(page, 'https://example.org/#protocol=paxos');
+  await expect(page.getByRole('alert')).toContainText(draftTexts.refusals.protocol);
+  await expect(page.getByRole('link', { name: en.panels.makeFigure.iframe })).toBeVisible();
+
+  await paste(page, link);
+  await expect(editorOf(page)).toContainText('crash S2');
+  await expect(page.getByRole('status').getByText(draftTexts.ends.membership)).toBeVisible();
+  await page.goBack();
+  await expect(editorOf(page)).toContainText('# Mine');
+});
+
+test('a run with several groups is offered an iframe', async ({ page }) => {
+  const run = quietRun();
+  await openAt(page, { ...run, config: { ...run.config, groups: 2 } }, 900);
+  await chooseFromMenu(page, en.app.header.menu, label);
+  await expect(page.getByRole('alert')).toContainText(draftTexts.refusals.groups);
+  await page.getByRole('link', { name: en.panels.makeFigure.iframe }).click();
+  await expect(page.locator('iframe')).toBeVisible();
+});

@@ -1,0 +1,32 @@
+/** What Make a figure leads to: the editor, or the reason why not. */
+import { DIALOG_TEXTS, useTexts } from '../../i18n';
+import { historyState, navigate } from '../../store/address/url-writer';
+import { exampleAddress } from '../../store/route';
+import { availablePages } from '../../views/layout/site-sections';
+import { PrivateLink } from '../../views/PrivateLink';
+
+/** Opens a new scenario in its own history entry, so the saved one stays and Back returns to this page. */
+export const openFigure = ({ text, warning }: { readonly text: string; readonly warning: string | null }): void =>
+  navigate(exampleAddress(text), { state: { figureWarning: warning } });
+
+/** Why the scenario that was opened stops early, for as long as its text has the comment that says so. */
+export function warningOfFigure(text: string): string | null {
+  const { figureWarning } = historyState();
+  return typeof figureWarning === 'string' && text.includes(figureWarning) ? figureWarning : null;
+}
+
+export interface FigureRefusalProps {
+  readonly message: string;
+  /** The fields of the run's link, or null if an iframe can't show the run either. */
+  readonly fields: string | null;
+}
+
+export function FigureRefusal({ message, fields }: FigureRefusalProps) {
+  const { iframe } = useTexts(DIALOG_TEXTS).app.makeFigure;
+  const canEmbed = fields !== null && availablePages().some(({ id }) => id === 'embed');
+  return (
+    <p role="alert">
+      {message} {canEmbed && <PrivateLink href={`#embed&${fields}`}>{iframe}</PrivateLink>}
+    </p>
+  );
+}
