@@ -16,8 +16,8 @@ interface StepFacts {
   won: { readonly server: ServerId; readonly term: Term; readonly voters: readonly ServerId[] };
   /** Leaders from earlier terms that haven't heard of the new one. */
   stillLeads: { readonly servers: readonly ServerId[] };
-  /** A candidate that has been given `votes` votes, including its own. */
-  running: { readonly server: ServerId; readonly term: Term; readonly votes: number; readonly all: number };
+  /** A candidate that has been given `votes` votes, including its own, or null if the picture no longer shows them. */
+  running: { readonly server: ServerId; readonly term: Term; readonly votes: number | null; readonly all: number };
   unelected: { readonly server: ServerId };
   /** A leader steps down without learning of a new term. */
   resigned: { readonly server: ServerId };

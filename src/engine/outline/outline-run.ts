@@ -27,9 +27,9 @@ type Burst = readonly Change[];
 function burstsOf(changes: readonly Change[], run: Run): Burst[] {
   const bursts: Change[][] = [];
   for (const change of changes) {
-    // The actions of one move stay together.
-    const move = change.origin?.type === 'action' ? moveAt(run, change.at) : undefined;
-    const since = move?.isReaders ? move.at : change.since;
+    // The actions of one move stay together, and so does everything that one drag causes.
+    const move = change.origin?.type === 'action' || change.isByHand ? moveAt(run, change.at) : undefined;
+    const since = move?.isReaders ? Math.min(move.at, change.since) : change.since;
     const burst = [change];
     while ((bursts.at(-1)?.at(-1)?.at ?? -1) >= since) burst.unshift(...(bursts.pop() as Change[]));
     bursts.push(burst);

@@ -189,7 +189,10 @@ class ChangeReader {
         server: { id, before, after: facts },
       });
     };
-    if (!transition.rules.includes('appendNoop')) return add(after, this.originOf(transition, after));
+    if (!transition.rules.includes('appendNoop')) {
+      add(after, this.originOf(transition, after));
+      return;
+    }
     // A leader that's elected by hand appends its no-op later or never, so the no-op is always a change of its own.
     const { log } = after;
     const matches = after.matches.with(id, Math.max(after.commit, log.index - 1));

@@ -83,12 +83,22 @@ function networkChange(action: NonNullable<Transition['action']>, before: Frame,
 }
 
 /** Where an entry stands: who has it, and whether its leader has committed it. */
-function standingOf(step: Step, leader: ServerView, entry: Entry, appended: number): SummaryPart {
+function standingOf(step: Step, leader: ServerView, entry: Entry, appended: number): StepFact & { type: 'replicated' } {
   const { frame, trace } = step;
   const holders = holdersOf(frame, entry);
   const isCommitted = committedEntries(trace, frame).some((last) => holds(last, entry));
   const isOnMajority = hasMajority(frame, leader, (one) => holders.includes(one));
   const isOwn = leader.role === 'leader' && leader.term === entry.term;
+  const gotIt = ({ id }: ServerView) =>
+    step.events.some(
+      ({ server, flight, before, after }) =>
+        server === id &&
+        flight?.packet.from === leader.id &&
+        before &&
+        after &&
+        !holds(before.log, entry) &&
+        holds(after.log, entry),
+    );
   const outcome = () => {
     if (!isCommitted && isOnMajority) return isOwn ? 'unconfirmed' : null;
     if (!isCommitted) return isOwn && isUp(leader) && !reachesMajority(frame, leader) ? 'noMajority' : 'tooFew';
@@ -102,7 +112,7 @@ function standingOf(step: Step, leader: ServerView, entry: Entry, appended: numb
     index: entry.index,
     term: entry.term,
     appended,
-    copiedTo: idsOf(holders.filter((one) => one !== leader && !holds(wasIn(step, one).log, entry))),
+    copiedTo: idsOf(holders.filter((one) => one !== leader && gotIt(one))),
     copies: holders.length,
     all: leader.configuration.voters.length,
     outcome: outcome(),
@@ -110,7 +120,7 @@ function standingOf(step: Step, leader: ServerView, entry: Entry, appended: numb
 }
 
 /** The reader's own writes in the step. */
-function appending(step: Step): SummaryPart[] {
+function appending(step: Step) {
   const appends = step.events.flatMap(({ rules, after, server }) =>
     rules.includes('acceptCommand') && after && !step.isBackground(after.log) && writeOf(after.log) !== NOOP_TEXT
       ? { entry: after.log, server: server as ServerId }
@@ -133,7 +143,9 @@ function spreading(step: Step): SummaryPart[] {
     const entry =
       news.findLast((one) => holds(old.log, one) && nameOf(one) !== null) ??
       news.findLast((one) => holds(old.log, one));
-    if (entry) return [standingOf(step, leader, entry, 0)];
+    const told = entry && standingOf(step, leader, entry, 0);
+    if (told && (told.copiedTo.length > 0 || told.outcome === 'commits' || told.outcome === 'onMajority'))
+      return [told];
   }
   return [];
 }
@@ -165,8 +177,7 @@ function winning(step: Step): SummaryPart[] {
   if (!win?.server || !win.after) return [];
   const { server: id, after } = win;
   const voters = frame.servers.filter((one) => one.id !== id && one.term === after.currentTerm && one.votedFor === id);
-  const isWhole = frame.servers.every((one) => one.term <= after.currentTerm);
-  const byVotes = isWhole && voters.length + 1 < frame.servers.length ? idsOf(voters) : [];
+  const byVotes = isLatest(frame, after.currentTerm) && voters.length + 1 < frame.servers.length ? idsOf(voters) : [];
   const rivals = leadersOf(frame).filter((one) => one.term < after.currentTerm);
   const doomed = followsRules(trace, frame) ? overwriting(trace, frame, step.from) : null;
   return [
@@ -175,25 +186,35 @@ function winning(step: Step): SummaryPart[] {
   ];
 }
 
+/** Whether no server has moved past a term, which would have erased its vote in it. */
+const isLatest = ({ servers }: Frame, term: number) => servers.every((one) => one.term <= term);
+
 function losing(step: Step): SummaryPart[] {
   const { trace, frame, events } = step;
-  const ran = frame.servers.filter(({ id }) =>
-    events.some(
-      ({ kind, server, flight }) =>
-        (kind === 'electionTimeout' && server === id) ||
-        (flight?.packet.type === 'RequestVote' && flight.packet.from === id),
-    ),
+  const sent = events.flatMap((one) =>
+    one.events.flatMap((event) => (event.type === 'send' ? event.flight.packet : [])),
+  );
+  const ran = frame.servers.filter(
+    ({ id, role }) =>
+      sent.some(({ type, from }) => from === id && (type === 'RequestVote' || type === 'PreVote')) ||
+      (role === 'candidate' && events.some(({ kind, server }) => kind === 'electionTimeout' && server === id)),
   );
   if (ran.length === 0) return [];
   const voting = election(trace, frame);
   if (voting?.type === 'splitVote') return [voting];
-  if (voting?.type === 'staleCandidate') return [{ ...voting, deposed: undefined }];
+  if (voting?.type === 'staleCandidate' && isLatest(frame, voting.term)) return [{ ...voting, deposed: undefined }];
   const usual = routine(trace, frame);
   if (usual.type === 'termClimbs' || usual.type === 'termStays') return [usual];
   const last = ran.reduce((a, b) => (b.term > a.term ? b : a));
   if (last.role !== 'candidate') return [{ type: 'unelected', server: last.id }];
-  const votes = frame.servers.filter((one) => one.term === last.term && one.votedFor === last.id).length;
-  return [{ type: 'running', server: last.id, term: last.term, votes, all: last.configuration.voters.length }];
+  return [running(frame, last)];
+}
+
+function running(frame: Frame, { id, term, configuration }: ServerView): SummaryPart {
+  const votes = isLatest(frame, term)
+    ? frame.servers.filter((one) => one.term === term && one.votedFor === id).length
+    : null;
+  return { type: 'running', server: id, term, votes, all: configuration.voters.length };
 }
 
 function steppingDown({ frame, events }: Step): SummaryPart[] {
@@ -205,6 +226,14 @@ function steppingDown({ frame, events }: Step): SummaryPart[] {
       ? { type: 'deposed', server: last.server, term }
       : { type: 'resigned', server: last.server },
   ];
+}
+
+/** What to say if nothing has happened, as when a scene starts from a table. */
+function stateOf(frame: Frame): SummaryPart {
+  const [leader] = leadersOf(frame);
+  if (leader) return { type: 'leads', server: leader.id, term: leader.term };
+  const [candidate] = frame.servers.filter(({ role }) => role === 'candidate').sort((a, b) => b.term - a.term);
+  return candidate ? running(frame, candidate) : { type: 'leaderless', fallen: null, isPaused: false, hadLeader: true };
 }
 
 /**
@@ -226,6 +255,7 @@ export function summaryOfStep(
   const isRead = step.events.some(({ action }) => action && 'operation' in action && action.operation.type === 'read');
   const read = isRead ? (readResult(trace, frame, from) ?? readUnderWay(trace, frame, from)) : null;
   const [moves, won, deposed, overwritten] = [movesIn, winning, steppingDown, overwrites].map((find) => find(step));
+  const appended = appending(step);
   const held = heldBack(trace, frame);
   const isHeldNews = held && JSON.stringify(held) !== JSON.stringify(heldBack(trace, before));
   const afterWin = (parts: readonly SummaryPart[]) => (parts.length > 0 ? [...won.slice(0, 1), ...parts] : []);
@@ -234,7 +264,10 @@ export function summaryOfStep(
     read ? [read] : [],
     afterWin(overwritten.length > 0 && won.length === 0 ? [...deposed, ...overwritten] : overwritten),
     afterWin(isHeldNews ? [held] : []),
-    afterWin(appending(step)),
+    // A write that another server's win has overtaken came first.
+    appended.some(({ term }) => term < (step.events.findLast(becameLeader)?.after?.currentTerm ?? 0))
+      ? [...appended, ...won.slice(0, 1)]
+      : afterWin(appended),
     won,
     [...losing(step), ...deposed],
     spreading(step),
@@ -243,9 +276,7 @@ export function summaryOfStep(
   const standing = withoutOneLeader(trace, frame);
   const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
   const parts = [...moves, ...(outcome.length === 0 && isStalled ? [standing] : outcome)];
-  const state = standing ?? routine(trace, frame);
-  const [leader] = leadersOf(frame);
-  const fallback: SummaryPart = standing ?? (leader ? { type: 'leads', server: leader.id, term: leader.term } : state);
+  const fallback = standing ?? stateOf(frame);
   return (parts.length > 0 ? parts : [fallback]).map((part) =>
     part.type === 'cutOff' || part.type === 'brokenLink' ? namingSites(frame, part) : part,
   );

@@ -161,7 +161,7 @@ function linesOfOrigin(
   const name = names[origin.server - 1];
   const some = audiences.filter((ids) => ids.length > 0).map((ids) => namesOf(scene, ids));
   const suffixes: Suffixes[] = [
-    ...(isInFlight ? [{ stopsWhenSent: true }] : []),
+    ...(isInFlight ? [origin.type === 'timeout' ? { stopsWhenSent: true } : { stopsAt: name }] : []),
     {},
     ...some.map((only) => ({ only })),
     { losesReplies: true },

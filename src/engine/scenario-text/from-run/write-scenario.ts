@@ -80,9 +80,9 @@ function draftScenes(settings: SceneSettings, tables: ReadonlySet<OutlineStep>, 
   if (first === null) return null;
   const drafts = [first];
   const add = (draft: Draft | null, step: OutlineStep): TableReason | null => {
-    const stops = step.bookmark ? isInFlight : step === steps.at(-1) && !step.changes.at(-1)?.isByHand;
+    const stops = step.bookmark ? isInFlight : step.at === steps.at(-1)?.at && !step.changes.at(-1)?.isByHand;
     const hasRoom = appendsIn(step).length <= MOST_LINES;
-    const written = draft && hasRoom && !tables.has(step) && writeStep(draft.scene, draft.written, step, stops);
+    const written = draft && hasRoom && writeStep(draft.scene, draft.written, step, stops);
     if (!written) return hasRoom ? 'noMatch' : 'tooManyLines';
     if (draft === drafts.at(-1)) drafts.pop();
     // No client asks for a no-op, so the picture doesn't show the one that its `write` line needs.
@@ -96,19 +96,19 @@ function draftScenes(settings: SceneSettings, tables: ReadonlySet<OutlineStep>, 
     });
     return null;
   };
+  // Set while the run is in a state that no table can describe. The next table that can takes the place of those steps.
+  let stoppedAt: Microseconds | null = null;
   for (const step of steps) {
     const switched = step.changes.findLast(({ origin }) => origin?.type === 'rules');
-    const rest = switched ? { ...step, changes: step.changes.filter(({ at }) => at > switched.at) } : step;
-    const failure = add(
-      switched ? sceneAt(settings, switched.at, 'rules') : drafts[drafts.length - 1],
-      tables.has(step) ? step : rest,
-    );
+    const rest = { ...step, changes: step.changes.filter(({ at }) => at > (switched?.at ?? -1)) };
+    const open = switched ? sceneAt(settings, switched.at, 'rules') : drafts[drafts.length - 1];
+    const failure: TableReason | null = stoppedAt !== null || tables.has(step) ? 'noMatch' : add(open, rest);
     if (failure === null) continue;
     const table = sceneAt(settings, step.at, switched ? 'rules' : failure);
-    if (table === null) return { drafts, stoppedAt: step.from };
-    drafts.push({ ...table, steps: [{ step, lines: [] }] });
+    if (table) drafts.push({ ...table, steps: [{ step, lines: [] }] });
+    stoppedAt = table ? null : (stoppedAt ?? step.from);
   }
-  return { drafts, stoppedAt: null };
+  return { drafts, stoppedAt };
 }
 
 /** The first step whose picture isn't the run's. */

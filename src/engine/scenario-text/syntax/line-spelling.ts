@@ -6,6 +6,8 @@ export interface Suffixes {
   readonly losesReplies?: boolean;
   readonly losesAnswer?: boolean;
   readonly stopsWhenSent?: boolean;
+  /** Stops when a message reaches this server. */
+  readonly stopsAt?: string;
 }
 
 type Names = readonly string[];
@@ -16,13 +18,14 @@ const joined = (separator: string, parts: readonly (string | false | undefined)[
 const ENGLISH = {
   /** The values that a puzzle's writes store. */
   words: ['tea', 'jam', 'cake', 'honey', 'rice', 'plum', 'salt', 'egg', 'fig', 'nut'],
-  with: (line: string, { only, losesReplies, losesAnswer, stopsWhenSent }: Suffixes) =>
+  with: (line: string, { only, losesReplies, losesAnswer, stopsWhenSent, stopsAt }: Suffixes) =>
     joined(', ', [
       line,
       only && `only to ${only.join(' ') || 'nobody'}`,
       losesReplies && 'replies lost',
       losesAnswer && 'answer lost',
       stopsWhenSent && 'until sent',
+      stopsAt && `until ${stopsAt} hears`,
     ]),
   heartbeats: (leader: string) => `${leader} sends heartbeats`,
   timeout: (server: string) => `${server} times out`,
@@ -73,13 +76,14 @@ const LINK_CHANGES = { cut: '切断', repair: '修复', hold: '扣住', release:
 
 const CHINESE: Spelling = {
   words: ['茶', '果酱', '蛋糕', '蜂蜜', '米饭', '李子', '盐', '鸡蛋', '红枣', '花生'],
-  with: (line, { only, losesReplies, losesAnswer, stopsWhenSent }) =>
+  with: (line, { only, losesReplies, losesAnswer, stopsWhenSent, stopsAt }) =>
     joined('，', [
       line,
       only && (only.length > 0 ? `只发给 ${only.join(' ')}` : '谁也收不到'),
       losesReplies && '回复丢失',
       losesAnswer && '给客户端的回复丢失',
       stopsWhenSent && '直到发出',
+      stopsAt && `直到 ${stopsAt} 收到`,
     ]),
   heartbeats: (leader) => `${leader} 发送心跳`,
   timeout: (server) => `${server} 超时`,

@@ -29,8 +29,8 @@ const facts: StepFactTexts = {
   stillLeads: ({ servers: ids }) =>
     `${servers(ids)} still ${ids.length === 1 ? 'thinks it’s the leader' : 'think they’re leaders'}.`,
   running: ({ server: id, term, votes, all }) =>
-    `${server(id)} is a candidate in term ${term}, with ${votes === 1 ? 'only its own vote' : `${share(votes, all)} votes`}.`,
-  unelected: ({ server: id }) => `${server(id)} times out but isn’t elected.`,
+    `${server(id)} is a candidate in term ${term}${votes === null ? '' : `, with ${votes === 1 ? 'only its own vote' : `${share(votes, all)} votes`}`}.`,
+  unelected: ({ server: id }) => `${server(id)} asks for votes but isn’t elected.`,
   resigned: ({ server: id }) => `${server(id)} steps down.`,
   leads: ({ server: id, term }) => `${server(id)} is the leader in term ${term}.`,
   replicated: ({ leader, write, index, appended, copiedTo, copies, all, outcome }) => {

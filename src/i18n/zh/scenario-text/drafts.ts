@@ -22,8 +22,8 @@ const facts: StepFactTexts = {
       : `${server(id)} 得到 ${servers(voters)} 的选票，当选任期 ${term} 的领导者。`,
   stillLeads: ({ servers: ids }) => `${servers(ids)} 还以为自己是领导者。`,
   running: ({ server: id, term, votes, all }) =>
-    `${server(id)} 是任期 ${term} 的候选人，${votes === 1 ? '只有自己的一票' : `得到了${number(all)}票中的${number(votes)}票`}。`,
-  unelected: ({ server: id }) => `${server(id)} 超时，但没能当选。`,
+    `${server(id)} 是任期 ${term} 的候选人${votes === null ? '' : votes === 1 ? '，只有自己的一票' : `，得到了${number(all)}票中的${number(votes)}票`}。`,
+  unelected: ({ server: id }) => `${server(id)} 请求投票，但没能当选。`,
   resigned: ({ server: id }) => `${server(id)} 退位了。`,
   leads: ({ server: id, term }) => `${server(id)} 是任期 ${term} 的领导者。`,
   replicated: ({ leader, write, index, appended, copiedTo, copies, all, outcome }) => {

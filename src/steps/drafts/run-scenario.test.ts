@@ -1,0 +1,263 @@
+import { range } from 'd3';
+import { describe, expect, test } from 'vitest';
+import { decodeAnyRun } from '../../engine/protocols/run-link';
+import {
+  type Action,
+  createRaftRun,
+  defaultRunConfig,
+  MILLISECOND as MS,
+  type Run,
+  withBookmarks,
+  withMove,
+} from '../../engine/sim';
+import { draftTexts as en } from '../../i18n/en/scenario-text/drafts';
+import { draftTexts as zh } from '../../i18n/zh/scenario-text/drafts';
+import { falseDraftClauses } from '../../testing/narration/draft-claims';
+import { textOf } from '../../testing/narration/facts';
+import { entriesOf, historyOf, isBlocked, type World } from '../../testing/narration/history';
+import { READER_RUN_LENGTH, readerRun, THEME_NAMES } from '../../testing/narration/reader-runs';
+import { type Acting, actedRun, directing } from '../../testing/runs/acted-runs';
+import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { IS_FULL_TEST, runsOf, TEST_SEED } from '../../testing/seeded-sample';
+import { scenarioOfRun } from './run-scenario';
+import { captionAt, captionedStepsOf, summaryOfStretch } from './run-steps';
+
+/** What a picture shows of a cluster, from the index that the scenario's logs start at. */
+const pictureOf = (world: World, count: number, firstIndex = 1) =>
+  world.servers.slice(0, count).map(({ id, status, role, currentTerm, votedFor, commitIndex, log }) => ({
+    state: [status, role.replace('precandidate', 'follower'), currentTerm, votedFor],
+    commit: role === 'leader' ? commitIndex : null,
+    log: entriesOf(log)
+      .filter(({ index }) => index >= firstIndex)
+      .map(
+        ({ term, command }) =>
+          `${term} ${command.type === 'noop' ? 'no-op' : (textOf(command) ?? Reflect.get(command, 'text'))}`,
+      ),
+    cutFrom: range(1, count + 1).filter((other) => other !== id && isBlocked(world, id, other)),
+  }));
+
+/** Converts a run, and checks every step and every draft of the compiled text. */
+function convert(run: Run, until: number, texts = en) {
+  const converted = scenarioOfRun(run, until, texts);
+  if (!converted.ok) return expect.fail(converted.message);
+  const { scenes } = lessonOrThrow(converted.text);
+  const original = historyOf(run, until);
+  const times = captionedStepsOf(run, until, texts)?.steps.map(({ at }) => at) ?? [];
+  const count = run.config.voters || run.config.servers;
+  for (const scene of scenes) {
+    const history = historyOf(scene.run, scene.end);
+    for (const { from, at, line, sentence } of scene.steps.filter(({ sentence }) => sentence.text !== '')) {
+      const past = history(at);
+      const [shown, wanted] = [() => past, () => original(times[0])].map(
+        (when) => () => pictureOf(when().now, count, scene.table.firstIndex),
+      );
+      // Only a table can stand for several steps, if none could describe the ones before it.
+      while (from === at && times.length > 1 && JSON.stringify(shown()) !== JSON.stringify(wanted())) times.shift();
+      expect(shown(), `line ${line} of\n${converted.text}`).toEqual(wanted());
+      times.shift();
+      const claims = summaryOfStretch({ run: scene.run, from, at });
+      expect(
+        claims.flatMap((part) => falseDraftClauses(part, past, from)),
+        `${sentence.text} in line ${line} of\n${converted.text}`,
+      ).toEqual([]);
+      expect(sentence.text).not.toMatch(/\d ms|毫秒/);
+    }
+  }
+  if (converted.warning === null) expect(times).toEqual([]);
+  return { ...converted, scenes, captions: scenes.flatMap(({ steps }) => steps.map(({ sentence }) => sentence.text)) };
+}
+
+const runOf = (link: string): Run => {
+  const decoded = decodeAnyRun(link);
+  return decoded.ok ? (decoded.value as Run) : expect.fail(link);
+};
+
+const withMoves = (run: Run, ...moves: [ms: number, action: Action][]) =>
+  moves.reduce((longer, [ms, action]) => withMove(longer, ms * MS, [action]), run);
+
+const LED = withMoves(createRaftRun(1), [10, { type: 'expireTimer', server: 1 }]);
+const write = (value: string, to = 1): Action => ({
+  type: 'clientRequest',
+  client: 1,
+  operation: { type: 'put', key: 'x', value },
+  to,
+  once: true,
+});
+
+describe('a random run matches its scenario at every step, and no draft is false', () => {
+  const seeds = range(TEST_SEED, TEST_SEED + runsOf(IS_FULL_TEST ? 200 : 80));
+  test.each<[Acting, number]>([
+    ['hand', 0],
+    ['play', 0.25],
+    ['both', 0.25],
+  ])('%s, of which at most %s need a second table', { timeout: 600_000 }, (acting, share) => {
+    const withTables = seeds.filter((seed) => {
+      const { run, until } = actedRun(acting, seed);
+      return convert(run, until, seed % 3 === 0 ? zh : en).scenes.length > 1;
+    });
+    expect(withTables.length, `${withTables}`).toBeLessThanOrEqual(share * seeds.length);
+  });
+
+  test.each(THEME_NAMES)('with every kind of action: %s', { timeout: 600_000 }, (theme) => {
+    for (const seed of seeds.slice(0, runsOf(8))) convert(readerRun(theme, seed), READER_RUN_LENGTH);
+  });
+});
+
+test('Figure 8 by hand takes about a dozen steps', () => {
+  const store = directing(createRaftRun(1), 0);
+  const talk = (server: number, ...others: number[]) => others.map((to): Action => ({ type: 'talk', server, to }));
+  const append = (server: number, value: string): Action => ({
+    type: 'submit',
+    server,
+    operation: { type: 'put', key: 'x', value },
+  });
+  const crash = (server: number): Action => ({ type: 'crash', server });
+  const restart = (server: number): Action => ({ type: 'restart', server });
+  const story = [
+    ...[talk(1, 2, 3), append(1, 'tea'), talk(1, 2), crash(1), talk(5, 4, 3, 3, 4), append(5, 'milk'), crash(5)],
+    ...[restart(1), talk(1, 3, 3, 2, 3), crash(1), restart(5), talk(5, 3, 3, 4, 2, 3)],
+  ];
+  for (const action of story.flat()) store.act(action);
+  expect(convert(store.getState().session.run as Run, store.time()).text).toMatchInlineSnapshot(`
+    "servers 5
+
+    > S1 wins term 1 with votes from S2 and S3.
+    S1 times out, only to S2 S3
+
+    > S1 appends x←tea and replicates it to S2. Two of five servers is not a majority.
+    write x←tea at S1, only to S2
+
+    > The leader, S1, crashes.
+    crash S1
+
+    > S5 wins term 2 with votes from S3 and S4.
+    elect S5 by S3 S4
+
+    > S5 appends x←milk. No other server has it.
+    write x←milk at S5, only to nobody
+
+    > The leader, S5, crashes.
+    crash S5
+
+    > S1 restarts. S1 wins term 3 with votes from S2 and S3.
+    restart S1
+    elect S1 by S2 S3
+
+    > x←tea is on three of five servers but isn’t committed. S1 only counts entries from its own term, not term 1.
+    S1 sends heartbeats, only to S3
+
+    > The leader, S1, crashes.
+    crash S1
+
+    > S5 restarts. S5 wins term 4 with votes from S3 and S4. x←tea reached a majority but was never committed, so S5 can overwrite it.
+    restart S5
+    elect S5 by S3 S4
+    S5 sends heartbeats, only to S4
+
+    > S5 overwrites x←tea on S2 and S3. That entry was never committed.
+    S5 sends heartbeats
+    "
+  `);
+});
+
+test('a partition with Play reads as a teacher would tell it, in both languages', () => {
+  const run = runOf('Af3jVNHQiG7bA4IyYV_jAUTqdf_jAR5NLLy06w');
+  expect([en, zh].map((texts) => convert(run, 1160 * MS, texts).text).join('\n')).toMatchInlineSnapshot(`
+    "servers 5
+    with no-op
+    S2 times out
+    S2 sends heartbeats
+
+    > S2 and S3 are cut off from the rest. S2 appends x←8 and replicates it to S3. It can’t reach a majority, so x←8 stays uncommitted.
+    cut S2 S3
+    write x←8 at S2
+
+    > S5 wins term 2 with votes from S1 and S4. S2 still thinks it’s the leader.
+    S5 times out
+
+    > S5 appends x←3 and replicates it to S1 and S4. A majority has it, so it’s committed.
+    write x←3 at S5
+
+    > The network heals. S2 learns about term 2 and steps down. S5 overwrites x←8 on S2 and S3. That entry was never committed.
+    heal
+    S5 sends heartbeats
+
+    5 个节点
+    启用 no-op
+    S2 超时
+    S2 发送心跳
+
+    > S2 和 S3 与其余节点断开了。S2 追加了 x←8，并把它复制给 S3。S2 联系不上多数派，所以这个条目无法提交。
+    分区 S2 S3
+    向 S2 写入 x←8
+
+    > S5 得到 S1 和 S4 的选票，当选任期 2 的领导者。S2 还以为自己是领导者。
+    S5 超时
+
+    > S5 追加了 x←3，并把它复制给 S1 和 S4。多数派已存下，所以这个条目已提交。
+    向 S5 写入 x←3
+
+    > 网络恢复了。S2 得知已经到了任期 2，于是退位。S5 覆盖了 S2 和 S3 上的 x←8。被覆盖的条目从未提交过。
+    网络恢复
+    S5 发送心跳
+    "
+  `);
+});
+
+test('the scenario ends at the playhead, with its messages in flight', () => {
+  const { text, captions } = convert(withMoves(LED, [200, write('1')], [400, { type: 'crash', server: 1 }]), 222 * MS);
+  expect([captions.length, text.trimEnd().split('\n').at(-1)]).toEqual([2, 'write x←1 at S1, until S1 hears']);
+});
+
+test('bookmarks set the steps, and their captions and notes stay text', () => {
+  const bookmarks = [
+    { at: 15 * MS, name: '', caption: 'Who *asks*?\ncrash S2', notes: 'First.\n\ncrash S3' },
+    { at: 100 * MS, name: 'Elected', caption: '', notes: '' },
+    { at: 300 * MS, name: '', caption: '', notes: '' },
+  ];
+  const { scenes, captions } = convert(withBookmarks(withMoves(LED, [200, write('1')]), bookmarks), 300 * MS);
+  expect(captions).toEqual(['Who *asks*? crash S2', 'Elected', expect.stringContaining('S1 appends x←1')]);
+  expect([scenes.length, scenes[0].steps[0].note]).toEqual([1, 'First.\ncrash S3']);
+});
+
+test('automatic writes get no steps', () => {
+  const config = defaultRunConfig();
+  const busy = { ...LED, config: { ...config, clients: { ...config.clients, interval: 200 * MS } } };
+  const { text, captions } = convert(withMoves(busy, [1500, { type: 'crash', server: 1 }]), 1501 * MS);
+  expect([captions.length, text.match(/^write/gm)?.length]).toEqual([2, expect.toSatisfy((count) => count > 3)]);
+});
+
+test('a rule that’s switched in mid-run starts a scene, and says so', () => {
+  const options = { ...LED.config.options, off: ['voteTwice' as const] };
+  const { text, scenes } = convert(withMoves(LED, [200, { type: 'setOptions', options }], [300, write('1')]), 500 * MS);
+  expect(scenes.map(({ run }) => run.config.options.off)).toEqual([[], ['voteTwice']]);
+  expect(text).toContain(`// ${en.tables.rules}`);
+  expect(scenes[1].run.config.initial?.[0].commands).toEqual([{ type: 'text', key: '', text: 'no-op' }]);
+  expect(historyOf(scenes[1].run, 0)(0).now.servers[0].log.command).toEqual({ type: 'noop' });
+});
+
+test.each<[keyof typeof en.ends, Action]>([
+  ['membership', { type: 'addServer' }],
+  ['snapshot', { type: 'compact', server: 1 }],
+  ['read', { type: 'clientRequest', client: 1, operation: { type: 'read', key: 'x', mode: 'stale' }, to: 1 }],
+])('the scenario stops and says why: %s', (reason, action) => {
+  const { warning, text, captions } = convert(withMoves(LED, [200, action], [300, write('1')]), 500 * MS);
+  expect([warning, captions.length, text.endsWith(`// ${warning}\n`)]).toEqual([en.ends[reason], 1, true]);
+});
+
+test('a long run stops at a limit', () => {
+  const converted = scenarioOfRun(withMoves(LED, [200, { type: 'isolate', server: 3 }]), 3_600_000 * MS, en);
+  expect(converted).toMatchObject({ ok: true, warning: en.ends.tooLong });
+});
+
+test('several groups are refused', () => {
+  const run = { ...LED, config: { ...LED.config, groups: 2 } };
+  expect([scenarioOfRun(run, MS, en), captionAt(run, MS, en)]).toMatchObject([{ ok: false, reason: 'groups' }, null]);
+});
+
+test('the claims checker can fail', () => {
+  const past = historyOf(LED, 100 * MS)(100 * MS);
+  const won = { type: 'won', server: 1, term: 1, voters: [2] } as const;
+  expect([won, { ...won, server: 2 }].map((part) => falseDraftClauses(part, past, 0).length)).toEqual([0, 2]);
+  expect(falseDraftClauses(won, past, 90 * MS)).toEqual(['it won in this step']);
+});

@@ -1,0 +1,117 @@
+/** What a draft caption claims about a whole step, clause by clause. */
+import type { StepFact } from '../../i18n/draft-text-params';
+import type { SummaryPart } from '../../steps/drafts/step-summary';
+import { falseClauses } from './claims';
+import {
+  type Clauses,
+  committedIn,
+  deletedIn,
+  hasQuorum,
+  isSameEntry,
+  isWin,
+  leads,
+  sentIn,
+  serverOf,
+  textOf,
+  votesIn,
+} from './facts';
+import { entriesOf, isBlocked, type RunPast, stores, type World } from './history';
+
+interface StepPast extends RunPast {
+  readonly before: World;
+  readonly during: RunPast['steps'];
+}
+
+const STATUS_AFTER = { crash: 'crashed', pause: 'paused', restart: 'up', resume: 'up', wipe: null };
+
+const STEP_FACTS: {
+  readonly [Type in StepFact['type']]: (facts: Extract<StepFact, { type: Type }>, past: StepPast) => Clauses;
+} = {
+  statusChange: ({ change, servers, wasLeader }, past) => ({
+    'it happened in this step': servers.every((id) =>
+      past.during.some(({ action, server }) => action?.type === change && server === id),
+    ),
+    'it still holds': servers.every(
+      (id) => (STATUS_AFTER[change] ?? serverOf(past, id).status) === serverOf(past, id).status,
+    ),
+    'it was the leader': !wasLeader || past.before.servers[servers[0] - 1].role === 'leader',
+  }),
+  reconnected: ({ servers }, { now }) => ({
+    'the links work':
+      servers?.every((id) => !now.isolated.includes(id)) ??
+      now.servers.every((a) => now.servers.every((b) => !isBlocked(now, a.id, b.id))),
+  }),
+  linkChange: ({ change }, { during }) => ({ 'it happened': during.some(({ action }) => action?.type === change) }),
+  won: ({ server, term, voters }, past) => ({
+    'it won in this step': past.during.some(
+      (one) => isWin(one) && one.server === server && one.after?.currentTerm === term,
+    ),
+    'they voted for it': voters.every(
+      (id) => serverOf(past, id).votedFor === server && serverOf(past, id).currentTerm === term,
+    ),
+  }),
+  stillLeads: ({ servers }, past) => ({
+    'they think they lead': servers.every((id) => serverOf(past, id).role === 'leader'),
+  }),
+  running: ({ server, term, votes }, past) => ({
+    'it is a candidate': serverOf(past, server).role === 'candidate' && serverOf(past, server).currentTerm === term,
+    'it has this many votes':
+      votes === null ||
+      past.now.options.off.length > 0 ||
+      [...votesIn(past, term).values()].filter((id) => id === server).length === votes,
+  }),
+  unelected: ({ server }, { during }) => ({
+    'it asked': during.flatMap(sentIn).some(({ type, from }) => from === server && /Vote$/.test(type)),
+    'it didn’t win': !during.some((one) => isWin(one) && one.server === server),
+  }),
+  resigned: ({ server }, past) => ({
+    'it stepped down': past.before.servers[server - 1].role === 'leader' && !leads(past, server),
+  }),
+  leads: ({ server, term }, past) => ({
+    'it is the leader': serverOf(past, server).role === 'leader' && serverOf(past, server).currentTerm === term,
+  }),
+  replicated: ({ leader, write, index, term, appended, copiedTo, copies, all, outcome }, past) => {
+    const entry = entriesOf(serverOf(past, leader).log).find((one) => one.index === index && one.term === term);
+    const has = ({ servers }: World, id: number) => stores(servers[id - 1], { index, term });
+    const isCommitted = committedIn(past).some((one) => entry && isSameEntry(one, entry));
+    const sentBy = (id: number) =>
+      past.during.some(
+        ({ server, flight, after }) =>
+          server === id && flight?.packet.from === leader && after && stores(after, { index, term }),
+      );
+    return {
+      'it is this write':
+        entry && (write === null || (textOf(entry.command) ?? Reflect.get(entry.command, 'text')) === write),
+      'it was appended in this step or earlier, as stated': appended > 0 !== has(past.before, leader),
+      'they got it from this leader in this step': copiedTo.every((id) => !has(past.before, id) && sentBy(id)),
+      'this many have it': past.now.servers.filter(({ id }) => has(past.now, id)).length === copies,
+      'it is committed or not, as stated':
+        outcome === null || isCommitted === (outcome === 'commits' || outcome === 'onMajority'),
+      'a majority has it or not, as stated':
+        outcome === null ||
+        outcome === 'commits' ||
+        2 * copies > all === ['onMajority', 'unconfirmed'].includes(outcome),
+      'it can’t reach a majority': outcome !== 'noMajority' || !hasQuorum(past.now, leader),
+      'something happened': appended > 0 || copiedTo.length > 0 || outcome === 'commits' || outcome === 'onMajority',
+    };
+  },
+  overwritten: ({ leader, servers, writes, isSafe }, past) => {
+    const deletions = past.during.filter((one) => one.flight?.packet.from === leader && deletedIn(one).length > 0);
+    const deleted = deletions.flatMap(deletedIn);
+    return {
+      'they deleted entries for this leader': servers.every((id) => deletions.some(({ server }) => server === id)),
+      'these entries': new Set(deleted.map(({ index, term }) => `${index} ${term}`)).size === writes.length,
+      'they were never committed':
+        !isSafe || !committedIn(past).some((one) => deleted.some((lost) => isSameEntry(one, lost))),
+    };
+  },
+};
+
+/** The false clauses of a sentence about the step that begins after `from` and ends where `past` does. */
+export function falseDraftClauses(part: SummaryPart, past: RunPast, from: number): string[] {
+  if (!(part.type in STEP_FACTS)) return falseClauses({ situation: part as never, says: '' }, past);
+  const during = past.steps.filter(({ at }) => at > from);
+  const before = past.worlds[past.steps.length - during.length];
+  const clauses = STEP_FACTS[part.type as StepFact['type']](part as never, { ...past, before, during });
+  return Object.entries(clauses).flatMap(([clause, isTrue]) => (isTrue ? [] : clause));
+}
