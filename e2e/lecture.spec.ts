@@ -59,6 +59,15 @@ function smallTexts(page: Page): Promise<string[]> {
   );
 }
 
+test('the menu adds a bookmark, which is listed by its caption', async ({ page }) => {
+  await openAt(page, quietRun(), 200);
+  await chooseFromMenu(page, en.app.header.menu, en.commands.bookmark.label);
+  await page.getByRole('textbox', { name: en.bookmark.caption }).fill('S1 is alone.');
+  await page.keyboard.press('Escape');
+  await chooseFromMenu(page, en.app.header.menu, en.commands.bookmarks.label);
+  await expect(page.locator('.bookmark__name')).toHaveText(['S1 is alone.']);
+});
+
 test('typing in a bookmark after Undo starts a new Undo step', async ({ page }) => {
   await openAt(page, quietRun(7, 3), 600);
   await page.keyboard.press('m');

@@ -8,6 +8,7 @@ import { formatInstant } from '../../i18n';
 import { plainSentence, type Step, showsStage } from '../../steps/step';
 import { isNewCluster } from '../../steps/step-stage';
 import { mentionsInCaption } from '../../store/texts/caption-mentions';
+import { titleOfBookmark } from '../../tools/bookmarks/bookmark-edits';
 import type { ClassPollQuestion } from '../poll';
 
 export interface SlideStep extends Step {
@@ -211,9 +212,10 @@ export function lecturePlanOfBookmarks(
   nameOf: (name: string, place: number) => string,
 ): LecturePlan {
   const script = asScript(run);
-  const steps = (run.bookmarks ?? []).map(({ at, name, caption, notes }, i) =>
-    createSlideStep(script, { at, name: nameOf(name, i + 1) }, i, caption || name, notes),
-  );
+  const steps = (run.bookmarks ?? []).map((bookmark, i) => {
+    const { at, name, caption, notes } = bookmark;
+    return createSlideStep(script, { at, name: nameOf(titleOfBookmark(bookmark), i + 1) }, i, caption || name, notes);
+  });
   return { title, steps };
 }
 

@@ -20,10 +20,12 @@ export function SandboxOverflowMenu() {
   const preferences = usePreferenceItems();
   const commands = (...ids: UiCommandId[]) => commandMenuItems(ids, uiCommandContextOf(store), texts);
   const items = (): MenuItem[] => {
-    const { text } = store.getState().session.run;
+    const { text, bookmarks = [] } = store.getState().session.run;
     return [
       ...(isNarrow ? [{ type: 'group', id: 'views', label: tools.label, items: views() } as const] : []),
       ...commands('share', 'makeFigure', 'open', 'branches', hasLecture() ? 'addToLecture' : 'lecture'),
+      ...commands('bookmark'),
+      ...(bookmarks.length > 0 ? commands('bookmarks') : []),
       linkItem('example', texts.pages.example, text === undefined ? '#example' : exampleAddress(text)),
       { type: 'rule' },
       ...(isNarrow ? [{ type: 'group', id: 'pages', label: texts.pages.nav, items: pages() } as const] : []),

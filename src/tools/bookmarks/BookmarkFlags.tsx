@@ -4,6 +4,7 @@ import { BOOKMARK_TEXTS, useTexts } from '../../i18n';
 import { type TimeAxis, timeToX } from '../../picture/timeline/time-axis';
 import type { TimelineLayout } from '../../picture/timeline/timeline-lanes';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
+import { titleOfBookmark } from './bookmark-edits';
 import './bookmarks.css';
 
 interface BookmarkFlagsProps {
@@ -31,10 +32,11 @@ function BookmarkFlagList({ bookmarks, axis, layout }: BookmarkFlagsProps) {
   const top = (layout.lanes.at(-1) ?? 0) + (layout.lanes.length === 0 ? layout.scrubber - 28 : 5);
   return (
     <ul className="bookmark-marks" aria-label={words.marks}>
-      {bookmarks.map(({ at, name }, i) => {
+      {bookmarks.map((bookmark, i) => {
+        const { at } = bookmark;
         const x = timeToX(axis, at);
         if (at < axis.from || at > axis.to) return null;
-        const label = words.go(words.name(name, i + 1), at);
+        const label = words.go(words.name(titleOfBookmark(bookmark), i + 1), at);
         return (
           // biome-ignore lint/suspicious/noArrayIndexKey: bookmarks have no other identity.
           <li key={i}>

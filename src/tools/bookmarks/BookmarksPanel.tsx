@@ -14,6 +14,7 @@ import {
   moveBookmark,
   removeBookmark,
   sortBookmarks,
+  titleOfBookmark,
   updateBookmark,
 } from './bookmark-edits';
 import './bookmarks.css';
@@ -65,7 +66,7 @@ export function BookmarksPanel() {
   const add = uiCommandById('bookmark');
 
   const row = (bookmark: Bookmark, i: number) => {
-    const name = words.name(bookmark.name, i + 1);
+    const name = words.name(titleOfBookmark(bookmark), i + 1);
     const go = () => {
       store.playIntoClimax(bookmark.at);
       setOpen(i);

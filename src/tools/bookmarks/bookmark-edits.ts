@@ -21,3 +21,6 @@ export const areBookmarksSorted = (all: List): boolean => all.every(({ at }, i) 
 
 /** The index of the bookmark at a given time, or -1. */
 export const bookmarkIndexAt = (all: List, time: Microseconds): number => all.findIndex(({ at }) => at === time);
+
+/** What lists call a bookmark, which is its caption unless it has a name. Empty if it has neither. */
+export const titleOfBookmark = ({ name, caption }: Bookmark): string => name.trim() || caption.trim();
