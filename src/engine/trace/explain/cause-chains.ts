@@ -93,6 +93,9 @@ export function factsFromEarlierTransitions(
     case 'askPreVote':
     case 'beginElection':
       return transition.kind === 'electionTimeout' && isForced(trace, transition) ? { because: 'forced' } : {};
+    case 'electAgain':
+    case 'electionTimer':
+      return dragBefore(trace, transition) === null ? {} : { because: 'forced' };
     case 'quorumLost': {
       const host = cluster.hosts[(server ?? 0) - 1];
       const limit = hostClockTime(host, at) - host.server.electionMin;
@@ -197,10 +200,18 @@ const ELECTIONS = 4;
 
 /** Why the timer expired. An action that expired all timers is included, because it explains the rival candidates. */
 function beforeTimeout(trace: RaftTrace, timeout: Transition, depth = ELECTIONS): readonly TransitionCause[] {
+  const drag = dragBefore(trace, timeout);
+  if (drag !== null) return [asTransitionCause(drag)];
   const told = silenceBefore(trace, timeout, depth);
   const cause = transitionByNumber(trace, timeout.cause);
   const isToldAlready = told.some(({ transition }) => transition === cause);
   return isForcing(cause) && cause.server === null && !isToldAlready ? [...told, asTransitionCause(cause)] : told;
+}
+
+/** The move by hand that made a server time out, if any. The timers are held then, so nothing else is to blame. */
+function dragBefore(trace: RaftTrace, { kind, cause }: Transition): Transition | null {
+  const move = kind === 'electionTimeout' ? transitionByNumber(trace, cause) : null;
+  return move?.action?.type === 'talk' ? move : null;
 }
 
 const isForcing = (cause: Transition | null): cause is Transition =>
@@ -248,6 +259,7 @@ function silenceBefore(trace: RaftTrace, timeout: Transition, depth: number): re
 
 /** Whether only the user's action made the election timer expire. */
 function isForced(trace: RaftTrace, timeout: Transition): boolean {
+  if (dragBefore(trace, timeout) !== null) return true;
   if (!isForcing(transitionByNumber(trace, timeout.cause))) return false;
   return beforeTimeout(trace, timeout).some(({ transition }) => transition.seq === timeout.cause);
 }

@@ -534,3 +534,25 @@ test('what a follower lacked is no longer the headline once it has it', () => {
   const later = mostNotableTransitionAt(trace, at + ms(1500));
   expect(later === null ? null : explanationTopicOf(later)).toBe('appendEntries');
 });
+
+test('an election that a drag starts is never blamed on a timer or a silent leader', () => {
+  const talk = (server: number, to: number | null): Action => ({ type: 'talk', server, to });
+  const actions: TimedTestActions = [
+    [20, talk(1, null)],
+    [20.002, talk(1, null)],
+    [20.004, talk(1, 2)],
+    [100, { type: 'crash', server: 1 }],
+    [101, talk(2, null)],
+  ];
+  const trace = createTrace(testRun({ actions }));
+  const texts = loadAllTextsSync('en');
+  const told = transitionsBetween(trace, 0, ms(140))
+    .filter(({ kind, rules }) => kind === 'electionTimeout' || rules.includes('winElection'))
+    .map((transition) => explainTransition(trace, transition));
+  expect(told.map(({ topic }) => topic)).toEqual(['beginElection', 'electAgain', 'winElection', 'beginElection']);
+  for (const { topic, facts, steps } of told) {
+    const chain = steps.map((step) => topicTextsOf(texts, step.topic).step(step.facts));
+    expect([topicTextsOf(texts, topic).why(facts), ...chain].join()).not.toMatch(/ran out|hear|random/);
+    expect(steps[0].topic).toBe('talk');
+  }
+});

@@ -135,7 +135,9 @@ export const ruleExplanations = {
   electAgain: defineExplanation(
     (f) => `Why does ${actingServerName(f)} try again?`,
     (f) =>
-      `${actingServerName(f)} timed out again without winning term ${f.oldTerm} or hearing from a winner. It starts term ${f.term}${f.hasDecisions ? '.' : (ODDS[f.because] ?? '. Timeouts are random, so repeated ties are unlikely.')}`,
+      f.because === 'forced'
+        ? `${actingServerName(f)} was forced to time out again, so it gives up on term ${f.oldTerm} and starts term ${f.term}.`
+        : `${actingServerName(f)} timed out again without winning term ${f.oldTerm} or hearing from a winner. It starts term ${f.term}${f.hasDecisions ? '.' : (ODDS[f.because] ?? '. Timeouts are random, so repeated ties are unlikely.')}`,
     (f) => `${actingServerName(f)} started term ${f.term} and voted for itself`,
     'If an election has no winner, a new one starts in a higher term.',
   ),

@@ -100,7 +100,7 @@ export const simulatorEventExplanations = {
   electionTimer: explainEvent(
     (f) => `Why did ${me(f)}’s timer run out?`,
     (f) => `${me(f)} didn’t hear from a leader for a full election timeout.`,
-    (f) => `${me(f)}’s election timer ran out`,
+    (f) => (f.because === 'forced' ? `${me(f)} was forced to time out` : `${me(f)}’s election timer ran out`),
   ),
   crash: explainEvent(
     (f) => `What did ${me(f)} lose?`,

@@ -118,7 +118,9 @@ export const ruleExplanations: typeof en = {
   electAgain: defineExplanation(
     (f) => `为什么 ${actingServerName(f)} 再次发起选举？`,
     (f) =>
-      `${actingServerName(f)} 的选举定时器再次到期：任期 ${f.oldTerm} 它既没有当选，也没有得知谁当选。它开始任期 ${f.term}${f.hasDecisions ? '。' : (ODDS[f.because] ?? '；超时时间是随机的，平局不会一直持续。')}`,
+      f.because === 'forced'
+        ? `${actingServerName(f)} 再次被人为提前超时，于是放弃任期 ${f.oldTerm}，开始任期 ${f.term}。`
+        : `${actingServerName(f)} 的选举定时器再次到期：任期 ${f.oldTerm} 它既没有当选，也没有得知谁当选。它开始任期 ${f.term}${f.hasDecisions ? '。' : (ODDS[f.because] ?? '；超时时间是随机的，平局不会一直持续。')}`,
     (f) => `${actingServerName(f)} 开始任期 ${f.term}，投票给自己`,
     '无人当选，就进入下一个任期重新选举。',
   ),

@@ -93,7 +93,7 @@ export const simulatorEventExplanations: typeof en = {
   electionTimer: explainEvent(
     (f) => `为什么 ${me(f)} 的定时器到期了？`,
     (f) => `整个选举超时期间，${me(f)} 都没有收到领导者的消息。`,
-    (f) => `${me(f)} 的选举定时器到期`,
+    (f) => (f.because === 'forced' ? `${me(f)} 被人为提前超时` : `${me(f)} 的选举定时器到期`),
   ),
   crash: explainEvent(
     (f) => `${me(f)} 失去了什么？`,
