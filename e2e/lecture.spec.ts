@@ -20,7 +20,17 @@ import {
   startingWith,
 } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
-import { clipboardText, displayedTime, expect, openAt, quietRun, test, timeInAddress, withWrites } from './helpers.ts';
+import {
+  chooseFromMenu,
+  clipboardText,
+  displayedTime,
+  expect,
+  openAt,
+  quietRun,
+  test,
+  timeInAddress,
+  withWrites,
+} from './helpers.ts';
 
 const caption = (page: Page) => page.locator('.slide__caption p');
 const step = (page: Page) => page.locator('.slide__step strong');

@@ -5,7 +5,6 @@ import { decodeRun, encodeRun } from '../engine/share/run-link';
 import { validateAction } from '../engine/share/validate-run';
 import { createRaftRun, type Run, readersLastMove, SECOND, withBookmarks, withRecordedAction } from '../engine/sim';
 import { createTrace, extendTrace } from '../engine/trace/trace-operations';
-import { EMBED_TEXTS } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import { stepIndexAt } from '../steps/step';
 import type { AppStore } from '../store';
@@ -22,12 +21,12 @@ import {
   parseLectureOverlays,
   slidePointUnderPointer,
 } from './overlay-state';
-import { loadKeyMomentSteps } from './plan/auto-captions';
+import { loadGeneratedSteps } from './plan/auto-captions';
 import {
   automaticStepsEndTime,
   type LecturePlan,
   lecturePlanOfBookmarks,
-  lecturePlanOfKeyMoments,
+  lecturePlanOfMoments,
   slideIndexAt,
   withoutRepeatedNotes,
 } from './plan/lecture-plan';
@@ -223,20 +222,21 @@ describe('bookmarks', () => {
       times.push(lecture.store.time());
     }
     expect(times).toEqual([700_000, 200_000, 400_000]);
-    expect(own.steps.map(({ name }) => name)).toEqual(['Later', 'Bookmark 2', 'Last']);
+    expect(own.steps.map(({ name }) => name)).toEqual(['Later', 'And this after it.', 'Last']);
   });
 
-  test('may be missing: the key moments become steps, a little beyond what was seen', async () => {
+  test('may be missing: steps are generated, a little beyond what was seen', async () => {
     const run = createRaftRun(1);
     const end = automaticStepsEndTime(run, 2 * SECOND);
     const trace = createTrace(run);
     extendTrace(trace, end);
-    const plan = lecturePlanOfKeyMoments(run, 'Mine', await loadKeyMomentSteps(run, trace.marks, [0, end], 'en'));
+    const plan = lecturePlanOfMoments(run, 'Mine', await loadGeneratedSteps(run, trace.marks, [0, end], 'en'));
     const times = plan.steps.map(({ time }) => time);
     expect(end).toBeGreaterThan(2 * SECOND);
-    expect(times).toEqual([0, ...new Set(trace.marks.map(({ at }) => at))]);
-    expect(plan.steps.map(({ name }) => name)).toContain((await EMBED_TEXTS.load('en')).marks.leader);
-    expect(plan.steps.every(({ explains }) => explains)).toBe(true);
+    expect(times[0]).toBe(0);
+    const elected = trace.marks.find(({ type }) => type === 'leader');
+    expect(times[1]).toBeGreaterThanOrEqual(elected!.at);
+    expect(plan.steps[1].sentence.text).toContain(`S${elected!.server} wins term 1`);
   });
 });
 
@@ -376,7 +376,7 @@ describe('a reload during the lecture', () => {
 describe('a link to a generated lecture', () => {
   const run = createRaftRun(7);
   const generated = (...times: number[]) =>
-    lecturePlanOfKeyMoments(
+    lecturePlanOfMoments(
       run,
       '',
       times.map((ms) => ({ at: ms * 1000, name: '' })),
@@ -561,8 +561,8 @@ describe('a move by hand on a slide', () => {
 
   test.each([
     ['a tour', () => chapterPlan('tour'), 'confirm'],
-    ['the start of a run', async () => lecturePlanOfKeyMoments(sandboxRun, '', moments), '1'],
-    ['a run with the sandbox’s moves', async () => lecturePlanOfKeyMoments(sandboxRun, '', moments), '2'],
+    ['the start of a run', async () => lecturePlanOfMoments(sandboxRun, '', moments), '1'],
+    ['a run with the sandbox’s moves', async () => lecturePlanOfMoments(sandboxRun, '', moments), '2'],
   ])('gets one Undo after a reload, in %s', async (_, load, id) => {
     const plan = await load();
     const first = begin(plan, `#lecture=tour&cue=${id}`, { reduced: true });

@@ -137,14 +137,12 @@ describe('a lecture with a name', () => {
     const commit = transitionsBetween(trace, 0, 3_000_000).find(({ rules }) => rules.includes('commitByCounting'));
     const at = commit?.at ?? 0;
     const { steps } = await planIn('en', createLecture('', [{ type: 'run', run: encodeAnyRun(run), at }]));
-    expect(steps[0].sentence.text).toMatchInlineSnapshot(
-      `"Why is entry 1 committed? S1, S3, and S4 store entry 1 from term 1, the leader’s own term. Three of five is a majority."`,
-    );
+    expect(steps[0].sentence.text).toMatchInlineSnapshot(`"S4 committed entry 1."`);
     // A bookmark without a caption gets the same sentence.
     const plain = { ...run, bookmarks: [{ at, name: '', caption: '', notes: '' }] };
     const own = { source: { type: 'own', run: encodeAnyRun(plain) }, stepId: null, time: null, until: null } as const;
     const { plan } = (await loadLecturePlan(own, loadAllTextsSync('en'), { decodeRun: decodeAnyRun })) ?? {};
-    expect(plan?.steps[0]).toMatchObject({ sentence: steps[0].sentence, explains: true });
+    expect(plan?.steps[0]).toMatchObject({ sentence: steps[0].sentence, explains: false });
     expect(steps[0].time).toBe(at);
   });
 

@@ -219,8 +219,8 @@ export function lecturePlanOfBookmarks(
   return { title, steps };
 }
 
-/** The plan of a run without bookmarks, which uses its key moments as the steps. */
-export function lecturePlanOfKeyMoments(run: AnyRun, title: string, moments: readonly NamedInstant[]): LecturePlan {
+/** The plan of a run without bookmarks, whose steps are generated. */
+export function lecturePlanOfMoments(run: AnyRun, title: string, moments: readonly NamedInstant[]): LecturePlan {
   const script = asScript(run);
   return { title, steps: moments.map((moment, i) => createSlideStep(script, moment, i, moment.caption)) };
 }

@@ -6,17 +6,17 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { extendInSlices } from '../../engine/trace/within-budget';
 import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
-import { plainSentence } from '../../steps/step';
 import type { LinkCodec } from '../../store';
 import { nextTurn } from '../../store/next-turn';
 import { isEarlierSlideKey } from '../../upgrade/urls';
 import type { LectureAddress } from '../lecture-address';
-import { loadAutoCaptions, loadKeyMomentSteps } from './auto-captions';
+import { loadAutoCaptions, loadGeneratedSteps } from './auto-captions';
 import {
   automaticStepsEndTime,
+  createSlideStep,
   type LecturePlan,
   lecturePlanOfBookmarks,
-  lecturePlanOfKeyMoments,
+  lecturePlanOfMoments,
   type SlideStep,
 } from './lecture-plan';
 import { withOpeningsAndRules } from './part-slides';
@@ -87,11 +87,18 @@ async function findPlan(
   const { name } = await BOOKMARK_TEXTS.load(texts.language);
   if ((run.value.bookmarks ?? []).length > 0) {
     const plan = lecturePlanOfBookmarks(run.value, words.own, name);
-    // Slides generate missing captions live, but a handout needs them in advance.
     const times = plan.steps.flatMap(({ time, explains }) => (explains ? time : []));
     const captions = await loadAutoCaptions(run.value, times, texts.language);
-    const steps = plan.steps.map((step) =>
-      step.explains ? { ...step, sentence: plainSentence(captions[times.indexOf(step.time)]) } : step,
+    const steps = plan.steps.map((step, i) =>
+      step.explains
+        ? createSlideStep(
+            step.run,
+            { at: step.time, name: step.name },
+            i,
+            captions[times.indexOf(step.time)],
+            step.notes,
+          )
+        : step,
     );
     return { plan: { ...plan, steps }, until: null };
   }
@@ -107,6 +114,6 @@ async function findPlan(
           end,
           texts.language,
         );
-  const moments = await loadKeyMomentSteps(run.value, trace.marks, [0, end], texts.language, scenario ?? {});
-  return { plan: lecturePlanOfKeyMoments(run.value, scenario?.title ?? words.own, moments), until: end };
+  const moments = await loadGeneratedSteps(run.value, trace.marks, [0, end], texts.language, scenario ?? {});
+  return { plan: lecturePlanOfMoments(run.value, scenario?.title ?? words.own, moments), until: end };
 }

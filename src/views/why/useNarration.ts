@@ -2,7 +2,7 @@ import { use, useMemo } from 'react';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Trace } from '../../engine/trace/trace-types';
 import { BOARD_TEXTS, createLazyCache, EXPLANATION_TEXTS, type Language, useTexts } from '../../i18n';
-import { useNarrator } from '../explain/load-narrator';
+import { loadNarrator, useNarrator } from '../explain/load-narrator';
 import type { NarrationOptions } from './narrate-situation';
 
 const BY_HAND_NARRATOR = createLazyCache(async (language) => {
@@ -23,4 +23,13 @@ export function useNarration(trace: Trace): Pick<NarrationOptions, 'texts' | 'na
   const narrator = useNarrator();
   const byHand = hasMovesByHand(trace) ? use(BY_HAND_NARRATOR.wait(language)) : undefined;
   return useMemo(() => ({ texts, narrator, byHand }), [texts, narrator, byHand]);
+}
+
+export async function loadNarration(trace: Trace, language: Language): Promise<ReturnType<typeof useNarration>> {
+  const [texts, narrator, byHand] = await Promise.all([
+    EXPLANATION_TEXTS.load(language),
+    loadNarrator(trace, language),
+    hasMovesByHand(trace) ? BY_HAND_NARRATOR.load(language) : undefined,
+  ]);
+  return { texts, narrator, byHand };
 }

@@ -90,10 +90,11 @@ export async function prepareEmbeddedLecture(
   }
 }
 
-const bookmarkAt = ({ at, name }: NamedInstant): Bookmark => ({
+/** The bookmark has no name, because a slide without a caption would show that instead of explaining the moment. */
+const bookmarkAt = ({ at, caption = '' }: NamedInstant): Bookmark => ({
   at,
-  name,
-  caption: '',
+  name: '',
+  caption: caption.slice(0, RUN_LIMITS.bookmarkCaption),
   notes: '',
 });
 

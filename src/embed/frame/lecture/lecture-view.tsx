@@ -10,7 +10,7 @@ import { isRecord } from '../../../engine/utils';
 import { EMBED_TEXTS, type Language, loadTexts, negotiateLanguage, TextsProvider } from '../../../i18n';
 import type { LectureSession } from '../../../presenting/lecture-session';
 import { LECTURE_SYNC_PARSERS } from '../../../presenting/overlay-state';
-import { loadKeyMomentSteps } from '../../../presenting/plan/auto-captions';
+import { loadGeneratedSteps } from '../../../presenting/plan/auto-captions';
 import { createWindowSync, openWindowChannel, randomWindowId, type SyncValueParser } from '../../../presenting/sync';
 import type { StepPosition } from '../../../steps/step';
 import { isSamePosition } from '../../../steps/step-position';
@@ -189,7 +189,7 @@ async function requestOf(
     story: isStory ? { ...story, steps: player.written } : null,
     stepId: story !== null && player !== null ? player.steps[player.position().index].id : null,
     title: document.title,
-    moments: await loadKeyMomentSteps(run, keyMomentsUntil(trace, end), [content.time, end], language),
+    moments: await loadGeneratedSteps(run, keyMomentsUntil(trace, end), [content.time, end], language),
     source,
     address,
   };

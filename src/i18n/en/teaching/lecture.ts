@@ -69,8 +69,6 @@ export const lectureTexts = {
   toStep: (n: number, name: string): string => `Step ${n}: ${name}`,
   black: 'The screen is black.',
   blackHint: 'Press B to show the slide again.',
-  /** The generated caption for a moment that has no caption of its own. */
-  happened: (question: string, why: string): string => `${question} ${why}`,
   qrTitle: 'Open this on your phone',
   qrRoom: 'Join the class',
   qrTooLong: 'This run is too long for a QR code. Share its link instead.',

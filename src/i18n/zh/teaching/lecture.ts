@@ -66,8 +66,6 @@ export const lectureTexts: typeof en = {
   toStep: (n, name) => `第 ${n} 步：${name}`,
   black: '屏幕已变黑。',
   blackHint: '按 B 恢复画面。',
-  /** The generated caption for a moment that has no caption of its own. */
-  happened: (question, why) => `${question}${why}`,
   qrTitle: '打开此刻',
   qrRoom: '加入课堂',
   qrTooLong: '内容太多，放不进二维码。请分享它的链接。',
