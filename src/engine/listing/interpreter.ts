@@ -114,7 +114,7 @@ export interface Line<M = ListingEvent> {
 /** A line for any kind of event. */
 export type AnyLine = Line<never>;
 
-export interface Change {
+export interface VariableChange {
   readonly name: keyof Variables;
   readonly from: unknown;
   readonly to: unknown;
@@ -125,7 +125,7 @@ export interface ExecutedLine {
   readonly id: string;
   readonly check: Check | null;
   readonly inputs: string | undefined;
-  readonly changes: readonly Change[];
+  readonly changes: readonly VariableChange[];
   readonly effects: readonly Effect[];
 }
 
@@ -190,7 +190,7 @@ const VARIABLES: readonly (keyof Variables)[] = [
   'sentIndex',
 ];
 
-function changesBetween(old: Variables, now: Variables): Change[] {
+function changesBetween(old: Variables, now: Variables): VariableChange[] {
   return VARIABLES.filter((name) => old[name] !== now[name]).map((name) => ({ name, from: old[name], to: now[name] }));
 }
 

@@ -1,5 +1,5 @@
 /** The values to show beside each line that ran. */
-import type { Change, ExecutedLine } from '../../engine/listing/interpreter';
+import type { ExecutedLine, VariableChange } from '../../engine/listing/interpreter';
 import type { ListingStep } from '../../engine/listing/listing-step';
 import { logRange } from '../../engine/listing/vocabulary';
 import { entriesBetween, type Log, type ServerId } from '../../engine/raft';
@@ -51,8 +51,8 @@ function brief(values: readonly string[]): string {
   return distinct.length > 2 ? `${distinct[0]} … ${distinct.at(-1)}` : distinct.join('; ');
 }
 
-function netChanges(visits: readonly ExecutedLine[]): Change[] {
-  const net = new Map<string, Change>();
+function netChanges(visits: readonly ExecutedLine[]): VariableChange[] {
+  const net = new Map<string, VariableChange>();
   for (const change of visits.flatMap(({ changes }) => changes))
     net.set(change.name, { ...(net.get(change.name) ?? change), to: change.to });
   return [...net.values()];
@@ -80,7 +80,7 @@ function logChange(from: Log | undefined, to: Log, words: Words): string {
   return words[isDeletion ? 'deleted' : 'appended'](logRange(short.index + 1, long.index) + named);
 }
 
-function variableChange({ name, from, to }: Change): string[] {
+function variableChange({ name, from, to }: VariableChange): string[] {
   if (name === 'votes') return [`{${(to as ServerId[]).map(serverName).join(', ')}}`];
   if (Array.isArray(to)) {
     const old = from as readonly number[];

@@ -10,7 +10,7 @@ import {
   type LogFileSection,
   type LoggingProgram,
   type LogLineRange,
-  type Notice,
+  type LogNotice,
   type ParsedLogFact,
 } from '../parse/log-facts';
 import { isHostAndPort } from '../parse/parse-line-fields';
@@ -75,7 +75,7 @@ export class ServerIdentities {
     return writer;
   }
 
-  writerOfNotice({ server, section, program, group, lines: [line], lastLine }: Notice): string | null {
+  writerOfNotice({ server, section, program, group, lines: [line], lastLine }: LogNotice): string | null {
     return server === null ? this.writer(section, program, group, { line, lastLine }) : this.root(server);
   }
 

@@ -110,7 +110,7 @@ export const NOTICE_KINDS = [
 export type NoticeKind = (typeof NOTICE_KINDS)[number];
 
 /** All occurrences of the same notice in one section of a log. */
-export interface Notice {
+export interface LogNotice {
   readonly kind: NoticeKind;
   readonly program: LoggingProgram;
   readonly section: LogFileSection;
@@ -300,7 +300,7 @@ export class LogFactCollector {
   readonly sections: LogFileSection[] = [];
   /** Keyed by section index and peer. */
   readonly drifts = new Map<string, Drift>();
-  readonly notices = new Map<string, Notice>();
+  readonly notices = new Map<string, LogNotice>();
   /** The members of each Raft group, keyed by program and group. */
   readonly members = new Map<string, Set<string>>();
   /** A union-find structure that groups servers named in the same line. It maps each server to its parent. */
@@ -477,7 +477,7 @@ export class LogFactCollector {
     if (section === null) return;
     const { group = null, server = null, other = null, term = null } = fields;
     const key = `${section.index} ${kind} ${group} ${server} ${other} ${term}`;
-    const notice: Notice = this.notices.get(key) ?? {
+    const notice: LogNotice = this.notices.get(key) ?? {
       kind,
       program,
       section,

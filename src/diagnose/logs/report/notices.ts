@@ -4,7 +4,7 @@ import { NOTICEABLE_OUTAGE_MS } from '../analysis/leadership-periods';
 import { UNKNOWN_LOG_WRITER } from '../analysis/logged-event';
 import type { LoggedEventOrder } from '../analysis/order-logged-events';
 import type { ServerIdentities } from '../analysis/server-identities';
-import { type LoggingProgram, type Notice, type NoticeKind, REQUEST_RETRY_WINDOW_MS } from '../parse/log-facts';
+import { type LoggingProgram, type LogNotice, type NoticeKind, REQUEST_RETRY_WINDOW_MS } from '../parse/log-facts';
 import type { LogFileReader } from '../parse/log-reader';
 import { type EvidenceLines, type LogFilePosition, limitEvidenceLines, toEvidenceLines } from './evidence-lines';
 import { logTimeSpan } from './group-report';
@@ -39,14 +39,15 @@ export function reportNotices(
   hasLeaders: boolean,
 ): ReportedNotice[] {
   const lastElection = happenings.findLast(({ kind }) => kind === 'led' || kind === 'heard')?.at ?? 0;
-  const standsOut = ({ kind, section, bursts }: Notice): boolean => {
+  const standsOut = ({ kind, section, bursts }: LogNotice): boolean => {
     if (kind === 'otherCluster' || !hasLeaders) return true;
     const endsLog = (at: number) =>
       timeOf(section, at) > lastElection && (files[section.file].latest?.at ?? at) - at <= REQUEST_RETRY_WINDOW_MS;
     return isTransientNotice(kind) && bursts.some(({ from, to }) => to - from >= NOTICEABLE_OUTAGE_MS || endsLog(to));
   };
-  const writerOf = (notice: Notice) => servers.name(servers.writerOfNotice(notice) ?? UNKNOWN_LOG_WRITER);
-  const otherOf = ({ kind, other }: Notice) => (kind === 'cannotReach' && other !== null ? servers.name(other) : other);
+  const writerOf = (notice: LogNotice) => servers.name(servers.writerOfNotice(notice) ?? UNKNOWN_LOG_WRITER);
+  const otherOf = ({ kind, other }: LogNotice) =>
+    kind === 'cannotReach' && other !== null ? servers.name(other) : other;
   const alike = groupBy([...evidence.notices.values()], (one) => `${one.kind} ${writerOf(one)} ${otherOf(one)}`);
   return [...alike.values()]
     .filter((same) => same.some(standsOut))
