@@ -1,7 +1,7 @@
 import { expect, type Page } from '@playwright/test';
 import { figureTexts } from '../src/i18n/en/embed/figure';
 import { answerTexts } from '../src/i18n/en/scenario-text/answers';
-import { exampleTexts } from '../src/i18n/en/scenario-text/example';
+import { editorTexts } from '../src/i18n/en/scenario-text/editor';
 import { articleTexts as words } from '../src/i18n/en/site/article';
 import { ANY, en, matching, startingWith } from '../src/testing/wording';
 import { test } from './helpers';
@@ -69,11 +69,11 @@ test('under Save-Data, the engine loads on first use, and figures work without m
   await expect(dragged.locator('.article__count')).toHaveText(/^2 /);
 
   const logs = figureOf(page, 'experiment#logs');
-  const entry = logs.getByLabel(exampleTexts.table.cell('S1', 4, 3)).locator('..');
-  await logs.getByLabel(exampleTexts.table.cell('S5', 2, 1)).selectOption({ label: exampleTexts.table.remove });
-  await expect(logs.getByLabel(exampleTexts.table.cell('S5', 2, 1))).toHaveCount(0);
+  const entry = logs.getByLabel(editorTexts.table.cell('S1', 4, 3)).locator('..');
+  await logs.getByLabel(editorTexts.table.cell('S5', 2, 1)).selectOption({ label: editorTexts.table.remove });
+  await expect(logs.getByLabel(editorTexts.table.cell('S5', 2, 1))).toHaveCount(0);
   await expect(entry).toHaveAttribute('data-fate', 'open');
-  await logs.getByLabel(exampleTexts.table.add('S3')).click();
+  await logs.getByLabel(editorTexts.table.add('S3')).click();
   await expect(entry).toHaveAttribute('data-fate', 'safe');
   await page.mouse.move(0, 0);
   await expect(logs.getByRole('status')).toHaveText(answerTexts.fate({ fate: 'safe', index: 4, term: 3, servers: [] }));

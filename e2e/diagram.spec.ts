@@ -57,7 +57,7 @@ test('the editor downloads a scenario’s diagram from its first caption, also f
   await page.goto('./#example');
   await page.locator('.cm-content').fill('servers 3\nelect S1\n> Tea is served.\nwrite x←tea at S1');
   await expect(page.getByText('Tea is served.')).toHaveCount(2);
-  await page.getByRole('button', { name: en.example.actions.download, exact: true }).click();
+  await page.getByRole('button', { name: en.editor.actions.download, exact: true }).click();
   await page.getByRole('radio', { name: texts.export.narrow }).press('Space');
   await expect(page.locator('.share-preview img')).toHaveJSProperty('naturalWidth', 360);
   const saved = page.waitForEvent('download');

@@ -226,7 +226,7 @@ test('the Embed page and the iframe builder keep what was typed across a reload 
   await scenario.fill(ELECTION);
   await page.getByRole('link', { name: en.embedBuilder.figure.edit }).click();
   await expect(scenario).toHaveCount(0);
-  await page.getByRole('textbox', { name: en.example.editor }).press('ControlOrMeta+End');
+  await page.getByRole('textbox', { name: en.editor.editor }).press('ControlOrMeta+End');
   await page.keyboard.insertText('\n> More.');
   await page.goBack();
   await expect(scenario).toHaveValue(`${ELECTION}\n> More.`);

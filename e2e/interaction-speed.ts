@@ -4,7 +4,7 @@ import { max, median, range, sum } from 'd3';
 import { createLecture, encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
 import { exactly, MILLISECOND, pairsOf, type Run, SECOND, withRecordedAction } from '../src/engine/sim';
 import { simulate } from '../src/index';
-import { exampleAddress } from '../src/store/route';
+import { editorAddress } from '../src/store/route';
 import { ANY, en, matching, startingWith } from '../src/testing/wording';
 import { outermost, type TraceEvent, traceDuring } from './browser-trace.ts';
 import { beginDrag } from './drag.ts';
@@ -145,7 +145,7 @@ const VISITS: readonly (readonly [(size: number) => string, Record<string, Input
   ],
   [(size) => `${busyLink(size)}&compare=noElectionRestriction`, { writeInComparison: click(button(en.move.write())) }],
   [
-    (size) => exampleAddress(scenarioOf(10 * size)),
+    (size) => editorAddress(scenarioOf(10 * size)),
     { typeInScenario: after((page) => page.locator('.cm-line').nth(2).click(), press('x')) },
   ],
   [(size) => `#lecture=named&steps=${encodeLecture(lectureOf(size))}`, { nextSlide: press('PageDown') }],

@@ -19,7 +19,7 @@ import {
 
 const { label } = en.commands.makeFigure;
 const MINE = '# Mine\nservers 3\n> See ';
-const editorOf = (page: Page) => page.getByRole('textbox', { name: en.example.editor });
+const editorOf = (page: Page) => page.getByRole('textbox', { name: en.editor.editor });
 const savedTexts = (page: Page) =>
   page.evaluate(() => Object.entries(localStorage).flatMap(([key, text]) => (/\.example\b/.test(key) ? text : [])));
 
@@ -69,7 +69,7 @@ test('a pasted link becomes a scenario that says where it stops, unless it is pa
 
   await editorOf(page).press('ControlOrMeta+a');
   await paste(page, 'https://example.org/#run=AQBAAP-5');
-  await expect(page.getByRole('alert')).toHaveText(en.example.unreadable);
+  await expect(page.getByRole('alert')).toHaveText(en.editor.unreadable);
   await paste(page, 'https://example.org/#protocol=paxos');
   await expect(page.getByRole('alert')).toContainText(draftTexts.refusals.protocol);
   await expect(page.getByRole('link', { name: en.panels.makeFigure.iframe })).toBeVisible();

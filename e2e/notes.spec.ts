@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import type { Page } from '@playwright/test';
 import { encodeAnyRun } from '../src/engine/protocols/run-link';
 import { createLecture, encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
-import { exampleAddress } from '../src/store/route';
+import { editorAddress } from '../src/store/route';
 import { lessonOrThrow } from '../src/testing/runs/scenario-helpers';
 import {
   BOOKMARKED_RUN,
@@ -154,11 +154,11 @@ test('pasted notes that are too long are refused instead of cut', async ({ page 
 });
 
 test('a lesson’s notes and marking guide', async ({ page }) => {
-  await page.goto(`./${exampleAddress(NOTED_LESSON)}`);
+  await page.goto(`./${editorAddress(NOTED_LESSON)}`);
   await expect(page).toHaveURL(/run=/);
   await expectCleanUrl(page);
   await page.reload();
-  await click(page, en.example.actions.present);
+  await click(page, en.editor.actions.present);
   await expectPrivateLecture(page);
 });
 

@@ -109,8 +109,8 @@ test('the Embed page keeps Data centers in an image and in an iframe', async ({ 
 test('a cluster keeps its sites when its logs are opened as text', async ({ page }) => {
   await openPage(page, link);
   await runPaletteCommand(page, en.commands.ask.label);
-  await page.getByRole('link', { name: en.example.answers.edit }).click();
-  await expect(page.getByRole('textbox', { name: en.example.editor })).toContainText(`site ${ohio}: S3, S4`);
+  await page.getByRole('link', { name: en.editor.answers.edit }).click();
+  await expect(page.getByRole('textbox', { name: en.editor.editor })).toContainText(`site ${ohio}: S3, S4`);
 });
 
 test('the hint about dragging leaves its place to the round trips', async ({ page }) => {

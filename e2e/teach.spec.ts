@@ -47,12 +47,12 @@ test('a copy of a tour’s text follows the preview, and a step can be skipped o
   await button(page, en.pages.story.next).click();
   await expect(page.locator('.cm-activeLine')).toBeInViewport();
   await expect(page.locator('.cm-activeLine')).toContainText(lineOf('tour-2/uncopied', '>'));
-  await button(page, en.example.skip.label).click();
-  await expect(page.locator('.example__sentence')).toContainText(captionOf('tour-2/rival'));
+  await button(page, en.editor.skip.label).click();
+  await expect(page.locator('.story-editor__sentence')).toContainText(captionOf('tour-2/rival'));
   await page.locator('.cm-activeLine').click();
   await page.keyboard.press('End');
   await page.keyboard.type(' Watch!');
-  await expect(page.locator('.example__sentence')).toContainText('Watch!');
+  await expect(page.locator('.story-editor__sentence')).toContainText('Watch!');
 });
 
 test('no text replaces another, and the last letters survive a reload', async ({ page }) => {
@@ -65,10 +65,10 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await page.keyboard.type('XY');
   await page.reload();
   await expect(page.locator('.cm-content')).toContainText('XY');
-  await button(page, en.example.examples).click();
+  await button(page, en.editor.examples).click();
   await page.getByRole('menuitem').first().click();
   await page.locator('.cm-content').fill('# Third\nservers 5');
-  await chooseFromMenu(page, en.example.own, en.example.manage);
+  await chooseFromMenu(page, en.editor.own, en.editor.manage);
   const texts = page.locator('.lectures__row > a');
   await expect(texts).toHaveText(['Erster', titleOf('tour-2'), 'Third']);
   await chooseFromMenu(page, en.lectureEditor.more('Erster'), en.lectureEditor.remove);

@@ -28,7 +28,7 @@ import type { playbackToolTexts } from './en/sandbox/playback-tools';
 import type { sequenceDiagramTexts } from './en/sandbox/sequence-diagram';
 import type { answerTexts } from './en/scenario-text/answers';
 import type { draftTexts } from './en/scenario-text/drafts';
-import type { exampleTexts } from './en/scenario-text/example';
+import type { editorTexts } from './en/scenario-text/editor';
 import type { scenarioExamples } from './en/scenario-text/examples';
 import type { scenarioErrorTexts } from './en/scenario-text/scenario-errors';
 import type { stepQuestionTexts } from './en/scenario-text/step-question';
@@ -289,9 +289,9 @@ export const STEP_QUESTION_TEXTS = lazyTextBundle(
 );
 
 /** The texts of the "Your own example" page. */
-export type ExampleTexts = typeof exampleTexts;
-export const EXAMPLE_TEXTS = lazyTextBundle(
-  import.meta.glob<typeof exampleTexts>('./*/scenario-text/example.ts', { import: 'exampleTexts' }),
+export type EditorTexts = typeof editorTexts;
+export const EDITOR_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof editorTexts>('./*/scenario-text/editor.ts', { import: 'editorTexts' }),
 );
 
 /** The titles of all chapters. */

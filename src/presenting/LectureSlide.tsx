@@ -2,7 +2,7 @@ import { type PointerEvent, type ReactNode, type RefObject, useLayoutEffect, use
 import { ChapterFigures } from '../activities/chapter/ChapterFigures';
 import { hiddenAfterTakeOver } from '../activities/reader/take-over';
 import { lastActionTime, movesOf } from '../engine/sim';
-import { BOARD_TEXTS, EXAMPLE_TEXTS, type Language, LECTURE_TEXTS, useTexts } from '../i18n';
+import { BOARD_TEXTS, EDITOR_TEXTS, type Language, LECTURE_TEXTS, useTexts } from '../i18n';
 import { polylinePath } from '../picture/primitives/polyline';
 import type { StageView } from '../picture/stage/stage-view';
 import { UnbrokenNumbers } from '../steps/SentenceText';
@@ -37,7 +37,7 @@ import { takesMoves } from './what-if/what-if';
 
 /** Load these before a lecture starts, so that the first slide is complete and interactive right away. */
 export const loadSlideTexts = (language: Language) =>
-  Promise.all([LECTURE_TEXTS.load(language), BOARD_TEXTS.load(language), EXAMPLE_TEXTS.load(language)]);
+  Promise.all([LECTURE_TEXTS.load(language), BOARD_TEXTS.load(language), EDITOR_TEXTS.load(language)]);
 
 /** The slide is laid out at this size and then scaled to the screen. */
 const WIDTH = 1090;

@@ -1,13 +1,13 @@
 /** "What if?" on a slide. The instructor makes a move, or edits a log in a scenario, and the slide shows the result. */
 import { useMemo, useState } from 'react';
-import { withoutUsualTerms } from '../activities/example/table-edits';
-import { useLogAnswers } from '../activities/example/useLogAnswers';
-import { useTableEditor } from '../activities/example/useTableEditor';
+import { withoutUsualTerms } from '../activities/editor/table-edits';
+import { useLogAnswers } from '../activities/editor/useLogAnswers';
+import { useTableEditor } from '../activities/editor/useTableEditor';
 import { candidatesOf, tableOfFrame } from '../engine/log-questions';
 import { compileScenario, type LogTable, parseLesson } from '../engine/scenario-text';
 import { frameAt } from '../engine/trace/frame-at';
 import type { Frame } from '../engine/trace/frame-types';
-import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../i18n';
+import { ANSWER_TEXTS, EDITOR_TEXTS, useTexts } from '../i18n';
 import type { StagePart } from '../picture/stage/stage-view';
 import { SERVER_MOVES } from '../steps/cluster-actions';
 import { useAppState, useAppStore, useFrameSelector } from '../store';
@@ -108,7 +108,7 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
  */
 export function WhatIfAnswers() {
   const texts = useTexts(ANSWER_TEXTS);
-  const words = useTexts(EXAMPLE_TEXTS).whatIf;
+  const words = useTexts(EDITOR_TEXTS).whatIf;
   const table = usePausedTable();
   const search = useLogAnswers(table);
   if (table === null) return null;

@@ -5,8 +5,8 @@ import {
   CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
   CLASS_POLL_TEXTS,
+  EDITOR_TEXTS,
   EMBED_BUILDER_TEXTS,
-  EXAMPLE_TEXTS,
   EXPLANATION_TEXTS,
   FIGURE_TEXTS,
   INSPECTOR_TEXTS,
@@ -71,8 +71,8 @@ export const PAGE_IMPORTS = {
   ),
   play: page(async () => (await import('./sandbox/SandboxPage')).SandboxPage, [INSPECTOR_TEXTS]),
   example: page(
-    async () => (await import('./example/ExamplePage')).ExamplePage,
-    [EXAMPLE_TEXTS, BOARD_TEXTS, ANSWER_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES],
+    async () => (await import('./editor/EditorPage')).EditorPage,
+    [EDITOR_TEXTS, BOARD_TEXTS, ANSWER_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES],
   ),
   questions: page(async () => (await import('./questions/FaqPage')).FaqPage),
   challenge: page(

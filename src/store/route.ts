@@ -68,7 +68,7 @@ export type SandboxOrigin =
   | { readonly room: string };
 
 /** What the editor opens: a scenario or a run that contains one. With neither, it opens the last scenario edited. */
-export interface ExampleLink {
+export interface EditorLink {
   readonly text: string | null;
   readonly run: string | null;
   /** The step to begin at. */
@@ -120,7 +120,7 @@ export type Route =
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }
   /** `id` is the function to write, or `own` for a whole protocol. `code` is source code packed into the link. */
   | { readonly page: 'write'; readonly id: string; readonly code: string | null; readonly from?: string | undefined }
-  | ({ readonly page: 'example' } & ExampleLink)
+  | ({ readonly page: 'example' } & EditorLink)
   /** The sandbox. `back` is the place that it was opened from, or null. */
   | { readonly page: 'play'; readonly back: SandboxOrigin | null };
 
@@ -284,7 +284,7 @@ export const FIRST_VOTE = { chapter: 'tour', stepId: 'lacks' } as const;
 export const summaryAddress = (place = ''): string =>
   place === '' ? '#summary' : `#summary=${encodeURIComponent(place)}`;
 
-export const exampleAddress = (text: string, stepId: string | null = null): string =>
+export const editorAddress = (text: string, stepId: string | null = null): string =>
   `#example&${new URLSearchParams({ text, ...(stepId !== null && { cue: stepId }) })}`;
 
 /** The fields of a URL hash that can hold an instructor's notes. */

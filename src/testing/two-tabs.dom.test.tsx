@@ -9,7 +9,7 @@ import { forgetVerdicts, loadCodeDrafts, saveVerdict } from '../activities/code-
 import { forgetUnsavedCode } from '../activities/code-editor/saved-code';
 import type { RestorableDraft } from '../activities/code-editor/useRestorableDraft';
 import { useCodeDraft } from '../activities/code-editor/useRestorableDraft';
-import { latestText, removeText, restoreText, savedTexts, saveText } from '../activities/example/saved-texts';
+import { latestText, removeText, restoreText, savedTexts, saveText } from '../activities/editor/saved-texts';
 import { getPractice, saveAttempt } from '../activities/progress/practice-record';
 import { closeProgress, progressRecord } from '../activities/progress/progress-store';
 import { useProtocolDraft } from '../activities/user-protocol/draft-and-consent';

@@ -1,7 +1,7 @@
 import { type CSSProperties, useRef, useState } from 'react';
-import { termsAround, withEntryAdded, withEntryTerm, withLogCut } from '../../activities/example/table-edits';
+import { termsAround, withEntryAdded, withEntryTerm, withLogCut } from '../../activities/editor/table-edits';
 import { candidatesOf } from '../../engine/log-questions';
-import type { ExampleTexts } from '../../i18n';
+import type { EditorTexts } from '../../i18n';
 import type { answerTexts } from '../../i18n/en/scenario-text/answers';
 import { termColorClassName } from '../../picture/primitives/canvas-styles';
 import { Button } from '../../ui/Button';
@@ -15,7 +15,7 @@ const REMOVE = 0;
 
 interface LogsFigureProps extends ArticleFigureProps {
   readonly answerWords: typeof answerTexts;
-  readonly editWords: ExampleTexts['table'];
+  readonly editWords: EditorTexts['table'];
 }
 
 /** The reader edits the logs and sees who can win, how each server would vote, and which entries are safe. */

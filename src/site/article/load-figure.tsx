@@ -1,7 +1,7 @@
 import type { ReactElement } from 'react';
 import { COMPILED_TOURS } from '../../activities/chapter/load-lesson';
 import { isBuiltInLesson } from '../../content/tours/catalog';
-import { ANSWER_TEXTS, ARTICLE_TEXTS, EXAMPLE_TEXTS, type Language } from '../../i18n';
+import { ANSWER_TEXTS, ARTICLE_TEXTS, EDITOR_TEXTS, type Language } from '../../i18n';
 import { stepsOfLesson } from '../../steps/scenario-steps';
 import { ClusterFigure } from './ClusterFigure';
 import type { FigureImage } from './figure-props';
@@ -23,7 +23,7 @@ export async function loadFigure(images: readonly FigureImage[], language: Langu
   if (source === 'experiment#cluster') return <ClusterFigure {...props} />;
   if (source === 'experiment#sites') return <ClusterFigure {...props} hasSites />;
   if (source === 'experiment#logs') {
-    const [answers, { table }] = await Promise.all([ANSWER_TEXTS.load(language), EXAMPLE_TEXTS.load(language)]);
+    const [answers, { table }] = await Promise.all([ANSWER_TEXTS.load(language), EDITOR_TEXTS.load(language)]);
     return <LogsFigure {...props} answerWords={answers} editWords={table} />;
   }
   const scenes = await Promise.all(images.map((image) => loadScene(image, language)));

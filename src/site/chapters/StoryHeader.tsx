@@ -6,7 +6,7 @@ import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddChapterStepToLecture, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
-import { type ChapterLink, chapterAddress, chapterLectureAddress, exampleAddress } from '../../store/route';
+import { type ChapterLink, chapterAddress, chapterLectureAddress, editorAddress } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { MenuButton, type MenuItem, menuItem } from '../../ui';
@@ -81,7 +81,7 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
       ? [linkItem('article', pages.article.section, articleAddress(language, part.anchor))]
       : []),
     ...(more ? [linkItem('chapter', more.label, more.address)] : []),
-    ...(lesson?.text ? [linkItem('text', texts.makeItYours, exampleAddress(lesson.text, link.stepId))] : []),
+    ...(lesson?.text ? [linkItem('text', texts.makeItYours, editorAddress(lesson.text, link.stepId))] : []),
     linkItem('lecture', texts.present, chapterLectureAddress(link)),
     ...(lesson === undefined && hasLecture() ? [add] : []),
     ...(steps[0].together ? [] : [linkItem('embed', texts.embed, chapterAddress(link).replace('#', '#embed&'))]),

@@ -3,8 +3,8 @@ import { createPortal } from 'react-dom';
 import { textOfParts } from '../../activities/chapter/text-of-parts';
 import { TOUR_PARTS, type TourPart } from '../../activities/chapter/tour-parts';
 import { coversAll } from '../../activities/code-editor/changed-range';
-import { savedTexts } from '../../activities/example/saved-texts';
-import { useExampleText } from '../../activities/example/useExampleText';
+import { savedTexts } from '../../activities/editor/saved-texts';
+import { useEditorText } from '../../activities/editor/useEditorText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
@@ -13,7 +13,7 @@ import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { updateHistoryState } from '../../store/address/url-writer';
-import { chapterLectureAddress, exampleAddress } from '../../store/route';
+import { chapterLectureAddress, editorAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
 import { BLOG_TOOLS } from './blog-tools';
@@ -72,7 +72,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const { source, partKey, chosen, kind } = draft;
   const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
   const [link] = useState({ text: given, run: null });
-  const own = useExampleText(link, texts.first);
+  const own = useEditorText(link, texts.first);
   const isSample = link.text === null && own.saved === null && own.text.trim() !== '';
   const setText = (text: string, replacesAll = false) => {
     const isNew = savedTexts().every((saved) => saved.text !== text);
@@ -165,7 +165,7 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
                 setCursorLine(value.slice(0, selectionStart).split('\n').length)
               }
             />
-            <PrivateLink href={exampleAddress(text)} onClick={handToEditor}>
+            <PrivateLink href={editorAddress(text)} onClick={handToEditor}>
               {texts.edit}
             </PrivateLink>
           </>

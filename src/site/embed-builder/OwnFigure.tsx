@@ -1,7 +1,7 @@
 import { useEffect, useMemo, useSyncExternalStore } from 'react';
 import { createPortal } from 'react-dom';
-import { stepIndexOfLine } from '../../activities/example/preview';
-import { ReadingNotes, StepReading } from '../../activities/example/StepReading';
+import { stepIndexOfLine } from '../../activities/editor/preview';
+import { ReadingNotes, StepReading } from '../../activities/editor/StepReading';
 import type { Lesson } from '../../engine/scenario-text';
 import { FigureBoundary, LessonFigure, playerOf } from '../../figure/FigureView';
 import { stepsOfFigure } from '../../figure/figure-content';

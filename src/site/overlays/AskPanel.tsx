@@ -1,23 +1,23 @@
 /** Checks the paused sandbox's logs: whether they're possible, who can win an election, and which entries are safe. */
 import { useMemo, useState } from 'react';
-import { LogQuestions } from '../../activities/example/LogQuestions';
-import { impossibilityIn, useLogAnswers, useStoryAnswers } from '../../activities/example/useLogAnswers';
+import { LogQuestions } from '../../activities/editor/LogQuestions';
+import { impossibilityIn, useLogAnswers, useStoryAnswers } from '../../activities/editor/useLogAnswers';
 import { hasCutLink, tableOfFrame } from '../../engine/log-questions';
 import { startingTableOf } from '../../engine/log-questions/impossible-start';
 import type { Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
-import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import { ANSWER_TEXTS, EDITOR_TEXTS, useTexts } from '../../i18n';
 import { Stage } from '../../picture/stage/Stage';
 import { textOfEdit } from '../../presenting/what-if/text-of-edit';
 import { useAppState, useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 import { Button, Icon } from '../../ui';
 
 export function AskPanel() {
   const store = useAppStore();
-  const words = useTexts(EXAMPLE_TEXTS).answers;
+  const words = useTexts(EDITOR_TEXTS).answers;
   const { playing, time } = useAppState(({ playback }) => playback);
   const revision = useAppState(({ session }) => session.revision);
   if (!playing) return <PausedCluster key={`${revision} ${time}`} time={time} />;
@@ -33,7 +33,7 @@ const ROW_HEIGHT = 46;
 function PausedCluster({ time }: { readonly time: number }) {
   const { stage } = useTexts();
   const { notApplicable, cutsIgnored } = useTexts(ANSWER_TEXTS);
-  const words = useTexts(EXAMPLE_TEXTS).answers;
+  const words = useTexts(EDITOR_TEXTS).answers;
   const trace = useAppState(({ session }) => session.trace);
   const frame = useMemo(() => frameAt(trace, time), [trace, time]);
   const table = useMemo(() => tableOfFrame(frame), [frame]);
@@ -56,11 +56,11 @@ function PausedCluster({ time }: { readonly time: number }) {
           table={table}
           search={search}
           onPoint={setPointed}
-          onPlay={(text) => navigate(exampleAddress(text))}
+          onPlay={(text) => navigate(editorAddress(text))}
         />
       )}
       <p className="quiet">
-        {words.messagesLost} <a href={exampleAddress(`${textOfEdit(table, frame)}\n`)}>{words.edit}</a>
+        {words.messagesLost} <a href={editorAddress(`${textOfEdit(table, frame)}\n`)}>{words.edit}</a>
       </p>
     </div>
   );

@@ -1,5 +1,5 @@
 import { useEffect, useMemo, useState } from 'react';
-import { FigureRefusal, openFigure } from '../../activities/example/figure-outcome';
+import { FigureRefusal, openFigure } from '../../activities/editor/figure-outcome';
 import { DIALOG_TEXTS, DRAFT_TEXTS, useTexts } from '../../i18n';
 import { scenarioOfRun } from '../../steps/drafts/run-scenario';
 import { useAppState, useAppStore } from '../../store';

@@ -7,7 +7,7 @@ import { encodeRun } from '../../engine/share/run-link';
 import { BOARD_TEXTS, TOUR_TEXTS, useTexts } from '../../i18n';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
 import { currentUrl } from '../../store/address/url-writer';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 import { type MenuItem, menuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { ExerciseTitle, type ExerciseTitleProps, ReaderHeader } from '../shell/ReaderHeader';
@@ -31,7 +31,7 @@ export function PuzzleHeader({ list, state: { puzzle, game }, title, skip, onSta
   const others = (): MenuItem[] => [
     menuItem(texts.startOver, onStartOver, { disabled: game.length === 0 }),
     menuItem(texts.saveMoves, saveMoves, { disabled: game.length === 0 }),
-    linkItem('editor', texts.openInEditor, exampleAddress(textOfGame(puzzle, game))),
+    linkItem('editor', texts.openInEditor, editorAddress(textOfGame(puzzle, game))),
     menuItem(texts.openInFreePlay, () => void continueInSandbox(positionOf(puzzle, game), null)),
     linkItem('lecture', tour.present, `#lecture=own&run=${encodeRun(puzzle.lesson.scenes[0].run)}`),
   ];

@@ -2,7 +2,7 @@ import { useTexts } from '../../i18n';
 import { type UiCommandId, useAppStore } from '../../store';
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { commandMenuItems } from '../../store/commands/command-menu-items';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
 import { Icon, MenuButton, type MenuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
@@ -26,7 +26,7 @@ export function SandboxOverflowMenu() {
       ...commands('share', 'makeFigure', 'open', 'branches', hasLecture() ? 'addToLecture' : 'lecture'),
       ...commands('bookmark'),
       ...(bookmarks.length > 0 ? commands('bookmarks') : []),
-      linkItem('example', texts.pages.example, text === undefined ? '#example' : exampleAddress(text)),
+      linkItem('example', texts.pages.example, text === undefined ? '#example' : editorAddress(text)),
       { type: 'rule' },
       ...(isNarrow ? [{ type: 'group', id: 'pages', label: texts.pages.nav, items: pages() } as const] : []),
       ...commands('legend', 'help', 'settings'),

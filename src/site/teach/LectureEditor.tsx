@@ -37,7 +37,7 @@ import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 import { shallowEqual } from '../../store/shallow-equal';
 import { Button, Icon, IconButton, onSingleClick, useStoreSelector } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
@@ -281,7 +281,7 @@ function MakeItYours({ tour, stepId }: { readonly tour: string; readonly stepId:
   const label = useLocalizedResource(TOUR_TEXTS).data?.makeItYours;
   return (
     text && (
-      <a className="button" href={exampleAddress(text, stepId)}>
+      <a className="button" href={editorAddress(text, stepId)}>
         {label}
       </a>
     )

@@ -6,7 +6,7 @@ import {
   savedTexts,
   saveText,
   withTitles,
-} from '../../activities/example/saved-texts';
+} from '../../activities/editor/saved-texts';
 import { decodeFile } from '../../engine/share/decode-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
@@ -14,7 +14,7 @@ import { latestFirst, listedNames } from '../../presenting/lecture-copies';
 import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '../../presenting/saved-lectures';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 import { hasClass } from '../../store/stored-keys';
 import {
   Button,
@@ -66,7 +66,7 @@ export function LectureList() {
     // Lecture files contain a name. Treat an unnamed scenario as a lesson, and open it in the scenario editor.
     if (found.name === null && first?.type === 'scenario') {
       saveText(first.text, null);
-      navigate(exampleAddress(first.text));
+      navigate(editorAddress(first.text));
     } else openEditor(shelf.add({ name: found.name || nameOfFile(chosen.name), steps: found.steps }));
   };
   return (

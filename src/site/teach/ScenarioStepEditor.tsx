@@ -1,13 +1,13 @@
 import '../../activities/code-editor/code-editor.css';
 import { useState } from 'react';
-import { LazyScenarioEditor } from '../../activities/example/LazyScenarioEditor';
-import { stepIndexOfLine } from '../../activities/example/preview';
-import { ReadingNotes, StepReading } from '../../activities/example/StepReading';
-import { usePreview } from '../../activities/example/usePreview';
-import { useTableEditor } from '../../activities/example/useTableEditor';
+import { LazyScenarioEditor } from '../../activities/editor/LazyScenarioEditor';
+import { stepIndexOfLine } from '../../activities/editor/preview';
+import { ReadingNotes, StepReading } from '../../activities/editor/StepReading';
+import { usePreview } from '../../activities/editor/usePreview';
+import { useTableEditor } from '../../activities/editor/useTableEditor';
 import { withTable } from '../../engine/scenario-text';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
-import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
+import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { Stage } from '../../picture/stage/Stage';
 import { stillOfStep } from '../../steps/step-stage';
 
@@ -18,7 +18,7 @@ export interface ScenarioStepEditorProps {
 
 export function ScenarioStepEditor({ text, onChange }: ScenarioStepEditorProps) {
   const { stage } = useTexts();
-  const words = useTexts(EXAMPLE_TEXTS);
+  const words = useTexts(EDITOR_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const { preview, isCurrent, error, fault } = usePreview(text);
   const [line, setLine] = useState(0);

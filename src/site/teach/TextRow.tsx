@@ -3,7 +3,7 @@ import { compileScenario } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 import { menuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { PrivateLink } from '../../views/PrivateLink';
@@ -21,12 +21,12 @@ export function TextRow({ text, title, onRemove }: { text: string; title: string
     };
   };
   // A text with an error opens in the editor, which explains the error.
-  const showError = () => navigate(exampleAddress(text));
+  const showError = () => navigate(editorAddress(text));
   const save = () => downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), title, 'raft');
   const more = [menuItem(texts.save, save), menuItem(texts.remove, onRemove)];
   return (
     <div className="lectures__row">
-      <PrivateLink href={exampleAddress(text)} aria-label={texts.editOf(title)}>
+      <PrivateLink href={editorAddress(text)} aria-label={texts.editOf(title)}>
         {title}
       </PrivateLink>
       <span>{texts.text}</span>

@@ -5,7 +5,7 @@ import { findPuzzle } from '../../content/puzzles';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { createLecture, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 
 /** Roughly how long a class needs to solve a puzzle. */
 export const PUZZLE_MINUTES = 5;
@@ -46,5 +46,5 @@ export function embedAddressOfParts(name: string, parts: readonly TourPart[]): s
     return `#embed&story=${tour.id}&cue=${id}&to=${steps[steps.length - 1].id}`;
   const text = textOfParts(name, parts);
   const scene = compileScenario(text);
-  return scene.ok ? `#embed&story=own&run=${encodeAnyRun(scene.value.run)}` : exampleAddress(text);
+  return scene.ok ? `#embed&story=own&run=${encodeAnyRun(scene.value.run)}` : editorAddress(text);
 }

@@ -1,4 +1,4 @@
-import { withoutUsualTerms } from '../../activities/example/table-edits';
+import { withoutUsualTerms } from '../../activities/editor/table-edits';
 import { tableOfFrame } from '../../engine/log-questions';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import type { LectureScenarioStep, LectureStep } from '../../engine/share/lecture-file';

@@ -24,7 +24,7 @@ const OWN_TEXT: Readonly<Record<string, readonly string[]>> = {
   'class.spec.ts': ['Can S1 win?', 'Can S1 win?,1,1,,B. Never,yes'],
   'embed-challenge.spec.ts': ['S4 .*leader in term 1'],
   'embeds.spec.ts': ['A Raft cluster', 'An election', 'S4 .*leader in term 1'],
-  'example.spec.ts': ['No'],
+  'editor.spec.ts': ['No'],
   'figure.spec.ts': ['Crash the leader', 'An election', 'Election', 'More', 'two of three', '^Who is next', 'Yes'],
   'follow.spec.ts': ['An election'],
   'iphone.spec.ts': ['it has no 0'],

@@ -2,7 +2,7 @@
 import { afterEach, beforeEach, vi } from 'vitest';
 import { forgetVerdicts } from '../../activities/code-editor/code-drafts';
 import { forgetUnsavedCode } from '../../activities/code-editor/saved-code';
-import { forgetUnsavedTexts } from '../../activities/example/saved-texts';
+import { forgetUnsavedTexts } from '../../activities/editor/saved-texts';
 import { saveTourStep } from '../../activities/progress/practice-record';
 import { closeProgress } from '../../activities/progress/progress-store';
 import { COURSE } from '../../content/course';

@@ -1,7 +1,7 @@
 /** Speaker notes and grading guides must never appear in anything that's exported for an audience. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { addressOfExample } from '../../activities/example/useExampleText';
+import { addressOfScenario } from '../../activities/editor/useEditorText';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type Lesson } from '../../engine/scenario-text';
 import { createLecture, encodeLecture, withoutSpeakerNotes } from '../../engine/share/lecture-file';
@@ -16,7 +16,7 @@ import { revealDeckHtml, withoutAnyNotes } from '../../presenting/slides/reveal-
 import { FIGURE_CODE_KINDS, figureCode } from '../../site/embed-builder/figure-code';
 import { currentHash, hideNotes, replaceUrl, shareableUrl } from '../../store/address/url-writer';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 import { runsOf } from '../seeded-sample';
 import { BOOKMARKED_RUN, NOTED_LECTURE, NOTED_LESSON, withLinksOpened as opened, SECRET } from './marked-notes';
 
@@ -57,7 +57,7 @@ async function outletsOf(lesson: Lesson): Promise<Record<string, unknown>> {
   markdownItRaftarium(md);
   const [saved] = withoutSpeakerNotes(createLecture('', [{ type: 'run', at: 0, run }])).steps;
   return {
-    link: opened(addressOfExample(text, lesson, true)),
+    link: opened(addressOfScenario(text, lesson, true)),
     lecture: saved.type === 'run' && decodeAnyRun(saved.run),
     remark: tree,
     markdownIt: md.renderer.rules.fence([{ info: 'raft', content: text, map: [0, 1] }], 0, {}, {}),
@@ -78,7 +78,7 @@ test('a secret in any spelling reaches no outlet', async () => {
       fc.pre(lesson.ok);
       const steps = lesson.value.scenes.flatMap((scene) => scene.steps);
       fc.pre(JSON.stringify(steps.map(({ note, teaching }) => [note, teaching?.marking])).includes(SECRET));
-      expect(opened(addressOfExample(text, lesson.value))).toContain(SECRET);
+      expect(opened(addressOfScenario(text, lesson.value))).toContain(SECRET);
       const leaks = Object.entries(await outletsOf(lesson.value)).filter(([, given]) =>
         JSON.stringify(given).includes(SECRET),
       );
@@ -99,7 +99,7 @@ test.each(['// note', '//备注', '、、 marking:', '  /// - Note'])(
 );
 
 test('the link of a text with an error loses a note above the first step, too', () => {
-  expect(opened(addressOfExample(`servers 3\n- note: ${SECRET}\n> One.`, null, true))).not.toContain(SECRET);
+  expect(opened(addressOfScenario(`servers 3\n- note: ${SECRET}\n> One.`, null, true))).not.toContain(SECRET);
 });
 
 const lesson = compileLesson(NOTED_LESSON);
@@ -111,7 +111,7 @@ test.each([
   ['the sandbox', `#run=${bookmarked}&t=5`],
   ['the embed builder', `#embed&run=${bookmarked}`],
   ['a lesson', `#example&run=${written}`],
-  ['a lesson with an error', exampleAddress(`${NOTED_LESSON}oops`)],
+  ['a lesson with an error', editorAddress(`${NOTED_LESSON}oops`)],
   ['a changed slide', `#lecture=own&run=${written}&cue=1&now=${written}`],
   ['a handout', `#handout=named&steps=${encodeLecture(NOTED_LECTURE)}`],
   ['an exercise sheet', `#sheet=none&lecture=own&run=${written}`],

@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { act, type ReactNode } from 'react';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { ask, draw, drawSequenceDiagram, linkTo, readRun } from '../..';
-import { previewOf } from '../../activities/example/preview';
+import { previewOf } from '../../activities/editor/preview';
 import { drawRun } from '../../cli/draw-run';
 import { findViolations } from '../../engine/invariants';
 import { possibilityOf, searchToEnd } from '../../engine/log-questions';
@@ -12,7 +12,7 @@ import { compileScenario } from '../../engine/scenario-text';
 import { TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { figureTextsIn } from '../../i18n/figure-texts';
-import { ExamplePicture } from '../../site/example/ExamplePicture';
+import { EditorPicture } from '../../site/editor/EditorPicture';
 import { AskPanel } from '../../site/overlays/AskPanel';
 import { StoreProvider } from '../../store/store-hooks';
 import { StagePane } from '../../views/StagePane';
@@ -94,11 +94,20 @@ async function verdictsOf(text: string): Promise<Record<string, Partial<Verdict>
   const link = linkTo(run, time);
   const { preview } = previewOf(text);
   if (preview === null) throw new Error('The story has no preview.');
-  const props = { onTable: () => {}, onLines: null, onStep: () => {}, onSkip: null, onUndo: null, fault: null };
+  const props = {
+    onTable: () => {},
+    text,
+    onEdit: null,
+    onStep: () => {},
+    areQuestionsOpen: true,
+    onUndo: null,
+    fault: null,
+  };
   const editor = await verdictOfPage(
-    <ExamplePicture preview={preview} cursor={{ line: 99 }} {...props} />,
+    <EditorPicture preview={preview} cursor={{ line: 99 }} {...props} />,
     null,
-    (host) => host.querySelector('.example__answers') !== null && host.querySelector('[aria-busy="true"]') === null,
+    (host) =>
+      host.querySelector('.story-editor__answers') !== null && host.querySelector('[aria-busy="true"]') === null,
   );
   const panel = await verdictOfPage(<AskPanel />, link, (host) => host.querySelector('[aria-busy="true"]') === null);
   const asked = (given: string, step?: 'last'): Verdict => {

@@ -63,7 +63,7 @@ export { ruleSwitchTexts as ruleSwitch } from '../../i18n/en/sandbox/rule-switch
 export { safetyTexts as safety } from '../../i18n/en/sandbox/safety';
 export { sequenceDiagramTexts as diagram } from '../../i18n/en/sandbox/sequence-diagram';
 export { answerTexts as answer } from '../../i18n/en/scenario-text/answers';
-export { exampleTexts as example } from '../../i18n/en/scenario-text/example';
+export { editorTexts as editor } from '../../i18n/en/scenario-text/editor';
 export { refusalTexts as refusal } from '../../i18n/en/scenario-text/scenario-errors';
 export { stepQuestionTexts as stepQuestion } from '../../i18n/en/scenario-text/step-question';
 export { screenReaderTexts as screenReader } from '../../i18n/en/screen-reader/screen-reader';

@@ -6,7 +6,7 @@ import { jsonDamageOf } from '../../engine/share/text-damage';
 import type { AppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
-import { exampleAddress } from '../../store/route';
+import { editorAddress } from '../../store/route';
 import { loadLogReport } from '../log-report/load-report';
 import type { DroppedData } from './buffer-early-drops';
 
@@ -70,7 +70,7 @@ async function openScenarioFile(store: AppStore, file: File, head: string): Prom
   const text = await decodeFile(file).catch(() => undefined);
   if (text === undefined) return null;
   if (text === null) return refuse(store, file, 'notText');
-  navigate(exampleAddress(text));
+  navigate(editorAddress(text));
   return true;
 }
 
@@ -83,7 +83,7 @@ async function isScenario(text: string): Promise<boolean> {
 /** Opens "Your own example" if the text is a scenario. Returns whether it is. */
 export async function openScenario(text: string): Promise<boolean> {
   const isOne = await isScenario(text);
-  if (isOne) navigate(exampleAddress(text));
+  if (isOne) navigate(editorAddress(text));
   return isOne;
 }
 

@@ -4,7 +4,7 @@ import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { isSolved, loadCodeDrafts, saveVerdict, storageOf } from '../../../activities/code-editor/code-drafts';
 import { loadDraft, loadReplaced, saveDraft } from '../../../activities/code-editor/saved-code';
-import { removeText, savedTexts, saveText } from '../../../activities/example/saved-texts';
+import { removeText, savedTexts, saveText } from '../../../activities/editor/saved-texts';
 import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
 import { getPractice, saveAttempt, saveExplanation } from '../../../activities/progress/practice-record';
 import { hasBeenRight } from '../../../activities/progress/schedule';

@@ -8,7 +8,7 @@ import {
   saveDraft,
   saveReplaced,
 } from '../../../activities/code-editor/saved-code';
-import { latestText, savedTexts, saveText } from '../../../activities/example/saved-texts';
+import { latestText, savedTexts, saveText } from '../../../activities/editor/saved-texts';
 import { changeChallengeProgress } from '../../../activities/progress/challenge-record';
 import { nextStepOf } from '../../../activities/progress/next-step';
 import { getPractice, saveAttempt, saveExplanation, saveTourStep } from '../../../activities/progress/practice-record';

@@ -2,7 +2,7 @@
 
 import { codeDraftsOf, loadCodeDrafts, mergeCodeDrafts, storageOf } from '../../../activities/code-editor/code-drafts';
 import { addReplaced, loadDraft, loadReplaced, mergeCode } from '../../../activities/code-editor/saved-code';
-import { addTexts, savedTexts } from '../../../activities/example/saved-texts';
+import { addTexts, savedTexts } from '../../../activities/editor/saved-texts';
 import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
 import { mergedChallenges, mergedPractice, mergedReading } from '../../../activities/progress/merge-progress';
 import {

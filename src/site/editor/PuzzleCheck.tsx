@@ -1,7 +1,7 @@
 /** Tells the author of a puzzle whether it can be won, and in how few moves. */
 import { useMemo } from 'react';
 import { useBoardTask } from '../../activities/board/useBoardTask';
-import { runFieldOf } from '../../activities/example/useExampleText';
+import { runFieldOf } from '../../activities/editor/useEditorText';
 import { formatMoves, MAX_MOVES, puzzleOf } from '../../engine/board';
 import type { Lesson } from '../../engine/scenario-text';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
@@ -19,7 +19,7 @@ export function PuzzleCheck({ lesson }: { readonly lesson: Lesson }) {
   const { output, hasFailed } = useBoardTask('searchPuzzle', puzzle && { text: puzzle.head, bounds: BOUNDS }, WAIT_MS);
   if (puzzle === null) return null;
   return (
-    <p className="example__notes" role="status">
+    <p className="story-editor__notes" role="status">
       {puzzle.hasFailedSolution && `${texts.check.fails} `}
       {hasFailed ? texts.failed : output ? checkInWords(puzzle, output, texts) : texts.check.searching}{' '}
       {output?.way && (

@@ -1,8 +1,8 @@
 /** The buttons and menu for using an example elsewhere, such as on a projector, in a link, or in an embed. */
 import { useState } from 'react';
-import { addressOfExample, runFieldOf } from '../../activities/example/useExampleText';
+import { addressOfScenario, runFieldOf } from '../../activities/editor/useEditorText';
 import { hasPuzzle, type Lesson } from '../../engine/scenario-text';
-import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import {
   LazyAddScenarioToLecture,
   LazyClassDialog,
@@ -18,7 +18,7 @@ import { availablePages } from '../../views/layout/site-sections';
 import { usePageShortcuts } from '../shell/usePageShortcuts';
 import { withLabelLines } from './insert-labels';
 
-interface ExampleActionsProps {
+interface EditorActionsProps {
   readonly text: string;
   /** The compiled lesson, or null while the text has an error. */
   readonly whole: Lesson | null;
@@ -27,11 +27,11 @@ interface ExampleActionsProps {
   readonly onText: (text: string) => void;
 }
 
-export function ExampleActions({ text, whole, stepId, onText }: ExampleActionsProps) {
+export function EditorActions({ text, whole, stepId, onText }: EditorActionsProps) {
   const { app, stage, language } = useTexts();
   const { header } = app;
   const [isDownloading, setDownloading] = useState(false);
-  const words = useTexts(EXAMPLE_TEXTS).actions;
+  const words = useTexts(EDITOR_TEXTS).actions;
   const [isRefused, setRefused] = useState(false);
   const [isAdding, setAdding] = useState(false);
   const [isInClass, setInClass] = useState(false);
@@ -66,7 +66,7 @@ export function ExampleActions({ text, whole, stepId, onText }: ExampleActionsPr
         text={header.copy}
         copied={header.copied}
         address={() =>
-          addressOfExample(text, whole, true) + (stepId === null ? '' : `&cue=${encodeURIComponent(stepId)}`)
+          addressOfScenario(text, whole, true) + (stepId === null ? '' : `&cue=${encodeURIComponent(stepId)}`)
         }
         onRefused={() => setRefused(true)}
       />
@@ -90,7 +90,7 @@ export function ExampleActions({ text, whole, stepId, onText }: ExampleActionsPr
           onClose={() => setInClass(false)}
         />
       )}
-      {mayLoseWork && <p className="example__notes quiet">{words.storage}</p>}
+      {mayLoseWork && <p className="story-editor__notes quiet">{words.storage}</p>}
       {isAdding ? <LazyAddScenarioToLecture text={text} onClose={() => setAdding(false)} /> : null}
       {isRefused ? <p role="alert">{words.notCopied}</p> : null}
     </div>

@@ -1,5 +1,5 @@
-import type { PreviewStep } from '../../activities/example/preview';
-import { EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import type { PreviewStep } from '../../activities/editor/preview';
+import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { partsOf } from '../../steps/parts';
 import { Button } from '../../ui';
 
@@ -12,12 +12,12 @@ interface OutlineProps {
 
 /** An outline that links to each part of a long scenario. */
 export function Outline({ steps, index, onStep }: OutlineProps) {
-  const label = useTexts(EXAMPLE_TEXTS).outline;
+  const label = useTexts(EDITOR_TEXTS).outline;
   const parts = partsOf(steps.filter(({ isTable }) => !isTable));
   const shown = steps[steps[index].isTable ? index + 1 : index];
   if (parts.length < 2) return null;
   return (
-    <nav className="example__outline" aria-label={label}>
+    <nav className="story-editor__outline" aria-label={label}>
       {parts.map(({ id, title, steps: ofPart }) => (
         <Button
           key={id}

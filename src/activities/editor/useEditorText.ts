@@ -6,14 +6,14 @@ import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { withoutNoteLines } from '../../engine/share/note-lines';
 import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
-import { type ExampleLink, exampleAddress } from '../../store/route';
+import { type EditorLink, editorAddress } from '../../store/route';
 import { useInCurrentLanguage } from '../code-editor/useInCurrentLanguage';
 import { latestText, type SavedText, savedTexts, saveText } from './saved-texts';
 
 /** The delay before updating the URL, because browsers won't allow an update on every keystroke. */
 const ADDRESS_DELAY_MS = 150;
 
-export interface ExampleText {
+export interface EditorText {
   readonly text: string;
   /** Counts the texts that have been opened, so that the editor's undo history never crosses from one to another. */
   readonly opened: number;
@@ -34,7 +34,7 @@ export interface ExampleText {
   readonly undo: (() => void) | null;
 }
 
-function textIn({ text, run }: ExampleLink): string | null {
+function textIn({ text, run }: EditorLink): string | null {
   const decoded = run === null ? null : decodeAnyRun(run);
   return (decoded?.ok ? decoded.value.text : text) ?? null;
 }
@@ -44,7 +44,7 @@ const textOfHistoryEntry = () => savedTexts().find(({ key }) => key === historyS
 
 const nameInHistoryEntry = (saved: SavedText | null) => updateHistoryState({ text: saved?.key });
 
-export function useExampleText(link: ExampleLink, first: string): ExampleText {
+export function useEditorText(link: EditorLink, first: string): EditorText {
   const stateOf = (text: string, opened: number, isUnreadable = false) => {
     const saved = savedTexts().find((one) => one.text === text) ?? null;
     return { link, opened, saved, isUnreadable, versions: [text] };
@@ -92,16 +92,16 @@ export const runFieldOf = ({ scenes: [{ run }] }: Lesson, isForAudience = false)
   `run=${encodeAnyRun(isForAudience ? forAudience(run) : run)}`;
 
 /** The URL hash for an example. A valid text gets the link to its run, which the command-line tools also accept. */
-export function addressOfExample(text: string, whole: Lesson | null, isForAudience = false): string {
-  if (whole === null) return exampleAddress(isForAudience ? withoutNoteLines(text, true) : text);
+export function addressOfScenario(text: string, whole: Lesson | null, isForAudience = false): string {
+  if (whole === null) return editorAddress(isForAudience ? withoutNoteLines(text, true) : text);
   return `#example&${runFieldOf(whole, isForAudience)}&t=${formatLinkTime(whole.scenes[0].end)}`;
 }
 
 /** Keeps the URL in sync with the text. Pass null to leave the URL alone. */
-export function useExampleAddress(text: string | null, whole: Lesson | null): void {
+export function useEditorAddress(text: string | null, whole: Lesson | null): void {
   useEffect(() => {
     if (text === null) return;
-    const timer = setTimeout(() => replaceUrl(addressOfExample(text, whole)), ADDRESS_DELAY_MS);
+    const timer = setTimeout(() => replaceUrl(addressOfScenario(text, whole)), ADDRESS_DELAY_MS);
     return () => clearTimeout(timer);
   }, [text, whole]);
 }

@@ -1,5 +1,5 @@
 import type { EntryId } from '../../../engine/log-questions';
-import type { exampleTexts as english } from '../../en/scenario-text/example';
+import type { editorTexts as english } from '../../en/scenario-text/editor';
 import { stepReadingTexts } from './step-reading';
 
 const named = (entries: readonly EntryId[]) =>
@@ -7,7 +7,7 @@ const named = (entries: readonly EntryId[]) =>
     ? `${entries.length} 个条目`
     : entries.map(({ index, term }) => `任期 ${term} 的条目 ${index}`).join('、');
 
-export const exampleTexts: typeof english = {
+export const editorTexts: typeof english = {
   title: '你自己的例子',
   editor: '例子的文本',
   leave: '没有补全建议时，按 Tab 离开编辑器。',

@@ -8,7 +8,7 @@ const named = (entries: readonly EntryId[]) =>
     ? `${entries.length} entries`
     : listOf(entries.map(({ index, term }) => `entry ${index} from term ${term}`));
 
-export const exampleTexts = {
+export const editorTexts = {
   title: 'Your own example',
   editor: 'Scenario text',
   leave: 'Press Tab to accept a suggestion, or to leave the editor if there isn’t one.',

@@ -1,24 +1,25 @@
 /** "Your own example": a scenario's text beside its picture. */
 import '../../activities/code-editor/code-editor.css';
-import './example.css';
+import './editor.css';
 import { useDeferredValue, useState } from 'react';
-import { LazyScenarioEditor } from '../../activities/example/LazyScenarioEditor';
-import { lineOfStep, stepIndexOfLine } from '../../activities/example/preview';
-import { ReadingNotes } from '../../activities/example/StepReading';
-import { latestText, savedTexts, withTitles } from '../../activities/example/saved-texts';
-import { type ExampleText, useExampleAddress, useExampleText } from '../../activities/example/useExampleText';
-import { usePreview } from '../../activities/example/usePreview';
-import { hasPuzzle, linesOf, withTable } from '../../engine/scenario-text';
-import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
+import { LazyScenarioEditor } from '../../activities/editor/LazyScenarioEditor';
+import { lineOfStep, stepIndexOfLine } from '../../activities/editor/preview';
+import { ReadingNotes } from '../../activities/editor/StepReading';
+import { latestText, savedTexts, withTitles } from '../../activities/editor/saved-texts';
+import type { StoryEdit } from '../../activities/editor/story-edits';
+import { type EditorText, useEditorAddress, useEditorText } from '../../activities/editor/useEditorText';
+import { usePreview } from '../../activities/editor/usePreview';
+import { hasPuzzle, withTable } from '../../engine/scenario-text';
+import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
-import type { ExampleLink } from '../../store/route';
+import type { EditorLink } from '../../store/route';
 import { Icon, IconButton, MenuButton, menuItem } from '../../ui';
 import { useSettled } from '../../ui/useSettled';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PageShell } from '../shell/PageShell';
-import { ExampleActions } from './ExampleActions';
-import { ExamplePicture } from './ExamplePicture';
+import { EditorActions } from './EditorActions';
+import { EditorPicture } from './EditorPicture';
 import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
 
@@ -26,17 +27,17 @@ import { PuzzleCheck } from './PuzzleCheck';
 const LONG_TEXT = 4000;
 const TYPING_PAUSE_MS = 300;
 
-export function ExamplePage({ link }: { readonly link: ExampleLink }) {
-  const example = useExampleText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
+export function EditorPage({ link }: { readonly link: EditorLink }) {
+  const example = useEditorText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
   return (
-    <PageShell page="example" className="example">
+    <PageShell page="example" className="story-editor">
       <Example key={example.opened} example={example} />
     </PageShell>
   );
 }
 
-function Example({ example }: { readonly example: ExampleText }) {
-  const words = useTexts(EXAMPLE_TEXTS);
+function Example({ example }: { readonly example: EditorText }) {
+  const words = useTexts(EDITOR_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const examples = useTexts(SCENARIO_EXAMPLES);
   const settled = useSettled(example.text, TYPING_PAUSE_MS);
@@ -57,17 +58,11 @@ function Example({ example }: { readonly example: ExampleText }) {
   };
   const index = stepIndexOfLine(steps, cursor.line);
   const whole = error === null ? preview.lesson : null;
-  useExampleAddress(example.isUnreadable ? null : text, whole);
+  useEditorAddress(example.isUnreadable ? null : text, whole);
   usePageTitle(`${preview.lesson.title || words.title} · Raftarium`);
-  const skip = (line: number) => {
-    example.replace(linesOf(text).toSpliced(line, 0, words.skip.line).join('\n'));
-    const following = steps.find((step) => lineOfStep(step) > line && !step.isTable);
-    goTo(following === undefined ? line : lineOfStep(following) + 1);
-  };
-  const append = (lines: readonly string[]) => {
-    const longer = `${[text.trimEnd(), ...lines].join('\n')}\n`;
-    example.replace(longer);
-    goTo(linesOf(longer).length);
+  const edit = (edited: StoryEdit) => {
+    example.replace(edited.text);
+    goTo(edited.line);
   };
   const { undo } = example;
   const isEditable = isCurrent && text === example.text;
@@ -81,8 +76,8 @@ function Example({ example }: { readonly example: ExampleText }) {
       menuItem(start.slice('# '.length, start.indexOf('\n')), () => example.open(start)),
     );
   return (
-    <main className="example__main">
-      <div className="example__text column">
+    <main className="story-editor__main">
+      <div className="story-editor__text column">
         <div className="wrap">
           <PageHeading>{words.title}</PageHeading>
           {undo === null ? null : <IconButton label={words.undo} icon={<Icon name="undo" />} onClick={undo} />}
@@ -106,12 +101,12 @@ function Example({ example }: { readonly example: ExampleText }) {
           goTo={goal}
           onCursor={(line) => setCursor({ line })}
         />
-        <p className="example__error" role="status">
+        <p className="story-editor__error" role="status">
           {example.isUnreadable ? words.unreadable : error && errors.error(error)}
         </p>
         <ReadingNotes lesson={isCurrent ? preview.lesson : null} />
         {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}
-        <ExampleActions
+        <EditorActions
           text={example.text}
           whole={whole}
           stepId={index === 0 ? null : steps[index].id}
@@ -119,14 +114,15 @@ function Example({ example }: { readonly example: ExampleText }) {
         />
         <Grammar />
       </div>
-      <ExamplePicture
+      <EditorPicture
         preview={preview}
         cursor={cursor}
         fault={error}
         onUndo={undo}
         onStep={(step) => goTo(lineOfStep(step))}
-        onLines={isEditable && error === null ? append : null}
-        onSkip={isEditable && error === null ? skip : null}
+        text={text}
+        onEdit={isEditable ? edit : null}
+        areQuestionsOpen
         onTable={
           !isCurrent ? null : (table, scene) => example.replace(withTable(example.text, table, scene) ?? example.text)
         }
@@ -136,15 +132,15 @@ function Example({ example }: { readonly example: ExampleText }) {
 }
 
 function Grammar() {
-  const { grammar } = useTexts(EXAMPLE_TEXTS);
+  const { grammar } = useTexts(EDITOR_TEXTS);
   return (
     <>
-      <details className="example__grammar" open>
+      <details className="story-editor__grammar" open>
         <summary>{grammar.title}</summary>
         <GrammarLines lines={grammar.lines} />
         <p className="quiet">{grammar.note}</p>
       </details>
-      <details className="example__grammar">
+      <details className="story-editor__grammar">
         <summary>{grammar.moreTitle}</summary>
         <GrammarLines lines={grammar.more} />
       </details>

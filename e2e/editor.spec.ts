@@ -1,7 +1,7 @@
 /** The scenario editor: typing and clicking to build an example, then querying, sharing, and presenting it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
-import { exampleAddress } from '../src/store/route.ts';
+import { editorAddress } from '../src/store/route.ts';
 import { ANY_TEXT, en, facts, inOrder, matching, startingWith } from '../src/testing/wording';
 import { clipboardText, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
 
@@ -42,7 +42,7 @@ S7: 5 12 19 19
 S8: 2 2 2
 S9: 5 12 19 19 19 25 25 27 27`.replaceAll(/ \d+/g, (term) => term.repeat(4));
 
-const editorOf = (page: Page) => page.getByRole('textbox', { name: en.example.editor });
+const editorOf = (page: Page) => page.getByRole('textbox', { name: en.editor.editor });
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
 async function openOwnLogs(page: Page): Promise<void> {
@@ -57,7 +57,7 @@ test('a poll without a cluster is previewed without one', async ({ page }) => {
   await expect(button(page, 'Too fast')).toBeVisible();
   await expect(page.locator('[data-server]')).toHaveCount(0);
   await expect(button(page, en.pages.story.takeOver)).toHaveCount(0);
-  await expect(button(page, en.example.answers.reveal)).toHaveCount(0);
+  await expect(button(page, en.editor.answers.reveal)).toHaveCount(0);
 });
 
 test('a table is typed, clicked and asked about', async ({ page }) => {
@@ -86,18 +86,18 @@ test('a table is typed, clicked and asked about', async ({ page }) => {
   await page.keyboard.press('Shift+Home');
   await page.keyboard.press('Delete');
 
-  await button(page, en.example.table.add('S1')).click();
+  await button(page, en.editor.table.add('S1')).click();
   await expect(editor).toContainText('S1: 3 3S2');
-  await button(page, en.example.table.add('S1')).focus();
+  await button(page, en.editor.table.add('S1')).focus();
   await page.keyboard.press('6');
   await expect(editor).toContainText('S1: 3 3 6S2');
   await expect(page.getByText(canWin('S1', ['S1', 'S2', 'S3']))).toBeVisible();
   await page.keyboard.press('PageUp');
   await expect(editor).toContainText('S1: 3 3S2');
 
-  await button(page, en.example.answers.playLost).click();
+  await button(page, en.editor.answers.playLost).click();
   await expect(page.getByText(en.answer.story(facts({ type: 'elect', server: 'S3', term: null })))).toBeVisible();
-  await button(page, en.example.backToExample).click();
+  await button(page, en.editor.backToExample).click();
   await expect(page).toHaveURL(/#example&run=/);
   await page.reload();
   await expect(editor).toContainText('S1: 3 3S2');
@@ -109,16 +109,16 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
     navigator.storage.persist = navigator.storage.persisted = async () => false;
   });
   await emulateReducedMotion(page);
-  await openPage(page, exampleAddress(QUESTION));
-  await expect(page.locator('.example__sentence')).toHaveText('Can A <b>win</b>?');
+  await openPage(page, editorAddress(QUESTION));
+  await expect(page.locator('.story-editor__sentence')).toHaveText('Can A <b>win</b>?');
   await expect(
     page.getByText(matching(en.answer.candidate(facts({ name: ANY_TEXT, canWin: false, obstacles: [] })))),
   ).toHaveCount(0);
   await button(page, 'No').click();
   await expect(page.getByText(en.stepQuestion.right)).toBeVisible();
-  await expect(page.getByText(en.example.actions.storage)).toBeVisible();
+  await expect(page.getByText(en.editor.actions.storage)).toBeVisible();
   const download = page.waitForEvent('download');
-  await button(page, en.example.actions.save).click();
+  await button(page, en.editor.actions.save).click();
   expect(readFileSync(await (await download).path(), 'utf8')).toBe(QUESTION);
 
   await button(page, en.pages.story.takeOver).click();
@@ -126,13 +126,13 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
   await expect(page.getByRole('group', { name: en.app.few.label })).toBeVisible();
   await page.keyboard.press('Shift+Q');
   await expect(page.getByText(canWin('B', ['A', 'B', 'C']))).toBeVisible();
-  await button(page, en.example.answers.playStory).click();
-  await expect(editorOf(page)).toContainText(en.example.answers.story);
+  await button(page, en.editor.answers.playStory).click();
+  await expect(editorOf(page)).toContainText(en.editor.answers.story);
 });
 
 test('answers say that they ignore a cut, here and in the sandbox', async ({ page }) => {
   await emulateReducedMotion(page);
-  await openPage(page, exampleAddress('S1: 1 / S2: 1 / S3: 1\n> Whole.\n> S1 is alone.\ncut S1\nwait 1 ms'));
+  await openPage(page, editorAddress('S1: 1 / S2: 1 / S3: 1\n> Whole.\n> S1 is alone.\ncut S1\nwait 1 ms'));
   const note = page.getByText(startingWith(en.answer.cutsIgnored));
   await expect(page.getByText(canWin('S1', ['S1', 'S2', 'S3']))).toBeVisible();
   await expect(note).toHaveCount(0);
@@ -149,21 +149,21 @@ test.describe('on a phone', () => {
   test.use({ viewport: { width: 390, height: 800 }, hasTouch: true, isMobile: true });
 
   test('a finger changes the table, and the text follows', async ({ page }) => {
-    await openPage(page, exampleAddress('A: 1\nB: 1 2\nC: 1'));
-    await button(page, en.example.table.add('A')).tap();
-    await button(page, en.example.table.cell('B', 2, 2)).tap();
-    await page.getByRole('menu').getByText(en.example.table.term(3)).tap();
-    await button(page, en.example.table.server('B')).tap();
-    await page.getByRole('menuitem', { name: en.example.table.lead }).tap();
+    await openPage(page, editorAddress('A: 1\nB: 1 2\nC: 1'));
+    await button(page, en.editor.table.add('A')).tap();
+    await button(page, en.editor.table.cell('B', 2, 2)).tap();
+    await page.getByRole('menu').getByText(en.editor.table.term(3)).tap();
+    await button(page, en.editor.table.server('B')).tap();
+    await page.getByRole('menuitem', { name: en.editor.table.lead }).tap();
     await expect(editorOf(page)).toHaveText('A: 1 2B: 1 3, leaderC: 1');
   });
 
   test('a lost entry fits between the rows, and the caveat leads to its reason', async ({ page }) => {
     await emulateReducedMotion(page);
     const table = 'S1: 1:x=1 2:x=9 |, leader\nS2: 1:x=1 2:x=9\nS3: 1:x=1 3:x=5';
-    await openPage(page, exampleAddress(`${table}\ncrash S1\n> S3 wins.\nS3 times out\nwrite y=1 at S3`));
+    await openPage(page, editorAddress(`${table}\ncrash S1\n> S3 wins.\nS3 times out\nwrite y=1 at S3`));
     await editorOf(page).getByText('write y=1').click();
-    const stage = page.locator('.example__stage svg');
+    const stage = page.locator('.story-editor__stage svg');
     await expect(stage.getByText(en.stage.verdicts.lost)).toBeVisible();
     const boxesOf = (text: string) =>
       stage
@@ -173,7 +173,7 @@ test.describe('on a phone', () => {
     const [lost] = (await boxesOf('x←9')).sort((a, b) => b.top - a.top);
     expect(lower.top - upper.bottom).toBeGreaterThan(2 * lost.height);
 
-    await button(page, en.example.answers.why).tap();
+    await button(page, en.editor.answers.why).tap();
     const reason = { type: 'electedWithout', server: 'S3', laterTerm: 3, index: 2, term: 2 } as const;
     const answer = en.answer.possibility({ answer: 'no', reason, cells: [], isAboutStart: true });
     await expect(page.getByText(answer)).toBeInViewport({ ratio: 1 });
@@ -223,16 +223,16 @@ test('a pasted table and a file lead to the editor', async ({ page }) => {
 
 test('on the projector a click answers "what if", and PageUp leads back', async ({ page }) => {
   await emulateReducedMotion(page);
-  await openPage(page, exampleAddress(QUESTION));
-  await button(page, en.example.actions.present).click();
+  await openPage(page, editorAddress(QUESTION));
+  await button(page, en.editor.actions.present).click();
   const caption = page.locator('.slide__caption');
   await expect(caption).toContainText('Can A <b>win</b>?');
-  await button(page, en.example.table.add('B')).click();
+  await button(page, en.editor.table.add('B')).click();
   await expect(caption).toContainText(
     inOrder(
-      en.example.whatIf.winners(['B', 'C']),
-      en.example.whatIf.safe(2),
-      en.example.whatIf.open([{ index: 3, term: 2 }]),
+      en.editor.whatIf.winners(['B', 'C']),
+      en.editor.whatIf.safe(2),
+      en.editor.whatIf.open([{ index: 3, term: 2 }]),
     ),
   );
   await page.keyboard.press('PageUp');
@@ -250,15 +250,15 @@ test('a scenario keeps its sites after Take over, a what-if, and an edit on its 
     .getByText(/\b70\sms/)
     .first();
   await emulateReducedMotion(page);
-  await openPage(page, exampleAddress(SITES));
-  await button(page, en.example.actions.read).click();
+  await openPage(page, editorAddress(SITES));
+  await button(page, en.editor.actions.read).click();
   await expect(page).toHaveURL(/#story=own/);
   await button(page, en.pages.story.takeOver).click();
   await expect(page).not.toHaveURL(/#story/);
   await expect(roundTrip).toBeVisible();
 
-  await openPage(page, exampleAddress(SITES));
-  await button(page, en.example.actions.present).click();
+  await openPage(page, editorAddress(SITES));
+  await button(page, en.editor.actions.present).click();
   const caption = page.locator('.slide__caption');
   await expect(caption).toBeAttached();
   await page.keyboard.press('End');
@@ -269,8 +269,8 @@ test('a scenario keeps its sites after Take over, a what-if, and an edit on its 
   await expect(caption).toContainText(/S[23]/);
   await expect(roundTrip).toBeVisible();
   await page.keyboard.press('Escape');
-  await button(page, en.example.table.add('S2')).click();
-  await expect(caption).toContainText(en.example.whatIf.leadsBack);
+  await button(page, en.editor.table.add('S2')).click();
+  await expect(caption).toContainText(en.editor.whatIf.leadsBack);
   await expect(roundTrip).toBeVisible();
 });
 
@@ -281,7 +281,7 @@ test('a lecture gets a title, a question and a changed cluster', async ({ page }
   await page.keyboard.type('Week 5');
   await expect(page.getByLabel(en.lectureEditor.heading, { exact: true })).toHaveValue('Week 5');
   await button(page, en.lectureEditor.addQuestion).click();
-  await button(page, en.example.table.add('S3')).click();
+  await button(page, en.editor.table.add('S3')).click();
   await expect(editorOf(page)).toContainText('S3: 1 2 2');
   await page.getByLabel(startingWith(en.lectureEditor.linkLabel)).fill('#story=earlier-terms&cue=d');
   await button(page, en.lectureEditor.addLink).click();
@@ -306,10 +306,10 @@ test('a long search shows its progress, and can be stopped', async ({ page }) =>
     };
     Object.assign(window, { isHeld: true });
   });
-  await openPage(page, exampleAddress(HARD));
+  await openPage(page, editorAddress(HARD));
   await expect(page.getByRole('progressbar')).toBeVisible();
-  await button(page, en.example.answers.stop).click();
-  await expect(page.getByText(en.example.answers.stopped)).toBeVisible();
+  await button(page, en.editor.answers.stop).click();
+  await expect(page.getByText(en.editor.answers.stopped)).toBeVisible();
   await page.evaluate('delete window.isHeld');
   await editorOf(page).fill('S1: 1 / S2: 1 / S3: 1');
   await expect(page.getByText(possibleAfter(1))).toBeVisible();
@@ -317,9 +317,9 @@ test('a long search shows its progress, and can be stopped', async ({ page }) =>
 
 test('an embed plays the steps of a scenario, and asks its question', async ({ page }) => {
   await emulateReducedMotion(page);
-  await openPage(page, exampleAddress(QUESTION));
-  await button(page, en.example.actions.more).click();
-  await page.getByRole('menuitem', { name: en.example.actions.embed }).click();
+  await openPage(page, editorAddress(QUESTION));
+  await button(page, en.editor.actions.more).click();
+  await page.getByRole('menuitem', { name: en.editor.actions.embed }).click();
   await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
   const embed = page.frameLocator('iframe').first();
   await expect(embed.locator('[data-cell="1 3"]')).toBeVisible();
@@ -329,8 +329,8 @@ test('an embed plays the steps of a scenario, and asks its question', async ({ p
 });
 
 test('an example downloads as PNG, as a GIF that loops, and as a video that can be sought', async ({ page }) => {
-  await openPage(page, exampleAddress('# Crash\nservers 3\n> It crashes.\ncrash S1'));
-  await button(page, en.example.actions.download).click();
+  await openPage(page, editorAddress('# Crash\nservers 3\n> It crashes.\ncrash S1'));
+  await button(page, en.editor.actions.download).click();
   const download = async (name: string) => {
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
     return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
@@ -375,9 +375,9 @@ test('an example downloads as PNG, as a GIF that loops, and as a video that can 
 
 test('a counterexample from an impossible table says so after it leaves the editor', async ({ page }) => {
   await emulateReducedMotion(page);
-  await openPage(page, exampleAddress('S1: 1 4 4 |\nS2: 1 4 4\nS3: 1 5\ncrash S1\nS3 times out'));
+  await openPage(page, editorAddress('S1: 1 4 4 |\nS2: 1 4 4\nS3: 1 5\ncrash S1\nS3 times out'));
   const note = page.getByText(en.stage.impossibleStart(true));
-  await button(page, en.example.actions.read).click();
+  await button(page, en.editor.actions.read).click();
   await expect(page).toHaveURL(/#story=own/);
   await expect(note).toBeVisible();
   await button(page, en.pages.story.takeOver).click();
@@ -390,8 +390,8 @@ const WIPED = 'servers 3\nelect S1 by S2\nwipe S2\nS3 times out, only to S2';
 
 test('a counterexample with a wiped disk says so in Read and after Take over', async ({ page }) => {
   await emulateReducedMotion(page);
-  await openPage(page, exampleAddress(WIPED));
-  await button(page, en.example.actions.read).click();
+  await openPage(page, editorAddress(WIPED));
+  await button(page, en.editor.actions.read).click();
   await expect(page).toHaveURL(/#story=own/);
   await expect(page.getByText(en.stage.wipedDisk)).toBeVisible();
   await button(page, en.pages.story.takeOver).click();
@@ -405,7 +405,7 @@ test('a copied link opens at the violation, whose caveat a phone shows without s
 }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await emulateReducedMotion(page);
-  await openPage(page, exampleAddress(WIPED));
+  await openPage(page, editorAddress(WIPED));
   await button(page, en.pages.story.next).click();
   await button(page, en.app.header.copy).click();
   await expect.poll(() => clipboardText(page)).toContain('#example');

@@ -1,7 +1,7 @@
 /** Opens a sandbox link that's pasted into the editor as a new scenario. */
 import { type ReactNode, useState } from 'react';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
-import { DRAFT_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import { DRAFT_TEXTS, EDITOR_TEXTS, useTexts } from '../../i18n';
 import { currentHash } from '../../store/address/url-writer';
 import { LoadErrorFallback } from '../../store/loading/LoadBoundary';
 import { parseRoute } from '../../store/route';
@@ -12,7 +12,7 @@ const NAMES_A_RUN = /^(?:\S*&)?(?:run|scenario|protocol)=/;
 /** `paste` returns whether it took the pasted text. `notice` says why a link was refused, or why its scenario stops. */
 export function usePastedLink(source: string): { paste(pasted: string): boolean; readonly notice: ReactNode } {
   const { language } = useTexts();
-  const { unreadable } = useTexts(EXAMPLE_TEXTS);
+  const { unreadable } = useTexts(EDITOR_TEXTS);
   const [failure, setFailure] = useState<{ readonly source: string; readonly notice: ReactNode } | null>(null);
   const fail = (notice: ReactNode) => setFailure({ source, notice });
   const open = async (fields: string) => {
@@ -32,5 +32,5 @@ export function usePastedLink(source: string): { paste(pasted: string): boolean;
   };
   const warning = warningOfFigure(source);
   const notice = failure?.source === source ? failure.notice : warning && <p role="status">{warning}</p>;
-  return { paste, notice: notice && <div className="example__error">{notice}</div> };
+  return { paste, notice: notice && <div className="story-editor__error">{notice}</div> };
 }

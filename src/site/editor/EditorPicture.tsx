@@ -1,17 +1,18 @@
 /** The scenario editor's preview, with its steps, an editable log table, and three questions about the logs shown. */
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
-import { LogQuestions } from '../../activities/example/LogQuestions';
+import { LogQuestions } from '../../activities/editor/LogQuestions';
 import {
   type PreviewStep,
   placeOfLine,
   previewOf,
   type ScenarioPreview,
   tableAtStep,
-} from '../../activities/example/preview';
-import { StepReading } from '../../activities/example/StepReading';
-import { impossibilityIn, useLogAnswers, useStoryAnswers } from '../../activities/example/useLogAnswers';
-import { useTableEditor } from '../../activities/example/useTableEditor';
+} from '../../activities/editor/preview';
+import { StepReading } from '../../activities/editor/StepReading';
+import type { StoryEdit } from '../../activities/editor/story-edits';
+import { impossibilityIn, useLogAnswers, useStoryAnswers } from '../../activities/editor/useLogAnswers';
+import { useTableEditor } from '../../activities/editor/useTableEditor';
 import { hasCutLink } from '../../engine/log-questions';
 import {
   continueRun,
@@ -23,7 +24,7 @@ import {
 import { handOver } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
-import { ANSWER_TEXTS, EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
+import { ANSWER_TEXTS, EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { SentenceText } from '../../steps/SentenceText';
 import { StepQuestion } from '../../steps/StepQuestion';
 import { narratedStepIndex, plainSentence } from '../../steps/step';
@@ -43,20 +44,21 @@ import { RunCaveat } from '../../views/RunCaveat';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { Happenings } from './Happenings';
-import { useExampleBoard } from './useExampleBoard';
+import { useEditorBoard } from './useEditorBoard';
 
-interface ExamplePictureProps {
+interface EditorPictureProps {
   readonly preview: ScenarioPreview;
   /** Passing a new object moves the picture to this line's step, even if the line is the same. */
   readonly cursor: { readonly line: number };
   /** Called when the reader edits the log table. Null while the scenario text can't be parsed. */
   readonly onTable: ((table: LogTable, scene: number) => void) | null;
-  /** Appends the scenario lines for a reader's action. Null while the text has an error or the preview is behind. */
-  readonly onLines: ((lines: readonly string[]) => void) | null;
+  readonly text: string;
+  /** Called when the reader edits the story in the picture. Null while the preview is behind the text. */
+  readonly onEdit: ((edit: StoryEdit) => void) | null;
+  /** Whether the questions about the logs are shown below the picture. */
+  readonly areQuestionsOpen: boolean;
   /** Called when the reader moves to another step. */
   readonly onStep: (step: PreviewStep) => void;
-  /** Called with the line number of a step to skip. Null while the text has an error or the preview is behind. */
-  readonly onSkip: ((line: number) => void) | null;
   readonly onUndo: (() => void) | null;
   /** The problem in the current text, which may be newer than `preview`. */
   readonly fault: ScenarioError | null;
@@ -71,16 +73,7 @@ interface Detour extends ScenarioPreview {
   readonly from: ScenarioPreview;
 }
 
-export function ExamplePicture({
-  preview,
-  cursor,
-  onTable,
-  onLines,
-  onStep,
-  onSkip,
-  onUndo,
-  fault,
-}: ExamplePictureProps) {
+export function EditorPicture({ preview, cursor, onTable, text, onEdit, onStep, onUndo, fault }: EditorPictureProps) {
   const store = useAppStore();
   const [taken, setDetour] = useState<Detour | null>(null);
   const detour = taken?.from === preview ? taken : null;
@@ -110,7 +103,7 @@ export function ExamplePicture({
       if (!tellsLine(player, latest.current.line)) onStep(player.steps[narratedStepIndex(player.position())]);
     });
   }, [player, preview, onStep]);
-  if (player === null) return <div className="example__picture column" />;
+  if (player === null) return <div className="story-editor__picture column" />;
   return (
     <Steps
       player={player}
@@ -118,8 +111,8 @@ export function ExamplePicture({
       detour={detour}
       fault={fault}
       onTable={detour === null ? onTable : null}
-      onLines={detour === null ? onLines : null}
-      onSkip={detour === null ? onSkip : null}
+      onLines={onEdit && ((lines) => onEdit({ text: [text.trimEnd(), ...lines].join('\n'), line: text.length }))}
+      onSkip={null}
       onLeave={detour === null ? onUndo : () => setDetour(null)}
       onDetour={(next) => setDetour({ ...next, from: preview })}
     />
@@ -131,7 +124,9 @@ function tellsLine({ steps, written, position }: StepPlayer<PreviewStep>, line: 
   return index === narratedStepIndex(position()) && step.line === steps[index].line;
 }
 
-interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | 'onLines' | 'onSkip' | 'fault'> {
+interface StepsProps extends Pick<EditorPictureProps, 'preview' | 'onTable' | 'fault'> {
+  readonly onLines: ((lines: readonly string[]) => void) | null;
+  readonly onSkip: ((line: number) => void) | null;
   readonly player: StepPlayer<PreviewStep>;
   readonly detour: Detour | null;
   /** Ends the detour, or else undoes the last edit. Going back from the first step also calls it. */
@@ -141,7 +136,7 @@ interface StepsProps extends Pick<ExamplePictureProps, 'preview' | 'onTable' | '
 
 function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLeave, onDetour }: StepsProps) {
   const { story } = useTexts().pages;
-  const words = useTexts(EXAMPLE_TEXTS);
+  const words = useTexts(EDITOR_TEXTS);
   const answers = useTexts(ANSWER_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
@@ -177,7 +172,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const fates = search?.phase === 'done' && !isOutdated && !isAsking ? search.answers.entries : [];
   const safe = fates.filter(({ fate }) => fate === 'safe');
 
-  const board = useExampleBoard({
+  const board = useEditorBoard({
     lesson,
     step,
     isAtTable,
@@ -238,10 +233,10 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const line = preview.steps[narratedIndex]?.line ?? null;
   return (
     <div
-      className="example__picture column"
+      className="story-editor__picture column"
       style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ run }) => run.config.servers)) }}
     >
-      <div ref={box} className="example__said stack" tabIndex={-1}>
+      <div ref={box} className="story-editor__said stack" tabIndex={-1}>
         {detour === null ? null : (
           <div className="wrap">
             <Button icon={<Icon name="undo" />} onClick={() => onLeave?.()}>
@@ -250,13 +245,13 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
             <b>{scenario.title}</b>
           </div>
         )}
-        <p className="example__sentence" ref={announceChangesRef} lang={lesson.language ?? undefined}>
+        <p className="story-editor__sentence" ref={announceChangesRef} lang={lesson.language ?? undefined}>
           <SentenceText sentence={sentence} target="_blank" />
         </p>
         <StepQuestion player={player} />
       </div>
       {!step.hasNoCluster && (
-        <div className="example__stage">
+        <div className="story-editor__stage">
           <LiveStage
             player={player}
             view={{
@@ -311,16 +306,16 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
             {button.label}
           </Button>
         ))}
-        <span className={board.words ? 'example__hint' : 'example__hint quiet'} aria-live="polite">
+        <span className={board.words ? 'story-editor__hint' : 'story-editor__hint quiet'} aria-live="polite">
           {!step.hasNoCluster && (board.words ?? (isAtTable && onTable !== null ? words.table.hint : board.hint))}
         </span>
       </div>
-      <div className="example__notices" role="status">
+      <div className="story-editor__notices" role="status">
         {isAsking ? null : <CurrentViolationBadge brief />}
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
         {isOutdated || isAsking || detour !== null ? null : (
           <RunCaveat
-            className="example__caveat"
+            className="story-editor__caveat"
             step={{ hasImpossibleStart: impossible !== null || scenario.hasImpossibleStart }}
           >
             {impossibilityIn(search) && (
@@ -333,7 +328,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
       </div>
       {isOutdated || isAsking || detour !== null ? null : <StepReading step={steps[narratedIndex]} />}
       {isOutdated || isAsking ? null : <Happenings step={step} />}
-      <section ref={answersBox} tabIndex={-1} className="example__answers" aria-label={words.answers.title}>
+      <section ref={answersBox} tabIndex={-1} className="story-editor__answers" aria-label={words.answers.title}>
         {isOutdated ? (
           <div className="stack">
             {fault !== null && isImpossibleRow(fault) ? (

@@ -1,14 +1,14 @@
 /** Turns the editor's picture into a whiteboard. At the end of the scenario, each move is appended to the text. */
 import { useEffect, useMemo, useState } from 'react';
 import { playOnStage, subjectOfMoves, useWhiteboard } from '../../activities/board/useWhiteboard';
-import type { PreviewStep } from '../../activities/example/preview';
+import type { PreviewStep } from '../../activities/editor/preview';
 import { type PlayedMove, positionAt } from '../../engine/board';
 import type { Lesson, ScenarioError } from '../../engine/scenario-text';
 import type { Microseconds } from '../../engine/sim';
 import { BOARD_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
 
-interface ExampleBoardOptions {
+interface EditorBoardOptions {
   readonly lesson: Lesson;
   readonly step: PreviewStep;
   /** Appends lines to the text. Null unless the text is valid and the picture shows its end. */
@@ -18,7 +18,7 @@ interface ExampleBoardOptions {
   readonly onRefused: (error: ScenarioError) => void;
 }
 
-export function useExampleBoard({ lesson, step, onLines, isAtTable, onRefused }: ExampleBoardOptions) {
+export function useEditorBoard({ lesson, step, onLines, isAtTable, onRefused }: EditorBoardOptions) {
   const store = useAppStore();
   const { language } = useTexts();
   const texts = useTexts(BOARD_TEXTS);

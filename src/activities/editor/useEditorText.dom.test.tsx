@@ -5,14 +5,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { enableReactAct } from '../../testing/react-act';
 import { TextEditor } from '../code-editor/TextEditor';
 import { savedTexts } from './saved-texts';
-import { useExampleText } from './useExampleText';
+import { useEditorText } from './useEditorText';
 
 enableReactAct();
 
 const LINK = { text: null, run: null };
 
 function Editor() {
-  const { text, type } = useExampleText(LINK, '');
+  const { text, type } = useEditorText(LINK, '');
   return <TextEditor label="" source={text} onChange={type} fault={null} language={() => []} />;
 }
 

@@ -2,7 +2,7 @@
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { StreamLanguage } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
-import { DIALOG_TEXTS, EXAMPLE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { DIALOG_TEXTS, EDITOR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { useLatest } from '../../ui/useLatest';
 import { TextEditor, type TextEditorProps } from '../code-editor/TextEditor';
 import { completionsOf, ruleOfLine } from './completions';
@@ -31,7 +31,7 @@ const SCENARIO_LANGUAGE = StreamLanguage.define({
 const BEFORE_QUOTED_LINK = /^\s*(?:[>?＞？]|\/\/|note|marking|备注|评分)(?:.*[\s(（:：])$/;
 
 export function ScenarioEditor({ names, ...editor }: ScenarioEditorProps) {
-  const { spelling } = useTexts(EXAMPLE_TEXTS).grammar;
+  const { spelling } = useTexts(EDITOR_TEXTS).grammar;
   const switches = useLocalizedResource(DIALOG_TEXTS).data?.switches;
   const { paste, notice } = usePastedLink(editor.source);
   const current = useLatest({ names, spelling, switches, paste });

@@ -13,7 +13,7 @@ export function Happenings({ step: { run, time } }: { readonly step: TextStep })
   if (all.length === 0) return null;
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: it scrolls.
-    <section className="example__happened" aria-label={happened.title} tabIndex={0}>
+    <section className="story-editor__happened" aria-label={happened.title} tabIndex={0}>
       <table>
         <caption>{happened.title}</caption>
         <thead>

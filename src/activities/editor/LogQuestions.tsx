@@ -7,7 +7,7 @@ import { type ReactNode, useState } from 'react';
 import { assumedTermsOf, candidatesOf, type EntryFate, type ProofStory, storyText } from '../../engine/log-questions';
 import type { LogTable } from '../../engine/scenario-text';
 import type { StepSubject } from '../../engine/trace/step-subject';
-import { ANSWER_TEXTS, EXAMPLE_TEXTS, useTexts } from '../../i18n';
+import { ANSWER_TEXTS, EDITOR_TEXTS, useTexts } from '../../i18n';
 import { Button, Icon } from '../../ui';
 import type { AnswerSearch } from './useLogAnswers';
 
@@ -24,7 +24,7 @@ const FATES = ['safe', 'open', 'doomed', 'unknown'] as const;
 
 export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsProps) {
   const texts = useTexts(ANSWER_TEXTS);
-  const words = useTexts(EXAMPLE_TEXTS).answers;
+  const words = useTexts(EDITOR_TEXTS).answers;
   const answers = search.phase === 'done' ? search.answers : null;
   const candidates = candidatesOf(table);
   const assumed = assumedTermsOf(table);
@@ -93,7 +93,7 @@ interface FatesProps extends Pick<LogQuestionsProps, 'onPoint'> {
 /** Lists the entries grouped by what can happen to them, and explains the selected one. */
 function Fates({ entries, onPoint, proof }: FatesProps) {
   const texts = useTexts(ANSWER_TEXTS);
-  const words = useTexts(EXAMPLE_TEXTS).answers;
+  const words = useTexts(EDITOR_TEXTS).answers;
   const [pressed, setPressed] = useState<EntryFate | null>(null);
   const chosen =
     entries.find((entry) => entry === pressed) ??

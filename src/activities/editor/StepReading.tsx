@@ -4,14 +4,14 @@ import { useMemo } from 'react';
 import { STEP_IDS } from '../../content/step-ids';
 import { stepEffectsOf } from '../../engine/log-questions/step-effects';
 import { type Lesson, notesOfLesson } from '../../engine/scenario-text';
-import { EXAMPLE_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
+import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 
 /** If a step has too many effects to list, only this many are shown from each end of the list. */
 const SHOWN_AT_EACH_END = 20;
 
 export function StepReading({ step: { scene, line, time } }: { readonly step: TextStep }) {
-  const texts = useTexts(EXAMPLE_TEXTS).reading;
+  const texts = useTexts(EDITOR_TEXTS).reading;
   const written = scene.steps.find((step) => step.line === line);
   // If the first step has no actions, describe the setup that comes before it in the scenario.
   const isSetup = (written ?? scene.steps[0]) === scene.steps[0] && time === scene.start && time > scene.tableAt;
@@ -37,7 +37,7 @@ export function ReadingNotes({ lesson }: { readonly lesson: Lesson | null }) {
   const { note } = useTexts(SCENARIO_ERROR_TEXTS);
   const notes = useMemo(() => (lesson ? notesOfLesson(lesson, STEP_IDS) : []), [lesson]);
   return (
-    <ul className="example__notes quiet" aria-live="polite">
+    <ul className="story-editor__notes quiet" aria-live="polite">
       {notes.map(note).map((text) => (
         <li key={text}>{text}</li>
       ))}

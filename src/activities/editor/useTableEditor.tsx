@@ -6,7 +6,7 @@ import './table-editor.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { type LogTable, SCENARIO_LIMITS, termsOf } from '../../engine/scenario-text';
 import { clamp } from '../../engine/utils';
-import { EXAMPLE_TEXTS, type ExampleTexts, useTexts } from '../../i18n';
+import { EDITOR_TEXTS, type EditorTexts, useTexts } from '../../i18n';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import type { LogColumns } from '../../picture/table/log-columns';
 import { joinMenus, Menu, type MenuItem, menuItem } from '../../ui';
@@ -42,7 +42,7 @@ export function useTableEditor(
   onChange: (table: LogTable) => void,
   { servers = true, movesOf }: { readonly servers?: boolean; readonly movesOf?: (id: number) => MenuItem[] } = {},
 ): TableEditor {
-  const words = useTexts(EXAMPLE_TEXTS).table;
+  const words = useTexts(EDITOR_TEXTS).table;
   const [wanted, setWanted] = useState<Place>({ row: 0, column: -1 });
   const [open, setOpen] = useState<(Place & { readonly anchor: DOMRect }) | null>(null);
   const group = useRef<SVGGElement>(null);
@@ -151,7 +151,7 @@ export function useTableEditor(
 type Items = (
   table: LogTable,
   place: Place,
-  words: ExampleTexts['table'],
+  words: EditorTexts['table'],
   onChange: (table: LogTable) => void,
 ) => readonly MenuItem[];
 
