@@ -89,3 +89,17 @@ test('a run with several groups is offered an iframe', async ({ page }) => {
   await page.getByRole('link', { name: en.panels.makeFigure.iframe }).click();
   await expect(page.locator('iframe')).toBeVisible();
 });
+
+test('the button leaves room for the menu in a crowded header', async ({ page }) => {
+  const link = linkTo({ ...quietRun(), actions: [{ at: 900_000, action: { type: 'crash', server: 2 } }] }, 1000);
+  for (const [width, back] of [
+    [320, '&back=challenge:x.1'],
+    [800, ''],
+    [920, ''],
+  ] as const) {
+    await page.setViewportSize({ width, height: 700 });
+    await openPage(page, link + back);
+    for (const name of [label, en.app.header.menu])
+      await expect(page.getByRole('button', { name, exact: true })).toBeInViewport({ ratio: 1 });
+  }
+});

@@ -15,7 +15,7 @@ export function SandboxBackLink({ back }: { readonly back: SandboxOrigin }) {
   return (
     <a className="button head__back" href={(isSame && exercise) || origin}>
       <Icon name="previous" />
-      {'chapter' in back ? texts.backToStory : 'question' in back ? texts.backToQuestion : others}
+      <span>{'chapter' in back ? texts.backToStory : 'question' in back ? texts.backToQuestion : others}</span>
     </a>
   );
 }
