@@ -292,11 +292,13 @@ test('a comparison announces the outcome on each side', async ({ page }) => {
   expect(heard.join(' ')).toContain(comparison.spared.writeCommitted('x←1'));
 });
 
-test('a busy, playing picture exposes only its servers, under names that stay the same', async ({ page }) => {
+test('a busy, playing picture exposes only its servers and the leader’s +, under stable names', async ({ page }) => {
   await openAt(page, quietRun(3, 5, 100), 600);
   const picture = page.locator('.stage-svg');
   await page.locator('#stage').press('Space');
-  await expect(picture.getByRole('button')).toHaveCount(5);
+  await expect(picture.getByRole('button')).toHaveCount(6);
+  const leader = await serverIdOf(serversInState(page, 'leader'));
+  await expect(picture.getByRole('button', { name: en.app.byHand.write(leader) })).toBeVisible();
   const exposed = await picture.ariaSnapshot();
   await expect.poll(() => displayedTime(page)).toBeGreaterThan(900);
   await expect(picture.locator('[data-message]').first()).toBeAttached();
