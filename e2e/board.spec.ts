@@ -170,7 +170,7 @@ test('a game opens in the editor, where a move appends its line, and is a puzzle
   await expect(button(page, en.board.choose('stand', 3))).toBeVisible();
   await drag(page, 3, 2, en.board.talk('stand', 3, 2, 2));
   await expect(page.locator('.cm-content')).toContainText('S3 times out, only to S2');
-  await button(page, en.editor.actions.play).click();
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.play);
   await expect(page).toHaveURL(/#puzzle=own&run=/);
   await expect(sentence(page)).toContainText(puzzleGoalOf('anybody-leads'));
 });

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { ANY, en, matching } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
-import { expect, test } from './helpers.ts';
+import { chooseFromMenu, expect, test } from './helpers.ts';
 
 const texts = en.diagram;
 
@@ -57,7 +57,7 @@ test('the editor downloads a scenario’s diagram from its first caption, also f
   await page.goto('./#example');
   await page.locator('.cm-content').fill('servers 3\nelect S1\n> Tea is served.\nwrite x←tea at S1');
   await expect(page.getByText('Tea is served.')).toHaveCount(2);
-  await page.getByRole('button', { name: en.editor.actions.download, exact: true }).click();
+  await chooseFromMenu(page, en.editor.actions.share, en.editor.actions.download);
   await page.getByRole('radio', { name: texts.export.narrow }).press('Space');
   await expect(page.locator('.share-preview img')).toHaveJSProperty('naturalWidth', 360);
   const saved = page.waitForEvent('download');

@@ -1,9 +1,9 @@
-/** The scenario editor: typing and clicking to build an example, then querying, sharing, and presenting it. */
+/** The editor: typing and clicking to build a scenario, then querying, sharing, and presenting it. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { editorAddress } from '../src/store/route.ts';
 import { ANY_TEXT, en, facts, inOrder, matching, startingWith } from '../src/testing/wording';
-import { clipboardText, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
+import { chooseFromMenu, clipboardText, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
 
 const canWin = (name: string, voters: string[]) => en.answer.candidate(facts({ name, canWin: true, voters }));
 const possibleAfter = (elections: number) =>
@@ -92,7 +92,7 @@ test('a table is typed, clicked and asked about', async ({ page }) => {
   await page.keyboard.press('6');
   await expect(editor).toContainText('S1: 3 3 6S2');
   await expect(page.getByText(canWin('S1', ['S1', 'S2', 'S3']))).toBeVisible();
-  await page.keyboard.press('PageUp');
+  await page.keyboard.press('ControlOrMeta+z');
   await expect(editor).toContainText('S1: 3 3S2');
 
   await button(page, en.editor.answers.playLost).click();
@@ -103,11 +103,43 @@ test('a table is typed, clicked and asked about', async ({ page }) => {
   await expect(editor).toContainText('S1: 3 3S2');
 });
 
-test('a scenario asks, is saved as typed, and is taken over', async ({ page }) => {
+test('New keeps the saved scenario, the selected step is marked, and Undo is shared', async ({ page }) => {
   // The warning about storage is only for browsers that refuse to keep it.
   await page.addInitScript(() => {
     navigator.storage.persist = navigator.storage.persisted = async () => false;
   });
+  await emulateReducedMotion(page);
+  await openPage(page, '#example');
+  const [editor, marked] = [editorOf(page), page.locator('.cm-markedLine')];
+  const answers = page.getByRole('region', { name: en.editor.answers.title });
+  await expect(answers).toBeVisible();
+  await editor.fill('# Mine\nservers 3\n> One.\ncrash S1\n\n> Two.\ncrash S2');
+  await expect(page.getByText(en.editor.actions.storage)).toBeVisible();
+  await expect(marked).toHaveText(['> Two.', 'crash S2']);
+  await expect(button(page, en.editor.ask)).toHaveAttribute('aria-expanded', 'false');
+
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.blank.label(5));
+  await expect(page.locator('[data-server]')).toHaveCount(5);
+  await expect(button(page, en.editor.ask)).toHaveAttribute('aria-expanded', 'false');
+  await editor.fill('A: 1\nB: 1\nC: 1');
+  await button(page, en.editor.table.add('A')).click();
+  await editor.press('ControlOrMeta+End');
+  await page.keyboard.insertText(' 2');
+  await editor.blur();
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect(editor).toHaveText('A: 1 1B: 1C: 1');
+  await editor.press('ControlOrMeta+z');
+  await expect(editor).toHaveText('A: 1B: 1C: 1');
+  await editor.press('ControlOrMeta+Shift+Z');
+  await expect(editor).toHaveText('A: 1 1B: 1C: 1');
+
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.own, 'Mine');
+  await expect(editor).toContainText('crash S2');
+  await button(page, en.pages.story.next).click();
+  await expect(marked).toHaveText(['> One.', 'crash S1']);
+});
+
+test('a scenario asks, is saved as typed, and is taken over', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, editorAddress(QUESTION));
   await expect(page.locator('.story-editor__sentence')).toHaveText('Can A <b>win</b>?');
@@ -116,9 +148,8 @@ test('a scenario asks, is saved as typed, and is taken over', async ({ page }) =
   ).toHaveCount(0);
   await button(page, 'No').click();
   await expect(page.getByText(en.stepQuestion.right)).toBeVisible();
-  await expect(page.getByText(en.editor.actions.storage)).toBeVisible();
   const download = page.waitForEvent('download');
-  await button(page, en.editor.actions.save).click();
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.save);
   expect(readFileSync(await (await download).path(), 'utf8')).toBe(QUESTION);
 
   await button(page, en.pages.story.takeOver).click();
@@ -134,6 +165,7 @@ test('answers say that they ignore a cut, here and in the sandbox', async ({ pag
   await emulateReducedMotion(page);
   await openPage(page, editorAddress('S1: 1 / S2: 1 / S3: 1\n> Whole.\n> S1 is alone.\ncut S1\nwait 1 ms'));
   const note = page.getByText(startingWith(en.answer.cutsIgnored));
+  await button(page, en.editor.ask).click();
   await expect(page.getByText(canWin('S1', ['S1', 'S2', 'S3']))).toBeVisible();
   await expect(note).toHaveCount(0);
   await button(page, en.pages.story.next).click();
@@ -155,14 +187,29 @@ test.describe('on a phone', () => {
     await page.getByRole('menu').getByText(en.editor.table.term(3)).tap();
     await button(page, en.editor.table.server('B')).tap();
     await page.getByRole('menuitem', { name: en.editor.table.lead }).tap();
+    await button(page, en.editor.text).tap();
     await expect(editorOf(page)).toHaveText('A: 1 2B: 1 3, leaderC: 1');
+  });
+
+  test('the picture comes first, and a table pasted after one tap gets its answers', async ({ page }) => {
+    await openPage(page, editorAddress(QUESTION));
+    await expect(page.locator('[data-server="3"]')).toBeInViewport();
+    await expect(editorOf(page)).toHaveCount(0);
+    await page.locator('.cm-content').waitFor({ state: 'attached' });
+    await button(page, en.editor.text).tap();
+    await page.keyboard.press('ControlOrMeta+a');
+    await page.keyboard.insertText('X: 1\nY: 1\nZ: 1 2');
+    await expect(page.getByText(canWin('Z', ['X', 'Y', 'Z']))).toBeVisible();
   });
 
   test('a lost entry fits between the rows, and the caveat leads to its reason', async ({ page }) => {
     await emulateReducedMotion(page);
     const table = 'S1: 1:x=1 2:x=9 |, leader\nS2: 1:x=1 2:x=9\nS3: 1:x=1 3:x=5';
     await openPage(page, editorAddress(`${table}\ncrash S1\n> S3 wins.\nS3 times out\nwrite y=1 at S3`));
+    await button(page, en.editor.text).tap();
     await editorOf(page).getByText('write y=1').click();
+    await button(page, en.editor.text).tap();
+    await chooseFromMenu(page, en.editor.actions.menu, en.editor.ask);
     const stage = page.locator('.story-editor__stage svg');
     await expect(stage.getByText(en.stage.verdicts.lost)).toBeVisible();
     const boxesOf = (text: string) =>
@@ -251,7 +298,7 @@ test('a scenario keeps its sites after Take over, a what-if, and an edit on its 
     .first();
   await emulateReducedMotion(page);
   await openPage(page, editorAddress(SITES));
-  await button(page, en.editor.actions.read).click();
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.read);
   await expect(page).toHaveURL(/#story=own/);
   await button(page, en.pages.story.takeOver).click();
   await expect(page).not.toHaveURL(/#story/);
@@ -318,7 +365,7 @@ test('a long search shows its progress, and can be stopped', async ({ page }) =>
 test('an embed plays the steps of a scenario, and asks its question', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, editorAddress(QUESTION));
-  await button(page, en.editor.actions.more).click();
+  await button(page, en.editor.actions.share).click();
   await page.getByRole('menuitem', { name: en.editor.actions.embed }).click();
   await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
   const embed = page.frameLocator('iframe').first();
@@ -330,7 +377,7 @@ test('an embed plays the steps of a scenario, and asks its question', async ({ p
 
 test('an example downloads as PNG, as a GIF that loops, and as a video that can be sought', async ({ page }) => {
   await openPage(page, editorAddress('# Crash\nservers 3\n> It crashes.\ncrash S1'));
-  await button(page, en.editor.actions.download).click();
+  await chooseFromMenu(page, en.editor.actions.share, en.editor.actions.download);
   const download = async (name: string) => {
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
     return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
@@ -377,7 +424,7 @@ test('a counterexample from an impossible table says so after it leaves the edit
   await emulateReducedMotion(page);
   await openPage(page, editorAddress('S1: 1 4 4 |\nS2: 1 4 4\nS3: 1 5\ncrash S1\nS3 times out'));
   const note = page.getByText(en.stage.impossibleStart(true));
-  await button(page, en.editor.actions.read).click();
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.read);
   await expect(page).toHaveURL(/#story=own/);
   await expect(note).toBeVisible();
   await button(page, en.pages.story.takeOver).click();
@@ -391,7 +438,7 @@ const WIPED = 'servers 3\nelect S1 by S2\nwipe S2\nS3 times out, only to S2';
 test('a counterexample with a wiped disk says so in Read and after Take over', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, editorAddress(WIPED));
-  await button(page, en.editor.actions.read).click();
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.read);
   await expect(page).toHaveURL(/#story=own/);
   await expect(page.getByText(en.stage.wipedDisk)).toBeVisible();
   await button(page, en.pages.story.takeOver).click();
@@ -407,7 +454,8 @@ test('a copied link opens at the violation, whose caveat a phone shows without s
   await emulateReducedMotion(page);
   await openPage(page, editorAddress(WIPED));
   await button(page, en.pages.story.next).click();
-  await button(page, en.app.header.copy).click();
+  await chooseFromMenu(page, en.editor.actions.share, en.app.header.copy);
+  await expect(page.getByText(en.app.header.copied)).toBeVisible();
   await expect.poll(() => clipboardText(page)).toContain('#example');
   const phone = await context.newPage();
   await phone.setViewportSize({ width: 390, height: 664 });

@@ -35,6 +35,8 @@ test('on a phone, a move becomes a new scenario, and Back returns to the run', a
   await page.setViewportSize({ width: 390, height: 664 });
   await emulateReducedMotion(page);
   await openPage(page, '#example');
+  const showText = () => page.getByRole('button', { name: en.editor.text, exact: true }).click();
+  await showText();
   await editorOf(page).fill(MINE);
   await goTo(page, linkTo(quietRun(), 900));
   const button = page.getByRole('button', { name: label, exact: true });
@@ -46,6 +48,7 @@ test('on a phone, a move becomes a new scenario, and Back returns to the run', a
   const before = await pageState(page);
 
   await button.click();
+  await showText();
   await expect(editorOf(page)).toContainText(`crash S${leader}`);
   await editorOf(page).press('ControlOrMeta+End');
   await editorOf(page).pressSequentially('// Edited');

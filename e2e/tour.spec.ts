@@ -108,7 +108,7 @@ test('it plays by itself, and opens as a text, which can be read @slow', async (
   await page.getByRole('button', { name: en.tour.more }).click();
   await page.getByRole('menuitem', { name: en.tour.makeItYours }).click();
   await expect(page.locator('.cm-activeLine')).toContainText(lineOf('tour/candidate', '>'));
-  await page.getByRole('button', { name: en.editor.actions.read, exact: true }).click();
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.read);
   await expect(sentence(page)).toContainText(lineOf('tour/server', 'opening'));
   await page.keyboard.press('ArrowRight');
   await expect(sentence(page)).toContainText(captionOf('tour/server'));

@@ -104,7 +104,6 @@ for (const [[address, selector]] of Object.values(PAGES).filter((some) => some.l
           en.challenges.forClass.sheet,
           en.teach.download,
           en.lab.export,
-          en.editor.actions.download,
           en.embedBuilder.figure.download,
           en.embedBuilder.files.download,
           en.embedBuilder.withoutScripts,

@@ -288,7 +288,7 @@ export const STEP_QUESTION_TEXTS = lazyTextBundle(
   import.meta.glob<typeof stepQuestionTexts>('./*/scenario-text/step-question.ts', { import: 'stepQuestionTexts' }),
 );
 
-/** The texts of the "Your own example" page. */
+/** The texts of the editor. */
 export type EditorTexts = typeof editorTexts;
 export const EDITOR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof editorTexts>('./*/scenario-text/editor.ts', { import: 'editorTexts' }),

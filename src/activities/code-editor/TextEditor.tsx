@@ -2,13 +2,14 @@
 import { acceptCompletion } from '@codemirror/autocomplete';
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { setDiagnostics } from '@codemirror/lint';
-import { Compartment, type EditorState, type Extension, Transaction } from '@codemirror/state';
+import { Compartment, EditorState, type Extension, Prec, Transaction } from '@codemirror/state';
 import { EditorView, keymap } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
 import { useEffect, useId, useRef } from 'react';
 import { useLatest } from '../../ui/useLatest';
 import { changedRange, coversAll } from './changed-range';
+import { type LineRange, MARKED_LINES, markLines } from './marked-lines';
 
 export interface TextEditorProps {
   readonly label: string;
@@ -22,6 +23,9 @@ export interface TextEditorProps {
   /** Passing a new object moves the cursor to this line, without moving the focus. */
   readonly goTo?: { readonly line: number };
   readonly fault: { readonly line: number; readonly text: string } | null;
+  readonly marked?: LineRange | null;
+  /** Takes the place of the editor's own undo history, for a text that's also edited elsewhere. */
+  readonly history?: Readonly<Record<'undo' | 'redo', (() => void) | null>>;
 }
 
 const EDITOR_THEME = [
@@ -40,7 +44,8 @@ const EDITOR_THEME = [
     HighlightStyle.define([
       { tag: [tags.keyword, tags.controlKeyword], color: 'var(--series-2)', fontWeight: '600' },
       { tag: [tags.string, tags.number, tags.bool, tags.null], color: 'var(--series-3)' },
-      { tag: tags.quote, color: 'var(--series-5)' },
+      { tag: tags.heading, fontWeight: '700' },
+      { tag: tags.quote, fontFamily: 'var(--font-voice)', fontSize: '17px' },
       { tag: tags.comment, color: 'var(--ink-3)' },
     ]),
   ),
@@ -54,9 +59,28 @@ const isAllSelected = ({ doc, selection: { main } }: EditorState) => coversAll(d
 /** Holds the editor's accessible name, which changes with the language while the undo history stays. */
 const NAME = new Compartment();
 
+/** Sends the keys and the browser's commands for Undo and Redo to `travel`, and keeps CodeMirror's history empty. */
+function outsideHistory(travel: (direction: 'undo' | 'redo') => void): Extension {
+  const command = (direction: 'undo' | 'redo') => () => {
+    travel(direction);
+    return true;
+  };
+  const [undo, redo] = [command('undo'), command('redo')];
+  return Prec.high([
+    keymap.of([
+      { key: 'Mod-z', run: undo, shift: redo },
+      { key: 'Mod-y', run: redo },
+    ]),
+    EditorView.domEventHandlers({
+      beforeinput: ({ inputType }) => (inputType === 'historyUndo' ? undo() : inputType === 'historyRedo' && redo()),
+    }),
+    EditorState.transactionExtender.of(() => ({ annotations: Transaction.addToHistory.of(false) })),
+  ]);
+}
+
 /** @param props.language returns the CodeMirror extension for the language, and is called when the editor is created */
 export function TextEditor(props: TextEditorProps & { readonly language: () => Extension }) {
-  const { label, hint, source, goTo, fault } = props;
+  const { label, hint, source, goTo, fault, marked = null } = props;
   const box = useRef<HTMLDivElement>(null);
   const hintId = useId();
   const view = useRef<EditorView | null>(null);
@@ -71,6 +95,8 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
         current.current.language(),
         // Tab accepts a completion. If none is offered, Tab moves the focus out of the editor.
         keymap.of([{ key: 'Tab', run: acceptCompletion }]),
+        current.current.history ? outsideHistory((direction) => current.current.history?.[direction]?.()) : [],
+        MARKED_LINES,
         EDITOR_THEME,
         EditorView.lineWrapping,
         NAME.of([]),
@@ -95,13 +121,25 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
   useEffect(() => {
     const editor = view.current;
     if (editor === null || editor.state.doc.toString() === source) return;
-    editor.dispatch({ changes: changedRange(editor.state.doc.toString(), source), annotations: GIVEN });
+    const changes = editor.state.changes(changedRange(editor.state.doc.toString(), source));
+    editor.dispatch({ changes, selection: editor.state.selection.map(changes, 1), annotations: GIVEN });
   }, [source]);
+  useEffect(() => {
+    view.current?.dispatch({ effects: markLines.of(marked) });
+  }, [marked]);
   useEffect(() => {
     const editor = view.current;
     if (editor === null || goTo === undefined || goTo.line < 1 || goTo.line > editor.state.doc.lines) return;
-    const { to } = editor.state.doc.line(goTo.line);
-    editor.dispatch({ selection: { anchor: to }, annotations: GIVEN });
+    const { from, to } = editor.state.doc.line(goTo.line);
+    const { head } = editor.state.selection.main;
+    // Undo shouldn't take the cursor away from where someone is typing.
+    const isTypingThere = editor.hasFocus && from <= head && head <= to;
+    editor.dispatch({
+      selection: { anchor: isTypingThere ? head : to },
+      scrollIntoView: isTypingThere,
+      annotations: GIVEN,
+    });
+    if (isTypingThere) return;
     // `scrollIntoView` would also scroll a phone's page, away from the picture. Scroll a few times, because line
     // heights are only estimates until the lines are drawn.
     const scroll = (tries: number) =>

@@ -13,11 +13,11 @@ export interface ScenarioEditorProps extends TextEditorProps {
   readonly names: readonly string[];
 }
 
-/** Colors the lines that the audience reads and dims the instructor's notes. The cluster's actions stay plain. */
+/** Sets the lines that the audience reads as prose and dims the instructor's notes. The cluster's actions stay plain. */
 const SCENARIO_LANGUAGE = StreamLanguage.define({
   token(stream) {
     const type = stream.match(/^\s*#/)
-      ? 'keyword'
+      ? 'heading'
       : stream.match(/^\s*(?:\/\/|(?:note|marking) |备注|评分)/)
         ? 'comment'
         : null;

@@ -8,7 +8,7 @@ import {
   printTable,
 } from '../../engine/scenario-text';
 import { completionsOf } from './completions';
-import { placeOfLine, previewOf, stepIndexOfLine, tableAtStep } from './preview';
+import { isOnlyTable, placeOfLine, previewOf, stepIndexOfLine, tableAtStep } from './preview';
 import { withEntryAdded, withEntryTerm, withLeader, withLogCut, withoutUsualTerms, withRow } from './table-edits';
 
 function tableOf(text: string): LogTable {
@@ -121,4 +121,16 @@ test('the cursor finds a wrong option and a second case', () => {
     '1 Two ends.',
     '2 Last.',
   ]);
+});
+
+test.each([
+  ['# Exam\nS1: 1 1\nS2: 1\nS3:', true],
+  ['S1: 1 |, leader\nS2: 1 2, candidate\nS3: 1, down', true],
+  ['with no-op\nS1: 1\nS2: 1\nS3: 1', true],
+  ['servers 3', false],
+  ['S1: 1\nS2: 1\nS3: 1\nS1 times out', false],
+  ['S1: 1\nS2: 1\nS3: 1\n> A caption.', false],
+])('%j is only a table: %s', (text, expected) => {
+  const { preview } = previewOf(text);
+  expect(preview && isOnlyTable(preview.lesson)).toBe(expected);
 });

@@ -73,6 +73,19 @@ export const stepIndexOfLine = (steps: readonly PreviewStep[], line: number): nu
     steps.findLastIndex((step) => firstLineOf(step) <= line),
   );
 
+/** The lines that belong to a step, without the blank lines that follow it. */
+export function linesOfStep({ steps, lesson }: ScenarioPreview, index: number): { first: number; last: number } {
+  const first = Math.max(1, firstLineOf(steps[index]));
+  const next = steps.at(index + 1);
+  const lines = linesOf(lesson.text).slice(0, next && firstLineOf(next) - 1);
+  return { first, last: Math.max(first, lines.findLastIndex((line) => line.trim() !== '') + 1) };
+}
+
+/** Whether a scenario is a table of logs and nothing more, like an exam's. A blank story has no logs to ask about. */
+export const isOnlyTable = ({ scenes }: Lesson): boolean =>
+  scenes.every(({ steps, end, tableAt }) => steps.length === 0 && end === tableAt) &&
+  scenes.some(({ table }) => table.rows.some(({ log }) => log.length > 0));
+
 /**
  * Like `stepIndexOfLine`, but also finds the steps that play after a question's wrong answers or in its follow-up
  * question.

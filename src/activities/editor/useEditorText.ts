@@ -1,4 +1,4 @@
-/** Holds the example's text, which is loaded from the URL or from this device and is then saved to both. */
+/** Holds the editor's text, which is loaded from the URL or from this device and is then saved to both. */
 import { useEffect, useState } from 'react';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Lesson } from '../../engine/scenario-text';
@@ -9,6 +9,7 @@ import { historyState, replaceUrl, updateHistoryState } from '../../store/addres
 import { type EditorLink, editorAddress } from '../../store/route';
 import { useInCurrentLanguage } from '../code-editor/useInCurrentLanguage';
 import { latestText, type SavedText, savedTexts, saveText } from './saved-texts';
+import { afterEdit, afterTravel, EMPTY_HISTORY, type TextHistory } from './text-history';
 
 /** The delay before updating the URL, because browsers won't allow an update on every keystroke. */
 const ADDRESS_DELAY_MS = 150;
@@ -17,7 +18,7 @@ export interface EditorText {
   readonly text: string;
   /** Counts the texts that have been opened, so that the editor's undo history never crosses from one to another. */
   readonly opened: number;
-  /** The step that the example was opened at. */
+  /** The step that the scenario was opened at. */
   readonly stepId?: string;
   /** The copy saved on this device, or null if there is none yet. A new text is first saved when it changes. */
   readonly saved: SavedText | null;
@@ -25,13 +26,21 @@ export interface EditorText {
   readonly isUnreadable: boolean;
   /** Opens another scenario, without overwriting the saved copy of the current one. */
   open(text: string): void;
-  /** An edit that replaces everything starts a new scenario, so the saved one stays. */
-  type(text: string, replacesAll: boolean): void;
+  /**
+   * An edit that replaces everything starts a new scenario, so the saved one stays.
+   *
+   * @param line the line that was selected before the edit, which Undo returns to
+   */
+  type(text: string, replacesAll: boolean, line?: number): void;
   /** Like `type`, but overwrites only the saved text with this key, and saves a copy of any other. Returns the key used. */
   typeInto(key: string | undefined, text: string, replacesAll: boolean): string | undefined;
-  /** Replaces the text after a click, which `undo` can revert. Typing uses the editor's own undo instead. */
-  replace(text: string): void;
-  readonly undo: (() => void) | null;
+  /** Replaces the text after a click. Unlike a keystroke, each click is undone separately. */
+  replace(text: string, line: number): void;
+  /** Whether the latest change was typed. */
+  readonly isTyped: boolean;
+  /** Takes the selected line, and returns the line to select. Null if there's nothing to undo. */
+  readonly undo: ((line: number) => number) | null;
+  readonly redo: ((line: number) => number) | null;
 }
 
 function textIn({ text, run }: EditorLink): string | null {
@@ -47,7 +56,7 @@ const nameInHistoryEntry = (saved: SavedText | null) => updateHistoryState({ tex
 export function useEditorText(link: EditorLink, first: string): EditorText {
   const stateOf = (text: string, opened: number, isUnreadable = false) => {
     const saved = savedTexts().find((one) => one.text === text) ?? null;
-    return { link, opened, saved, isUnreadable, versions: [text] };
+    return { link, opened, saved, isUnreadable, shown: text, history: EMPTY_HISTORY };
   };
   const linked = (opened: number) => {
     const given = textOfHistoryEntry() ?? textIn(link);
@@ -58,20 +67,26 @@ export function useEditorText(link: EditorLink, first: string): EditorText {
   };
   const [state, setState] = useState(() => linked(0));
   if (state.link !== link) setState(linked(state.opened + 1));
-  const { versions } = state;
-  const shown = versions[versions.length - 1];
+  const { shown, history } = state;
   const translated = useInCurrentLanguage(shown, [first]);
   const text = state.saved === null ? translated : shown;
-  const keep = (next: string[], before = state.saved) => {
-    const latest = next[next.length - 1];
-    const isEmpty = before === null && latest.trim() === '';
-    const saved = isEmpty ? null : saveText(latest, before);
+  const keep = (next: string, isSeparate: boolean, nextHistory: TextHistory) => {
+    const before = isSeparate ? null : state.saved;
+    const saved = before === null && next.trim() === '' ? null : saveText(next, before);
     nameInHistoryEntry(saved);
-    setState({ ...state, versions: next, saved, isUnreadable: false });
+    setState({ ...state, shown: next, history: nextHistory, saved, isUnreadable: false });
     return saved?.key;
   };
-  const typeInto = (key: string | undefined, typed: string, replacesAll: boolean) =>
-    keep([typed], key !== state.saved?.key || replacesAll ? null : state.saved);
+  const edit = (next: string, isSeparate: boolean, line: number, typedAt: number | null) =>
+    keep(next, isSeparate, afterEdit(history, { text, line, isSeparate }, typedAt));
+  const travel = (direction: 'undo' | 'redo') => {
+    const goal = history[direction].at(-1);
+    if (goal === undefined) return null;
+    return (line: number) => {
+      keep(goal.text, goal.isSeparate, afterTravel(history, direction, { text, line, isSeparate: goal.isSeparate }));
+      return goal.line;
+    };
+  };
   return {
     ...state,
     text,
@@ -80,10 +95,14 @@ export function useEditorText(link: EditorLink, first: string): EditorText {
       nameInHistoryEntry(next.saved);
       setState({ ...next, stepId: undefined });
     },
-    type: (typed, replacesAll) => void typeInto(state.saved?.key, typed, replacesAll),
-    typeInto,
-    replace: (next) => void keep([...versions.slice(0, -1), text, next]),
-    undo: versions.length < 2 ? null : () => void keep(versions.slice(0, -1)),
+    type: (typed, replacesAll, line = 0) => void edit(typed, replacesAll, line, Date.now()),
+    typeInto: (key, typed, replacesAll) => keep(typed, key !== state.saved?.key || replacesAll, EMPTY_HISTORY),
+    replace: (next, line) => {
+      if (next !== text) edit(next, false, line, null);
+    },
+    isTyped: history.typedAt !== null,
+    undo: travel('undo'),
+    redo: travel('redo'),
   };
 }
 
@@ -91,7 +110,7 @@ export function useEditorText(link: EditorLink, first: string): EditorText {
 export const runFieldOf = ({ scenes: [{ run }] }: Lesson, isForAudience = false): string =>
   `run=${encodeAnyRun(isForAudience ? forAudience(run) : run)}`;
 
-/** The URL hash for an example. A valid text gets the link to its run, which the command-line tools also accept. */
+/** The URL hash for a scenario. A valid text gets the link to its run, which the command-line tools also accept. */
 export function addressOfScenario(text: string, whole: Lesson | null, isForAudience = false): string {
   if (whole === null) return editorAddress(isForAudience ? withoutNoteLines(text, true) : text);
   return `#example&${runFieldOf(whole, isForAudience)}&t=${formatLinkTime(whole.scenes[0].end)}`;

@@ -1,54 +1,70 @@
-/** "Your own example": a scenario's text beside its picture. */
+/** The editor: a scenario's text beside its picture. */
 import '../../activities/code-editor/code-editor.css';
 import './editor.css';
-import { useDeferredValue, useState } from 'react';
+import { useDeferredValue, useMemo, useRef, useState } from 'react';
+import { flushSync } from 'react-dom';
 import { LazyScenarioEditor } from '../../activities/editor/LazyScenarioEditor';
-import { lineOfStep, stepIndexOfLine } from '../../activities/editor/preview';
+import { isOnlyTable, lineOfStep, linesOfStep, stepIndexOfLine } from '../../activities/editor/preview';
 import { ReadingNotes } from '../../activities/editor/StepReading';
-import { latestText, savedTexts, withTitles } from '../../activities/editor/saved-texts';
+import { savedTexts, withTitles } from '../../activities/editor/saved-texts';
 import type { StoryEdit } from '../../activities/editor/story-edits';
 import { type EditorText, useEditorAddress, useEditorText } from '../../activities/editor/useEditorText';
 import { usePreview } from '../../activities/editor/usePreview';
-import { hasPuzzle, withTable } from '../../engine/scenario-text';
+import { hasPuzzle, isImpossibleRow, withTable } from '../../engine/scenario-text';
 import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
+import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import type { EditorLink } from '../../store/route';
-import { Icon, IconButton, MenuButton, menuItem } from '../../ui';
+import { useMayLoseWork } from '../../store/useMayLoseWork';
+import { Button, joinMenus, MenuButton, type MenuItem, menuItem } from '../../ui';
+import { useEventListener } from '../../ui/useEventListener';
 import { useSettled } from '../../ui/useSettled';
 import { usePageTitle } from '../../views/layout/document-hooks';
+import {
+  layoutClassNames,
+  PageLayoutProvider,
+  useMeasuredPageLayout,
+  usePageLayout,
+} from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
-import { PageShell } from '../shell/PageShell';
+import { HeaderFrame } from '../shell/PageHeader';
 import { EditorActions } from './EditorActions';
 import { EditorPicture } from './EditorPicture';
 import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
+import { SyntaxReference } from './SyntaxReference';
 
 /** A text longer than this many characters is too slow to run again after every keystroke. */
 const LONG_TEXT = 4000;
 const TYPING_PAUSE_MS = 300;
+const BLANK_SIZES = [3, 5];
 
 export function EditorPage({ link }: { readonly link: EditorLink }) {
-  const example = useEditorText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
+  const draft = useEditorText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
+  const layout = useMeasuredPageLayout();
   return (
-    <PageShell page="example" className="story-editor">
-      <Example key={example.opened} example={example} />
-    </PageShell>
+    <PageLayoutProvider value={layout}>
+      <div className={`${layoutClassNames(layout, 'learn')} story-editor`}>
+        <Editor key={draft.opened} draft={draft} />
+      </div>
+    </PageLayoutProvider>
   );
 }
 
-function Example({ example }: { readonly example: EditorText }) {
+function Editor({ draft }: { readonly draft: EditorText }) {
+  const { keyName } = useTexts();
   const words = useTexts(EDITOR_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const examples = useTexts(SCENARIO_EXAMPLES);
-  const settled = useSettled(example.text, TYPING_PAUSE_MS);
-  // `undo` is set only after an edit made by clicking, which should show up right away.
-  const isTyping = example.text.length > LONG_TEXT && example.undo === null;
-  const text = useDeferredValue(isTyping ? settled : example.text);
+  const isPhone = usePageLayout().form === 'narrow';
+  const mayLoseWork = useMayLoseWork();
+  const settled = useSettled(draft.text, TYPING_PAUSE_MS);
+  const text = useDeferredValue(draft.isTyped && draft.text.length > LONG_TEXT ? settled : draft.text);
   const { preview, isCurrent, error, fault } = usePreview(text);
-  const { steps } = preview;
+  const { steps, lesson } = preview;
   // `cursor` is the line that the picture should show, and `goal` is the line that the editor should jump to.
   const [cursor, setCursor] = useState(() => {
-    const first = steps.find(({ id }) => id === example.stepId);
+    const first = steps.find(({ id }) => id === draft.stepId);
     return { line: first === undefined ? 0 : lineOfStep(first) };
   });
   const [goal, setGoal] = useState(cursor);
@@ -57,108 +73,135 @@ function Example({ example }: { readonly example: EditorText }) {
     setGoal({ line });
   };
   const index = stepIndexOfLine(steps, cursor.line);
-  const whole = error === null ? preview.lesson : null;
-  useEditorAddress(example.isUnreadable ? null : text, whole);
-  usePageTitle(`${preview.lesson.title || words.title} · Raftarium`);
+  const marked = useMemo(() => (preview.steps.length > 1 ? linesOfStep(preview, index) : null), [preview, index]);
+  const whole = error === null ? lesson : null;
+  useEditorAddress(draft.isUnreadable ? null : text, whole);
+  usePageTitle(`${lesson.title || words.title} · Raftarium`);
+
+  const replace = (next: string) => draft.replace(next, cursor.line);
   const edit = (edited: StoryEdit) => {
-    example.replace(edited.text);
+    replace(edited.text);
     goTo(edited.line);
   };
-  const { undo } = example;
-  const isEditable = isCurrent && text === example.text;
-  const own = () =>
-    withTitles(savedTexts()).map(({ key, title, text: other }) =>
-      menuItem(title, () => example.open(other), { id: key, checked: key === example.saved?.key }),
-    );
-  const manage = menuItem(words.manage, () => navigate('#teach'));
+  const [undo, redo] = [draft.undo, draft.redo].map((travel) => travel && (() => goTo(travel(cursor.line))));
+  useEventListener('document', 'keydown', (event) => {
+    const travel = { 'Ctrl+z': undo, 'Ctrl+Shift+z': redo, 'Ctrl+y': redo }[unclaimedShortcutKey(event) ?? ''];
+    if (travel === undefined || document.querySelector('dialog[open]') !== null) return;
+    event.preventDefault();
+    travel?.();
+  });
+
+  const [isSyntaxOpen, setSyntaxOpen] = useState(false);
+  // The reader's choice lasts until the whole text is replaced, so a pasted table always gets its answers.
+  const [wantsQuestions, setWantsQuestions] = useState<boolean | null>(null);
+  const areQuestionsOpen = wantsQuestions ?? (isOnlyTable(lesson) || (error !== null && isImpossibleRow(error)));
+  const toggleQuestions = () => setWantsQuestions(!areQuestionsOpen);
+  const type = (typed: string, replacesAll: boolean) => {
+    draft.type(typed, replacesAll, cursor.line);
+    if (replacesAll) setWantsQuestions(null);
+  };
+  const [isTextOpen, setTextOpen] = useState(false);
+  const textBox = useRef<HTMLDivElement>(null);
+  const toggleText = () => {
+    // A phone shows its keyboard only if the focus moves during the tap.
+    flushSync(() => {
+      setTextOpen(!isTextOpen);
+      setGoal({ ...cursor });
+    });
+    if (!isTextOpen) textBox.current?.querySelector<HTMLElement>('[role="textbox"]')?.focus();
+  };
+
   const starts = () =>
     Object.values(examples).map((start) =>
-      menuItem(start.slice('# '.length, start.indexOf('\n')), () => example.open(start)),
+      menuItem(start.slice('# '.length, start.indexOf('\n')), () => draft.open(start)),
     );
-  return (
-    <main className="story-editor__main">
-      <div className="story-editor__text column">
-        <div className="wrap">
-          <PageHeading>{words.title}</PageHeading>
-          {undo === null ? null : <IconButton label={words.undo} icon={<Icon name="undo" />} onClick={undo} />}
-          {(example.saved !== null || latestText() !== null) && (
-            <MenuButton label={words.own} items={() => [...own(), { type: 'rule' }, manage]}>
-              {words.own}
-            </MenuButton>
-          )}
-          <MenuButton label={words.examples} items={starts}>
-            {words.examples}
-          </MenuButton>
-        </div>
-        <Outline steps={steps} index={index} onStep={(step) => goTo(lineOfStep(step))} />
-        <LazyScenarioEditor
-          label={words.editor}
-          hint={words.leave}
-          source={example.text}
-          names={steps[index].scene.table.rows.map(({ name }) => name)}
-          fault={fault}
-          onChange={example.type}
-          goTo={goal}
-          onCursor={(line) => setCursor({ line })}
-        />
-        <p className="story-editor__error" role="status">
-          {example.isUnreadable ? words.unreadable : error && errors.error(error)}
-        </p>
-        <ReadingNotes lesson={isCurrent ? preview.lesson : null} />
-        {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}
-        <EditorActions
-          text={example.text}
-          whole={whole}
-          stepId={index === 0 ? null : steps[index].id}
-          onText={example.replace}
-        />
-        <Grammar />
-      </div>
-      <EditorPicture
-        preview={preview}
-        cursor={cursor}
-        fault={error}
-        onUndo={undo}
-        onStep={(step) => goTo(lineOfStep(step))}
-        text={text}
-        onEdit={isEditable ? edit : null}
-        areQuestionsOpen
-        onTable={
-          !isCurrent ? null : (table, scene) => example.replace(withTable(example.text, table, scene) ?? example.text)
-        }
-      />
-    </main>
-  );
-}
-
-function Grammar() {
-  const { grammar } = useTexts(EDITOR_TEXTS);
+  const items = (): MenuItem[] => {
+    const own = withTitles(savedTexts()).map(({ key, title, text: other }) =>
+      menuItem(title, () => draft.open(other), { id: key, checked: key === draft.saved?.key }),
+    );
+    const manage = menuItem(words.manage, () => navigate('#teach'));
+    const forPhone: MenuItem[] = [
+      { type: 'group', id: 'examples', label: words.examples, items: starts() },
+      menuItem(words.ask, toggleQuestions, { checked: areQuestionsOpen, isToggle: true }),
+    ];
+    return [
+      ...BLANK_SIZES.map((size) => menuItem(words.blank.label(size), () => draft.open(`${words.blank.line(size)}\n`))),
+      { type: 'group', id: 'own', label: words.own, items: joinMenus(own, [manage]) },
+      ...(isPhone ? forPhone : []),
+      { type: 'rule' },
+      menuItem(words.undo, () => undo?.(), { disabled: undo === null, keyName: keyName('Ctrl+z') }),
+      menuItem(words.redo, () => redo?.(), { disabled: redo === null, keyName: keyName('Ctrl+Shift+z') }),
+    ];
+  };
   return (
     <>
-      <details className="story-editor__grammar" open>
-        <summary>{grammar.title}</summary>
-        <GrammarLines lines={grammar.lines} />
-        <p className="quiet">{grammar.note}</p>
-      </details>
-      <details className="story-editor__grammar">
-        <summary>{grammar.moreTitle}</summary>
-        <GrammarLines lines={grammar.more} />
-      </details>
-    </>
-  );
-}
-
-function GrammarLines({ lines }: { readonly lines: readonly (readonly string[])[] }) {
-  return (
-    <dl className="definitions">
-      {lines.map(([line, meaning]) => (
-        <div key={line}>
-          <dt>
-            <code translate="no">{line}</code>
-          </dt>
-          <dd>{meaning}</dd>
+      <HeaderFrame page="example">
+        <span className="head__title story-editor__title">
+          {!isPhone && (lesson.title ? `${words.title} / ` : words.title)}
+          {!isPhone && <b>{lesson.title}</b>}
+        </span>
+        {isPhone && (
+          <Button variant="plain" aria-expanded={isTextOpen} onClick={toggleText}>
+            {words.text}
+          </Button>
+        )}
+        <EditorActions
+          text={draft.text}
+          whole={whole}
+          stepId={index === 0 ? null : steps[index].id}
+          onText={replace}
+          items={items}
+        />
+      </HeaderFrame>
+      <main className="story-editor__main">
+        <PageHeading className="unseen">{words.title}</PageHeading>
+        <div ref={textBox} className={`story-editor__text ${isPhone && !isTextOpen ? 'is-closed' : ''}`}>
+          <Outline steps={steps} index={index} onStep={(step) => goTo(lineOfStep(step))} />
+          <LazyScenarioEditor
+            label={words.editor}
+            hint={words.leave}
+            source={draft.text}
+            names={steps[index].scene.table.rows.map(({ name }) => name)}
+            fault={fault}
+            marked={marked}
+            history={{ undo, redo }}
+            onChange={type}
+            goTo={goal}
+            onCursor={(line) => setCursor({ line })}
+          />
+          <p className="story-editor__error" role="status">
+            {draft.isUnreadable ? words.unreadable : error && errors.error(error)}
+          </p>
+          <ReadingNotes lesson={isCurrent ? lesson : null} />
+          {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}
+          {mayLoseWork && draft.saved !== null && <p className="story-editor__notes quiet">{words.actions.storage}</p>}
+          <div className="story-editor__help">
+            <Button variant="plain" aria-expanded={isSyntaxOpen} onClick={() => setSyntaxOpen(!isSyntaxOpen)}>
+              {words.syntax}
+            </Button>
+            <MenuButton hideArrow className="button button--plain" label={words.examples} items={starts}>
+              {words.examples}
+            </MenuButton>
+            <Button variant="plain" aria-expanded={areQuestionsOpen} onClick={toggleQuestions}>
+              {words.ask}
+            </Button>
+          </div>
+          {isSyntaxOpen && <SyntaxReference />}
         </div>
-      ))}
-    </dl>
+        <div className="story-editor__view">
+          <EditorPicture
+            preview={preview}
+            cursor={cursor}
+            fault={error}
+            onUndo={undo}
+            onStep={(step) => goTo(lineOfStep(step))}
+            text={text}
+            onEdit={isCurrent && text === draft.text ? edit : null}
+            areQuestionsOpen={areQuestionsOpen}
+            onTable={!isCurrent ? null : (table, scene) => replace(withTable(draft.text, table, scene) ?? draft.text)}
+          />
+        </div>
+      </main>
+    </>
   );
 }

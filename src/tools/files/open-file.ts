@@ -80,7 +80,7 @@ async function isScenario(text: string): Promise<boolean> {
   return (await import('../../engine/scenario-text').catch(() => null))?.beginsAsScenario(text) === true;
 }
 
-/** Opens "Your own example" if the text is a scenario. Returns whether it is. */
+/** Opens the editor if the text is a scenario. Returns whether it is. */
 export async function openScenario(text: string): Promise<boolean> {
   const isOne = await isScenario(text);
   if (isOne) navigate(editorAddress(text));

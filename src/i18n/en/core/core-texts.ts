@@ -22,7 +22,7 @@ export const pageTexts = {
   questions: 'FAQ',
   embed: 'Embed',
   summary: 'Raft on one page',
-  example: 'Your own example',
+  example: 'Editor',
   write: 'Code it',
   teach: 'Teach',
   menu: 'Menu',

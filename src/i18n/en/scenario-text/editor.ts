@@ -1,4 +1,4 @@
-/** The "Your own example" page: the editor, the clickable table, and the labels around the three questions. */
+/** The editor: its menus, the clickable table, and the labels around the three questions. */
 import type { EntryId } from '../../../engine/log-questions';
 import { listOf } from './scenario-errors';
 import { stepReadingTexts } from './step-reading';
@@ -9,17 +9,25 @@ const named = (entries: readonly EntryId[]) =>
     : listOf(entries.map(({ index, term }) => `entry ${index} from term ${term}`));
 
 export const editorTexts = {
-  title: 'Your own example',
+  title: 'Editor',
   editor: 'Scenario text',
-  leave: 'Press Tab to accept a suggestion, or to leave the editor if there isn’t one.',
+  leave: 'Press Tab to accept a suggestion, or to leave the text if there isn’t one.',
+  text: 'Text',
+  syntax: 'Syntax',
   examples: 'Examples',
+  ask: 'Ask about these logs',
+  blank: {
+    label: (servers: number) => `New scenario with ${servers} servers`,
+    line: (servers: number) => `servers ${servers}`,
+  },
   own: 'My scenarios',
   manage: 'See all on the Teach page',
   outline: 'Parts',
   skip: { label: 'Skip this step', hint: 'The step is hidden, but its actions still run.', line: 'skip' },
   undo: 'Undo',
+  redo: 'Redo',
   unreadable: 'This link is broken or doesn’t contain a scenario. Check that you copied all of it.',
-  backToExample: 'Back to your example',
+  backToExample: 'Back to your scenario',
   reading: stepReadingTexts,
   actions: {
     read: 'Read',
@@ -27,12 +35,14 @@ export const editorTexts = {
     translate: 'Insert labels for translation',
     download: 'Download',
     present: 'Present',
-    save: 'Save',
-    more: 'More',
+    share: 'Share',
+    save: 'Save as a file',
+    menu: 'Menu',
     lecture: 'Add to a lecture',
     embed: 'Embed',
     class: 'Hold a class',
-    storage: 'Your work is stored only in this browser, which may delete it. Choose Save to keep it as a file.',
+    storage:
+      'Your work is stored only in this browser, which may delete it. To keep it, save it as a file from the menu.',
     notCopied: 'The link couldn’t be copied. You can copy it from the address bar.',
   },
   table: {

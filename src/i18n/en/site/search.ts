@@ -149,9 +149,9 @@ export const siteSearchTexts = {
       also: 'handout, handouts, print, slides, exercises, worksheet, teaching, instructor, lecturer, class',
     },
     example: {
-      title: 'Your own example',
-      text: 'Enter a table of logs to see whether it’s possible, who can win an election, and which entries are safe.',
-      also: 'is this log configuration possible, log table, exercise, exam, scenario, type logs, whiteboard, .raft',
+      title: 'Editor',
+      text: 'Act out and caption a scenario, or enter a table of logs to see who can win and which entries are safe.',
+      also: 'is this log configuration possible, log table, exercise, exam, scenario, your own example, type logs, whiteboard, .raft',
     },
     'practice&kind=code': {
       title: 'Write a rule of Raft',

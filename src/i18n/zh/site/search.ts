@@ -131,9 +131,9 @@ export const siteSearchTexts: typeof en = {
       also: '讲义, 打印, 幻灯片, 习题, 练习, 教学, 老师, 上课',
     },
     example: {
-      title: '你自己的例子',
-      text: '输入一张日志表：可能发生吗，谁能当选，哪些条目安全？',
-      also: '这种日志可能出现吗, 日志表, 习题, 考题, 场景, 输入日志, .raft',
+      title: '编辑器',
+      text: '编排场景并配上说明，或者输入一张日志表：可能发生吗，谁能当选，哪些条目安全？',
+      also: '这种日志可能出现吗, 日志表, 习题, 考题, 场景, 自己的例子, 输入日志, .raft',
     },
     'practice&kind=code': {
       title: '自己写一条 Raft 规则',

@@ -1,0 +1,37 @@
+/** The editor's one undo history, for typing and for edits made in the picture. */
+
+/** Keystrokes that are less than this far apart are undone together. */
+const TYPING_BURST_MS = 500;
+const MAX_VERSIONS = 500;
+
+/** A text that Undo or Redo returns to. */
+export interface Version {
+  readonly text: string;
+  /** The line that was selected in it. */
+  readonly line: number;
+  /** Whether the edit that led away from it replaced everything, which makes it a separate scenario. */
+  readonly isSeparate: boolean;
+}
+
+export interface TextHistory {
+  /** Both lists end with the version that's nearest to the current text. */
+  readonly undo: readonly Version[];
+  readonly redo: readonly Version[];
+  /** When the current text was typed, or null if it came from anything else. */
+  readonly typedAt: number | null;
+}
+
+export const EMPTY_HISTORY: TextHistory = { undo: [], redo: [], typedAt: null };
+
+export function afterEdit(history: TextHistory, before: Version, typedAt: number | null): TextHistory {
+  const isSameBurst = typedAt !== null && history.typedAt !== null && typedAt - history.typedAt < TYPING_BURST_MS;
+  const undo = isSameBurst && !before.isSeparate ? history.undo : [...history.undo, before].slice(-MAX_VERSIONS);
+  return { undo, redo: [], typedAt };
+}
+
+/** The history once the nearest version in this direction has taken the place of `left`. */
+export const afterTravel = (history: TextHistory, direction: 'undo' | 'redo', left: Version): TextHistory => ({
+  undo: direction === 'undo' ? history.undo.slice(0, -1) : [...history.undo, left],
+  redo: direction === 'redo' ? history.redo.slice(0, -1) : [...history.redo, left],
+  typedAt: null,
+});
