@@ -55,7 +55,8 @@ export function ClientPanel() {
   };
   // The field may hold a whole operation, or only a key.
   const read = () => readByHand(store, server, mode, (parseOperation(`${text}?`) ?? parseOperation(text))?.key);
-  if (!useUiCommand('write', null).enabled) return <p>{texts.noClients}</p>;
+  const hasClients = useFrameSelector(useCallback((frame: Frame) => frame.clients.length > 0, []));
+  if (!hasClients) return <p>{texts.noClients}</p>;
   return (
     <section className="panel-stack" aria-label={regions.client}>
       <ClientChoice />
