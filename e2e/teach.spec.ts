@@ -64,6 +64,8 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await page.locator('.cm-content').focus();
   await page.keyboard.type('XY');
   await page.reload();
+  // The editor draws only the lines near the visible ones.
+  await page.locator('.cm-scroller').evaluate((box) => box.scrollBy(0, box.clientHeight));
   await expect(page.locator('.cm-content')).toContainText('XY');
   await button(page, en.editor.examples).click();
   await page.getByRole('menuitem').first().click();
