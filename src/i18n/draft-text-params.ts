@@ -18,6 +18,9 @@ interface StepFacts {
   stillLeads: { readonly servers: readonly ServerId[] };
   /** A candidate that has been given `votes` votes, including its own, or null if the picture no longer shows them. */
   running: { readonly server: ServerId; readonly term: Term; readonly votes: number | null; readonly all: number };
+  /** The script drops the replies to this server, or its answer to the client. */
+  lost: { readonly server: ServerId; readonly what: 'replies' | 'answer' };
+  retried: { readonly server: ServerId };
   unelected: { readonly server: ServerId };
   /** A leader steps down without learning of a new term. */
   resigned: { readonly server: ServerId };

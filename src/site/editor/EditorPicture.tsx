@@ -1,50 +1,38 @@
-/** The scenario editor's preview, with its steps, an editable log table, and three questions about the logs shown. */
-
-import { useEffect, useLayoutEffect, useMemo, useRef, useState, useSyncExternalStore } from 'react';
-import { LogQuestions } from '../../activities/editor/LogQuestions';
-import {
-  type PreviewStep,
-  placeOfLine,
-  previewOf,
-  type ScenarioPreview,
-  tableAtStep,
-} from '../../activities/editor/preview';
+/** The editor's picture, where a story is acted out and captioned, and where its logs can be edited and analyzed. */
+import './picture.css';
+import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { flushSync } from 'react-dom';
+import { type PreviewStep, placeOfLine, previewOf, type ScenarioPreview } from '../../activities/editor/preview';
 import { StepReading } from '../../activities/editor/StepReading';
 import type { StoryEdit } from '../../activities/editor/story-edits';
-import { impossibilityIn, useLogAnswers, useStoryAnswers } from '../../activities/editor/useLogAnswers';
+import { impossibilityIn } from '../../activities/editor/useLogAnswers';
 import { useTableEditor } from '../../activities/editor/useTableEditor';
-import { hasCutLink } from '../../engine/log-questions';
-import {
-  continueRun,
-  isImpossibleRow,
-  type LogTable,
-  type ScenarioButton,
-  type ScenarioError,
-} from '../../engine/scenario-text';
+import type { ServerId } from '../../engine/cluster-model';
+import { continueRun, type LogTable, type ScenarioButton, type ScenarioError } from '../../engine/scenario-text';
 import { handOver } from '../../engine/sim';
-import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
-import { ANSWER_TEXTS, EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
-import { SentenceText } from '../../steps/SentenceText';
+import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { StepQuestion } from '../../steps/StepQuestion';
 import { narratedStepIndex, plainSentence } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
-import { traceOfStep } from '../../steps/step-stage';
 import { sequelOf } from '../../steps/turns';
 import { useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { storePlayback } from '../../store/playback/store-playback';
-import { Button, Icon, onSingleClick } from '../../ui';
-import { announceChangesRef } from '../../ui/announcer';
+import { Button, Icon, Menu } from '../../ui';
 import { useEventListener } from '../../ui/useEventListener';
 import { useLatest } from '../../ui/useLatest';
+import { HandOverlay } from '../../views/by-hand/HandOverlay';
 import { LiveStage } from '../../views/LiveStage';
 import { RunCaveat } from '../../views/RunCaveat';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
 import { useSandboxContext } from '../../views/useSandboxContext';
+import { EditableCaption } from './EditableCaption';
 import { Happenings } from './Happenings';
-import { useEditorBoard } from './useEditorBoard';
+import { OutdatedAnswers, StepAnswers, useStepAnswers } from './StepAnswers';
+import { StoryControls, serverItemsOf } from './StoryControls';
+import { useStoryEditing } from './useStoryEditing';
 
 interface EditorPictureProps {
   readonly preview: ScenarioPreview;
@@ -73,22 +61,27 @@ interface Detour extends ScenarioPreview {
   readonly from: ScenarioPreview;
 }
 
-export function EditorPicture({ preview, cursor, onTable, text, onEdit, onStep, onUndo, fault }: EditorPictureProps) {
+export function EditorPicture({ cursor, onEdit, onStep, ...props }: EditorPictureProps) {
+  const { preview } = props;
   const store = useAppStore();
   const [taken, setDetour] = useState<Detour | null>(null);
   const detour = taken?.from === preview ? taken : null;
   const [player, setPlayer] = useState<StepPlayer<PreviewStep> | null>(null);
   const played = useRef<ScenarioPreview | null>(null);
   const latest = useLatest(cursor);
+  /** The text that a move has just produced. Its step is played instead of only shown. */
+  const moved = useRef<string | null>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the cursor alone needs no new player.
   useLayoutEffect(() => {
     const { steps } = detour ?? preview;
     const { index: first, turn } = placeOfLine(steps, detour === null ? cursor.line : 0);
-    const next = createStepPlayer(storePlayback(store), steps, { first });
+    const plays = detour === null && moved.current === props.text && first > 0;
+    moved.current = null;
+    const next = createStepPlayer(storePlayback(store), steps, { first: first - Number(plays) });
     if (turn !== undefined) next.goTo(first, turn);
     played.current = detour ?? preview;
     setPlayer(next);
-    if (detour !== null) next.next();
+    if (detour !== null || plays) next.next();
     return next.dispose;
   }, [store, preview, detour]);
   // biome-ignore lint/correctness/useExhaustiveDependencies: only a move of the cursor moves the picture.
@@ -106,15 +99,14 @@ export function EditorPicture({ preview, cursor, onTable, text, onEdit, onStep, 
   if (player === null) return <div className="story-editor__picture column" />;
   return (
     <Steps
+      {...props}
       player={player}
-      preview={preview}
       detour={detour}
-      fault={fault}
-      onTable={detour === null ? onTable : null}
-      onLines={onEdit && ((lines) => onEdit({ text: [text.trimEnd(), ...lines].join('\n'), line: text.length }))}
-      onSkip={null}
-      onLeave={detour === null ? onUndo : () => setDetour(null)}
-      onDetour={(next) => setDetour({ ...next, from: preview })}
+      onEdit={(edit, isMove) => {
+        if (isMove) moved.current = edit.text;
+        onEdit?.(edit);
+      }}
+      onDetour={(next) => setDetour(next && { ...next, from: preview })}
     />
   );
 }
@@ -124,20 +116,19 @@ function tellsLine({ steps, written, position }: StepPlayer<PreviewStep>, line: 
   return index === narratedStepIndex(position()) && step.line === steps[index].line;
 }
 
-interface StepsProps extends Pick<EditorPictureProps, 'preview' | 'onTable' | 'fault'> {
-  readonly onLines: ((lines: readonly string[]) => void) | null;
-  readonly onSkip: ((line: number) => void) | null;
+interface StepsProps extends Omit<EditorPictureProps, 'cursor' | 'onStep' | 'onEdit'> {
   readonly player: StepPlayer<PreviewStep>;
   readonly detour: Detour | null;
-  /** Ends the detour, or else undoes the last edit. Going back from the first step also calls it. */
-  readonly onLeave: (() => void) | null;
-  readonly onDetour: (detour: ScenarioPreview) => void;
+  readonly onEdit: (edit: StoryEdit, isMove?: boolean) => void;
+  /** Starts a detour, or ends it. */
+  readonly onDetour: (detour: ScenarioPreview | null) => void;
 }
 
-function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLeave, onDetour }: StepsProps) {
-  const { story } = useTexts().pages;
+function Steps(props: StepsProps) {
+  const { player, preview, text, detour, fault, onTable, onEdit, onUndo, onDetour } = props;
+  const texts = useTexts();
+  const { story } = texts.pages;
   const words = useTexts(EDITOR_TEXTS);
-  const answers = useTexts(ANSWER_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
   const { steps } = player;
@@ -149,17 +140,13 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const isAtTable = step.time === scenario.tableAt && position.goal === null && sequel !== 'takeBack';
   const isLast = position.index === steps.length - 1 && position.goal === null && sequel === null;
 
-  const opening = preview.steps.find(({ scene }) => scene === scenario) ?? preview.steps[0];
-  const typed = useMemo(() => tableAtStep(opening), [opening]);
-  const asked = useMemo(() => tableAtStep(step), [step]);
-  const isCut = useMemo(() => hasCutLink(frameAt(traceOfStep(step), step.time)), [step]);
-  const typedSearch = useLogAnswers(typeof typed === 'string' ? null : typed);
-  const later = typeof asked === 'string' || asked === typed ? null : asked;
-  const laterSearch = useStoryAnswers(later, step.run, step.time, typedSearch);
-  const search = asked === typed ? typedSearch : laterSearch;
+  const [isAskedWhy, setAskedWhy] = useState(false);
+  const areQuestionsOpen = props.areQuestionsOpen || isAskedWhy;
+  const answers = useStepAnswers(preview, step, areQuestionsOpen);
+  const { search } = answers;
   // If an error leaves the text with no preview of its own, hide the answers, which describe an earlier version.
   const isOutdated = onTable === null && detour === null;
-  const impossible = isOutdated ? null : impossibilityIn(typedSearch);
+  const impossible = isOutdated ? null : answers.impossible;
   /** What the reader pointed at, or the error from a failed action, along with the step where it happened. */
   const [note, setNote] = useState<{ step: PreviewStep; subject?: StepSubject; error?: ScenarioError } | null>(null);
   const { subject: pointed, error } =
@@ -167,23 +154,36 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const [revealed, setRevealed] = useState<PreviewStep | null>(null);
   const isAsking = step.question !== undefined && revealed !== step;
   const marked =
-    isAtTable && asked === typed && !isAsking && impossible !== null ? { cells: impossible.cells } : undefined;
+    isAtTable && answers.isTyped && !isAsking && impossible !== null ? { cells: impossible.cells } : undefined;
   const subject = pointed ?? marked;
-  const fates = search?.phase === 'done' && !isOutdated && !isAsking ? search.answers.entries : [];
+  const fates = areQuestionsOpen && search?.phase === 'done' && !isOutdated && !isAsking ? search.answers.entries : [];
   const safe = fates.filter(({ fate }) => fate === 'safe');
 
-  const board = useEditorBoard({
-    lesson,
-    step,
-    isAtTable,
-    onLines: isLast ? onLines : null,
-    onRefused: (problem) => setNote({ step, error: problem }),
+  // For one render after an edit, the player still has the old text's steps.
+  const shown = preview.steps.find((one) => one === steps[narratedIndex]);
+  const current = shown ?? (player.written === preview.steps ? null : preview.steps[narratedIndex]);
+  const editing = useStoryEditing({
+    text,
+    preview,
+    step: (detour === null && !isOutdated && current) || null,
+    fault,
+    onEdit: (edit, isMove) => {
+      setSelected(null);
+      onEdit(edit, isMove);
+    },
+    onRefused: (problem) => setNote({ step: steps[narratedIndex], error: problem }),
   });
+  const [chosen, setSelected] = useState<ServerId | null>(null);
+  const selected = chosen !== null && chosen <= (editing?.frame.servers.length ?? 0) ? chosen : null;
+  const [menu, setMenu] = useState<{ readonly id: ServerId; readonly anchor: DOMRect } | null>(null);
+  const editsTable = isAtTable && onTable !== null && detour === null;
   const editor = useTableEditor(
-    isAtTable && onTable !== null ? scenario.table : null,
+    editsTable ? scenario.table : null,
     (table) => onTable?.(table, lesson.scenes.indexOf(scenario)),
-    { movesOf: board.itemsOf },
+    { movesOf: (id) => serverItemsOf(editing, id, texts) },
   );
+  const makeMove = editing?.makeMove;
+  const longest = Math.max(0, ...(editing?.frame.servers ?? []).map(({ log }) => log.index));
   const takeOver = useTakeOver(steps[steps.length - 1]);
   const offersTakeOver = isLast && !step.hasNoCluster;
   // Next skips a later scene's initial log table, which isn't a lesson step. The editor's cursor can still select it.
@@ -192,7 +192,7 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const back = () =>
     narratedIndex > 1 && steps[narratedIndex - 1].isTable
       ? player.goTo(narratedIndex - 2)
-      : player.back() || onLeave?.();
+      : player.back() || onDetour(null);
   useEventListener('document', 'keydown', (event) => {
     const action = { PageDown: next, ArrowRight: next, PageUp: back, ArrowLeft: back }[
       unclaimedShortcutKey(event) ?? ''
@@ -205,11 +205,12 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
   const box = useRef<HTMLDivElement>(null);
   const answersBox = useRef<HTMLElement>(null);
   const showAnswers = () => {
+    flushSync(() => setAskedWhy(true));
     answersBox.current?.scrollIntoView();
     answersBox.current?.focus();
   };
-  const play = (text: string) => {
-    const proof = previewOf(text);
+  const play = (story: string) => {
+    const proof = previewOf(story);
     if (proof.error !== null) return setNote({ step, error: proof.error });
     if (proof.preview !== null) onDetour(proof.preview);
     box.current?.focus();
@@ -230,90 +231,91 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
     onDetour({ lesson, steps: [{ ...step, run }, after] });
   };
   const { sentence } = steps[narratedIndex];
-  const line = preview.steps[narratedIndex]?.line ?? null;
+  const isPlain = !isOutdated && !isAsking && detour === null;
+  const hint =
+    editsTable && longest > 0 ? words.table.hint : makeMove && steps.length < 3 ? texts.app.byHand.hint : null;
   return (
     <div
       className="story-editor__picture column"
       style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ run }) => run.config.servers)) }}
     >
-      <div ref={box} className="story-editor__said stack" tabIndex={-1}>
-        {detour === null ? null : (
-          <div className="wrap">
-            <Button icon={<Icon name="undo" />} onClick={() => onLeave?.()}>
-              {words.backToExample}
-            </Button>
-            <b>{scenario.title}</b>
-          </div>
-        )}
-        <p className="story-editor__sentence" ref={announceChangesRef} lang={lesson.language ?? undefined}>
-          <SentenceText sentence={sentence} target="_blank" />
-        </p>
-        <StepQuestion player={player} />
-      </div>
+      {detour === null ? null : (
+        <div className="wrap">
+          <Button icon={<Icon name="undo" />} onClick={() => onDetour(null)}>
+            {words.backToExample}
+          </Button>
+          <b>{scenario.title}</b>
+        </div>
+      )}
       {!step.hasNoCluster && (
         <div className="story-editor__stage">
           <LiveStage
             player={player}
             view={{
               findings: { safe },
-              ...board.view,
+              ...(makeMove && !editsTable && { entries: longest + 1 }),
               ...(subject && { subject }),
               ...(steps.length === 1 && { without: ['tallies'] }),
             }}
-            selection={null}
-            onSelect={undefined}
+            selection={selected === null ? null : { type: 'server', id: selected }}
+            onSelect={
+              makeMove && !editsTable
+                ? (target) => setSelected(target?.type === 'server' ? target.id : null)
+                : undefined
+            }
+            onMenu={(target, anchor) => target.type === 'server' && makeMove && setMenu({ id: target.id, anchor })}
+            onDragCut={makeMove && ((groups) => makeMove([{ type: 'partition', groups }]))}
             overlay={(layout, columns, marks) => (
               <>
                 {editor.overlay(layout, columns)}
-                {board.overlay(layout, columns, marks)}
+                {editing && makeMove && (
+                  <HandOverlay
+                    {...{ layout, columns, marks, selected }}
+                    trace={editing.trace}
+                    frame={editing.frame}
+                    onMove={makeMove}
+                    onDragStart={player.finish}
+                    offers={(type) => type === 'talk' || !editsTable}
+                  />
+                )}
               </>
             )}
           />
         </div>
       )}
       {editor.menu}
-      <div className="wrap">
-        {steps.length === 1 ? null : (
-          <Button icon={<Icon name="previous" />} disabled={narratedIndex === 0} onClick={back}>
-            {story.back}
-          </Button>
-        )}
-        <Button
-          variant={steps.length === 1 ? 'outline' : 'primary'}
-          icon={<Icon name={offersTakeOver ? 'hand' : 'next'} />}
-          disabled={isLast && !offersTakeOver}
-          onClick={isLast ? takeOver : next}
-        >
-          {offersTakeOver ? story.takeOver : story.next}
-        </Button>
-        {steps.length === 1 ? null : (
-          <span className="quiet">
-            {steps[narratedIndex].isTable
-              ? words.table.name
-              : story.step(countUpTo(narratedIndex + 1), countUpTo(steps.length))}
-          </span>
-        )}
-        {onSkip !== null &&
-          line !== null &&
-          line === player.written[narratedIndex].line &&
-          countUpTo(steps.length) > 1 && (
-            <Button variant="plain" title={words.skip.hint} onClick={onSingleClick(() => onSkip(line))}>
-              {words.skip.label}
-            </Button>
-          )}
-        {(isLast ? scenario.buttons : []).map((button) => (
-          <Button key={button.line} onClick={() => carryOut(button)}>
-            {button.label}
-          </Button>
-        ))}
-        <span className={board.words ? 'story-editor__hint' : 'story-editor__hint quiet'} aria-live="polite">
-          {!step.hasNoCluster && (board.words ?? (isAtTable && onTable !== null ? words.table.hint : board.hint))}
-        </span>
+      {menu && (
+        <Menu
+          titled
+          label={editing?.frame.servers[menu.id - 1]?.name ?? ''}
+          anchor={menu.anchor}
+          items={serverItemsOf(editing, menu.id, texts)}
+          onClose={() => setMenu(null)}
+        />
+      )}
+      <div ref={box} className="story-editor__said stack" tabIndex={-1}>
+        <EditableCaption
+          key={current?.line}
+          sentence={sentence}
+          language={lesson.language ?? undefined}
+          caption={editing?.caption}
+        />
+        <StepQuestion player={player} />
       </div>
       <div className="story-editor__notices" role="status">
         {isAsking ? null : <CurrentViolationBadge brief />}
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
-        {isOutdated || isAsking || detour !== null ? null : (
+        {fault !== null && !isOutdated && detour === null && (
+          <p>
+            {editing?.hasFault ? words.step.fails(errors.problem(fault)) : words.step.failsLater}{' '}
+            {!editing?.hasFault && (
+              <button type="button" onClick={() => player.goTo(steps.length - 1)}>
+                {words.step.show}
+              </button>
+            )}
+          </p>
+        )}
+        {isPlain && (
           <RunCaveat
             className="story-editor__caveat"
             step={{ hasImpossibleStart: impossible !== null || scenario.hasImpossibleStart }}
@@ -326,34 +328,58 @@ function Steps({ player, preview, detour, fault, onTable, onLines, onSkip, onLea
           </RunCaveat>
         )}
       </div>
-      {isOutdated || isAsking || detour !== null ? null : <StepReading step={steps[narratedIndex]} />}
-      {isOutdated || isAsking ? null : <Happenings step={step} />}
-      <section ref={answersBox} tabIndex={-1} className="story-editor__answers" aria-label={words.answers.title}>
-        {isOutdated ? (
-          <div className="stack">
-            {fault !== null && isImpossibleRow(fault) ? (
-              <p>
-                <b>{answers.questions.possible}</b> {answers.impossibleRow(errors.problem(fault))}
-              </p>
-            ) : null}
-            <p className="quiet">{words.answers.outdated}</p>
-          </div>
-        ) : step.hasNoCluster ? null : typeof asked === 'string' ? (
-          <p className="quiet">{answers.notApplicable[asked]}</p>
-        ) : isAsking ? (
-          <Button onClick={() => setRevealed(step)}>{words.answers.reveal}</Button>
-        ) : search === null ? null : (
-          <div className="stack">
-            {isCut ? <p>{answers.cutsIgnored}</p> : null}
-            <LogQuestions
-              table={asked}
-              search={search}
-              onPoint={(next) => setNote({ step, subject: next })}
-              onPlay={play}
-            />
-          </div>
+      {editing && <StoryControls editing={editing} selected={selected} hasCluster={!step.hasNoCluster} />}
+      <div className="story-editor__steps wrap">
+        {steps.length === 1 ? null : (
+          <>
+            <Button variant="plain" icon={<Icon name="previous" />} disabled={narratedIndex === 0} onClick={back}>
+              {story.back}
+            </Button>
+            <span className="quiet">
+              {steps[narratedIndex].isTable
+                ? words.table.name
+                : story.step(countUpTo(narratedIndex + 1), countUpTo(steps.length))}
+            </span>
+          </>
         )}
-      </section>
+        <Button
+          variant="plain"
+          icon={<Icon name={offersTakeOver ? 'hand' : 'next'} />}
+          disabled={isLast && !offersTakeOver}
+          onClick={isLast ? takeOver : next}
+        >
+          {offersTakeOver ? story.takeOver : story.next}
+        </Button>
+        {(isLast ? scenario.buttons : []).map((button) => (
+          <Button key={button.line} onClick={() => carryOut(button)}>
+            {button.label}
+          </Button>
+        ))}
+        {detour === null && (
+          <Button variant="plain" disabled={onUndo === null} onClick={() => onUndo?.()}>
+            {words.undo}
+          </Button>
+        )}
+      </div>
+      {hint && !step.hasNoCluster && <p className="story-editor__hint quiet">{hint}</p>}
+      {areQuestionsOpen && (
+        <section
+          ref={answersBox}
+          tabIndex={-1}
+          className="story-editor__answers stack"
+          aria-label={words.answers.title}
+        >
+          {isOutdated ? (
+            <OutdatedAnswers fault={fault} />
+          ) : step.hasNoCluster ? null : isAsking && typeof answers.asked !== 'string' ? (
+            <Button onClick={() => setRevealed(step)}>{words.answers.reveal}</Button>
+          ) : (
+            <StepAnswers {...answers} step={step} onPoint={(next) => setNote({ step, subject: next })} onPlay={play} />
+          )}
+          {isPlain && <StepReading step={steps[narratedIndex]} />}
+          {isOutdated || isAsking ? null : <Happenings step={step} />}
+        </section>
+      )}
     </div>
   );
 }

@@ -217,6 +217,20 @@ function running(frame: Frame, { id, term, configuration }: ServerView): Summary
   return { type: 'running', server: id, term, votes, all: configuration.voters.length };
 }
 
+/** Says so if the script cut the step short, by dropping every reply to a server or its answer to the client. */
+function cutShort({ events }: Step): SummaryPart[] {
+  const dropped = events.flatMap((one) =>
+    one.events.flatMap((event) => (event.type === 'lose' && one.action?.type === 'drop' ? event.flight.packet : [])),
+  );
+  const arrived = events.flatMap(({ kind, flight }) => (kind === 'deliver' && flight ? flight.packet : []));
+  const answer = dropped.find(({ type }) => type === 'ClientResponse');
+  if (answer && arrived.every(({ type }) => type !== answer.type))
+    return [{ type: 'lost', server: answer.from, what: 'answer' }];
+  const isReply = ({ type }: { readonly type: string }) => type.endsWith('Response') && type !== 'ClientResponse';
+  const reply = dropped.find(isReply);
+  return reply && !arrived.some(isReply) ? [{ type: 'lost', server: reply.to, what: 'replies' }] : [];
+}
+
 function steppingDown({ frame, events }: Step): SummaryPart[] {
   const last = events.findLast((one) => one.action === null && leaderSteppedDown(one));
   if (!last?.server || !last.after || !last.before || frame.servers[last.server - 1].role === 'leader') return [];
@@ -275,7 +289,15 @@ export function summaryOfStep(
   const outcome = outcomes.find((parts) => parts.length > 0) ?? [];
   const standing = withoutOneLeader(trace, frame);
   const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
-  const parts = [...moves, ...(outcome.length === 0 && isStalled ? [standing] : outcome)];
+  const retries = step.events.flatMap(({ action }) =>
+    action?.type === 'retryRequest' ? ({ type: 'retried', server: action.to } as const) : [],
+  );
+  const parts = [
+    ...moves,
+    ...retries.slice(-1),
+    ...(outcome.length === 0 && isStalled ? [standing] : outcome),
+    ...cutShort(step),
+  ];
   const fallback = standing ?? stateOf(frame);
   return (parts.length > 0 ? parts : [fallback]).map((part) =>
     part.type === 'cutOff' || part.type === 'brokenLink' ? namingSites(frame, part) : part,

@@ -60,6 +60,16 @@ const STEP_FACTS: {
       past.now.options.off.length > 0 ||
       [...votesIn(past, term).values()].filter((id) => id === server).length === votes,
   }),
+  lost: ({ server, what }, { during }) => {
+    const isIt = ({ type, from, to }: { type: string; from: number; to: number }) =>
+      what === 'answer'
+        ? type === 'ClientResponse' && from === server
+        : /(?<!Client)Response$/.test(type) && to === server;
+    return { 'none arrived': !during.some(({ kind, flight }) => kind === 'deliver' && flight && isIt(flight.packet)) };
+  },
+  retried: ({ server }, { during }) => ({
+    'the client retried there': during.some(({ action }) => action?.type === 'retryRequest' && action.to === server),
+  }),
   unelected: ({ server }, { during }) => ({
     'it asked': during.flatMap(sentIn).some(({ type, from }) => from === server && /Vote$/.test(type)),
     'it didn’t win': !during.some((one) => isWin(one) && one.server === server),

@@ -30,6 +30,9 @@ const facts: StepFactTexts = {
     `${servers(ids)} still ${ids.length === 1 ? 'thinks it’s the leader' : 'think they’re leaders'}.`,
   running: ({ server: id, term, votes, all }) =>
     `${server(id)} is a candidate in term ${term}${votes === null ? '' : `, with ${votes === 1 ? 'only its own vote' : `${share(votes, all)} votes`}`}.`,
+  lost: ({ server: id, what }) =>
+    what === 'replies' ? `${server(id)} doesn’t hear back.` : `${server(id)}’s answer never reaches the client.`,
+  retried: ({ server: id }) => `The client retries at ${server(id)}.`,
   unelected: ({ server: id }) => `${server(id)} asks for votes but isn’t elected.`,
   resigned: ({ server: id }) => `${server(id)} steps down.`,
   leads: ({ server: id, term }) => `${server(id)} is the leader in term ${term}.`,
@@ -67,6 +70,8 @@ export const draftTexts = {
   facts,
   situations: situationSentences,
   together: (sentences: readonly string[]): string => sentences.join(' '),
+  /** The comment in a step that an edit above it has changed. */
+  mark: 'This step has changed. Check its caption.',
   /** The comment above a scene that starts from a table. */
   tables: {
     rules: 'A rule was switched here, so this scene starts from a table of the run’s logs.',

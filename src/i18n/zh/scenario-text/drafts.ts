@@ -23,6 +23,9 @@ const facts: StepFactTexts = {
   stillLeads: ({ servers: ids }) => `${servers(ids)} 还以为自己是领导者。`,
   running: ({ server: id, term, votes, all }) =>
     `${server(id)} 是任期 ${term} 的候选人${votes === null ? '' : votes === 1 ? '，只有自己的一票' : `，得到了${number(all)}票中的${number(votes)}票`}。`,
+  lost: ({ server: id, what }) =>
+    what === 'replies' ? `${server(id)} 没有收到回复。` : `${server(id)} 的回复没能送到客户端。`,
+  retried: ({ server: id }) => `客户端向 ${server(id)} 重试。`,
   unelected: ({ server: id }) => `${server(id)} 请求投票，但没能当选。`,
   resigned: ({ server: id }) => `${server(id)} 退位了。`,
   leads: ({ server: id, term }) => `${server(id)} 是任期 ${term} 的领导者。`,
@@ -56,6 +59,7 @@ export const draftTexts: typeof en = {
   facts,
   situations: situationSentences,
   together: (sentences) => sentences.join(''),
+  mark: '这一步变了，请检查它的说明文字。',
   tables: {
     rules: '这里切换了一条规则，所以这个场景从当时的日志表格开始。',
     noMatch: '没有哪几行能准确重现这一步，所以这个场景从当时的日志表格开始。',

@@ -1,0 +1,67 @@
+/** The editor's picture: acting out a story, captioning it, and changing a move in its middle. */
+import type { Page } from '@playwright/test';
+import { editorAddress } from '../src/store/route.ts';
+import { ANY_TEXT, en, matching } from '../src/testing/wording';
+import { drag } from './drag.ts';
+import { chooseFromMenu, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
+
+const { step, caption } = en.editor;
+const { labels } = en.stage.moves;
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
+const linesIn = async (page: Page) => (await page.locator('.cm-line').allTextContents()).filter(Boolean);
+const actionsIn = async (page: Page) => (await linesIn(page)).filter((line) => !line.startsWith('>'));
+
+test('a leader commits and crashes before it answers, and the client retries', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, editorAddress('servers 3\n'));
+  await drag(page, 1, 2, en.app.byHand.stand(2, 1));
+  await button(page, labels.write()).click();
+  await button(page, step.loseAnswer).click();
+  await button(page, labels.crash(1)).click();
+  await drag(page, 2, 3, en.app.byHand.stand(3, 2));
+  await button(page, step.retry).click();
+  await expect
+    .poll(() => actionsIn(page))
+    .toEqual([
+      'servers 3',
+      'S1 times out, only to S2',
+      'write x←tea at S1, answer lost',
+      'crash S1',
+      'S2 times out, only to S3',
+      'retry at S2',
+    ]);
+
+  await button(page, caption.edit).click();
+  await page.keyboard.type('It asks <again>.');
+  await page.keyboard.press('Enter');
+  await expect(page.locator('.story-editor__sentence')).toHaveText('It asks <again>.');
+  await expect(button(page, caption.edit)).toBeFocused();
+  await page.keyboard.press('ControlOrMeta+z');
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect.poll(async () => (await linesIn(page)).at(-1)).toBe('S2 times out, only to S3');
+});
+
+test('a change in the middle marks a later caption, and a later line that fails is kept', async ({ page }) => {
+  await emulateReducedMotion(page);
+  const story = 'servers 3\nelect S1\n> Calm.\n> Cut.\ncut S1\n> Stuck.\nwrite x=1 at S1\n> Down.\ncrash S1';
+  await openPage(page, editorAddress(story));
+  const goTo = (words: string) => page.locator('.cm-line', { hasText: words }).click();
+  const mark = page.getByText(matching(caption.changed(ANY_TEXT)));
+  await goTo('Cut.');
+  await expect(page).toHaveURL(/run=/);
+  const before = page.url();
+  await chooseFromMenu(page, step.menu, step.remove);
+  await expect(page).not.toHaveURL(before);
+  await goTo('Stuck.');
+  await expect(mark).toContainText('committed');
+  await page.reload();
+  await goTo('Stuck.');
+  await button(page, caption.accept).click();
+  await expect(mark).toHaveCount(0);
+
+  await button(page, labels.crash(1)).click();
+  await button(page, step.show).click();
+  await expect(page.getByText(matching(step.fails(ANY_TEXT)))).toBeVisible();
+  await chooseFromMenu(page, step.menu, step.remove);
+  await expect.poll(() => actionsIn(page)).toEqual(['servers 3', 'elect S1', 'write x=1 at S1', 'crash S1']);
+});
