@@ -2,7 +2,14 @@
 import { compileLesson, type Lesson } from './engine/scenario-text';
 import { drawSequence } from './figure/draw-sequence';
 import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
-import { figureTextsFor, indexOfStep, stepsOfFigure, stillOfFigure, wordsOf } from './figure/figure-content';
+import {
+  figureTextsFor,
+  indexOfStep,
+  stepsOfFigure,
+  stillOfFigure,
+  withoutSilentSetUp,
+  wordsOf,
+} from './figure/figure-content';
 import { sequenceOfSteps, warningOfScene } from './figure/lesson-sequence';
 import { sequenceDiagramTexts as englishSequenceTexts } from './i18n/en/sandbox/sequence-diagram';
 import { figureTextsIn } from './i18n/figure-texts';
@@ -25,9 +32,11 @@ export interface DrawOptions {
 export const draw = (text: string, options: DrawOptions = {}): string => drawLesson(lessonIn(text, options), options);
 
 export function drawLesson(lesson: Lesson, { step, ...given }: DrawOptions): string {
-  const { steps, stillOf, options, stepAt } = prepare(lesson, given);
+  const { steps, stillOf, options, stepAt } = prepareDrawing(lesson, given);
   if (step === 'all') {
-    const stills = steps.map((one) => stillOf(one, one.question?.sentence ? wordsOf(one) : one.sentence.text));
+    const stills = withoutSilentSetUp(steps).map((one) =>
+      stillOf(one, one.question?.sentence ? wordsOf(one) : one.sentence.text),
+    );
     const quiet = options.texts.impossibleStart(false);
     const isRepeat = (i: number) => stills[i].warning === quiet && stills[i - 1]?.warning === quiet;
     return drawStills(
@@ -53,7 +62,7 @@ export const drawSequenceDiagram = (text: string, options: SequenceOptions = {})
   drawLessonSequence(lessonIn(text, options), options);
 
 export function drawLessonSequence(lesson: Lesson, { from, step, format = 'svg', ...given }: SequenceOptions): string {
-  const { steps, options, stepAt } = prepare(lesson, given);
+  const { steps, options, stepAt } = prepareDrawing(lesson, given);
   const last = stepAt(step);
   const first = from === undefined ? undefined : stepAt(from);
   if (first !== undefined && (first.scene !== last.scene || first.number > last.number))
@@ -72,7 +81,7 @@ export function drawLessonSteps(
   lesson: Lesson,
   given: Omit<DrawOptions, 'step'>,
 ): readonly { readonly step: number; readonly svg: string }[] {
-  const { steps: all, stillOf, options } = prepare(lesson, given);
+  const { steps: all, stillOf, options } = prepareDrawing(lesson, given);
   // The start of a later scene is not a numbered step, so it is left out.
   const steps = all.filter(({ line }, i) => i === 0 || line !== null);
   return drawEachStill(
@@ -87,7 +96,7 @@ export function lessonIn(text: string, { language = 'en' }: Pick<DrawOptions, 'l
   return compiled.value;
 }
 
-function prepare(lesson: Lesson, { theme = 'auto', width, language = 'en' }: DrawOptions) {
+export function prepareDrawing(lesson: Lesson, { theme = 'auto', width, language = 'en' }: DrawOptions) {
   if (!['auto', 'light', 'dark'].includes(theme)) throw new RangeError('theme must be auto, light or dark');
   if (width !== undefined && !(width >= 320 && width <= 2000)) throw new RangeError('width must be from 320 to 2000');
   const texts = figureTextsIn(language);

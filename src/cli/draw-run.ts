@@ -27,7 +27,7 @@ import { pictureOfRun } from '../steps/step-stage';
 import { caveatOf } from '../steps/step-warning';
 import { runInInput, USER_CODE_ERROR } from './trace';
 
-interface RunToDraw {
+export interface RunToDraw {
   readonly run: AnyRun;
   readonly time: Microseconds;
   /** The letter of the Raft group, if the run has several. */

@@ -14,7 +14,7 @@ import type { StageTexts } from '../picture/stage/stage-types';
 import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
 import { directionOf } from '../ui/text-direction';
 import { stageHeightOf, USUAL_WIDTH } from './figure-content';
-import { type DrawingTheme, escapeXml, svgMarkup } from './svg-markup';
+import { type DrawingTheme, escapeXml, type SvgNode, svgMarkup, svgTree } from './svg-markup';
 
 export interface Still extends StageMoment {
   readonly broken: Violation<string> | null;
@@ -197,9 +197,10 @@ export function fileOf(
   { texts, ...options }: DrawingOptions,
 ): Drawing {
   const described = describeInLines(still, { texts, broken: still.broken });
-  const classes = ['stage-svg', `is-${still.view.arrangement}`];
-  return svgFileOf(drawn, { width, height, name: texts.name, described, classes }, options);
+  return svgFileOf(drawn, { width, height, name: texts.name, described, classes: classesOf(still) }, options);
 }
+
+export const classesOf = ({ view }: Still) => ['stage-svg', `is-${view.arrangement}`];
 
 interface FileContents extends Size {
   /** The title to use if the options have none. */
@@ -209,19 +210,25 @@ interface FileContents extends Size {
   readonly css?: string;
 }
 
-export function svgFileOf(
-  drawn: ReactNode,
-  { width, height, name, described, classes, css }: FileContents,
-  { theme, title, hasBackground, fontFaces }: Omit<DrawingOptions, 'texts'>,
+type FileOptions = Omit<DrawingOptions, 'texts'>;
+
+export function svgFileOf(drawn: ReactNode, { classes, css, ...file }: FileContents, options: FileOptions): Drawing {
+  return fileOfTree(svgTree(drawn, { classes, css, hasFont: Boolean(options.fontFaces) }), file, options);
+}
+
+export function fileOfTree(
+  tree: readonly SvgNode[],
+  { width, height, name, described }: Omit<FileContents, 'classes' | 'css'>,
+  { theme, title, hasBackground, fontFaces }: FileOptions,
 ): Drawing {
   const background = <rect width={width} height={height} rx={theme === 'auto' ? 6 : 0} fill="var(--surface)" />;
-  const content = [(hasBackground || theme === 'auto') && background, drawn];
+  const behind = svgTree((hasBackground || theme === 'auto') && background, { classes: [] });
   const svg = [
     `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img" font-family="${fontFaces ? OWN_FONTS : FONTS}" direction="ltr">`,
     ...(fontFaces ? [`<style>${escapeXml(fontFaces)}</style>`] : []),
     `<title>${escapeXml(title ?? name)}</title>`,
     `<desc>${escapeXml(described.join('\n'))}</desc>`,
-    svgMarkup(content, { classes, theme, css, hasFont: Boolean(fontFaces) }),
+    svgMarkup([...behind, ...tree], theme),
     '</svg>\n',
   ];
   return { svg: svg.join('\n'), width, height };

@@ -28,6 +28,10 @@ export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
     step.id === '0' ? { ...step, sentence: SILENCE } : step,
   );
 
+/** Leaves out the start of each scene, unless it has something to say or is all that's shown of the scene. */
+export const withoutSilentSetUp = (steps: readonly TextStep[]): readonly TextStep[] =>
+  steps.filter((step, i) => step.line !== null || wordsOf(step) !== '' || steps[i + 1]?.scene !== step.scene);
+
 /** The index of the step with this name or number, or -1 if there's none. Step 0 is the start. */
 export const indexOfStep = (steps: readonly TextStep[], name: string): number =>
   name === '0' ? 0 : steps.findIndex(({ id, number, standsAt }) => id === name || (`${number}` === name && !standsAt));

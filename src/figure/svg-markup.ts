@@ -3,6 +3,7 @@
  * support neither custom properties nor modern selectors.
  */
 import { isValidElement, type ReactNode } from 'react';
+import type { Mark } from '../picture/marks/mark-types';
 import { estimateTextWidth } from '../picture/primitives/geometry';
 import { colorsOf, declarationsIn, STAGE_CSS, withoutComments } from './stage-styles';
 
@@ -83,40 +84,91 @@ const kebab = (props: object): Style =>
   );
 
 /** Attributes that fix a text to the width that the layout assumed, whatever font the viewer has. */
-function lengthOf(words: ReactNode, style: Style): string {
+function lengthOf(words: ReactNode, style: Style): Style {
   const size = Number.parseFloat(style['font-size']);
-  if (typeof words !== 'string' || words.length < 4 || Number.isNaN(size)) return '';
-  return ` textLength="${estimateTextWidth(words, size).toFixed(1)}" lengthAdjust="spacingAndGlyphs"`;
+  if (typeof words !== 'string' || words.length < 4 || Number.isNaN(size)) return {};
+  return { textLength: estimateTextWidth(words, size).toFixed(1), lengthAdjust: 'spacingAndGlyphs' };
 }
 
 /** `auto` is light unless the viewer prefers a dark theme. */
 export type DrawingTheme = 'auto' | 'light' | 'dark';
 
-const parsedRules = new Map<string, readonly Rule[]>();
+/** An element with its styles as attributes. A color of the theme is still a name, such as `--ink`. */
+export interface SvgElement {
+  readonly tag: string;
+  readonly attributes: Style;
+  readonly children: readonly SvgNode[];
+  /** The React key of the element, or of the component that drew it. */
+  readonly key?: string | null;
+  /** The mark that the element is part of. */
+  readonly mark?: Mark;
+}
 
-interface MarkupOptions {
+export type SvgNode = SvgElement | string;
+
+const parsedRules = new Map<string, { readonly rules: readonly Rule[]; readonly byPath: Map<string, Style> }>();
+
+interface TreeOptions {
   /** The classes of the `<svg>` element. */
   readonly classes: readonly string[];
-  readonly theme: DrawingTheme;
   /** Styles to apply besides the stage's. */
   readonly css?: string;
   /** Whether the file embeds the font that the layout assumes, so that its texts can keep their natural widths. */
-  readonly hasFont: boolean;
+  readonly hasFont?: boolean;
+}
+
+interface Props {
+  readonly children?: ReactNode;
+  readonly className?: string;
+  readonly style?: object;
+  readonly mark?: Mark;
 }
 
 /** Renders the content of an `<svg>`. Its components must be plain functions without hooks. */
-export function svgMarkup(content: ReactNode, { classes, theme, css = '', hasFont }: MarkupOptions): string {
-  const rules = parsedRules.get(css) ?? rulesOf(STAGE_CSS + css);
-  parsedRules.set(css, rules);
+export function svgTree(content: ReactNode, { classes, css = '', hasFont }: TreeOptions): SvgNode[] {
+  const { rules, byPath } = parsedRules.get(css) ?? { rules: rulesOf(STAGE_CSS + css), byPath: new Map() };
+  parsedRules.set(css, { rules, byPath });
+  const styleAt = (place: Place): Style => {
+    if (!byPath.has(place.path))
+      byPath.set(place.path, Object.assign({}, ...rules.map(({ parts, style }) => matches(parts, place) && style)));
+    return byPath.get(place.path);
+  };
+
+  const render = (node: ReactNode, parent: Place, inherited: Style, owner?: string | null, mark?: Mark): SvgNode[] => {
+    if (Array.isArray(node)) return node.flatMap((child) => render(child, parent, inherited, owner, mark));
+    if (!isValidElement<Props>(node)) return typeof node === 'string' || typeof node === 'number' ? [`${node}`] : [];
+    const key = node.key ?? owner;
+    // `memo` keeps its component under `type`.
+    const tag = (node.type as { type?: unknown }).type ?? node.type;
+    if (typeof tag === 'function') return render(tag(node.props), parent, inherited, key, node.props.mark ?? mark);
+    const { children, className = '', style: inline = {}, ...props } = node.props;
+    if (typeof tag !== 'string') return render(children, parent, inherited, key, mark);
+    const place = { tag, classes: className.split(' '), parent, path: `${parent.path}>${tag} ${className}` };
+    const style = { ...styleAt(place), ...kebab(inline) };
+    if (style.visibility === 'hidden' || place.classes.includes('hit')) return [];
+    const variables = { ...inherited };
+    const attributes = { ...kebab(props) };
+    for (const name in style) {
+      if (name.startsWith('--')) variables[name] = style[name];
+      else if (PAINTED.test(name)) attributes[name] = style[name];
+    }
+    for (const name in attributes) attributes[name] = resolved(attributes[name], variables);
+    if (tag === 'text' && !hasFont) Object.assign(attributes, lengthOf(children, attributes));
+    return [{ tag, attributes, children: render(children, place, variables, null, mark), key, mark }];
+  };
+
+  return render(content, { tag: 'svg', classes, parent: null, path: classes.join(' ') }, {});
+}
+
+/** Writes a tree as text, in the theme's colors. */
+export function svgMarkup(tree: readonly SvgNode[], theme: DrawingTheme): string {
   const colors = colorsOf(theme === 'dark' ? 'dark' : 'light');
   const dark = colorsOf('dark');
-  const rulesByPath = new Map<string, readonly Rule[]>();
   const darkRules = new Set<string>();
 
-  const attributesOf = (style: Style, variables: Style) => {
+  const attributesOf = (attributes: Style) => {
     const switches: string[] = [];
-    const written = Object.entries(style).map(([name, given]) => {
-      const value = resolved(given, variables);
+    const written = Object.entries(attributes).map(([name, value]) => {
       if (theme === 'auto' && Object.hasOwn(dark, value) && value.startsWith('--')) {
         switches.push(name + value);
         // Wrap the selector in `:is()`, because LibreOffice applies the rules of any `@media` but skips a selector that
@@ -129,30 +181,14 @@ export function svgMarkup(content: ReactNode, { classes, theme, css = '', hasFon
     return written.join('') + (switches.length > 0 ? ` class="${switches.join(' ')}"` : '');
   };
 
-  const write = (node: ReactNode, parent: Place, inherited: Style): string => {
-    if (Array.isArray(node)) return node.map((child) => write(child, parent, inherited)).join('');
-    if (!isValidElement<{ children?: ReactNode; className?: string; style?: object }>(node))
-      return typeof node === 'string' || typeof node === 'number' ? escapeXml(String(node)) : '';
-    // `memo` keeps its component under `type`.
-    const type = (node.type as { type?: unknown }).type ?? node.type;
-    if (typeof type === 'function') return write(type(node.props), parent, inherited);
-    const { children, className = '', style: inline = {}, ...props } = node.props;
-    if (typeof type !== 'string') return write(children, parent, inherited);
-    const place = { tag: type, classes: className.split(' '), parent, path: `${parent.path}>${type} ${className}` };
-    const matching = rulesByPath.get(place.path) ?? rules.filter(({ parts }) => matches(parts, place));
-    rulesByPath.set(place.path, matching);
-    const style: Style = Object.assign({}, ...matching.map((rule) => rule.style), kebab(inline));
-    if (style.visibility === 'hidden' || place.classes.includes('hit')) return '';
-    const only = (names: RegExp) => Object.fromEntries(Object.entries(style).filter(([name]) => names.test(name)));
-    const variables = { ...inherited, ...only(/^--/) };
-    const painted = { ...kebab(props), ...only(PAINTED) };
-    const attributes =
-      attributesOf(painted, variables) + (type === 'text' && !hasFont ? lengthOf(children, painted) : '');
-    const inside = write(children, place, variables);
-    return inside === '' ? `<${type}${attributes}/>` : `<${type}${attributes}>${inside}</${type}>`;
+  const write = (node: SvgNode): string => {
+    if (typeof node === 'string') return escapeXml(node);
+    const start = `<${node.tag}${attributesOf(node.attributes)}`;
+    const inside = node.children.map(write).join('');
+    return inside === '' ? `${start}/>` : `${start}>${inside}</${node.tag}>`;
   };
 
-  const markup = write(content, { tag: 'svg', classes, parent: null, path: '' }, {});
+  const markup = tree.map(write).join('');
   return theme === 'auto'
     ? `<style>@media (prefers-color-scheme:dark){${[...darkRules].join('')}}</style>${markup}`
     : markup;

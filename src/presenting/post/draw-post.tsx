@@ -4,9 +4,11 @@
  */
 import type { ReactNode } from 'react';
 import type { SentenceSpan } from '../../engine/scenario-text';
+import type { Film } from '../../figure/draw-animation';
 import {
   around,
   captionAt,
+  classesOf,
   type Drawing,
   fileOf,
   layOut,
@@ -17,7 +19,7 @@ import {
 } from '../../figure/draw-stills';
 import type { Box } from '../../picture/primitives/geometry';
 import { directionOf } from '../../ui/text-direction';
-import { framesOfPost, openingOf, type Post, type PostStill, stillsOfPost } from './post-stills';
+import { altTextOf, framesOfPost, openingOf, type Post, type PostStill, stillsOfPost } from './post-stills';
 
 /** The width of one step's picture. It's small because posts are read on phones too. */
 const WIDTH = { alone: 520, paired: 440 };
@@ -52,7 +54,8 @@ const stacked = (blocks: readonly Block[]): Block =>
     NOTHING,
   );
 
-function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--ink)'): Block {
+/** Without our fonts, captions aren't set in a serif, because its fallbacks vary too much in width. */
+function wordsOf(spans: readonly SentenceSpan[], width: number, fontFaces: string, color = 'var(--ink)'): Block {
   const text = spans.map((span) => span.text).join('');
   const isBold = spans.flatMap((span) => Array<boolean>(span.text.length).fill(span.bold === true));
   const placement = directionOf(text) === 'rtl' && { x: width, direction: 'rtl' };
@@ -65,7 +68,7 @@ function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--i
     );
     const y = VOICE.font + row * VOICE.leading;
     return (
-      <text key={y} y={y} fontFamily={SERIF} fontSize={VOICE.font} fill={color} {...placement}>
+      <text key={y} y={y} fontSize={VOICE.font} fill={color} {...placement}>
         {cuts.map((cut, i) => (
           <tspan key={cut} fontWeight={isBold[cut] ? 600 : 400}>
             {text.slice(cut, cuts[i + 1] ?? end)}
@@ -74,7 +77,7 @@ function wordsOf(spans: readonly SentenceSpan[], width: number, color = 'var(--i
       </text>
     );
   });
-  return { height: lines.length * VOICE.leading, drawn: lines };
+  return { height: lines.length * VOICE.leading, drawn: fontFaces ? <g fontFamily={SERIF}>{lines}</g> : lines };
 }
 
 function labelOf(text: string, width: number, font: number, look: 'strong' | 'fault' | 'quiet'): Block {
@@ -85,6 +88,10 @@ function labelOf(text: string, width: number, font: number, look: 'strong' | 'fa
 }
 
 const warningOf = (still: PostStill, width: number) => labelOf(still.warning ?? '', width, 14, warningLookOf(still));
+
+/** The widths for a step's picture, which must fit between the margins if the post has a maximum width. */
+const widthsOf = ({ width }: Post) =>
+  width === undefined ? WIDTH : { alone: width - 2 * MARGIN, paired: Math.min(WIDTH.paired, width - 2 * MARGIN) };
 
 const laidOut = (still: PostStill, { texts }: Post, width: number) =>
   layOut(
@@ -115,17 +122,18 @@ function sheetOf({ drawn, height }: Block, width: number, still: PostStill, post
 export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
   const stills = stillsOfPost(post);
   const last = stills[stills.length - 1];
-  const columns = stills.length > MAX_IN_ONE_COLUMN ? 2 : 1;
-  const panels = stills.map((still) => laidOut(still, post, columns > 1 ? WIDTH.paired : WIDTH.alone));
+  const widths = widthsOf(post);
+  const columns = stills.length > MAX_IN_ONE_COLUMN && post.width === undefined ? 2 : 1;
+  const panels = stills.map((still) => laidOut(still, post, columns > 1 ? widths.paired : widths.alone));
   if (stills.length === 1) {
     const [{ box }] = panels;
     const picture = stacked([warningOf(last, box.width), stageOf(panels[0], box, box.width)]);
     return sheetOf(picture, box.width, last, post, fontFaces);
   }
-  const column = Math.max(WIDTH.paired, ...panels.map(({ box }) => box.width));
+  const column = Math.max(widths.paired, ...panels.map(({ box }) => box.width));
   const width = columns * column + (columns - 1) * GAP;
   const heads = stills.map((still, i): Block => {
-    const words = stacked([wordsOf(still.spans, column - INDENT), warningOf(still, column - INDENT)]);
+    const words = stacked([wordsOf(still.spans, column - INDENT, fontFaces), warningOf(still, column - INDENT)]);
     const number = viewsOf([lineAt(0, VOICE.font, String(i + 1), { font: 20, look: 'strong' })]);
     return { height: Math.max(VOICE.leading, words.height), drawn: [number, moved(INDENT, 0, words.drawn)] };
   });
@@ -154,35 +162,48 @@ export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
   });
   const picture = stacked([
     labelOf(title, width, 26, 'strong'),
-    wordsOf([{ text: opening }], width, 'var(--ink-2)'),
+    wordsOf([{ text: opening }], width, fontFaces, 'var(--ink-2)'),
     ...rows,
-    ...(closing === '' ? [] : [divider, wordsOf([{ text: closing, bold: true }], width)]),
+    ...(closing === '' ? [] : [divider, wordsOf([{ text: closing, bold: true }], width, fontFaces)]),
   ]);
   return sheetOf(picture, width, last, post, fontFaces);
 }
 
-/** The frames of a video, which are all the same size. Each is drawn on demand. */
+/** The frames of a video or an animated SVG, which are all the same size. Each is drawn on demand. */
 export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
   const frames = framesOfPost(post, frameMs);
+  const widths = widthsOf(post);
   // Every fifth frame is enough to find the box that holds all moving marks.
-  const boxes = [...new Set(frames.filter((_, n) => n % 5 === 0))].map((one) => laidOut(one, post, WIDTH.alone).box);
+  const boxes = [...new Set(frames.filter((_, n) => n % 5 === 0))].map((one) => laidOut(one, post, widths.alone).box);
   const box = around(boxes, 0);
-  const width = Math.max(WIDTH.paired, box.width);
+  const width = Math.max(widths.paired, box.width);
   const held = [...new Set(frames.filter(({ animation }) => animation === null))];
   const tallest = (blockOf: (still: PostStill) => Block) => {
     const height = Math.max(...held.map((still) => blockOf(still).height));
     return (still: PostStill) => ({ ...blockOf(still), height });
   };
   const title = labelOf(post.part.title, width, 18, 'strong');
-  const [warning, words] = [tallest((one) => warningOf(one, width)), tallest(({ spans }) => wordsOf(spans, width))];
-  const draw = (still: PostStill) => {
-    const stage = stageOf(laidOut(still, post, WIDTH.alone), box, width);
-    return sheetOf(stacked([title, warning(still), stage, space(8), words(still)]), width, still, post, fontFaces);
-  };
+  const [warning, words] = [
+    tallest((one) => warningOf(one, width)),
+    tallest(({ spans }) => wordsOf(spans, width, fontFaces)),
+  ];
+  const blockOf = (still: PostStill) =>
+    stacked([title, warning(still), stageOf(laidOut(still, post, widths.alone), box, width), space(8), words(still)]);
+  const draw = (still: PostStill) => sheetOf(blockOf(still), width, still, post, fontFaces);
   let drawn = { still: frames[0], ...draw(frames[0]) };
   const frame = (n: number) => {
     if (frames[n] !== drawn.still) drawn = { still: frames[n], ...draw(frames[n]) };
     return drawn.svg;
   };
-  return { width: drawn.width, height: drawn.height, count: frames.length, frame };
+  const film: Film = {
+    width: drawn.width,
+    height: drawn.height,
+    count: frames.length,
+    frameMs,
+    name: post.part.title || post.texts.name,
+    described: [altTextOf(post)],
+    isRepeat: (n) => frames[n] === frames[n - 1],
+    contentOf: (n) => ({ drawn: moved(MARGIN, MARGIN, blockOf(frames[n]).drawn), classes: classesOf(frames[n]) }),
+  };
+  return { ...film, frame };
 }

@@ -17,6 +17,8 @@ export interface Post {
   readonly texts: StageTexts;
   /** Whether this is a short looping clip, which skips the introduction and pauses less. */
   readonly isClip?: boolean;
+  /** The maximum width in pixels, such as `PHONE_WIDTH`. With one, a numbered picture has a single column. */
+  readonly width?: number;
 }
 
 export interface PostStill extends Still {
