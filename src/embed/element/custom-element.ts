@@ -74,7 +74,7 @@ class RaftariumEmbed extends Element {
 
   attributeChangedCallback(name: string, before: string | null, value: string | null): void {
     if (name === 'width' || name === 'height' || name === 'challenge') this.#size();
-    if (name === 'story' && this.getAttribute('height') !== 'auto') this.#size();
+    if ((name === 'story' || name === 'servers') && this.getAttribute('height') !== 'auto') this.#size();
     if (name === 'width' || name === 'height') return;
     if (this.#client.frame === null || before === value) return;
     if (name in LIVE_PARAMETERS) this.#follow();
@@ -142,9 +142,10 @@ class RaftariumEmbed extends Element {
    * the element takes precedence.
    */
   #size(fitting = ''): void {
-    const usual = defaultEmbedSize({ challenge: this.getAttribute('challenge'), story: this.getAttribute('story') });
+    const [challenge, story, servers] = ['challenge', 'story', 'servers'].map((name) => this.getAttribute(name));
+    const usual = defaultEmbedSize({ challenge, story, servers });
     const [width, height] = ['width', 'height'].map((name) => Number(this.getAttribute(name)) || 0);
-    const ratio = width > 0 && height > 0 ? `${width}/${height}` : `${usual.width}/${usual.height}`;
+    const ratio = height > 0 ? `${width || usual.width}/${height}` : `${usual.width}/${usual.height}`;
     this.#sheet.replaceSync(
       `:host{width:${width || usual.width}px;${fitting}}:host>div{aspect-ratio:${ratio};min-height:${usual.least(height || usual.height)}}${STYLE}`,
     );

@@ -8,7 +8,7 @@ test('component and element know every parameter; only the element knows when to
   expect([...EMBED_PARAMETER_NAMES, 'load'].toSorted()).toEqual(EMBED_OPTION_NAMES.toSorted());
   const duel = renderToStaticMarkup(<Raftarium protocol="paxos" scenario="duel" />);
   expect(duel).toContain('src="/raftarium/embed.html#protocol=paxos&amp;scenario=duel"');
-  expect(duel).toContain('width="640" height="302"');
+  expect(duel).toContain('width="640" height="470"');
 });
 
 test('a challenge has room for its answers, unless its author says otherwise', () => {

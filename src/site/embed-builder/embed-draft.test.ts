@@ -158,7 +158,7 @@ test('another link keeps the chosen appearance', () => {
 
 test('the height follows what the preview needs, until the author types one', () => {
   const room = { preview: 'cluster and logs', height: 483 };
-  expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, null)).toBe(302);
+  expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, null)).toBe(470);
   expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, room)).toBe(483);
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, least: 540 }, room)).toBe(540);
   expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '320' }, room)).toBe(320);
