@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { ANY, en, matching } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
-import { chooseFromMenu, expect, test } from './helpers.ts';
+import { expect, shareTo, test } from './helpers.ts';
 
 const texts = en.diagram;
 
@@ -57,11 +57,12 @@ test('the editor downloads a scenario’s diagram from its first caption, also f
   await page.goto('./#example');
   await page.locator('.cm-content').fill('servers 3\nelect S1\n> Tea is served.\nwrite x←tea at S1');
   await expect(page.getByText('Tea is served.')).toHaveCount(2);
-  await chooseFromMenu(page, en.editor.actions.share, en.editor.actions.download);
+  await shareTo(page, 'image');
+  await page.getByText(en.download.diagram, { exact: true }).click();
   await page.getByRole('radio', { name: texts.export.narrow }).press('Space');
   await expect(page.locator('.share-preview img')).toHaveJSProperty('naturalWidth', 360);
   const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'SVG' }).click();
+  await page.getByRole('button', { name: 'SVG', exact: true }).click();
   const svg = readFileSync(await (await saved).path(), 'utf8');
   expect(svg).toContain('>Tea is served.</text>');
   expect(svg).not.toContain('RequestVote');

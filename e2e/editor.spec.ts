@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import type { Page } from '@playwright/test';
 import { editorAddress } from '../src/store/route.ts';
 import { ANY_TEXT, en, facts, inOrder, matching, startingWith } from '../src/testing/wording';
-import { chooseFromMenu, clipboardText, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
+import { chooseFromMenu, clipboardText, emulateReducedMotion, expect, openPage, shareTo, test } from './helpers.ts';
 
 const canWin = (name: string, voters: string[]) => en.answer.candidate(facts({ name, canWin: true, voters }));
 const possibleAfter = (elections: number) =>
@@ -365,9 +365,8 @@ test('a long search shows its progress, and can be stopped', async ({ page }) =>
 test('an embed plays the steps of a scenario, and asks its question', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, editorAddress(QUESTION));
-  await button(page, en.editor.actions.share).click();
-  await page.getByRole('menuitem', { name: en.editor.actions.embed }).click();
-  await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
+  await shareTo(page, 'page');
+  await page.getByRole('link', { name: en.share.page.toIframe }).click();
   const embed = page.frameLocator('iframe').first();
   await expect(embed.locator('[data-cell="1 3"]')).toBeVisible();
   await embed.getByRole('button', { name: 'No', exact: true }).click();
@@ -377,7 +376,7 @@ test('an embed plays the steps of a scenario, and asks its question', async ({ p
 
 test('an example downloads as PNG, as a GIF that loops, and as a video that can be sought', async ({ page }) => {
   await openPage(page, editorAddress('# Crash\nservers 3\n> It crashes.\ncrash S1'));
-  await chooseFromMenu(page, en.editor.actions.share, en.editor.actions.download);
+  await shareTo(page, 'image');
   const download = async (name: string) => {
     const [file] = await Promise.all([page.waitForEvent('download'), button(page, name).click()]);
     return { name: file.suggestedFilename(), bytes: readFileSync(await file.path()) };
@@ -454,7 +453,8 @@ test('a copied link opens at the violation, whose caveat a phone shows without s
   await emulateReducedMotion(page);
   await openPage(page, editorAddress(WIPED));
   await button(page, en.pages.story.next).click();
-  await chooseFromMenu(page, en.editor.actions.share, en.app.header.copy);
+  await shareTo(page, 'link');
+  await button(page, en.app.header.copy).click();
   await expect(page.getByText(en.app.header.copied)).toBeVisible();
   await expect.poll(() => clipboardText(page)).toContain('#example');
   const phone = await context.newPage();

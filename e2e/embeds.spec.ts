@@ -1,8 +1,5 @@
-/** Embeds in other pages: a post, ten on a page, sandboxes, slides, JSX, and the embed builder. */
+/** Embeds in other pages: a post, ten on a page, sandboxes, slides, and the embed builder. */
 import { type Browser, expect, type Frame, type FrameLocator, type Page, test } from '@playwright/test';
-import { createElement } from 'react';
-import { renderToStaticMarkup } from 'react-dom/server';
-import { transformWithOxc } from 'vite';
 import { embedSnippet } from '../src/engine/share/embed-snippet';
 import { encodeRun } from '../src/engine/share/run-link';
 import { embedRelativeUrl } from '../src/engine/share/serialize-embed-options';
@@ -376,41 +373,18 @@ const parts = () => ({
   title: 'An election',
   caption: 'An election',
   link: `${sites.build.url}#scenario=split-vote`,
-  picture: null,
 });
 
-test('as JSX, in Markdown and as an element the text that authors paste works', async ({ page }) => {
+test('as an iframe and as an element, the text that authors paste works', async ({ page }) => {
   const options = { scenario: 'split-vote', t: { type: 'time', at: 500_000 }, views: ['cluster'] } as const;
-  const { code } = await transformWithOxc(
-    `export default () => ${embedSnippet('mdx', { ...parts(), options })}`,
-    'post.jsx',
-    {
-      jsx: { runtime: 'classic' },
-    },
-  );
-  const make = new Function('React', `${code.replace('export default', 'return')}`);
-  pages['jsx.html'] =
-    `<!doctype html><title>JSX</title>${renderToStaticMarkup(createElement(make({ createElement })))}`;
-  const [frame, link] = embedSnippet('markdown', { ...parts(), options }).split('\n\n');
-  pages['markdown.html'] = `<!doctype html><title>Markdown</title>${frame}<p>${link}</p>`;
-  pages['element.html'] =
-    `<!doctype html><title>Element</title>${embedSnippet('element', { ...parts(), options, picture: '<svg xmlns="http://www.w3.org/2000/svg"/>' })}`;
-  for (const name of ['jsx', 'markdown', 'element']) {
+  for (const name of ['iframe', 'element'] as const) {
+    pages[`${name}.html`] = `<!doctype html><title>Post</title>${embedSnippet(name, { ...parts(), options })}`;
     await page.goto(`${sites.hosts.url}${name}.html`);
     const embed = embedIn(page, 'iframe');
     await expect(embed.getByRole('button', { name: serverLabel(2, 'candidate', 3) })).toBeVisible();
     const box = await page.locator(name === 'element' ? 'raftarium-embed' : 'iframe').boundingBox();
     expect(box).toMatchObject({ width: 640, height: 302 });
   }
-  // Without its script, the element shows a picture that is no wider than a phone.
-  const picture = '<svg xmlns="http://www.w3.org/2000/svg" width="640" height="302"/>';
-  const element = embedSnippet('element', { ...parts(), options, picture }).replace(/<script.*/, '');
-  pages['still.html'] =
-    `<!doctype html><meta name="viewport" content="width=device-width"><title>Still</title>${element}`;
-  await page.setViewportSize({ width: 390, height: 844 });
-  await page.goto(`${sites.hosts.url}still.html`);
-  expect(await page.locator('img').boundingBox()).toMatchObject({ width: 374 });
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(390);
 });
 
 test('on phones all servers are in sight, also where an embed was pasted years ago; it is as dark as the page says', async ({
@@ -621,49 +595,28 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(`${baseURL}#embed&scenario=split-vote`);
   const preview = embedIn(page, '.builder__frame');
-  const code = page.locator('.builder__text');
+  const code = page.locator('.share__code');
   await expect(preview.getByRole('button', { name: serverLabel(1, 'crashed') })).toBeVisible();
-  await expect(page.getByText(/640 × 5\d\d px/)).toBeVisible();
+  await expect(page.getByText(en.embedBuilder.previewSize(640, 470))).toBeVisible();
   await expect(code).toContainText('<iframe src="');
   // The warning comes before the copy button, so that it's read first.
   await expect(page.locator('.builder__code')).toContainText(
-    inOrder(en.embedBuilder.files.local, en.embedBuilder.copy, '<iframe'),
+    inOrder(en.embedBuilder.files.local, en.share.copy, '<iframe'),
   );
   await expect(page.getByText(en.embedBuilder.frameTheme)).toBeVisible();
   // A different scenario starts at its own time. The code updates without waiting for the preview.
   await page.getByLabel(en.embedBuilder.scenario).selectOption('two-leaders');
   await expect(code).toContainText('#scenario=two-leaders');
   await expect(preview.getByRole('button', { name: inState('leader') })).toHaveCount(2);
-  // The height follows the views, until the author types one.
-  await expect(code).toContainText(/height="5\d\d"/);
-  await page.getByLabel(en.embedBuilder.height).fill('320');
-  await expect(code).toContainText('height="320"');
-  await page.getByRole('button', { name: matching(en.embedBuilder.fit(ANY)) }).click();
-  await expect(code).toContainText(/height="5\d\d"/);
-  await expect(page.getByRole('button', { name: matching(en.embedBuilder.fit(ANY)) })).toHaveCount(0);
-  await page.getByRole('radio', { name: en.embedBuilder.kinds.element }).check({ force: true });
-  await expect(code).toContainText('src="data:image/svg+xml,');
-  // The snippet includes a picture for printing and for feed readers.
-  const poster = code.evaluate(async ({ textContent }) => {
-    const pasted = document.createElement('template');
-    pasted.innerHTML = textContent ?? '';
-    const image = new Image();
-    image.src = pasted.content.querySelector('img')?.getAttribute('src') ?? '';
-    await image.decode();
-    return image.naturalWidth;
-  });
-  expect(await poster).toBeGreaterThan(200);
-  await expect(page.getByText(exactly(en.embedBuilder.length(ANY)))).toBeVisible();
+  await expect(code).toContainText('height="470"');
+  await page.getByLabel(en.embedBuilder.height).fill('520');
+  await expect(code).toContainText('height="520"');
+  await page.getByRole('combobox', { name: en.embedBuilder.theme }).selectOption('dark');
+  await expect(preview.locator('html')).toHaveAttribute('data-theme', 'dark');
   for (const [kind, text] of [
     [en.embedBuilder.kinds.react, /<Raftarium\s+scenario="two-leaders"/],
-    [en.embedBuilder.kinds.markdown, inOrder('[', en.scenarioNames['two-leaders'], '](', '#scenario=two-leaders')],
-    ['reveal.js', /data-src=/],
-    [en.embedBuilder.kinds.quarto, /\{=html\}/],
-    [en.embedBuilder.kinds.slidev, /autoplay=1/],
-    ['MDX', /maxWidth: '100%'/],
-    [en.embedBuilder.kinds.hugo, /\{\{< raftarium src=/],
-    [en.embedBuilder.kinds.jekyll, /\{% raw %\}/],
-    [en.embedBuilder.kinds.jupyter, /IFrame\("/],
+    [en.embedBuilder.kinds.element, /<raftarium-embed scenario="two-leaders".*theme="dark"/],
+    [en.embedBuilder.kinds.reveal, /data-src=/],
   ] as const) {
     // Click the label, because a forced click on the hidden input wouldn't wait for the layout to settle.
     const choice = page.locator('.builder__code label').filter({ has: page.getByRole('radio', { name: kind }) });
@@ -689,7 +642,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   // Choose a scenario from a protocol that hasn't been loaded yet.
   await what.selectOption(en.embedBuilder.contents.scenario);
   await page.getByLabel(en.embedBuilder.scenario).selectOption('paxos/duel');
-  await expect(code).toContainText('protocol=paxos&scenario=duel');
+  await expect(code).toContainText('protocol=paxos&amp;scenario=duel');
   // If the URL changes while the page is open, the page follows.
   await page.evaluate(() => {
     location.hash = '#embed&scenario=figure-8&t=320';
@@ -701,7 +654,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await page.goto(`${baseURL}#servers=7&seed=77&t=900`);
   await expect(page.locator('[data-server]')).toHaveCount(7);
   await page.goto(`${baseURL}#embed`);
-  await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
+  await page.getByRole('link', { name: en.share.page.toIframe }).click();
   await expect(preview.locator('[data-server]')).toHaveCount(7);
 
   await page.emulateMedia({ reducedMotion: 'no-preference' });

@@ -179,9 +179,9 @@ test('one download and one paste give a post a cluster to partition, write to, a
   await page.goto('#home');
   await page.getByRole('banner').getByRole('link', { name: en.pages.embed }).click();
   const download = page.waitForEvent('download');
-  await page.getByRole('link', { name: en.embedBuilder.figure.download }).click();
+  await page.getByRole('link', { name: en.share.page.download }).click();
   await (await download).saveAs(`${outputDir}/${(await download).suggestedFilename()}`);
-  const snippet = await page.locator('.builder__figure-code').textContent();
+  const snippet = await page.locator('.share__code').textContent();
   writeFileSync(`${outputDir}/post.html`, `<!doctype html><body style="background:#111;color:#eee">${snippet}`);
   await page.goto('about:blank');
   const requests: string[] = [];
@@ -230,10 +230,10 @@ test('the Embed page and the iframe builder keep what was typed across a reload 
   await page.keyboard.insertText('\n> More.');
   await page.goBack();
   await expect(scenario).toHaveValue(`${ELECTION}\n> More.`);
-  await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
+  await page.getByRole('link', { name: en.share.page.toIframe }).click();
   await page.getByLabel(en.embedBuilder.caption).fill('My caption');
   await page.reload();
-  await expect(page.locator('.builder__text')).toContainText(/run=.*My caption/s);
+  await expect(page.locator('.share__code')).toContainText(/run=.*My caption/s);
 });
 
 test('the Embed page exports a chosen range of steps @slow', async ({ page }) => {
@@ -241,8 +241,8 @@ test('the Embed page exports a chosen range of steps @slow', async ({ page }) =>
   await page.getByRole('radio', { name: en.embedBuilder.figure.sources.own }).check();
   await page.locator('.builder__source').fill('servers 3\n> One.\n> Two.\n> Three.\n> Four.');
   await expect(sentence(page.getByRole('figure'))).toHaveText('One.');
-  await page.getByRole('button', { name: en.embedBuilder.withoutScripts }).click();
-  const dialog = page.getByRole('dialog').locator('.download', { hasText: en.download.post });
+  await page.getByRole('radio', { name: en.share.destinations.image }).check();
+  const dialog = page.locator('.download');
   await dialog.getByRole('combobox', { name: en.download.steps }).selectOption(en.download.range);
   await dialog.getByLabel(en.download.firstStep).selectOption({ index: 1 });
   await dialog.getByLabel(en.download.lastStep).selectOption({ index: 2 });
@@ -256,28 +256,23 @@ test('the Embed page writes the code of a figure from the text at hand, and that
   await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), ELECTION);
   await page.goto('#embed');
   await page.getByRole('radio', { name: en.embedBuilder.figure.sources.own }).check();
-  await page.getByText(en.embedBuilder.figure.options).click();
-  await page.getByRole('checkbox', { name: en.embedBuilder.figure.mark.timers }).first().uncheck();
+  await page.getByText(en.share.page.options).click();
+  await page.getByRole('checkbox', { name: en.share.page.mark.timers }).first().uncheck();
   await expect(page.getByRole('textbox', { name: en.embedBuilder.figure.text })).toHaveValue(
     /^# Election\nfigure without timers\n/,
   );
   expect(await page.evaluate(() => localStorage.getItem('raftarium.example'))).toBe(ELECTION);
   await expect(figureOf(page, 'Election').locator('.rim')).toHaveCount(0);
-  await openHost(page, (await page.locator('.builder__figure-code').textContent()) ?? '', '<meta charset="utf-8">');
+  await openHost(page, (await page.locator('.share__code').textContent()) ?? '', '<meta charset="utf-8">');
   await button(figureOf(page, 'Election'), en.figure.next).click();
   await expect(leaders(figureOf(page, 'Election'))).toHaveCount(1);
 });
 
-test('the Embed page makes an embed without narration, and one of logs alone', { tag: '@slow' }, async ({ page }) => {
-  await page.goto('#embed&scenario=figure-8&t=320');
-  const [embed, code] = [page.frameLocator('.builder__frame'), page.locator('.builder__text')];
-  await expect(embed.locator('.why__sentence')).toBeVisible();
-  await page.getByLabel(en.embedBuilder.narration).uncheck();
-  await expect(code).toContainText('narration=off');
+test('an embed can go without narration, or show logs alone', { tag: '@slow' }, async ({ page: embed }) => {
+  await embed.goto('embed.html?scenario=figure-8&t=320&narration=off');
   await expect(embed.locator('.embed--silent .stage-svg')).toBeVisible();
   await expect(embed.locator('.embed__text')).toBeHidden();
-  await page.getByRole('checkbox', { name: en.embedBuilder.view.cluster, exact: true }).uncheck();
-  await expect(code).toContainText('views=log');
+  await embed.goto('embed.html?scenario=figure-8&t=320&narration=off&views=log');
   await expect(embed.locator('.embed__logs [data-server]')).toHaveCount(5);
   await expect(embed.locator('.embed__stage')).toHaveCount(0);
 });

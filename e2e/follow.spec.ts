@@ -83,7 +83,6 @@ async function openDeck(page: Page, options: Partial<EmbedOptions>): Promise<Fra
     title: 'An election',
     caption: 'An election',
     link: `${sites.build.url}#play`,
-    picture: null,
   });
   pages['deck.html'] = (await readFile('e2e/hosts/deck.html', 'utf8')).replace('{{slide}}', slide);
   await page.goto(`${sites.hosts.url}deck.html`);

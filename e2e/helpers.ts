@@ -279,3 +279,9 @@ export async function downloaded(page: Page, press: () => Promise<void>): Promis
 export async function textOf(download: Download): Promise<string> {
   return readFileSync(await download.path(), 'utf8');
 }
+
+/** Opens the editor's Share dialog and says where the story is going. */
+export async function shareTo(page: Page, where: keyof typeof en.share.destinations): Promise<void> {
+  await page.getByRole('button', { name: en.editor.actions.share, exact: true }).click();
+  await page.getByRole('radio', { name: en.share.destinations[where] }).check();
+}

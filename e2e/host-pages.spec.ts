@@ -109,16 +109,17 @@ test('a tour’s captions and questions show without the cluster, and a question
 });
 
 test('the Embed page offers no code for a mistake, and no layout that the steps override', async ({ page }) => {
-  const { figure: texts, copy } = en.embedBuilder;
+  const { copy, fixFirst, page: words } = en.share;
+  const texts = en.embedBuilder.figure;
   await page.goto('#embed');
-  await page.getByText(texts.options, { exact: true }).click();
-  const layout = page.getByRole('group', { name: texts.arrangement });
+  await page.getByText(words.options, { exact: true }).click();
+  const layout = page.getByRole('group', { name: words.arrangement });
   await expect(layout).toBeVisible();
   await page.getByRole('radio', { name: texts.sources.part }).click();
   await expect(layout).toBeHidden();
   await page.getByRole('radio', { name: texts.sources.own }).click();
   await page.getByRole('textbox', { name: texts.text }).fill('servers 3\nelect S9');
-  await expect(page.getByText(texts.fixFirst)).toBeVisible();
+  await expect(page.getByText(fixFirst)).toBeVisible();
   await expect(page.getByRole('button', { name: copy, exact: true })).toBeHidden();
 });
 

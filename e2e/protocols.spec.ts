@@ -87,8 +87,14 @@ test('a lecturer finds lectures, handouts and a course to copy', async ({ page, 
   await expect(page.getByRole('button', { name: en.teach.copied })).toBeVisible();
   expect(await clipboardText(page)).toContain('(https://raft.example.org/#story=tour-2&cue=repair)');
   await page.getByRole('button', { name: en.teach.downloadOf(en.chapters['earlier-terms'].title) }).click();
-  await expect(page.getByRole('button', { name: en.download.formats.gif })).toBeVisible();
-  expect(await accessibilityViolations(page)).toEqual([]);
+  for (const [where, name] of [
+    [en.share.destinations.image, en.download.formats.gif],
+    [en.share.destinations.slides, en.download.pictures],
+  ]) {
+    await page.getByRole('radio', { name: where }).check();
+    await expect(page.getByRole('button', { name, exact: true })).toBeVisible();
+    expect(await accessibilityViolations(page)).toEqual([]);
+  }
   await page.getByRole('link', { name: en.download.handout }).click();
   const steps = page.locator('.handout__steps > li:not(.is-heading)');
   await expect(steps).toHaveCount(22);

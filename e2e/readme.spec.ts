@@ -125,13 +125,13 @@ test('the snippets for figures work in Markdown, without delaying or moving the 
   const [inGuide, ...prose] = snippetsIn('docs/guides/figures.md');
   expect(inGuide).toBe(live);
   await page.goto('#embed');
-  const code = page.locator('.builder__figure-code');
+  const code = page.locator('.share__code');
   await expect(code).toHaveText(live);
-  await page.getByRole('radio', { name: 'MkDocs' }).check();
-  await expect(page.getByRole('heading', { name: builder.figure.saveIn('docs/') })).toBeVisible();
-  await expect(page.locator('.builder__text')).toHaveText('extra_javascript: [figure.js]');
+  await page.getByRole('combobox', { name: en.share.page.tool }).selectOption('MkDocs');
+  await expect(page.getByRole('heading', { name: en.share.page.saveIn('docs/') })).toBeVisible();
+  await expect(page.locator('.share__setting')).toHaveText('extra_javascript: [figure.js]');
   await expect(code).toHaveText(live.slice(live.indexOf('<pre')));
-  await page.getByRole('radio', { name: builder.figure.plainHtml }).check();
+  await page.getByRole('combobox', { name: en.share.page.tool }).selectOption(en.share.page.plainHtml);
   await page.getByRole('radio', { name: builder.figure.sources.own }).check();
   await page.locator('.builder__source').fill('servers 3\n\n> 1 < 2 & 3\nS1 times out\n\n> Two.\ncrash S1');
   await expect(page.getByRole('figure')).toContainText('Two.');
@@ -167,7 +167,6 @@ test('the snippets for embeds work in Markdown', async ({ page }) => {
     title: 'Raft',
     caption: 'A *cluster*',
     link: './',
-    picture: null,
   };
   const generated = (['iframe', 'element'] as const).map((kind) => embedSnippet(kind, parts));
   for (const snippet of [...snippetsIn('docs/guides/embed.md'), ...generated]) await expectEmbed(page, snippet);

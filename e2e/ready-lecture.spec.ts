@@ -223,7 +223,7 @@ test('an instructor rewords, adds, and removes slides in one saved copy', async 
 test('the lecture can be embedded', async ({ page }) => {
   await page.goto('./#teach');
   await chooseFromMenu(page, en.lectureEditor.more(en.chapters['45-minutes'].title), en.teach.embed);
-  await expect(page.locator('.builder__text')).toContainText('story=45-minutes');
+  await expect(page.locator('.share__code')).toContainText('story=45-minutes');
   await expect(page.frameLocator('iframe').locator('.tour__sentence')).toContainText(
     matching(en.readyLecture['45-minutes'].captions['tour-copies']!),
   );

@@ -97,12 +97,12 @@ test('an iframe offers the moves on a site that its author allows', async ({ pag
 test('the Embed page keeps Data centers in an image and in an iframe', async ({ page }) => {
   await page.goto('#embed');
   await page.getByRole('radio', { name: en.embedBuilder.figure.sources.sites }).check();
-  await page.getByRole('button', { name: en.embedBuilder.withoutScripts }).click();
-  const post = page.getByRole('dialog').locator('.download', { hasText: en.download.post });
+  await page.getByRole('radio', { name: en.share.destinations.image }).check();
+  const post = page.locator('.download');
   await post.getByRole('button', { name: en.download.formats.picture }).click();
   await expect(post.getByRole('textbox')).toHaveValue(new RegExp(ohio));
-  await page.keyboard.press('Escape');
-  await page.getByRole('link', { name: en.embedBuilder.figure.toIframe }).click();
+  await page.getByRole('radio', { name: en.share.destinations.page }).check();
+  await page.getByRole('link', { name: en.share.page.toIframe }).click();
   await expect(page.frameLocator('iframe').getByRole('button', { name: ohio, exact: true })).toBeVisible();
 });
 

@@ -119,7 +119,7 @@ test('one part is embedded in a post that has only the files of the embed', asyn
   await builder.getByRole('button', { name: en.embedBuilder.files.download }).click();
   const files = unzipSync(readFileSync(await (await download).path()));
   expect(Object.keys(files)).toContain('raftarium/licences.txt');
-  const post = await page.locator('.builder__text').innerText();
+  const post = await page.locator('.share__code').innerText();
   const blog = createServer(({ url = '' }, response) => {
     const name = new URL(url, 'http://127.0.0.1').pathname.slice(1).replace(/\/$/, '/index.html');
     const type = { js: 'javascript', css: 'css' }[name.replace(/.*\./, '')] ?? 'html';

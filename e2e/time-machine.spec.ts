@@ -108,14 +108,13 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   await expect.poll(() => timeInAddress(page)).toBe(700);
   await runPaletteCommand(page, en.commands.share.label);
   const panel = page.getByRole('dialog', { name: en.panels.panels.share });
-  await panel.getByLabel(en.playback.share.kind).selectOption({ label: en.playback.share.kinds.iframe });
+  await panel.getByLabel(en.playback.share.kind).selectOption({ label: en.playback.share.kinds.markdown });
   await panel.getByRole('button', { name: en.playback.share.copy, exact: true }).click();
   await expect(panel.getByRole('button', { name: en.playback.share.copied, exact: true })).toBeVisible();
   const copied = await clipboardText(page);
   const caption = matching(en.playback.share.at('', '700 ms'));
-  const title = /^<iframe src="http[^"]*\/embed\.html#t=700&amp;run=[\w-]+" title="([^"]+)"/.exec(copied)?.[1];
-  // The code spells out its no-break space, which a page in another encoding would garble.
-  expect(title?.replace('&#160;', ' '), copied).toMatch(exactly(en.playback.share.at(ANY_TEXT, '700 ms')));
+  const title = /^\[([^\]]+)\]\(http[^)]*#run=[\w-]+&t=700\b/.exec(copied)?.[1];
+  expect(title, copied).toMatch(exactly(en.playback.share.at(ANY_TEXT, '700 ms')));
 
   const onScreen = await page.locator('.slot .why__sentence > span').first().textContent();
   const saved = async (name: string) => {

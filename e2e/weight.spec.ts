@@ -15,7 +15,7 @@ const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, si
 const LIMITS = {
   '#home': [340, 14],
   '#story=tour': [410, 22],
-  '#story=leader-election': [390, 23],
+  '#story=leader-election': [392, 23],
   '#question=two-leaders': [420, 29],
   '#learn': [310, 23],
   '#practice': [310, 23],

@@ -12,6 +12,7 @@ import type { traceFormatTexts } from './en/diagnose/trace-format';
 import type { embedTexts } from './en/embed/embed';
 import type { embedBuilderTexts } from './en/embed/embed-builder';
 import type { figureTexts } from './en/embed/figure';
+import type { shareTexts } from './en/embed/share';
 import type { explanationTexts } from './en/explanations/explanations';
 import type { pointerTexts } from './en/explanations/pointers';
 import type { nonRaftStageTexts } from './en/protocols/protocol-stage';
@@ -129,6 +130,10 @@ export const FIGURE_TEXTS = lazyTextBundle(
 
 export const EMBED_BUILDER_TEXTS = lazyTextBundle(
   import.meta.glob<typeof embedBuilderTexts>('./*/embed/embed-builder.ts', { import: 'embedBuilderTexts' }),
+);
+
+export const SHARE_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof shareTexts>('./*/embed/share.ts', { import: 'shareTexts' }),
 );
 
 export type ClientTexts = typeof clientTexts;

@@ -1,4 +1,4 @@
-import { DOWNLOAD_TEXTS, TEACH_PAGE_TEXTS } from '../i18n';
+import { SHARE_TEXTS, TEACH_PAGE_TEXTS } from '../i18n';
 import { lazyComponent } from '../store/loading/lazy-component';
 
 const loadForms = () => import('./AddToLecture');
@@ -7,9 +7,8 @@ export const LazyAddChapterStepToLecture = lazyComponent(async () => (await load
 export const LazyAddChallengeToLecture = lazyComponent(async () => (await loadForms()).AddChallengeToLecture);
 export const LazyAddRunToLecture = lazyComponent(async () => (await loadForms()).AddRunToLecture);
 
-export const LazyDownloadDialog = lazyComponent(
-  async (language) =>
-    (await Promise.all([import('./download/DownloadDialog'), DOWNLOAD_TEXTS.load(language)]))[0].DownloadDialog,
+export const LazyShareDialog = lazyComponent(
+  async (language) => (await Promise.all([import('./share/Share'), SHARE_TEXTS.load(language)]))[0].ShareDialog,
 );
 
 export const LazyAddScenarioToLecture = lazyComponent(

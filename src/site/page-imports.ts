@@ -28,6 +28,7 @@ import {
   SCENARIO_ERROR_TEXTS,
   SCENARIO_EXAMPLES,
   SCENARIO_TEXTS,
+  SHARE_TEXTS,
   STEP_QUESTION_TEXTS,
   SUMMARY_TEXTS,
   TEACH_PAGE_TEXTS,
@@ -100,7 +101,7 @@ export const PAGE_IMPORTS = {
     // The iframe builder opens with a scenario selected, so it needs the scenarios at once.
     const [{ EmbedBuilderPage }] = await Promise.all([import('./embed-builder/EmbedBuilderPage'), loadAllScenarios()]);
     return EmbedBuilderPage;
-  }, [EMBED_BUILDER_TEXTS, FIGURE_TEXTS, SCENARIO_TEXTS, CHAPTER_LIST_TEXTS, PROTOCOL_TEXTS]),
+  }, [EMBED_BUILDER_TEXTS, SHARE_TEXTS, FIGURE_TEXTS, SCENARIO_TEXTS, CHAPTER_LIST_TEXTS, PROTOCOL_TEXTS]),
   lab: page(async () => (await import('./lab/LabPage')).LabPage, [LAB_TEXTS]),
   teach,
   course: teach,

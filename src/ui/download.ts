@@ -9,6 +9,9 @@ export function downloadBlob(blob: Blob, name: string): void {
   setTimeout(() => URL.revokeObjectURL(address), 60_000);
 }
 
-/** Like `downloadBlob`, but turns any title into a safe file name and adds the extension `ending`. */
-export const downloadBlobWithSafeName = (blob: Blob, name: string, ending: string): void =>
-  downloadBlob(blob, `${name.replaceAll(/[\s\\/:*?"<>|.]+/g, '-').replaceAll(/^-|-$/g, '') || 'lecture'}.${ending}`);
+/** Like `downloadBlob`, but turns any title into a safe file name with the extension `ending`, and returns that name. */
+export function downloadBlobWithSafeName(blob: Blob, title: string, ending: string): string {
+  const name = `${title.replaceAll(/[\s\\/:*?"<>|.]+/g, '-').replaceAll(/^-|-$/g, '') || 'lecture'}.${ending}`;
+  downloadBlob(blob, name);
+  return name;
+}

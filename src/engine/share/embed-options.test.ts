@@ -174,13 +174,12 @@ test("every snippet contains the address, and escapes the author's text", () => 
     title: 'A "split" <vote> & more',
     caption: 'A "split" <vote> & more',
     link: 'https://host.example/raftarium/#run=abc&t=1',
-    picture: `<svg xmlns="http://www.w3.org/2000/svg"><text font-family="'Source Sans 3', Arial">1 &lt; 2</text></svg>`,
   };
   for (const kind of EMBED_SNIPPET_KINDS) {
     const text = embedSnippet(kind, parts);
     expect(text).toMatch(/split-vote/);
   }
-  for (const kind of ['iframe', 'element', 'markdown'] as const) {
+  for (const kind of ['iframe', 'element'] as const) {
     expect(embedSnippet(kind, parts)).not.toContain('<vote>');
     expect(embedSnippet(kind, parts)).toContain('aspect-ratio:640/302');
     expect(embedSnippet(kind, parts)).toContain('https://host.example/raftarium/#run=abc');
@@ -189,15 +188,9 @@ test("every snippet contains the address, and escapes the author's text", () => 
   expect(embedSnippet('iframe', parts)).toContain('<figure style="margin:1em 0">');
   // A challenge needs more height in a narrower column, so its frame never shrinks below the specified height.
   const asking = { ...parts, height: 560, options: { challenge: 'healing' } };
-  for (const kind of ['iframe', 'element', 'mdx'] as const) {
+  for (const kind of ['iframe', 'element'] as const) {
     expect(embedSnippet(kind, asking)).toMatch(/min-?height: ?'?max\(560px,/i);
   }
-  // A site defines its shortcode once, for embeds of all sizes.
-  const [shortcode, ...others] = [parts, asking].map((one) => embedSnippet('hugo', one).split('\n\n'));
-  expect(others[0][0]).toBe(shortcode[0]);
-  expect(others[0][1]).toContain('height="560" min-height="max(560px,');
-  // JSX attribute strings have no escapes.
-  expect(embedSnippet('mdx', parts)).toContain(`title={${JSON.stringify(parts.title)}}`);
   // Each slide has a `sync` name, so that its copies in the speaker view stay in step.
   const names = ['figure-8', 'split-vote'].map(
     (scenario) => /sync=([\w.-]+)/.exec(embedSnippet('reveal', { ...parts, options: { scenario } }))?.[1],
@@ -205,15 +198,9 @@ test("every snippet contains the address, and escapes the author's text", () => 
   expect(new Set([...names, undefined]).size).toBe(3);
   // The same embed on another slide gets another name, unless the author has chosen one.
   const options = { scenario: 'figure-8' };
-  expect(embedSnippet('quarto', { ...parts, options, slide: 'b' })).toContain(`sync=${names[0]}.b`);
-  // Otherwise, Pandoc would inline the iframe and the script into a self-contained deck.
-  expect(embedSnippet('quarto', parts).match(/<(iframe|script)[^>]* data-external="1"/g)).toHaveLength(2);
-  expect(embedSnippet('slidev', { ...parts, options: { ...options, sync: 'mine', scale: 1 }, slide: 'b' })).toContain(
-    'scenario=figure-8&amp;autoplay=1&amp;sync=mine"',
-  );
-  const image = /src="(data:[^"]*)"/.exec(embedSnippet('element', parts))?.[1] ?? '';
-  expect(decodeURIComponent(image.slice('data:image/svg+xml,'.length))).toBe(
-    `<svg xmlns='http://www.w3.org/2000/svg'><text font-family="'Source Sans 3', Arial">1 &lt; 2</text></svg>`,
+  expect(embedSnippet('reveal', { ...parts, options, slide: 'b' })).toContain(`sync=${names[0]}.b`);
+  expect(embedSnippet('reveal', { ...parts, options: { ...options, sync: 'mine', scale: 1 }, slide: 'b' })).toContain(
+    'scenario=figure-8&amp;sync=mine"',
   );
 });
 
@@ -233,7 +220,6 @@ test('the code for React has props of the types that the component takes', () =>
     title: '"A" & B',
     caption: '',
     link: '',
-    picture: null,
   };
   expect(
     embedSnippet('react', parts)

@@ -1,12 +1,15 @@
-/** Exports one part of a lecture as an image, a GIF, or a video, for sites that don't allow scripts. */
+/** Exports one part of a lecture as an animated SVG, a strip, a GIF, or a video, for sites that don't allow scripts. */
 import { useMemo, useState } from 'react';
+import { PHONE_WIDTH } from '../../figure/draw-sequence';
 import { DOWNLOAD_TEXTS, useTexts } from '../../i18n';
+import { markdownImageOf } from '../../tools/export/clipboard-formats';
 import { useExportJob } from '../../tools/export/useExportJob';
-import { Button, SelectField, TextField } from '../../ui';
+import { Button, Checkbox, SelectField, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { type PostFormat, postFile, secondsOfPost } from '../post/post-file';
 import { centralStepsOf, defaultPartOf, keyStepsOfPost, type PostPart } from '../post/post-steps';
 import { altTextOf } from '../post/post-stills';
+import { CodeToCopy } from '../share/CodeToCopy';
 
 interface PostDownloadsProps {
   readonly parts: readonly PostPart[];
@@ -21,15 +24,17 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
   const texts = useTexts(DOWNLOAD_TEXTS);
   const [part, setPart] = useState(() => defaultPartOf(parts, stepId));
   const [choice, setChoice] = useState<StepRange | 'central' | 'key'>('central');
+  const [isNarrow, setNarrow] = useState(false);
   const range = typeof choice === 'string' ? null : choice;
   const hasCentral = centralStepsOf(part).length > 0;
   const { image, film, seconds } = useMemo(() => {
     const steps = range === null ? keyStepsOfPost(part) : part.steps.slice(range[0], range[1] + 1);
-    const image = { part, steps, texts: stage, isClip: false };
+    const image = { part, steps, texts: stage, isClip: false, width: isNarrow ? PHONE_WIDTH : undefined };
     const film = choice === 'central' && hasCentral ? { ...image, steps: centralStepsOf(part), isClip: true } : image;
     return { image, film, seconds: secondsOfPost(film) };
-  }, [part, choice, range, hasCentral, stage]);
+  }, [part, choice, range, hasCentral, stage, isNarrow]);
   const [altText, setAltText] = useState('');
+  const [markdown, setMarkdown] = useState('');
   const [hasFailed, setFailed] = useState(false);
   const { running, start, cancel } = useExportJob<PostFormat>();
   const download = (format: PostFormat) => {
@@ -39,14 +44,15 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
       const post = format === 'picture' ? image : film;
       const file = await postFile(post, format, progress);
       if (file === null || !progress(1)) return;
-      downloadBlobWithSafeName(file.blob, part.title || 'raftarium', file.ending);
-      setAltText(altTextOf(post));
+      const name = downloadBlobWithSafeName(file.blob, part.title || 'raftarium', file.ending);
+      const described = altTextOf(post);
+      setAltText(described);
+      setMarkdown(format === 'video' ? '' : markdownImageOf(name, described));
     };
     return start(format, make, () => setFailed(true));
   };
   return (
     <section className="download">
-      <h3>{texts.post}</h3>
       <div className="download__choices">
         {parts.length > 1 && (
           <SelectField
@@ -73,22 +79,33 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
         />
       </div>
       {range !== null && <RangeFields part={part} range={range} onChange={setChoice} />}
+      <Checkbox label={texts.narrow} checked={isNarrow} onChange={setNarrow} />
       <div className="wrap">
-        {(['picture', 'gif', 'video'] as const).map((format) => (
-          <Button key={format} onClick={() => download(format)}>
+        {(['animation', 'picture', 'gif', 'video'] as const).map((format) => (
+          <Button
+            key={format}
+            variant={format === 'animation' && altText === '' ? 'primary' : undefined}
+            onClick={() => download(format)}
+          >
             {running?.kind === format ? texts.cancel : texts.formats[format]}
           </Button>
         ))}
         {running && <progress aria-label={texts.formats[running.kind]} max={1} value={running.part} />}
       </div>
       <p role="status">{hasFailed ? texts.notMade : texts.postAbout(seconds, film.isClip)}</p>
+      {markdown !== '' && (
+        <>
+          <h3>{texts.markdown}</h3>
+          <CodeToCopy key={markdown} text={markdown} autoFocus />
+        </>
+      )}
       {altText !== '' && (
         <TextField
           label={texts.altText}
           hint={texts.altTextHint}
-          rows={4}
+          rows={2}
           value={altText}
-          autoFocus
+          autoFocus={markdown === ''}
           onFocus={(event) => event.target.select()}
           onChange={setAltText}
         />

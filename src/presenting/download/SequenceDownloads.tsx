@@ -51,7 +51,6 @@ export function SequenceDownloads({ lesson }: { readonly lesson: Lesson }) {
   const chooseLast = (i: number) => setRange([Math.min(isSameScene(i, first) ? first : startOf(i), i), i]);
   return (
     <section className="download">
-      <h3>{words.title}</h3>
       <div className="share-range" hidden={places.length === 1}>
         <SelectField label={texts.firstStep} value={first} choices={choices} onChange={chooseFirst} />
         <SelectField label={texts.lastStep} value={last} choices={choices} onChange={chooseLast} />

@@ -136,7 +136,6 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
   };
   return (
     <section className="download">
-      <h3>{texts.slides}</h3>
       <div className="wrap">
         <Button variant="primary" aria-disabled={isBusy} onClick={() => begin('powerpoint')}>
           PowerPoint

@@ -1,4 +1,4 @@
-/** Exports a post as a file for sites that don't allow scripts. It uses the light theme, as most of those sites do. */
+/** Exports a post as a file for sites that don't allow scripts. Bitmaps are light, as most of those sites are. */
 import { escapeXml } from '../../figure/svg-markup';
 import { fontFacesOfPage } from '../../tools/export/page-styles';
 import { renderGif } from '../../tools/export/render-gif';
@@ -7,7 +7,7 @@ import { sharpPngOf, svgToPng } from '../../tools/export/svg-file';
 import { drawFilm, drawNumberedPicture } from './draw-post';
 import { framesOfPost, type Post } from './post-stills';
 
-export type PostFormat = 'picture' | 'gif' | 'video';
+export type PostFormat = 'animation' | 'picture' | 'gif' | 'video';
 
 /** GIFs compress poorly, so they get a lower frame rate and resolution. */
 const FILMS = { gif: { frameMs: 100, scale: 1.5 }, video: { frameMs: 40, scale: 2 } };
@@ -38,6 +38,11 @@ export async function postFile(
   format: PostFormat,
   progress: VideoJob['progress'],
 ): Promise<{ readonly blob: Blob; readonly ending: string } | null> {
+  if (format === 'animation') {
+    const { ANIMATION_FRAME_MS, drawAnimation } = await import('../../figure/draw-animation');
+    const drawing = await drawAnimation(drawFilm(post, ANIMATION_FRAME_MS, ''), progress);
+    return drawing && { blob: new Blob([drawing.svg], { type: 'image/svg+xml' }), ending: 'svg' };
+  }
   const fontFaces = await fontFacesOfPage();
   await preloadFonts(fontFaces);
   if (format === 'picture') {

@@ -2,8 +2,9 @@
 import { useState } from 'react';
 import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
 import { partsOfTour, partWithStep } from '../../content/course';
+import { isTour } from '../../content/tours/catalog';
 import { TOUR_TEXTS, useTexts } from '../../i18n';
-import { LazyAddChapterStepToLecture, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
+import { LazyAddChapterStepToLecture, LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
 import { type ChapterLink, chapterAddress, chapterLectureAddress, editorAddress } from '../../store/route';
@@ -66,15 +67,19 @@ function PartMenu({ story, link, player }: StoryHeaderProps) {
   );
 }
 
-/** The menu with the other ways to use a story, such as a lecture or a download, and the rest of the site. */
+/** The menu with the other ways to use a story, such as presenting or sharing it, and the rest of the site. */
 function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: StoryHeaderProps) {
   const { language, pages } = useTexts();
   const part = partWithStep(link.chapter, link.stepId ?? steps[0].id);
   const texts = useTexts(TOUR_TEXTS);
   const siteItems = useSiteMenuItems();
-  const [dialog, setDialog] = useState<'download' | 'lecture' | null>(null);
+  const [dialog, setDialog] = useState<'share' | 'lecture' | null>(null);
   const close = () => setDialog(null);
-  const lecture = chapterLectureAddress({ ...link, stepId: null });
+  const address = chapterAddress({ ...link, from: undefined });
+  const page = {
+    ...(isTour(link.chapter) ? { tour: link.chapter } : lesson?.text && { figure: { text: lesson.text } }),
+    iframe: address.replace('#', '#embed&'),
+  };
   const add = menuItem(pages.story.addToLecture, () => setDialog('lecture'));
   const items = (): MenuItem[] => [
     ...(part && hasArticle()
@@ -84,15 +89,22 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
     ...(lesson?.text ? [linkItem('text', texts.makeItYours, editorAddress(lesson.text, link.stepId))] : []),
     linkItem('lecture', texts.present, chapterLectureAddress(link)),
     ...(lesson === undefined && hasLecture() ? [add] : []),
-    ...(steps[0].together ? [] : [linkItem('embed', texts.embed, chapterAddress(link).replace('#', '#embed&'))]),
-    menuItem(texts.download, () => setDialog('download')),
+    menuItem(texts.share, () => setDialog('share')),
     { type: 'rule' },
     ...siteItems(),
   ];
   return (
     <>
       <ReaderMenu player={player} autoplay={autoplay} items={items} />
-      {dialog === 'download' && <LazyDownloadDialog address={lecture} stepId={link.stepId} onClose={close} />}
+      {dialog === 'share' && (
+        <LazyShareDialog
+          link={address}
+          page={steps[0].together ? undefined : page}
+          lecture={chapterLectureAddress({ ...link, stepId: null })}
+          stepId={steps.find(({ id }) => id === link.stepId)?.standsAt ?? link.stepId}
+          onClose={close}
+        />
+      )}
       {dialog === 'lecture' && <LazyAddChapterStepToLecture chapter={link.chapter} onClose={close} />}
     </>
   );

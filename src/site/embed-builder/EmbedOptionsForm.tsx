@@ -5,17 +5,14 @@ import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry'
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { compileScenario } from '../../engine/scenario-text';
-import { EMBED_PERMISSIONS, EMBED_VIEWS, type EmbedView } from '../../engine/share/embed-options';
-import { SLIDE_IFRAME_SIZES, THEME_AWARE_SNIPPETS } from '../../engine/share/embed-snippet';
+import { THEME_AWARE_SNIPPETS } from '../../engine/share/embed-snippet';
 import {
   CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
   createLazyCache,
   EMBED_BUILDER_TEXTS,
-  formatPlaybackRate,
   type Language,
   LEVEL_TEXTS,
-  languageChoices,
   loadTexts,
   PROTOCOL_TEXTS,
   PUZZLE_TEXTS,
@@ -31,8 +28,6 @@ import { TOUR_AND_CHAPTERS } from '../../store/texts/listed-chapters';
 import { Button, Checkbox, FieldGroup, NumberField, SelectField, TextField } from '../../ui';
 import { exerciseChallengeId, USER_FUNCTION_EXERCISES } from '../../user-code/rules/exercises';
 import {
-  draftAutoplays,
-  draftFieldsFromPastedRunLink,
   draftHasRandomSeed,
   draftHasSpeakerNotes,
   draftSupportsStartTime,
@@ -45,12 +40,9 @@ import { PartFields } from './PartFields';
 
 interface ChoicesProps {
   readonly draft: EmbedDraft;
-  readonly views: readonly EmbedView[];
   readonly faults: readonly (keyof EmbedDraft)[];
   /** The embed's height in pixels. */
   readonly height: number;
-  /** The height that the embed needs, if the author chose one that's too small. */
-  readonly fitting: number | null;
   readonly onChange: (fields: Partial<EmbedDraft>) => void;
   /** Switches to the run and time that the preview shows. */
   readonly onTake: () => void;
@@ -61,7 +53,6 @@ export function EmbedOptionsForm(props: ChoicesProps) {
     <form className="builder__choices" onSubmit={(event) => event.preventDefault()}>
       <ContentFields {...props} />
       <Look {...props} />
-      <BehaviorOptions {...props} />
     </form>
   );
 }
@@ -89,16 +80,16 @@ function ContentFields({ draft, faults, onChange, onTake }: ChoicesProps) {
           value={draft.link}
           spellCheck={false}
           aria-invalid={faults.includes('link')}
-          onChange={(text) => onChange(draftFieldsFromPastedRunLink(text))}
+          onChange={(link) => onChange({ link })}
           onPaste={(event) => {
             // A pasted scenario is handled here, because the single-line field would remove its line breaks.
             const scenario = compileScenario(event.clipboardData.getData('text/plain'));
             if (!scenario.ok) return;
             event.preventDefault();
-            onChange({ link: `#run=${encodeAnyRun(scenario.value.run)}`, instant: '', from: '', to: '' });
+            onChange({ link: `#run=${encodeAnyRun(scenario.value.run)}` });
           }}
         >
-          <span className="builder__hint" role="status">
+          <span className="share__hint" role="status">
             {faultOf('link', texts.linkFault) ?? texts.linkHint}
           </span>
         </TextField>
@@ -142,21 +133,6 @@ function ContentFields({ draft, faults, onChange, onTake }: ChoicesProps) {
           fault={faultOf('instant', texts.numberFault(0, 1_000_000_000))}
           onChange={(instant) => onChange({ instant })}
         />
-      ) : null}
-      {draftSupportsStartTime(draft) ? (
-        <div className="builder__pair">
-          {(['from', 'to'] as const).map((name) => (
-            <NumberField
-              key={name}
-              label={texts.trim[name]}
-              unit={texts.ms}
-              text={draft[name]}
-              placeholder={texts.untrimmed[name]}
-              fault={faultOf(name, name === 'to' ? texts.trimFault : texts.numberFault(0, 1_000_000_000))}
-              onChange={(text) => onChange({ [name]: text })}
-            />
-          ))}
-        </div>
       ) : null}
       <Button onClick={onTake}>{texts.take}</Button>
     </FieldGroup>
@@ -259,23 +235,10 @@ function Challenge({ draft, faults, onChange }: Pick<ChoicesProps, 'draft' | 'fa
   );
 }
 
-const SIZES = [
-  ['post', 640, 302],
-  ['wide', 800, 420],
-  ['slide', 960, 540],
-  ['phone', 360, 460],
-] as const;
-
-const SCALES = [1.25, 1.5, 2] as const;
-const SPEEDS = [1 / 100, 1 / 50, 1 / 20, 1 / 10, 1 / 5, 1] as const;
-
-function Look({ draft, views, height, fitting, onChange }: ChoicesProps) {
+function Look({ draft, height, onChange }: ChoicesProps) {
   const texts = useTexts(EMBED_BUILDER_TEXTS);
-  const { options } = draft;
-  const isSlide = SLIDE_IFRAME_SIZES[draft.kind] !== undefined;
-  const pageTheme = THEME_AWARE_SNIPPETS.includes(draft.kind) ? texts.themes.auto : texts.systemTheme;
-  const autoTheme = isSlide ? texts.slideTheme : pageTheme;
-  const set = (fields: Partial<EmbedDraft['options']>) => onChange({ options: { ...options, ...fields } });
+  const auto = THEME_AWARE_SNIPPETS.includes(draft.kind) ? texts.themes.auto : texts.systemTheme;
+  const themes = Object.entries({ ...texts.themes, auto }) as [EmbedDraft['theme'], string][];
   const number = (name: 'width' | 'height', usual?: number) => {
     const isRight =
       parseEmbedSize(draft[name], EMBED_SIZE_LIMITS[name]) !== null || (usual !== undefined && draft[name] === '');
@@ -292,171 +255,18 @@ function Look({ draft, views, height, fitting, onChange }: ChoicesProps) {
   };
   return (
     <FieldGroup label={texts.looks}>
-      <div className="wrap">
-        {SIZES.map(([name, width, height]) => (
-          <Button
-            key={name}
-            aria-pressed={draft.width === String(width) && draft.height === '' && draft.least === height}
-            onClick={() => onChange({ width: String(width), height: '', least: height })}
-          >
-            {texts.sizes[name]}
-          </Button>
-        ))}
-      </div>
-      <div className="builder__pair">
-        {number('width')}
-        {number('height', height)}
-      </div>
-      {fitting === null ? null : <Button onClick={() => onChange({ height: '' })}>{texts.fit(fitting)}</Button>}
-      <CheckboxGroup
-        label={texts.views}
-        all={EMBED_VIEWS}
-        chosen={views}
-        names={texts.view}
-        least={1}
-        onChange={(views) => onChange({ views })}
-      />
-      <Checkbox
-        label={texts.narration}
-        checked={options.narration === 'on'}
-        onChange={(on) => set({ narration: on ? 'on' : 'off' })}
-      />
-      <div className="builder__pair">
-        <SelectField
-          label={texts.controls}
-          value={options.controls}
-          choices={choicesOf(texts.controlsOf)}
-          onChange={(controls) => set({ controls })}
-        />
-        <SelectField
-          label={texts.theme}
-          value={options.theme}
-          choices={choicesOf({ ...texts.themes, auto: autoTheme })}
-          onChange={(theme) => set({ theme })}
-        />
-        <SelectField
-          label={texts.scale}
-          value={draft.scale}
-          choices={[
-            { value: '', label: isSlide ? texts.slideScale : '100 %' },
-            ...SCALES.map((scale) => ({ value: String(scale), label: `${scale * 100} %` })),
-          ]}
-          onChange={(scale) => onChange({ scale })}
-        />
-        <SelectField
-          label={texts.lang}
-          value={options.lang}
-          choices={languageChoices(texts.readersLanguage)}
-          onChange={(lang) => set({ lang })}
-        />
-        <SelectField
-          label={texts.speed}
-          value={String(options.speed)}
-          choices={[
-            { value: 'auto', label: texts.speedAuto },
-            ...SPEEDS.map((rate) => ({ value: String(rate), label: formatPlaybackRate(rate) })),
-          ]}
-          onChange={(speed) => set({ speed: speed === 'auto' ? speed : Number(speed) })}
-        />
-      </div>
-    </FieldGroup>
-  );
-}
-
-function BehaviorOptions({ draft, faults, onChange }: ChoicesProps) {
-  const texts = useTexts(EMBED_BUILDER_TEXTS);
-  const { options } = draft;
-  const set = (fields: Partial<EmbedDraft['options']>) => onChange({ options: { ...options, ...fields } });
-  return (
-    <FieldGroup label={texts.manners}>
-      <Checkbox
-        label={texts.autoplay}
-        checked={draftAutoplays(draft)}
-        onChange={(autoplay) => onChange({ autoplay })}
-      />
-      <Checkbox
-        label={texts.hotkeys}
-        checked={options.hotkeys === 'focus'}
-        onChange={(on) => set({ hotkeys: on ? 'focus' : 'off' })}
-      />
+      {draft.kind !== 'reveal' && (
+        <div className="builder__pair">
+          {number('width')}
+          {number('height', height)}
+        </div>
+      )}
       <SelectField
-        label={texts.load}
-        value={options.load}
-        choices={choicesOf(texts.loads)}
-        onChange={(load) => set({ load })}
+        label={texts.theme}
+        value={draft.theme}
+        choices={themes.map(([value, label]) => ({ value, label }))}
+        onChange={(theme) => onChange({ theme })}
       />
-      <CheckboxGroup
-        label={texts.allow}
-        all={EMBED_PERMISSIONS}
-        chosen={options.allow}
-        names={texts.allows}
-        least={0}
-        onChange={(allow) => set({ allow })}
-      />
-      <TextField
-        label={texts.sync}
-        value={draft.sync}
-        spellCheck={false}
-        placeholder={SLIDE_IFRAME_SIZES[draft.kind] === undefined ? texts.syncHint : texts.syncSlide}
-        aria-invalid={faults.includes('sync')}
-        onChange={(text) => onChange({ sync: text })}
-      >
-        <span className="builder__hint" role="status">
-          {faults.includes('sync') ? texts.syncFault : ''}
-        </span>
-      </TextField>
-      <TextField
-        label={texts.origin}
-        value={draft.origin}
-        spellCheck={false}
-        placeholder={texts.originHint}
-        aria-invalid={faults.includes('origin')}
-        onChange={(text) => onChange({ origin: text })}
-      >
-        <span className="builder__hint" role="status">
-          {faults.includes('origin') ? texts.originFault : ''}
-        </span>
-      </TextField>
     </FieldGroup>
-  );
-}
-
-function choicesOf<Value extends string>(names: Readonly<Record<Value, string>>) {
-  return (Object.keys(names) as Value[]).map((value) => ({ value, label: names[value] }));
-}
-
-interface SeveralProps<Value extends string> {
-  readonly label: string;
-  readonly all: readonly Value[];
-  readonly chosen: readonly Value[];
-  readonly names: Readonly<Record<Value, string>>;
-  readonly least: number;
-  readonly onChange: (chosen: readonly Value[]) => void;
-}
-
-export function CheckboxGroup<Value extends string>({
-  label,
-  all,
-  chosen,
-  names,
-  least,
-  onChange,
-}: SeveralProps<Value>) {
-  return (
-    <fieldset className="builder__several" aria-label={label}>
-      <legend className="field__label">{label}</legend>
-      {all.map((value) => {
-        const isOn = chosen.includes(value);
-        return (
-          <Checkbox
-            key={value}
-            label={names[value]}
-            checked={isOn}
-            disabled={isOn && chosen.length <= least}
-            onChange={(on) => onChange(all.filter((one) => (one === value ? on : chosen.includes(one))))}
-          />
-        );
-      })}
-    </fieldset>
   );
 }

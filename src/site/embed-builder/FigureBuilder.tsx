@@ -1,36 +1,25 @@
 import { useDeferredValue, useMemo, useRef, useState } from 'react';
 import { createPortal } from 'react-dom';
-import { textOfParts } from '../../activities/chapter/text-of-parts';
-import { TOUR_PARTS, type TourPart } from '../../activities/chapter/tour-parts';
+import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { coversAll } from '../../activities/code-editor/changed-range';
 import { savedTexts } from '../../activities/editor/saved-texts';
-import { useEditorText } from '../../activities/editor/useEditorText';
+import { addressOfScenario, useEditorText } from '../../activities/editor/useEditorText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
+import { compileLesson, type FigureOptions } from '../../engine/scenario-text';
+import { withFigureLine } from '../../engine/scenario-text/figure-line';
 import { forAudience } from '../../engine/share/for-audience';
 import { LIVE_CLUSTER, threeSites } from '../../figure/live-cluster';
 import { ShadowFigure } from '../../figure/ShadowFigure';
 import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
+import { Share } from '../../presenting/share/Share';
+import { iframeAddressOfPart, partOfTour, textOfPart } from '../../presenting/share/tour-figures';
+import { useDraft } from '../../presenting/share/useDraft';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { updateHistoryState } from '../../store/address/url-writer';
-import { chapterLectureAddress, editorAddress } from '../../store/route';
-import { Button, SegmentedControl, SelectField, TextField } from '../../ui';
+import { chapterAddress, chapterLectureAddress, editorAddress } from '../../store/route';
+import { Button, SegmentedControl, SelectField } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
-import { BLOG_TOOLS } from './blog-tools';
-import { DownloadButton } from './DownloadButton';
-import { FigureOptionFields } from './FigureOptionFields';
-import type { FilesPlace } from './FilesPlace';
-import {
-  estimateFigureHeight,
-  FIGURE_CODE_KINDS,
-  type FigureCodeKind,
-  figureCode,
-  withFigureLine,
-} from './figure-code';
-import { folderAddressOf } from './folder-address';
-import { InstallSteps } from './InstallSteps';
 import { OwnFigure } from './OwnFigure';
-import { useDraft } from './useDraft';
 
 const SOURCES = ['live', 'sites', 'part', 'own'] as const;
 type Source = (typeof SOURCES)[number];
@@ -39,7 +28,7 @@ const PLAYS = {
   live: ['live'],
   sites: ['live'],
   part: ['steps', 'loop'],
-  own: ['steps', 'loop', 'still', 'live'],
+  own: undefined,
 } as const;
 
 /** The tour's section on partitions. It's the default part, and it stands in for a live cluster in image exports. */
@@ -52,24 +41,26 @@ interface FigureDraft {
   readonly chosen?: Partial<Record<Source, FigureOptions>>;
   /** The saved text that this page created. Any other may be a lesson that's in use, so edits go to a copy. */
   readonly textKey?: string;
-  readonly kind: FigureCodeKind;
 }
-
-const textOfPart = (part: TourPart) =>
-  forAudience({ text: textOfParts(part.title, [part]) }).text.replace(/\n{3,}/g, '\n\n');
 
 const isAllSelected = (field: HTMLTextAreaElement) => coversAll(field.value, field.selectionStart, field.selectionEnd);
 
-export function FigureBuilder({ given, place }: { readonly given: string | null; readonly place: FilesPlace }) {
-  const { figure: texts, files, part: partLabel } = useTexts(EMBED_BUILDER_TEXTS);
+interface FigureBuilderProps {
+  /** The scenario, or the step of a tour, that the author came with. */
+  readonly given: string | null;
+  readonly tour: string | null;
+  readonly stepId: string | null;
+}
+
+export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
+  const { figure: texts, part: partLabel } = useTexts(EMBED_BUILDER_TEXTS);
   const figureTexts = useTexts(FIGURE_TEXTS);
   const { language, stage } = useTexts();
   const { examples } = stage.sites;
-  const [draft, setDraft] = useDraft<FigureDraft>(`figure.${given ?? ''}`, () => ({
-    source: given === null ? 'live' : 'own',
-    kind: FIGURE_CODE_KINDS[0],
+  const [draft, setDraft] = useDraft<FigureDraft>(`figure.${given ?? (tour ? `${tour}/${stepId}` : '')}`, () => ({
+    source: given !== null ? 'own' : tour ? 'part' : 'live',
   }));
-  const { source, partKey, chosen, kind } = draft;
+  const { source, partKey, chosen } = draft;
   const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
   const [link] = useState({ text: given, run: null });
   const own = useEditorText(link, texts.first);
@@ -97,7 +88,8 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
   const parts = (source === 'part' && loaded.data) || [];
   const part =
     parts.find(({ key }) => key === partKey) ??
-    parts.find(({ steps }) => steps.some(({ id }) => id === PARTITION.stepId));
+    partOfTour(parts, tour ?? '', stepId) ??
+    partOfTour(parts, PARTITION.tour, PARTITION.stepId);
   const builtIn = useMemo(() => {
     const live = source === 'sites' ? `${threeSites(examples)}\nelect S1\nfigure live` : LIVE_CLUSTER;
     const original = source === 'live' || source === 'sites' ? live : part ? textOfPart(part) : '';
@@ -119,15 +111,11 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
     const told = source === 'sites' ? compileLesson(story) : lesson;
     return [told.ok ? told.value.scenes[0].run : run, forAudience(run)].map((one) => encodeAnyRun(one));
   }, [lesson, source, chosen, texts, examples]);
-  const parsed = useMemo(() => parseScenario(text), [text]);
-  const options = parsed.ok ? parsed.value.figure : null;
-
-  const folder = folderAddressOf(place.typed);
-  const isFolderWrong = folder === null && place.typed.trim() !== '';
-  const height = useMemo(() => estimateFigureHeight(shown), [shown]);
-  const sandbox = options?.sandbox === true;
-  const code = figureCode(kind, { text, base: folder ?? '', language, sandbox, height, notice: texts.notice });
   const chapter = run ? 'own' : (part?.tour.id ?? PARTITION.tour);
+  const onOptions = (changed: FigureOptions) =>
+    source === 'own' ? setText(withFigureLine(text, changed)) : change({ chosen: { ...chosen, [source]: changed } });
+  // A live cluster has no run of its own, so its iframe shows the run that the author saw last.
+  const fields = runForAudience ? `run=${runForAudience}` : (lastRunAddress()?.slice(1) ?? 'servers=5');
   return (
     <section className="builder__main builder__main--figure">
       <div className="builder__sources">
@@ -177,73 +165,26 @@ export function FigureBuilder({ given, place }: { readonly given: string | null;
             <ShadowFigure portal={createPortal} className="builder__figure" text={shown} texts={figureTexts} />
           )
         )}
-        {source === 'live' && <p className="builder__hint">{texts.aboutLive}</p>}
+        {source === 'live' && <p className="share__hint">{texts.aboutLive}</p>}
+        <a href={`article${languageSuffix(language)}.html`}>{texts.article}</a>
       </div>
-      <div className="builder__column">
-        <h2>{texts.tool}</h2>
-        <div className="builder__tools">
-          <SegmentedControl
-            label={texts.tool}
-            value={kind}
-            choices={FIGURE_CODE_KINDS.map((value, i) => ({ value, label: i === 0 ? texts.plainHtml : value }))}
-            onChange={(kind) => change({ kind })}
-          />
-        </div>
-        <InstallSteps kind={kind} base={folder} code={lesson.ok ? code : null} />
-        <details>
-          <summary>{texts.options}</summary>
-          <div className="builder__column">
-            {(kind === 'React' || BLOG_TOOLS[kind].base !== undefined) && (
-              <>
-                <TextField
-                  label={texts.folder}
-                  inputMode="url"
-                  spellCheck={false}
-                  placeholder="/blog/"
-                  value={place.typed}
-                  aria-invalid={isFolderWrong}
-                  onChange={place.type}
-                />
-                {isFolderWrong && (
-                  <p className="builder__warning" role="status">
-                    {files.wrong}
-                  </p>
-                )}
-              </>
-            )}
-            {options && (
-              <FigureOptionFields
-                options={options}
-                plays={PLAYS[source]}
-                isArrangedByStep={
-                  lesson.ok && lesson.value.scenes.some(({ steps }) => steps.some(({ view }) => view.arrangement))
-                }
-                onChange={(changed) =>
-                  source === 'own'
-                    ? setText(withFigureLine(text, changed))
-                    : change({ chosen: { ...chosen, [source]: changed } })
-                }
-              />
-            )}
-            <a href={`article${languageSuffix(language)}.html`}>{texts.article}</a>
-          </div>
-        </details>
-        <div className="wrap">
-          {texts.noScripts}
-          <DownloadButton
-            address={chapterLectureAddress({ chapter, run, stepId: null })}
-            stepId={part?.id ?? PARTITION.stepId}
-            disabled={!lesson.ok}
-          />
-        </div>
-        <a href={iframeBuilderAddress(part, runForAudience)}>{texts.toIframe}</a>
-      </div>
+      {(shown !== '' || source === 'own') && (
+        <Share
+          first="page"
+          link={
+            part && !run
+              ? chapterAddress({ chapter, stepId: part.id })
+              : addressOfScenario(shown, lesson.ok ? lesson.value : null, true)
+          }
+          page={{
+            figure: { text, plays: PLAYS[source], onOptions },
+            iframe: part ? iframeAddressOfPart(part) : `#embed&${fields}`,
+          }}
+          lecture={lesson.ok ? chapterLectureAddress({ chapter, run, stepId: null }) : null}
+          stepId={part?.id ?? PARTITION.stepId}
+          downloadNote={source === 'live' && texts.liveStandIn}
+        />
+      )}
     </section>
   );
-}
-
-/** Opens the iframe builder with the same content, or else with the run that the author saw last. */
-function iframeBuilderAddress(part: TourPart | undefined, run: string | undefined): string {
-  if (part) return `#embed&story=${part.tour.id}&cue=${part.id}&to=${part.steps[part.steps.length - 1].id}`;
-  return `#embed&${run ? `run=${run}` : (lastRunAddress()?.slice(1) ?? 'servers=5')}`;
 }

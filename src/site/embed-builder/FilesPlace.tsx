@@ -1,30 +1,25 @@
 /** Lets authors say where their page will find Raftarium's files, and download those files. */
 import { useState } from 'react';
-import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
+import { EMBED_BUILDER_TEXTS, SHARE_TEXTS, useTexts } from '../../i18n';
+import { folderAddressOf } from '../../presenting/share/folder-address';
+import { useTypedFolder } from '../../presenting/share/useTypedFolder';
 import { toPublicUrl } from '../../store/address/public-url';
-import { loadText, storeText } from '../../store/browser-storage';
 import { Button, Icon, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
-import { folderAddressOf } from './folder-address';
 
-const KEY = 'raftarium.embed-folder';
-
-export type FilesPlace = ReturnType<typeof useFilesPlace>;
+type FilesPlace = ReturnType<typeof useFilesPlace>;
 
 const siteFolder = (): string => new URL('.', window.location.href).href;
 
 /** `base` is the files' URL, with a trailing slash. It defaults to this site. */
 export function useFilesPlace() {
-  const [typed, setTyped] = useState(() => loadText(KEY) ?? '');
-  const type = (text: string) => {
-    setTyped(text);
-    storeText(KEY, text || null);
-  };
+  const [typed, type] = useTypedFolder();
   return { typed, base: folderAddressOf(typed) ?? siteFolder(), type };
 }
 
 export function FilesPlaceField({ place: { typed, type } }: { readonly place: FilesPlace }) {
   const texts = useTexts(EMBED_BUILDER_TEXTS).files;
+  const { wrongFolder } = useTexts(SHARE_TEXTS).page;
   const [download, setDownload] = useState<'making' | 'saved' | 'failed' | null>(null);
   const isOwn = folderAddressOf(typed) !== null;
   const isWrong = !isOwn && typed.trim() !== '';
@@ -53,8 +48,8 @@ export function FilesPlaceField({ place: { typed, type } }: { readonly place: Fi
       >
         {texts.download}
       </Button>
-      <p className={isWrong ? 'builder__warning' : 'builder__hint'} role="status">
-        {isWrong ? texts.wrong : isLocal ? texts.local : isOwn ? texts.own : texts.usual} {download && texts[download]}
+      <p className={isWrong ? 'share__warning' : 'share__hint'} role="status">
+        {isWrong ? wrongFolder : isLocal ? texts.local : isOwn ? texts.own : texts.usual} {download && texts[download]}
       </p>
     </div>
   );

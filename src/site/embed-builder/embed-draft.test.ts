@@ -1,7 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { loadStory } from '../../activities/chapter/load-story';
 import { resolveScenarioByName } from '../../content/scenario-registry';
-import { TOURS } from '../../content/tours/catalog';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadAllProtocols, loadProtocol } from '../../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
@@ -15,20 +14,16 @@ import { createNewClusterRun } from '../../store';
 import { loadAllScenarios } from '../../store/loading/preload-for-address';
 import {
   DEFAULT_EMBED_DRAFT,
-  draftFieldsFromPastedRunLink,
   draftFromPageLink,
-  draftFromPastedLink,
   draftFromPreview,
   draftFullPageAddress,
   draftHasSpeakerNotes,
   draftToEmbedOptions,
-  embedDraftHeight,
   embedViewsOfStory,
-  growEmbedPreviewHeight,
   protocolOfEmbedOptions,
   updateEmbedDraft,
+  usualSizeOfEmbed,
 } from './embed-draft';
-import { folderAddressOf } from './folder-address';
 
 beforeAll(() => loadAllScenarios());
 
@@ -51,21 +46,18 @@ test('a link becomes an embed of its run', () => {
 });
 
 test('a new snippet of a run shows the logs and plays by itself, while a lesson waits for its reader', () => {
-  const optionsOf = (link: string, autoplay: boolean | null = null) =>
-    draftToEmbedOptions(draftFromPageLink({ ...DEFAULT_EMBED_DRAFT, autoplay }, link)).options;
+  const optionsOf = (link: string) => draftToEmbedOptions(draftFromPageLink(DEFAULT_EMBED_DRAFT, link)).options;
   expect(optionsOf('#scenario=split-vote')).toMatchObject({ views: ['cluster', 'log'], autoplay: true });
-  expect(optionsOf('#scenario=split-vote', false).autoplay).toBe(false);
   expect(optionsOf('#story=tour').autoplay).toBe(false);
 });
 
-test('a chapter about logs is shown with them, unless its author chooses', async () => {
-  const viewsOf = async (link: string, views: typeof DEFAULT_EMBED_DRAFT.views = null) => {
-    const draft = draftFromPageLink({ ...DEFAULT_EMBED_DRAFT, views }, link);
+test('a chapter about logs is shown with them', async () => {
+  const viewsOf = async (link: string) => {
+    const draft = draftFromPageLink(DEFAULT_EMBED_DRAFT, link);
     const story = await loadStory('en', draft.story, draft.instant.slice('cue:'.length) || null);
     return story && draftToEmbedOptions(draft, embedViewsOfStory(story)).options.views;
   };
   expect(await viewsOf('#story=repairing-logs')).toEqual(['cluster', 'log']);
-  expect(await viewsOf('#story=repairing-logs', ['cluster'])).toEqual(['cluster']);
   expect(await viewsOf('#story=leader-election')).toEqual(['cluster']);
   // Only a few of its steps show logs.
   expect(await viewsOf('#story=staying-calm')).toEqual(['cluster']);
@@ -148,57 +140,32 @@ test('a scenario begins where it is to be watched from, and a new cluster at 500
 });
 
 test('another link keeps the chosen appearance', () => {
-  const draft = { ...DEFAULT_EMBED_DRAFT, width: '360', kind: 'mdx' } as const;
+  const draft = { ...DEFAULT_EMBED_DRAFT, width: '360', kind: 'react' } as const;
   expect(draftFromPageLink(draft, '#scenario=figure-8')).toMatchObject({
     width: '360',
-    kind: 'mdx',
+    kind: 'react',
     scenario: 'figure-8',
   });
 });
 
-test('the height follows what the preview needs, until the author types one', () => {
-  const room = { preview: 'cluster and logs', height: 483 };
-  expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, null)).toBe(470);
-  expect(embedDraftHeight(DEFAULT_EMBED_DRAFT, room)).toBe(483);
-  expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, least: 540 }, room)).toBe(540);
-  expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '320' }, room)).toBe(320);
-  // A challenge is taller by default, because its answers need more height in a column narrower than the preview.
-  expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'challenge' }, room)).toBe(560);
-  for (const { id } of TOURS)
-    expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, content: 'story', story: id }, room)).toBe(580);
-  // A height that is only half typed is ignored.
-  expect(embedDraftHeight({ ...DEFAULT_EMBED_DRAFT, height: '3' }, room)).toBe(483);
+test('a new frame is taller if its run has more servers', () => {
+  const runs = [5, 7].map((servers) => ({ run: encodeAnyRun(emptyRun('raft', 1, servers)) }));
+  expect([...runs, { servers: 7 }].map((options) => usualSizeOfEmbed(options).height)).toEqual([470, 566, 566]);
 });
 
-test('as long as the preview shows the same, it keeps the most room that it has needed', () => {
-  const question = { preview: 'challenge', height: 375 };
-  expect(growEmbedPreviewHeight(null, question)).toBe(question);
-  expect(growEmbedPreviewHeight(question, { preview: 'challenge', height: 340 })).toBe(question);
-  expect(growEmbedPreviewHeight(question, { preview: 'challenge', height: 400 }).height).toBe(400);
-  expect(growEmbedPreviewHeight(question, { preview: 'cluster', height: 302 }).height).toBe(302);
-});
-
-test('a pasted link sets the instant; without one the typed instant stays', () => {
-  expect(draftFieldsFromPastedRunLink('https://example.org/#run=abc&t=12.5')).toEqual({
-    link: 'https://example.org/#run=abc&t=12.5',
-    instant: '12.5',
-  });
-  expect(draftFieldsFromPastedRunLink('#run=abc')).toEqual({ link: '#run=abc' });
-});
-
-test('a pasted link shows what it names, also if that is no run', () => {
-  const withText = (link: string) =>
-    draftFromPastedLink({ ...DEFAULT_EMBED_DRAFT, content: 'link', ...draftFieldsFromPastedRunLink(link) }, link);
-  expect(withText('https://example.org/#protocol=paxos&scenario=one-value&t=80')).toMatchObject({
-    content: 'scenario',
-    scenario: 'paxos/one-value',
-    instant: '80',
-  });
-  expect(withText('#story=zab&cue=crash')).toMatchObject({ content: 'story', story: 'zab', instant: 'cue:crash' });
-  for (const link of ['#run=abc', 'something else']) expect(withText(link)).toMatchObject({ content: 'link', link });
-  // A link is ignored if another one has been pasted since.
-  const later = { ...DEFAULT_EMBED_DRAFT, content: 'link', link: '#run=abc' } as const;
-  expect(draftFromPastedLink(later, '#story=zab')).toBe(later);
+test('a run starts before its first move, unless the author takes a later moment from the preview', () => {
+  const actions = [2, 3].map((server) => ({ at: server * 450_200, action: { type: 'crash', server } }) as const);
+  const moved = { ...createRaftRun(1), actions };
+  const link = `#run=${encodeAnyRun(moved)}`;
+  const startOf = (link: string) => draftFromPageLink(DEFAULT_EMBED_DRAFT, link).instant;
+  expect([`${link}&t=2000`, `${link}&t=300`].map(startOf)).toEqual(['800', '300']);
+  expect(startOf(`#run=${encodeAnyRun(createRaftRun(1))}&t=2000`)).toBe('2000');
+  expect(
+    startOf(
+      `#run=${encodeAnyRun(withBookmarks(moved, [{ at: 400_000, name: 'Calm', caption: '', notes: '' }]))}&t=2000`,
+    ),
+  ).toBe('400');
+  expect(draftFromPreview(DEFAULT_EMBED_DRAFT, `${link}&t=2000`).instant).toBe('2000');
 });
 
 test.each([createRaftRun(1), emptyRun('zab', 1, 5)])('the notes of bookmarks are published only on request', (run) => {
@@ -211,13 +178,6 @@ test.each([createRaftRun(1), emptyRun('zab', 1, 5)])('the notes of bookmarks are
   expect(draftHasSpeakerNotes(draftFromPageLink(DEFAULT_EMBED_DRAFT, `#run=${linkWith('')}`))).toBe(false);
 });
 
-test('a run is trimmed, until another is chosen', () => {
-  const trimmed = updateEmbedDraft(DEFAULT_EMBED_DRAFT, { from: '300', to: '650' });
-  expect(embedRelativeUrl(draftToEmbedOptions(trimmed).options)).toContain('t=500&from=300&to=650');
-  expect(draftToEmbedOptions({ ...trimmed, to: '300' })).toMatchObject({ options: { to: undefined }, faults: ['to'] });
-  expect(updateEmbedDraft(trimmed, { scenario: 'figure-8' })).toMatchObject({ from: '', to: '' });
-});
-
 test('a part of a tour is embedded alone, and keeps its range when another step is taken from the preview', () => {
   const draft = draftFromPageLink(DEFAULT_EMBED_DRAFT, '#story=tour-2&cue=on-majority&to=figure-8');
   expect(embedRelativeUrl(draftToEmbedOptions(draft).options)).toContain(
@@ -228,26 +188,11 @@ test('a part of a tour is embedded alone, and keeps its range when another step 
   expect(draftFullPageAddress(options)).toBe('#story=tour-2&cue=rival');
 });
 
-test('a typed lesson has the height of the reader, and links to its step there without its notes', () => {
+test('a typed lesson links to its step in the reader without its notes', () => {
   const scenario = compileScenario('servers 3\n> One\nnote secret\n> Two\nelect S1');
   if (!scenario.ok) throw new Error('faulty');
   const draft = draftFromPageLink(DEFAULT_EMBED_DRAFT, `#story=own&run=${encodeAnyRun(scenario.value.run)}&cue=2`);
   const { options } = draftToEmbedOptions(draft);
-  expect(embedDraftHeight(draft, null)).toBe(580);
   expect(draftFullPageAddress(options)).toBe(`#story=own&run=${options.run}&cue=2`);
   expect(decodeAnyRun(options.run ?? '')).toMatchObject({ value: { text: expect.not.stringContaining('secret') } });
 });
-
-test.each([
-  ['blog.example/raftarium', 'https://blog.example/raftarium/'],
-  [' https://blog.example/r/embed.html ', 'https://blog.example/r/'],
-  ['/blog/figure.js', '/blog/'],
-  ['localhost:8000/r', 'http://localhost:8000/r/'],
-  ['127.0.0.1:8000', 'http://127.0.0.1:8000/'],
-  ['/raftarium', '/raftarium/'],
-  ['raftarium', 'raftarium/'],
-  ['../r/', '../r/'],
-  ['my blog', null],
-  ['ftp://blog.example/', null],
-  ['', null],
-])('the folder “%s”', (typed, address) => expect(folderAddressOf(typed)).toBe(address));

@@ -10,11 +10,13 @@ import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS, type ProtocolId } from '../../engine/protocols/protocol-registry';
 import { decodeAnyRun, encodeAnyRun, linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
 import { parseScenarioName, qualifiedScenarioName } from '../../engine/protocols/scenario-name';
-import { EMBED_DEFAULTS, type EmbedOptions, parseEmbedOptions, timeOfBound } from '../../engine/share/embed-options';
+import { EMBED_DEFAULTS, type EmbedOptions, parseEmbedOptions } from '../../engine/share/embed-options';
 import { defaultEmbedSize } from '../../engine/share/embed-size';
 import { EMBED_SNIPPET_KINDS, type EmbedSnippetKind } from '../../engine/share/embed-snippet';
-import { formatLinkTime } from '../../engine/share/link-time-format';
+import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time-format';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
+import { MILLISECOND } from '../../engine/sim';
+import { movesOf } from '../../engine/sim/moves';
 import type { Story } from '../../steps/step';
 import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../store';
 import { loadedScenario } from '../../store/loading/preload-for-address';
@@ -43,33 +45,14 @@ export interface EmbedDraft {
   readonly servers: string;
   readonly seed: string;
   readonly instant: string;
-  /** The range of the run to show. An empty `from` means the start, and an empty `to` means the end. */
+  /** The range of a story's steps to show, each as `cue:ID`. They're empty for the whole story. */
   readonly from: string;
   readonly to: string;
   readonly width: string;
-  /** If this is empty, the height fits the content. */
+  /** If this is empty, the content's usual height applies. */
   readonly height: string;
-  /** The minimum for an automatic height, in pixels. */
-  readonly least: number;
-  readonly origin: string;
-  /**
-   * The name shared by embeds that stay in sync. If it's empty, there's no syncing, except that each slide gets its own
-   * name.
-   */
-  readonly sync: string;
-  /** If this is empty, the default scale applies, which is larger on slides. */
-  readonly scale: string;
   readonly caption: string;
-  /** The views to show, or null for the ones that the content needs. */
-  readonly views: EmbedOptions['views'] | null;
-  /** Whether to play automatically, or null for the content's default. */
-  readonly autoplay: boolean | null;
-  /** The options that need no validation, because they aren't typed as free text. */
-  readonly options: Pick<
-    EmbedOptions,
-    'controls' | 'theme' | 'lang' | 'speed' | 'load' | 'hotkeys' | 'allow' | 'narration'
-  >;
-  readonly picture: boolean;
+  readonly theme: EmbedOptions['theme'];
   readonly kind: EmbedSnippetKind;
 }
 
@@ -90,15 +73,8 @@ export const DEFAULT_EMBED_DRAFT: EmbedDraft = {
   to: '',
   width: '640',
   height: '',
-  least: 302,
-  origin: '',
-  sync: '',
-  scale: '',
   caption: '',
-  views: null,
-  autoplay: null,
-  options: EMBED_DEFAULTS,
-  picture: true,
+  theme: EMBED_DEFAULTS.theme,
   kind: EMBED_SNIPPET_KINDS[0],
 };
 
@@ -113,30 +89,12 @@ export function parseEmbedSize(text: string, [min, max]: readonly [number, numbe
   return value >= min && value <= max ? value : null;
 }
 
-/** The height that a preview needs, in pixels. */
-export interface EmbedPreviewHeight {
-  /** Identifies the preview by its content and width. */
-  readonly preview: string;
-  readonly height: number;
-}
-
-/**
- * While a preview shows the same content, its height only grows, because an answer may need less room than its
- * question.
- */
-export const growEmbedPreviewHeight = (
-  before: EmbedPreviewHeight | null,
-  now: EmbedPreviewHeight,
-): EmbedPreviewHeight => (before?.preview === now.preview && before.height > now.height ? before : now);
-
-/** The height of the embed, in pixels: the author's, the default, or whatever its preview needs. */
-export function embedDraftHeight(draft: EmbedDraft, room: EmbedPreviewHeight | null): number {
-  const { height, least, content, challenge } = draft;
-  const usual = defaultEmbedSize(content === 'challenge' ? { challenge } : { story: storyOfDraft(draft) }).height;
-  return (
-    parseEmbedSize(height, EMBED_SIZE_LIMITS.height) ??
-    Math.min(EMBED_SIZE_LIMITS.height[1], Math.max(least, usual, room?.height ?? 0))
-  );
+/** The size that suits an embed's content. Load its scenario or protocol first. */
+export function usualSizeOfEmbed(options: Partial<EmbedOptions>) {
+  const { protocol, scenario, run, servers } = options;
+  const linked = decodeAnyRun(run ?? '');
+  const shown = linked.ok ? linked.value : scenario && loadedScenario(qualifiedScenarioName(protocol, scenario))?.run;
+  return defaultEmbedSize({ ...options, servers: shown ? shown.config.servers : servers });
 }
 
 /** Updates the draft. Choosing a different kind of content, scenario, or story resets the start time and range. */
@@ -156,7 +114,7 @@ function startOf({ content, scenario }: EmbedDraft): string {
 }
 
 interface EmbedResult {
-  readonly options: Partial<EmbedOptions> & Pick<EmbedOptions, 'views'>;
+  readonly options: Partial<EmbedOptions>;
   /** Invalid fields, which the embed leaves out. */
   readonly faults: readonly (keyof EmbedDraft)[];
 }
@@ -169,12 +127,8 @@ export function embedViewsOfStory({ steps, lesson }: Story): EmbedOptions['views
   return lesson !== undefined || withLogs.length > steps.length / 2 ? EMBED_DEFAULTS.views : CLUSTER;
 }
 
-/**
- * Builds the embed's options from the valid fields. For a new cluster, load its protocol first.
- *
- * @param needed the views that the content needs
- */
-export function draftToEmbedOptions(draft: EmbedDraft, needed = EMBED_DEFAULTS.views): EmbedResult {
+/** Builds the embed's options from the valid fields. For a new cluster, load its protocol first. */
+export function draftToEmbedOptions(draft: EmbedDraft, views = EMBED_DEFAULTS.views): EmbedResult {
   const faults: (keyof EmbedDraft)[] = [];
   const read = <Name extends keyof EmbedOptions>(name: Name, text: string, field: keyof EmbedDraft) => {
     if (text.trim() === '') return undefined;
@@ -183,27 +137,16 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = EMBED_DEFAULTS.v
     faults.push(field);
     return undefined;
   };
-  const common: EmbedResult['options'] = {
-    ...pick(draft),
-    views: draft.views ?? needed,
-    autoplay: draftAutoplays(draft),
-    origin: read('origin', draft.origin, 'origin'),
-    sync: read('sync', draft.sync, 'sync'),
-    scale: read('scale', draft.scale, 'scale'),
-  };
+  // Readers go through a lesson or a challenge at their own pace, so only a run plays by itself.
+  const common = { theme: draft.theme, views, autoplay: draftIsRun(draft) };
   const t = read('t', draft.instant, 'instant');
   const story = storyOfDraft(draft);
-  const isTrimmed = story !== null || draftSupportsStartTime(draft);
-  const from = isTrimmed ? read('from', draft.from, 'from') : undefined;
-  const end = isTrimmed ? read('to', draft.to, 'to') : undefined;
-  const isBackwards = typeof end === 'number' && end <= (timeOfBound(from) ?? 0);
-  if (isBackwards) faults.push('to');
-  const times = { t, from, to: isBackwards ? undefined : end };
-  // A story can only open at a step, not at a time. If its range has an end and begins at that step, `from` is implied.
-  const steps = {
-    ...times,
+  // A story can only open at a step, not at a time. If its range begins at that step, `from` is implied.
+  const steps = story !== null && {
+    story,
     t: t?.type === 'cue' ? t : undefined,
-    ...(end && from === draft.instant && { from: undefined }),
+    from: draft.from === draft.instant ? undefined : read('from', draft.from, 'from'),
+    to: read('to', draft.to, 'to'),
   };
   switch (draft.content) {
     case 'fresh': {
@@ -212,14 +155,14 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = EMBED_DEFAULTS.v
       const seed = read('seed', draft.seed, 'seed');
       const named = { protocol, servers, seed };
       const what = protocolKitOf(named).clientsWrite ? named : { run: busyRun(named) };
-      return { options: { ...common, ...what, ...(!draftHasRandomSeed(draft) && times) }, faults };
+      return { options: { ...common, ...what, ...(!draftHasRandomSeed(draft) && { t }) }, faults };
     }
     case 'scenario': {
       const { protocol, scenario } = parseScenarioName(draft.scenario);
-      return { options: { ...common, protocol: read('protocol', protocol, 'protocol'), scenario, ...times }, faults };
+      return { options: { ...common, protocol: read('protocol', protocol, 'protocol'), scenario, t }, faults };
     }
     case 'story':
-      return { options: { ...common, story, ...steps }, faults };
+      return { options: { ...common, ...steps }, faults };
     case 'challenge': {
       const seed = read('seed', draft.variant, 'variant');
       const code = read('code', draft.code, 'code');
@@ -229,13 +172,10 @@ export function draftToEmbedOptions(draft: EmbedDraft, needed = EMBED_DEFAULTS.v
       const whole = runOfLink(draft.link);
       if (whole === null && draft.link.trim() !== '') faults.push('link');
       const run = whole === null || draft.notes ? whole : linkWithoutSpeakerNotes(whole);
-      return { options: { ...common, run, ...(story === null ? times : { story, ...steps }) }, faults };
+      return { options: { ...common, run, t, ...steps }, faults };
     }
   }
 }
-
-/** Readers go through a lesson or a challenge at their own pace, so by default only a run plays by itself. */
-export const draftAutoplays = (draft: EmbedDraft): boolean => draft.autoplay ?? draftIsRun(draft);
 
 const draftIsRun = (draft: EmbedDraft): boolean => draft.content !== 'challenge' && storyOfDraft(draft) === null;
 
@@ -256,13 +196,8 @@ function busyRun({ protocol, servers, seed }: Partial<EmbedOptions>): string {
   return encodeAnyRun(createNewClusterRun(servers ?? SERVER_COUNT_RANGE.usual, seed ?? null, () => 1, setup));
 }
 
-function pick({ options }: EmbedDraft): EmbedDraft['options'] {
-  const { controls, theme, lang, speed, load, hotkeys, allow, narration } = options;
-  return { controls, theme, lang, speed, load, hotkeys, allow, narration };
-}
-
 /** The run in a link, or null. */
-function runOfLink(link: string): string | null {
+export function runOfLink(link: string): string | null {
   const fields = linkFragmentOf(link);
   const run = fields === null ? null : new URLSearchParams(fields).get('run');
   return run !== null && parseEmbedOptions([['run', run]]).faults.length === 0 ? run : null;
@@ -331,34 +266,29 @@ function linkToChallenge(challenge: string, seed: number, code: string | null): 
   return challengeAddress({ challenge, variant: challengeVariantOfSeed(seed) });
 }
 
-/** The draft fields for a pasted link and its start time. */
-export function draftFieldsFromPastedRunLink(link: string): Partial<EmbedDraft> {
-  const fields = new URLSearchParams(linkFragmentOf(link) ?? '');
-  if (fields.has('story')) return { link, ...placeIn(fields) };
-  const t = fields.get('t');
-  return t === null ? { link } : { link, instant: t };
-}
-
 /** Where a link starts. If it has `to`, it selects the range of steps from `cue` to that step. */
 function placeIn(fields: URLSearchParams): Pick<EmbedDraft, 'instant' | 'from' | 'to'> {
   const [stepId, to] = ['cue', 'to'].map((name) => (fields.has(name) ? `cue:${fields.get(name)}` : ''));
   return { instant: stepId || (fields.get('t') ?? ''), from: to && stepId, to };
 }
 
+/** How long a run plays before its first move, so that readers see the cluster as it was. */
+const LEAD_IN = 100 * MILLISECOND;
+
+/** A link to a run usually names a time after the last move, when there's nothing left to watch. */
+function startBeforeMoves(link: string, instant: string): string {
+  const run = decodeAnyRun(runOfLink(link) ?? '');
+  const [first] = run.ok ? movesOf(run.value) : [];
+  if (!run.ok || first === undefined || (parseLinkTime(instant) ?? 0) < first.from) return instant;
+  const start = Math.min(first.from - LEAD_IN, ...(run.value.bookmarks ?? []).map(({ at }) => at));
+  return formatLinkTime(Math.max(0, start - (start % MILLISECOND)));
+}
+
 /** Updates the draft from its preview's link. Moving to another step of the same lesson keeps the chosen part. */
 export function draftFromPreview(draft: EmbedDraft, link: string): EmbedDraft {
   const fields = new URLSearchParams(linkFragmentOf(link) ?? '');
   const isSame = fields.has('story') && fields.get('story') === storyOfDraft(draft);
-  return isSame ? { ...draft, instant: placeIn(fields).instant } : draftFromPageLink(draft, link);
-}
-
-/**
- * Switches the draft to the content that a pasted link names, such as a scenario or a chapter. The draft stays the same
- * if the link holds a run, isn't recognized, or has been replaced by a newer one.
- */
-export function draftFromPastedLink(draft: EmbedDraft, link: string): EmbedDraft {
-  const named = draftFromPageLink(draft, link);
-  return named.content === 'link' || draft.link !== link ? draft : named;
+  return { ...(isSame ? draft : draftFromPageLink(draft, link)), instant: placeIn(fields).instant };
 }
 
 /** Switches the draft to the content that a link names. Load the link's scenario or protocol first. */
@@ -375,9 +305,8 @@ export function draftFromPageLink(draft: EmbedDraft, link: string): EmbedDraft {
     return { ...draft, content: 'challenge', challenge: exerciseChallengeId(exercise.id), variant: '', code };
   }
   if (fields.has('run')) {
-    // Keep the draft's `from` and `to` unless a story is involved, because a story's range refers to steps, not times.
-    const keepsTrim = storyOfDraft(draft) === null && story === null;
-    return { ...draft, content: 'link', link, ...(keepsTrim ? { instant } : placeIn(fields)) };
+    const place = placeIn(fields);
+    return { ...draft, content: 'link', link, ...place, instant: startBeforeMoves(link, place.instant) };
   }
   // An embedded puzzle always starts fresh, so it can't stand in for a link to a game.
   if (fields.has('puzzle') && !fields.has('moves'))
@@ -392,5 +321,5 @@ export function draftFromPageLink(draft: EmbedDraft, link: string): EmbedDraft {
     const [servers, seed] = [fields.get('servers') ?? DEFAULT_EMBED_DRAFT.servers, fields.get('seed') ?? ''];
     return { ...draft, content: 'fresh', protocol: protocol ?? DEFAULT_EMBED_DRAFT.protocol, servers, seed, instant };
   }
-  return { ...draft, content: 'link', link, instant };
+  return { ...draft, content: 'link', link };
 }

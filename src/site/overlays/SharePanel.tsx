@@ -21,7 +21,7 @@ function NoLink() {
 /** The link to this run at the current time, followed by the other ways to share it. */
 export function SharePanel() {
   const store = useAppStore();
-  const { app } = useTexts();
+  const { app, actions } = useTexts();
   const texts = useTexts(DIALOG_TEXTS).app;
   const [copiedText, setCopiedText] = useState<string | null>(null);
   const [link, setLink] = useState(() => store.address());
@@ -75,14 +75,17 @@ export function SharePanel() {
             {copiedText === withNotes ? app.header.copied : texts.share.withNotes}
           </Button>
         )}
-        {link === null || IS_SINGLE_FILE || shared.config.code !== undefined ? null : (
-          <PrivateLink className="button" href={`#embed&${link.slice(1)}`}>
-            {texts.share.embed}
-          </PrivateLink>
-        )}
         <span className="unseen" role="status">
           {copied ? app.header.copied : ''}
         </span>
+      </div>
+      <h3>{texts.share.figure}</h3>
+      <p>{texts.share.figureIntro}</p>
+      <div className="wrap">
+        <Button onClick={() => store.showPanel('makeFigure')}>{actions.makeFigure.label}</Button>
+        {link === null || IS_SINGLE_FILE || shared.config.code !== undefined ? null : (
+          <PrivateLink href={`#embed&${link.slice(1)}`}>{texts.share.embed}</PrivateLink>
+        )}
       </div>
       <PreviewLink />
       <LazyOtherWays address={link === null ? null : address} fileNote={oneBranch} />

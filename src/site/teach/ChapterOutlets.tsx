@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { CHAPTERS } from '../../content/chapters/catalog';
 import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
+import { LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import { Icon, IconButton } from '../../ui';
 
 export function ChapterOutlets() {
@@ -27,7 +27,7 @@ export function ChapterOutlets() {
         ))}
       </ol>
       {downloaded !== null && (
-        <LazyDownloadDialog address={`#lecture=${downloaded}`} onClose={() => setDownloaded(null)} />
+        <LazyShareDialog first="slides" lecture={`#lecture=${downloaded}`} onClose={() => setDownloaded(null)} />
       )}
     </>
   );

@@ -19,7 +19,7 @@ import {
   useLocalizedResource,
   useTexts,
 } from '../../i18n';
-import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
+import { LazyClassDialog, LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import {
   isSame,
   type LectureStepEdit,
@@ -345,7 +345,7 @@ function ToTakeAway({ lecture, address, tools }: ToTakeAwayProps) {
         <Button onClick={() => setInClass(true)}>{classroom.title}</Button>
         <StorageWarning hasWork />
       </div>
-      {isDownloading && <LazyDownloadDialog address={address} onClose={() => setDownloading(false)} />}
+      {isDownloading && <LazyShareDialog first="slides" lecture={address} onClose={() => setDownloading(false)} />}
       {isInClass && (
         <LazyClassDialog
           title={lecture.name}

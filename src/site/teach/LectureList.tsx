@@ -9,7 +9,7 @@ import {
 } from '../../activities/editor/saved-texts';
 import { decodeFile } from '../../engine/share/decode-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
+import { LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import { latestFirst, listedNames } from '../../presenting/lecture-copies';
 import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '../../presenting/saved-lectures';
@@ -198,7 +198,11 @@ function Row({ kept: { id, lecture, changed, origin }, name, tools, onRemove }: 
       )}
       <IconMenuButton label={texts.more(name)} items={items} />
       {isDownloading && (
-        <LazyDownloadDialog address={savedLectureAddress({ id, lecture })} onClose={() => setDownloading(false)} />
+        <LazyShareDialog
+          first="slides"
+          lecture={savedLectureAddress({ id, lecture })}
+          onClose={() => setDownloading(false)}
+        />
       )}
     </div>
   );

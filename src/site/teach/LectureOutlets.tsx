@@ -1,6 +1,6 @@
 import { useState } from 'react';
 import { LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
-import { LazyClassDialog, LazyDownloadDialog } from '../../presenting/lazy-lecture-components';
+import { LazyClassDialog, LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import { navigate } from '../../store/address/url-writer';
 import { Button, Icon, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { availablePages } from '../../views/layout/site-sections';
@@ -68,7 +68,7 @@ export function LectureOutlets(props: LectureOutletsProps) {
         <LazyClassDialog title={name} file={file} address={latest.address} onClose={close} />
       )}
       {latest && dialog === 'download' && (
-        <LazyDownloadDialog address={latest.address} hasOurNotes={hasOurNotes} onClose={close} />
+        <LazyShareDialog first="slides" lecture={latest.address} hasOurNotes={hasOurNotes} onClose={close} />
       )}
     </>
   );

@@ -30,6 +30,7 @@ export { customElementTexts as customElement } from '../../i18n/en/embed/element
 export { embedTexts as embed } from '../../i18n/en/embed/embed';
 export { embedBuilderTexts as embedBuilder } from '../../i18n/en/embed/embed-builder';
 export { figureTexts as figure } from '../../i18n/en/embed/figure';
+export { shareTexts as share } from '../../i18n/en/embed/share';
 export { explanationTexts as explanation } from '../../i18n/en/explanations/explanations';
 export { markTexts as mark } from '../../i18n/en/explanations/marks';
 export { proposalTexts as proposal } from '../../i18n/en/explanations/proposals';

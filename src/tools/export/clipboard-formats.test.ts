@@ -1,7 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { createRaftRun, withBookmarks } from '../../engine/sim';
-import { CLIPBOARD_FORMATS, formatForClipboard } from './clipboard-formats';
+import { CLIPBOARD_FORMATS, formatForClipboard, markdownImageOf } from './clipboard-formats';
 
 const parts = {
   address: 'https://host/raft/#run=AQHQ-_Bj&t=600.5',
@@ -16,20 +14,6 @@ test('every kind of copy leads to the same run and instant', () => {
     expect(text).toContain('AQHQ-_Bj');
     expect(text).toContain('t=600.5');
   }
-});
-
-test('the frame uses the embed page, and its title is escaped', () => {
-  const text = formatForClipboard('iframe', parts);
-  expect(text).toContain('src="https://host/raft/embed.html#t=600.5&amp;run=AQHQ-_Bj"');
-  expect(text).toContain('title="Figure 8 &quot;unsafe&quot; &lt;b&gt;, at 600 ms"');
-  expect(text).toContain('min-height:');
-});
-
-test('a scenario that is known by its name keeps it', () => {
-  const address = 'https://host/raft/#protocol=paxos&scenario=duel&t=132.5&view=diagram';
-  expect(formatForClipboard('iframe', { ...parts, address })).toContain(
-    'src="https://host/raft/embed.html#protocol=paxos&amp;scenario=duel&amp;t=132.5"',
-  );
 });
 
 test('Markdown is escaped', () => {
@@ -47,9 +31,8 @@ test('the text says what happened and describes the cluster', () => {
   ]);
 });
 
-test('a frame keeps the captions of bookmarks, but not the notes', () => {
-  const linkWith = (notes: string) =>
-    encodeAnyRun(withBookmarks(createRaftRun(1), [{ at: 0, name: '', caption: 'Look', notes }]));
-  const address = `https://host/#run=${linkWith('Ask the back row')}`;
-  expect(formatForClipboard('iframe', { ...parts, address })).toContain(`;run=${linkWith('')}"`);
+test('an image is one line of Markdown, whatever its name and captions are', () => {
+  expect(markdownImageOf('选举-#1-(50%).svg', 'A vote\n1. S1 has [2] <b>')).toBe(
+    '![A vote 1. S1 has \\[2\\] \\<b\\>](选举-%231-%2850%25%29.svg)',
+  );
 });

@@ -1,8 +1,6 @@
 /** Formats a moment of a run as text to paste elsewhere. */
-import { linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
-import { iframeSnippet } from '../../engine/share/embed-snippet';
 
-export const CLIPBOARD_FORMATS = ['link', 'text', 'iframe', 'markdown'] as const;
+export const CLIPBOARD_FORMATS = ['link', 'text', 'markdown'] as const;
 export type ClipboardFormat = (typeof CLIPBOARD_FORMATS)[number];
 
 export interface ClipboardContent {
@@ -24,25 +22,15 @@ export function formatForClipboard(
       return address;
     case 'text':
       return [title, sentence, ...description, address].filter((line) => line !== '').join('\n');
-    case 'iframe':
-      return iframeSnippet(embedAddress(address), { options: {}, title, width: 800, height: 500 });
     case 'markdown':
-      return [`[${bracketed(title)}](${address})`, sentence === '' ? '' : `> ${bracketed(sentence)}`]
+      return [`[${escapeMarkdown(title)}](${address})`, sentence === '' ? '' : `> ${escapeMarkdown(sentence)}`]
         .filter((line) => line !== '')
         .join('\n\n');
   }
 }
 
-/** The URL of an embed that shows the same run at the same time. */
-function embedAddress(address: string): string {
-  const [page, fields = ''] = address.split('#');
-  const all = new URLSearchParams(fields);
-  const embed = `${page.replace(/[^/]*$/, '')}embed.html`;
-  const [run, t] = [all.get('run'), all.get('t') ?? '0'];
-  if (run !== null) return `${embed}#t=${t}&run=${linkWithoutSpeakerNotes(run)}`;
-  // The link has no `run` field, so it identifies a scenario by name.
-  return `${embed}#protocol=${all.get('protocol')}&scenario=${all.get('scenario')}&t=${t}`;
-}
+/** The Markdown line that shows an image file from the same folder. */
+export const markdownImageOf = (file: string, altText: string): string =>
+  `![${escapeMarkdown(altText.replaceAll(/\s+/g, ' '))}](${file.replaceAll(/[%#&()]/g, (sign) => `%${sign.charCodeAt(0).toString(16)}`)})`;
 
-/** Escapes Markdown. */
-const bracketed = (text: string): string => text.replaceAll(/[\\[\]<>*_`]/g, '\\$&');
+const escapeMarkdown = (text: string): string => text.replaceAll(/[\\[\]<>*_`]/g, '\\$&');

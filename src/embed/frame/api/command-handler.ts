@@ -329,7 +329,6 @@ function iframeCode(options: Partial<EmbedOptions>, link: string): string {
     title,
     caption: title,
     link,
-    picture: null,
   });
 }
 

@@ -86,7 +86,7 @@ export const uiCommandHints: Record<keyof typeof uiCommandTexts, string> = {
   branchHere: 'Save the run as a branch and keep going.',
   branches: 'Browse your branches as a tree, reopen one, or compare two side by side.',
   share:
-    'Share this moment as a link, QR code, text, iframe, or Markdown. You can also save an image (SVG, PNG) or video, or export the run or its trace.',
+    'Share this moment as a link, QR code, text, or Markdown. You can also save an image (SVG, PNG) or video, or export the run or its trace.',
   saveRun: 'Download the run as JSON, including its seed, configuration, and actions.',
   saveTrace: 'Download all transitions so far as JSON Lines, for checkers and notebooks.',
   open: 'Open a run, a link, or a trace or logs from your own Raft implementation.',

@@ -167,7 +167,9 @@ export const toolPanelTexts = {
     qrIntro: 'Opens this moment on a phone, without your bookmarks and notes.',
     qrTooLong: 'This run is too long for a QR code. Share the link instead.',
     files: 'As a file',
-    embed: 'Embed it in a page',
+    figure: 'In a web page, an image, or slides',
+    figureIntro: 'A figure tells the run so far in captioned steps. It opens in the editor, where you can share it.',
+    embed: 'Embed the exact run in an iframe',
     saveWithNotes: 'Save run with notes',
     filesIntro:
       'The run file has everything needed for a replay: the seed, configuration, and actions. Its file name sets the moment it opens at. The trace lists every transition so far.',

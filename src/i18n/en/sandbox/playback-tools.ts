@@ -144,7 +144,7 @@ export const playbackToolTexts = {
   share: {
     text: 'Copy as',
     kind: 'Format',
-    kinds: { link: 'Link', text: 'Text', iframe: 'HTML iframe', markdown: 'Markdown' },
+    kinds: { link: 'Link', text: 'Text', markdown: 'Markdown' },
     copy: 'Copy',
     copied: 'Copied',
     at: (run: string, time: string): string => (run.endsWith('?') ? `${run} At ${time}` : `${run}, at ${time}`),

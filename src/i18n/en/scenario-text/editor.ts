@@ -53,17 +53,14 @@ export const editorTexts = {
     read: 'Read',
     play: 'Play the puzzle',
     translate: 'Insert labels for translation',
-    download: 'Download',
     present: 'Present',
     share: 'Share',
     save: 'Save as a file',
     menu: 'Menu',
     lecture: 'Add to a lecture',
-    embed: 'Embed',
     class: 'Hold a class',
     storage:
       'Your work is stored only in this browser, which may delete it. To keep it, save it as a file from the menu.',
-    notCopied: 'The link couldn’t be copied. You can copy it from the address bar.',
   },
   table: {
     name: 'Starting logs',

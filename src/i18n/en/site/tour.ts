@@ -60,6 +60,5 @@ export const tourTexts = {
   secondCase: 'Try another example',
   backToStory: 'Back to the lesson',
   present: 'Present',
-  embed: 'Embed',
-  download: 'Download',
+  share: 'Share',
 };

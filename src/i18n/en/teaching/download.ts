@@ -1,12 +1,9 @@
 export const downloadTexts = {
-  title: 'Download',
-  titleOf: (title: string) => `Download “${title}”`,
   notLoaded: 'We couldn’t load this lesson.',
   retry: 'Try again',
   cancel: 'Cancel',
   notMade: 'We couldn’t create the file. Please try again.',
 
-  slides: 'For slides',
   pictures: 'Images',
   film: 'Lecture video',
   frames: 'Video frames',
@@ -33,7 +30,8 @@ export const downloadTexts = {
   pdf: 'Slides as PDF',
   sheet: 'Exercise sheet',
 
-  post: 'For a post',
+  noPictures: 'None of these slides shows a cluster, so there’s nothing to draw.',
+  diagram: 'Sequence diagram',
   part: 'Part',
   steps: 'Steps',
   central: 'The central moment',
@@ -42,9 +40,11 @@ export const downloadTexts = {
   firstStep: 'First step',
   lastStep: 'Last step',
   setup: 'The lines above the first caption',
-  formats: { picture: 'Image', gif: 'GIF', video: 'Video' },
+  narrow: 'Narrow, for phones',
+  formats: { animation: 'Animated SVG', picture: 'Strip (PNG)', gif: 'GIF', video: 'Video' },
   postAbout: (seconds: number, isClip: boolean) =>
-    `The GIF and video run for ${seconds} seconds, and the image shows ${isClip ? 'all the key steps' : 'the same steps'}. Use them on sites that don’t run scripts, like Medium or GitHub.`,
+    `The animation runs for ${seconds} seconds and needs no scripts. If a site refuses SVG, use the GIF or the video. The strip shows ${isClip ? 'all the key steps' : 'the same steps'} as still pictures.`,
+  markdown: 'Put the file next to your Markdown file, and paste this line',
   altText: 'Alt text',
   altTextHint: 'Paste this into your post along with the file',
 };

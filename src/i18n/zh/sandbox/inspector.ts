@@ -83,7 +83,7 @@ const hints: typeof enHints = {
   nextGroup: '显示多个 Raft 组中的下一个。',
   branchHere: '把当前过程保存为分支，然后继续。',
   branches: '以树形查看各个分支，返回其中之一，或并排对比两个。',
-  share: '复制指向此刻的链接（含二维码、文本、iframe、Markdown），保存为图片（SVG、PNG）或视频，导出运行记录与轨迹。',
+  share: '复制指向此刻的链接（含二维码、文本、Markdown），保存为图片（SVG、PNG）或视频，导出运行记录与轨迹。',
   saveRun: '下载 JSON：随机种子、配置和每一个操作。',
   saveTrace: '把至今的全部状态变化下载为 JSON Lines，供检查程序或 Jupyter 使用。',
   open: '打开运行记录、链接，或你自己的 Raft 的轨迹与日志。',

@@ -138,7 +138,7 @@ export const playbackToolTexts: typeof en = {
   share: {
     text: '复制为',
     kind: '形式',
-    kinds: { link: '链接', text: '文字', iframe: 'HTML 内嵌框架', markdown: 'Markdown' },
+    kinds: { link: '链接', text: '文字', markdown: 'Markdown' },
     copy: '复制',
     copied: '已复制',
     at: (run, time) => `${run}${run.endsWith('？') ? '' : '，'}${time}`,

@@ -52,6 +52,5 @@ export const tourTexts: typeof english = {
   secondCase: '再试一题',
   backToStory: '回到讲解',
   present: '演示',
-  embed: '嵌入网页',
-  download: '下载',
+  share: '分享',
 };

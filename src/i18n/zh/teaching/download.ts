@@ -1,14 +1,11 @@
 import type { downloadTexts as english } from '../../en/teaching/download';
 
 export const downloadTexts: typeof english = {
-  title: '下载',
-  titleOf: (title) => `下载《${title}》`,
   notLoaded: '内容没能加载。',
   retry: '再试一次',
   cancel: '取消',
   notMade: '没能生成下载文件，请再试一次。',
 
-  slides: '放进幻灯片',
   pictures: '每页的图片',
   film: '影片',
   frames: '影片的逐帧图片',
@@ -33,7 +30,8 @@ export const downloadTexts: typeof english = {
   pdf: 'PDF 幻灯片',
   sheet: '练习卷',
 
-  post: '给文章配图',
+  noPictures: '这些幻灯片里没有集群，所以没有可画的图。',
+  diagram: '时序图',
   part: '小节',
   steps: '步骤',
   central: '核心片段',
@@ -42,9 +40,11 @@ export const downloadTexts: typeof english = {
   firstStep: '起始步骤',
   lastStep: '结束步骤',
   setup: '第一条说明之前的各行',
-  formats: { picture: '图片', gif: '动图', video: '视频' },
+  narrow: '窄版，适合手机',
+  formats: { animation: 'SVG 动画', picture: '分步图（PNG）', gif: 'GIF', video: '视频' },
   postAbout: (seconds, isClip) =>
-    `GIF 和视频时长 ${seconds} 秒，图片则列出${isClip ? '全部关键步骤' : '同样的步骤'}。适用于知乎、公众号等不能运行脚本的地方。`,
+    `动画时长 ${seconds} 秒，不需要脚本。知乎、公众号等不接受 SVG 的地方，请用 GIF 或视频。分步图用静止的画面列出${isClip ? '全部关键步骤' : '同样的步骤'}。`,
+  markdown: '把文件和 Markdown 文件放在一起，再粘贴这一行',
   altText: '替代文字',
   altTextHint: '插图时一起贴进文章',
 };

@@ -1,7 +1,8 @@
 import { expect, test } from 'vitest';
 import { parseScenario } from '../../engine/scenario-text';
+import { withFigureLine } from '../../engine/scenario-text/figure-line';
 import { DEFAULT_FIGURE_OPTIONS, type FigureOptions } from '../../engine/scenario-text/parse/figure-options';
-import { FIGURE_CODE_KINDS, figureCode, withFigureLine } from './figure-code';
+import { FIGURE_CODE_KINDS, figureCode } from './figure-code';
 
 test('options become one line below the title, which reads as the same options', () => {
   const options: FigureOptions = { arrangement: 'ring', play: 'loop', sandbox: true, without: ['timers', 'terms'] };

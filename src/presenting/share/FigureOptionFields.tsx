@@ -1,7 +1,6 @@
 import { FIGURE_MARKS, type FigureOptions } from '../../engine/scenario-text';
-import { EMBED_BUILDER_TEXTS, useTexts } from '../../i18n';
+import { SHARE_TEXTS, useTexts } from '../../i18n';
 import { Checkbox, SegmentedControl } from '../../ui';
-import { CheckboxGroup } from './EmbedOptionsForm';
 
 interface FigureOptionFieldsProps {
   readonly options: FigureOptions;
@@ -13,9 +12,10 @@ interface FigureOptionFieldsProps {
 }
 
 export function FigureOptionFields({ options, plays, isArrangedByStep, onChange }: FigureOptionFieldsProps) {
-  const { figure: texts } = useTexts(EMBED_BUILDER_TEXTS);
+  const { page: texts } = useTexts(SHARE_TEXTS);
   const set = (fields: Partial<FigureOptions>) => onChange({ ...options, ...fields });
-  const others = (marks: FigureOptions['without']) => FIGURE_MARKS.filter((mark) => !marks.includes(mark));
+  const show = (mark: (typeof FIGURE_MARKS)[number], isShown: boolean) =>
+    set({ without: isShown ? options.without.filter((one) => one !== mark) : [...options.without, mark] });
   return (
     <>
       <div className="wrap">
@@ -36,14 +36,17 @@ export function FigureOptionFields({ options, plays, isArrangedByStep, onChange 
           />
         )}
       </div>
-      <CheckboxGroup
-        label={texts.marks}
-        all={FIGURE_MARKS}
-        chosen={others(options.without)}
-        names={texts.mark}
-        least={0}
-        onChange={(chosen) => set({ without: others(chosen) })}
-      />
+      <fieldset className="share__several">
+        <legend className="field__label">{texts.marks}</legend>
+        {FIGURE_MARKS.map((mark) => (
+          <Checkbox
+            key={mark}
+            label={texts.mark[mark]}
+            checked={!options.without.includes(mark)}
+            onChange={(on) => show(mark, on)}
+          />
+        ))}
+      </fieldset>
       <Checkbox label={texts.sandbox} checked={options.sandbox} onChange={(sandbox) => set({ sandbox })} />
     </>
   );

@@ -1,30 +1,10 @@
-/** Rewrites a figure's options, and generates the code that embeds it in a page. */
+/** Generates the code that embeds a figure in a page. */
 
 import { compileLesson } from '../../engine/scenario-text';
-import {
-  DEFAULT_FIGURE_OPTIONS,
-  FIGURE_LINE,
-  type FigureOptions,
-} from '../../engine/scenario-text/parse/figure-options';
-import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { forAudience } from '../../engine/share/for-audience';
 import { escapeSymbols } from '../../engine/share/text-encoding';
 import { stageHeightOfSteps, stepsOfFigure, wordsOf } from '../../figure/figure-content';
 import { BLOG_TOOLS, type BlogTool, type BlogToolName } from './blog-tools';
-
-/** Replaces the text's `figure` line with these options, below the title. Omits the line if they're all defaults. */
-export function withFigureLine(text: string, { arrangement, play, sandbox, speed, without }: FigureOptions): string {
-  const words = [
-    arrangement !== (play === 'live' ? 'ring' : DEFAULT_FIGURE_OPTIONS.arrangement) && arrangement,
-    play !== DEFAULT_FIGURE_OPTIONS.play && play,
-    sandbox && 'sandbox',
-    speed !== undefined && `speed ${speed}`,
-    without.length > 0 && `without ${without.join(' ')}`,
-  ].filter(Boolean);
-  const lines = text.split('\n').filter((line) => !FIGURE_LINE.test(normalize(line.trim())));
-  if (words.length > 0) lines.splice(lines[0]?.startsWith('#') ? 1 : 0, 0, `figure ${words.join(', ')}`);
-  return lines.join('\n');
-}
 
 export type FigureCodeKind = BlogToolName | 'React';
 export const FIGURE_CODE_KINDS = [...Object.keys(BLOG_TOOLS), 'React'] as readonly FigureCodeKind[];

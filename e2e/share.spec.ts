@@ -1,0 +1,117 @@
+/** The Share dialog, from the sandbox, the editor, and a tour. */
+import { writeFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
+import type { Locator, Page } from '@playwright/test';
+import { editorAddress } from '../src/store/route.ts';
+import { en } from '../src/testing/wording';
+import { accessibilityViolations } from './axe.ts';
+import {
+  chooseFromMenu,
+  clipboardText,
+  emulateReducedMotion,
+  expect,
+  linkTo,
+  openPage,
+  quietRun,
+  runPaletteCommand,
+  shareTo,
+  test,
+} from './helpers.ts';
+
+test.beforeEach(({ context }) => context.grantPermissions(['clipboard-read', 'clipboard-write']));
+
+const CRASH = linkTo({ ...quietRun(), actions: [{ at: 900_000, action: { type: 'crash', server: 2 } }] }, 1500);
+const makeFigure = en.commands.makeFigure.label;
+const button = (scope: Page | Locator, name: string) => scope.getByRole('button', { name, exact: true });
+const code = (page: Page) => page.locator('.share__code');
+
+async function save(page: Page, folder: string, click: () => Promise<void>): Promise<void> {
+  const [file] = await Promise.all([page.waitForEvent('download'), click()]);
+  await file.saveAs(`${folder}/${file.suggestedFilename()}`);
+}
+
+async function openPost(page: Page, folder: string, html: string): Promise<void> {
+  writeFileSync(`${folder}/post.html`, `<!doctype html><meta charset="utf-8">${html}`);
+  await page.goto(pathToFileURL(`${folder}/post.html`).href);
+}
+
+test('five gestures take a run from the sandbox into a page of one’s own', async ({ page }, { outputDir }) => {
+  await openPage(page, CRASH);
+  await button(page, makeFigure).click();
+  await shareTo(page, 'page');
+  await save(page, outputDir, () => page.getByRole('link', { name: en.share.page.download }).click());
+  await button(page, en.share.copy).click();
+
+  await expect(button(page, en.share.copied)).toBeVisible();
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await openPost(page, outputDir, await clipboardText(page));
+  await expect(page.getByRole('figure')).toContainText('S2');
+});
+
+test('five gestures make an animated image and its line of Markdown', async ({ page }, { outputDir }) => {
+  await openPage(page, CRASH);
+  await button(page, makeFigure).click();
+  await shareTo(page, 'image');
+  await save(page, outputDir, () => button(page, en.download.formats.animation).click());
+  await expect(button(page, en.share.copy)).toBeFocused();
+  await page.keyboard.press('Enter');
+
+  await expect(button(page, en.share.copied)).toBeVisible();
+  expect(await accessibilityViolations(page)).toEqual([]);
+  const [, altText, file] = /^!\[(.+)\]\((\S+\.svg)\)$/.exec(await clipboardText(page)) ?? [];
+  expect(altText).toContain('S2');
+  await openPost(page, outputDir, `<img src="${file}">`);
+  await expect(page.locator('img')).not.toHaveJSProperty('naturalWidth', 0);
+  await page.goto(pathToFileURL(`${outputDir}/${file}`).href);
+  await expect(page.locator('animate').first()).toBeAttached();
+});
+
+test('the sandbox’s Share leads to an iframe that starts before the move, and both lead to its figure', async ({
+  page,
+}) => {
+  const editor = page.getByRole('textbox', { name: en.editor.editor });
+  await openPage(page, CRASH);
+  await runPaletteCommand(page, en.commands.share.label);
+  await button(page.getByRole('dialog'), makeFigure).click();
+  await expect(editor).toContainText('crash S2');
+  await page.goBack();
+  await runPaletteCommand(page, en.commands.share.label);
+  await page.getByRole('link', { name: en.panels.share.embed }).click();
+  await expect(code(page)).toContainText('t=800&');
+  await button(page, en.embedBuilder.toFigure).click();
+  await expect(editor).toContainText('crash S2');
+});
+
+test('Share loads on request, works by keyboard, and writes a figure’s options into the text', async ({ page }) => {
+  const requests: string[] = [];
+  page.on('request', (request) => requests.push(request.url()));
+  await openPage(page, editorAddress('servers 3\n> One.\nnote secret\ncrash S1'));
+  const share = button(page, en.editor.actions.share);
+  await share.focus();
+  const loaded = () => requests.filter((url) => /\/(Share|Downloads|draw-animation)-.*\.js$/.test(url));
+  expect(loaded()).toEqual([]);
+  await page.keyboard.press('Enter');
+  await page.getByRole('radio', { checked: true }).press('ArrowRight');
+  await expect(code(page)).toHaveText(/^(?!.*secret).*crash S1/s);
+  expect(loaded()).toHaveLength(1);
+  await page.getByText(en.share.page.options, { exact: true }).press('Enter');
+  await page.getByRole('radio', { name: en.share.page.choices.loop }).press('Space');
+  await expect(code(page)).toContainText('figure loop');
+  await page.keyboard.press('Escape');
+  await expect(share).toBeFocused();
+  await expect(page.getByRole('textbox', { name: en.editor.editor })).toContainText('figure loop');
+});
+
+test('a tour shares the part that it’s in, also by way of the iframe builder', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, '#story=tour-2&cue=rival');
+  await chooseFromMenu(page, en.tour.more, en.tour.share);
+  await expect(code(page)).toContainText('#story=tour-2&cue=rival');
+  await page.getByRole('radio', { name: en.share.destinations.page }).check();
+  await expect(code(page)).toContainText('name rival');
+  const figure = await code(page).textContent();
+  await page.getByRole('link', { name: en.share.page.toIframe }).click();
+  await expect(code(page)).toContainText('story=tour-2');
+  await button(page, en.embedBuilder.toFigure).click();
+  await expect(code(page)).toHaveText(figure ?? '');
+});
