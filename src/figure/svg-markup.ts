@@ -74,7 +74,9 @@ const PAINTED = /^(?:fill|stroke|opacity|paint-order|text-anchor|font-(?:size|we
 /** Attributes that are left out of the file. They include `class`, which Preact adds beside `className`. */
 const PAGE_ONLY = /^(?:aria-|data-|role$|tabindex$|class$)/i;
 
-const attributeOf = (prop: string) => (prop === 'viewBox' ? prop : prop.replace(/[A-Z]/g, '-$&').toLowerCase());
+const CAMEL_CASE = /^(?:viewBox|textLength|lengthAdjust)$/;
+
+const attributeOf = (prop: string) => (CAMEL_CASE.test(prop) ? prop : prop.replace(/[A-Z]/g, '-$&').toLowerCase());
 
 const kebab = (props: object): Style =>
   Object.fromEntries(
@@ -153,7 +155,7 @@ export function svgTree(content: ReactNode, { classes, css = '', hasFont }: Tree
       else if (PAINTED.test(name)) attributes[name] = style[name];
     }
     for (const name in attributes) attributes[name] = resolved(attributes[name], variables);
-    if (tag === 'text' && !hasFont) Object.assign(attributes, lengthOf(children, attributes));
+    if (tag === 'text' && !hasFont && !attributes.textLength) Object.assign(attributes, lengthOf(children, attributes));
     return [{ tag, attributes, children: render(children, place, variables, null, mark), key, mark }];
   };
 

@@ -16,7 +16,15 @@ import {
 } from '../primitives/svg-paths';
 import { firstThatFits, fitName, fitText } from './fit-text';
 import type { EntryMark, Mark, PillMark, ServerMark, StripMark } from './mark-types';
-import { BADGE, cornerOfCell, crownHeight, MIN_FONT, MIN_RADIUS_FOR_NAME, MIN_RADIUS_FOR_TERM } from './sizes';
+import {
+  BADGE,
+  cornerOfCell,
+  crownHeight,
+  MIN_FONT,
+  MIN_RADIUS_FOR_NAME,
+  MIN_RADIUS_FOR_TERM,
+  rimWidth,
+} from './sizes';
 
 interface Of<M extends Mark> {
   readonly mark: M;
@@ -114,9 +122,13 @@ function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
   const half = (nameFont + valueFont + (term === '' ? 0 : termFont)) / 2;
   // The term is the longest line, so in a small disc it moves up to where the disc is wider.
   const top = -half - (term === termText && term !== '' && value === undefined ? clamp((30 - r) / 3, 0, 3.5) : 0);
+  const termAt = textAt(0, top + 2 * half - termFont / 2, termFont);
+  // The font can't get any smaller, so a term that would touch the timer's ring is condensed.
+  const room = 2 * Math.sqrt((r - rimWidth(r)) ** 2 - termAt.y ** 2) - 2;
+  const isTight = term !== termNumber && estimateTextWidth(term, termFont) > room;
   return {
     term,
-    termAt: textAt(0, top + 2 * half - termFont / 2, termFont),
+    termAt: { ...termAt, ...(isTight && { textLength: tenth(room), lengthAdjust: 'spacingAndGlyphs' }) },
     nameAt: textAt(0, top + nameFont / 2, nameFont),
     valueAt: textAt(0, top + nameFont + valueFont / 2, valueFont),
   };
