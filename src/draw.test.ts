@@ -104,3 +104,25 @@ test('a picture keeps its direction on any page, and a Hebrew caption takes its 
     expect(drawn(english)).not.toContain('"rtl"');
   }
 });
+
+test('a strip leaves out a set-up that has no caption, and the steps keep their numbers', () => {
+  const panelsIn = (text: string) => wordsIn(draw(text, { step: 'all' })).filter((word) => word === 'S3').length;
+  expect(panelsIn(TEXT)).toBe(2);
+  expect(panelsIn('servers 3')).toBe(1);
+  expect(drawSteps(TEXT).map(({ step }) => step)).toEqual([0, 1, 2]);
+});
+
+test('labels are in the language of the captions, unless another is asked for', () => {
+  const leaderIn = (caption: string, language?: 'en') =>
+    wordsIn(draw(`servers 3\n> ${caption}\nelect S1\n> ${caption}\nwrite x←1 at S1`, { step: 'all', language }));
+  expect(leaderIn('S1 当选。')).toContain(zh.startup.stage.role.leader);
+  expect(leaderIn('S1 当选。', 'en')).toContain(en.stage.role.leader);
+  expect(leaderIn('S1 が当選する。')).toContain(en.stage.role.leader);
+});
+
+test('a term stays clear of the timer’s ring', () => {
+  const disc = /<circle r="([\d.]+)"[^>]*><text[^>]*>S2<\/text><text y="([\d.]+)"[^>]*textLength="([\d.]+)"/;
+  const [r, y, length] = disc.exec(draw(TEXT))!.slice(1).map(Number);
+  const RING = 2.5;
+  expect(Math.hypot(length / 2, y)).toBeLessThan(r - RING - 0.5);
+});

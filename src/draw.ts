@@ -1,5 +1,6 @@
 /** Draws a scenario as SVG, for the package and `raftarium draw`. */
 import { compileLesson, type Lesson } from './engine/scenario-text';
+import { labelsBeside } from './figure/caption-language';
 import { drawSequence } from './figure/draw-sequence';
 import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
 import {
@@ -24,7 +25,7 @@ export interface DrawOptions {
   readonly theme?: 'auto' | 'light' | 'dark';
   /** The maximum width, from 320 to 2000 pixels. Defaults to 680. */
   readonly width?: number;
-  /** The language of labels and errors. English by default. */
+  /** The language of labels and errors. By default, labels follow the captions, and errors are in English. */
   readonly language?: 'en' | 'zh';
 }
 
@@ -96,16 +97,17 @@ export function lessonIn(text: string, { language = 'en' }: Pick<DrawOptions, 'l
   return compiled.value;
 }
 
-export function prepareDrawing(lesson: Lesson, { theme = 'auto', width, language = 'en' }: DrawOptions) {
+export function prepareDrawing(lesson: Lesson, { theme = 'auto', width, language }: DrawOptions) {
   if (!['auto', 'light', 'dark'].includes(theme)) throw new RangeError('theme must be auto, light or dark');
   if (width !== undefined && !(width >= 320 && width <= 2000)) throw new RangeError('width must be from 320 to 2000');
-  const texts = figureTextsIn(language);
+  const texts = figureTextsIn(language ?? 'en');
   const steps = stepsOfFigure(lesson);
+  const { stage } = figureTextsFor(lesson, texts);
   const stillOf = (step: TextStep, sentence = ''): Still => ({
     ...stillOfFigure(step, steps, options.texts),
     sentence,
   });
-  const options = { texts: figureTextsFor(lesson, texts).stage, theme, width, title: lesson.title };
+  const options = { texts: language ? stage : labelsBeside(steps, stage), theme, width, title: lesson.title };
   const stepAt = (step: number | undefined): TextStep => {
     const chosen = step === undefined ? steps.at(-1) : steps[indexOfStep(steps, `${step}`)];
     if (chosen === undefined) throw new RangeError(texts.noStep(`${step}`, steps[steps.length - 1].number));

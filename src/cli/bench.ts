@@ -55,7 +55,7 @@ export const main = defineCommand('bench', HELP, async (argv) => {
     history,
     board: { twentiethMoveMs: twentiethMoveMs(), slowestHintMs: slowestHintMs() },
     makeFigure: { twentyMovesMs: twentyMovesMs() },
-    features: featureTimes(),
+    features: await featureTimes(),
     frames: frames.ok ? frames.value : 'not measured',
   };
   process.stdout.write(`${JSON.stringify(report, null, 2)}\n`);

@@ -174,3 +174,19 @@ test('--as scenario writes a run as a scenario, and replaces no file', async () 
   writeFileSync(given, '#protocol=paxos&scenario=duel');
   expect(await drawWith('--as', 'scenario')).toEqual([2, expect.stringMatching(/Only a Raft run.*iframe/)]);
 });
+
+test('--as animation draws a range of steps, or a saved run', async () => {
+  const animate = (...flags: string[]) => drawWith('--as', 'animation', ...flags);
+  writeFileSync(join(folder, 'a.raft'), 'servers 3\n> One.\nelect S1\n> Two.\ncrash S2\n> Three.\ncrash S3');
+  const [, svg] = await animate('--from', '2', '--step', '2');
+  expect(svg).toMatch(/^<svg .*>Two\.<.*<animate /s);
+  expect(svg).not.toMatch(/One\.|Three\./);
+  for (const flags of [
+    ['--from', '3', '--step', '2'],
+    ['--step', 'all'],
+    ['--out', join(folder, 'a.png')],
+  ])
+    expect(await animate(...flags)).toEqual([2, expect.stringMatching(/^draw: .*\n$/)]);
+  writeFileSync(join(folder, 'a.raft'), serializeAnyRun(createRaftRun(3, defaultRunConfig(3))));
+  expect(await animate()).toEqual([0, expect.stringContaining('<animateTransform ')]);
+});

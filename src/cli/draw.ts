@@ -36,7 +36,7 @@ Draws a scenario, a link, or a saved run as SVG or PNG for a README, paper, or s
   --force      let --out replace a file that you wrote or edited
   --theme T    auto (follows the viewer, and prints light), light, or dark (both without a background)
   --width N    the maximum width in pixels (default: 680; use 360 for phones)
-  --lang L     output language: en or zh
+  --lang L     the language of labels and errors: en or zh (by default, labels follow the captions)
 `;
 
 /** Ten minutes of a busy cluster is already more than a picture can show. */

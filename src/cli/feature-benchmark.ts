@@ -1,5 +1,6 @@
 /** Times the main thing that a user of the library does in each feature, at a usual size and at ten times that. */
 import { range } from 'd3';
+import { lessonIn } from '../draw';
 import {
   ask,
   createRun,
@@ -13,6 +14,7 @@ import {
   writeTrace,
 } from '../index';
 import { chaosRun } from '../lab';
+import { drawLessonAnimation } from './draw-lesson-animation';
 
 /** Prepares the input for a size, which is 1 or 10, and returns the work to time. */
 type Feature = (size: number) => () => unknown;
@@ -33,6 +35,7 @@ const FEATURES: Record<string, Feature> = {
   compileScenario: withScenario(readRun),
   drawScenario: withScenario(draw),
   drawSequenceDiagram: withScenario(drawSequenceDiagram),
+  drawAnimation: (size) => () => drawLessonAnimation(lessonIn(scenarioOf(size / 5), {})),
   askAboutDivergingLogs: (size) => {
     const logs = range(9).map(
       (server) =>
@@ -68,21 +71,21 @@ const FEATURES: Record<string, Feature> = {
 };
 
 /** The best of three, in milliseconds of CPU time. */
-function cpuMs(feature: Feature, size: number): number {
-  const times = range(3).map(() => {
+async function cpuMs(feature: Feature, size: number): Promise<number> {
+  let best = Number.POSITIVE_INFINITY;
+  for (const _ of range(3)) {
     const work = feature(size);
     const before = process.cpuUsage();
-    work();
+    await work();
     const { user, system } = process.cpuUsage(before);
-    return (user + system) / 1000;
-  });
-  return Math.round(Math.min(...times));
+    best = Math.min(best, (user + system) / 1000);
+  }
+  return Math.round(best);
 }
 
-export const featureTimes = () =>
-  Object.fromEntries(
-    Object.entries(FEATURES).map(([name, feature]) => [
-      name,
-      { usualMs: cpuMs(feature, 1), tenTimesMs: cpuMs(feature, 10) },
-    ]),
-  );
+export async function featureTimes() {
+  const times: Record<string, { usualMs: number; tenTimesMs: number }> = {};
+  for (const [name, feature] of Object.entries(FEATURES))
+    times[name] = { usualMs: await cpuMs(feature, 1), tenTimesMs: await cpuMs(feature, 10) };
+  return times;
+}

@@ -6,8 +6,8 @@ import { animatedTreeOf } from './smil';
 import { type DrawingTheme, type SvgElement, type SvgNode, svgTree } from './svg-markup';
 import { addFrame, type Track } from './svg-tracks';
 
-/** Frames of the same size, such as those from `drawFilm`. */
-export interface Film extends Size {
+/** Frames of the same size that end in a pause, such as those from `drawFilm`. */
+export interface FilmFrames extends Size {
   readonly count: number;
   readonly frameMs: number;
   /** The title and the description, for screen readers. */
@@ -38,7 +38,7 @@ const PLAYS =
  * @param progress receives the progress, from 0 to 1, and returns false to cancel
  */
 export async function drawAnimation(
-  film: Film,
+  film: FilmFrames,
   progress: (part: number) => boolean,
   theme: DrawingTheme = 'auto',
 ): Promise<Drawing | null> {

@@ -1,11 +1,12 @@
 /**
  * Writes tracks as SVG's own animation elements (SMIL), which play even in an `<img>`. Each runs only while its value
  * changes, because a viewer redraws the image for as long as any is running.
+ *
+ * The elements' own attributes show the last frame, so nothing runs during the final pause. The loop has to restart
+ * there, because WebKit never undoes an animation that's still running when it's given its next start.
  */
-import { greatest } from 'd3';
-import { groupBy } from '../engine/utils';
 import type { SvgElement } from './svg-markup';
-import { type Held, NEUTRAL, NUMBER, type Span, type Track } from './svg-tracks';
+import { type FrameSpan, type Held, NEUTRAL, NUMBER, type Track } from './svg-tracks';
 
 /** The ID of the element that loops, from whose start all others count their time. */
 const CLOCK = 't';
@@ -28,7 +29,11 @@ const short = (value: number, digits: number) => `${Number(value.toFixed(digits)
 
 export function animatedTreeOf(tracks: readonly Track[], { count, frameMs }: Record<'count' | 'frameMs', number>) {
   const seconds = (frames: number) => `${short((frames * frameMs) / 1000, 3)}s`;
-  const timingOf = ({ from, to }: Span) => ({ begin: `${CLOCK}.begin+${seconds(from)}`, dur: seconds(to - from) });
+  let busyUntil = 0;
+  const timingOf = ({ from, to }: FrameSpan) => {
+    busyUntil = Math.max(busyUntil, to);
+    return { begin: `${CLOCK}.begin+${seconds(from)}`, dur: seconds(to - from) };
+  };
 
   const animationOf = (name: string, run: readonly Held[]): SvgElement => {
     const span = { from: run[0].from, to: run[run.length - 1].to };
@@ -48,44 +53,48 @@ export function animatedTreeOf(tracks: readonly Track[], { count, frameMs }: Rec
     });
   };
 
-  const write = (track: Track, parentShown: readonly Span[]): SvgElement => {
+  const write = (track: Track, parentShown: readonly FrameSpan[]): SvgElement => {
     const attributes = { ...track.element.attributes };
     const animations: SvgElement[] = [];
+    const isInLastFrame = track.shown.at(-1)?.to === count;
     if (framesIn(track.shown) < framesIn(parentShown)) {
-      attributes.display = 'none';
-      for (const span of track.shown)
-        animations.push(element('set', { attributeName: 'display', to: 'inline', ...timingOf(span) }));
+      if (!isInLastFrame) attributes.display = 'none';
+      const to = isInLastFrame ? 'none' : 'inline';
+      for (const span of isInLastFrame ? gapsBefore(track.shown) : track.shown)
+        animations.push(element('set', { attributeName: 'display', to, ...timingOf(span) }));
     }
     for (const [name, series] of track.values) {
-      const runs = runsOf(series);
-      const holds = groupBy(
-        runs.filter((run) => run.length === 1),
-        ([{ value }]) => value,
-      );
-      const usual = greatest(holds, ([, alike]) => alike.length)?.[0] ?? series[0].value;
+      const usual = ((isInLastFrame ? undefined : series.find(isLong)) ?? series[series.length - 1]).value;
       attributes[name] = usual;
       if (usual === NEUTRAL[name]) delete attributes[name];
-      for (const run of runs) if (run.length > 1 || run[0].value !== usual) animations.push(animationOf(name, run));
+      for (const run of runsOf(series, count))
+        if (run.length > 1 || run[0].value !== usual) animations.push(animationOf(name, run));
     }
     const { tag, children } = track.element;
     const inside = tag === 'text' ? children : track.children.map((child) => write(child, track.shown));
     return { tag, attributes, children: [...inside, ...animations] };
   };
 
-  const clock = { id: CLOCK, attributeName: 'opacity', to: '1', begin: `0s;${CLOCK}.end`, dur: seconds(count) };
-  return [element('set', clock), ...tracks.map((track) => write(track, [{ from: 0, to: count }]))];
+  const written = tracks.map((track) => write(track, [{ from: 0, to: count }]));
+  const rest = (count - busyUntil) / 2;
+  const loop = { begin: `0s;${CLOCK}.end+${seconds(rest)}`, dur: seconds(count - rest) };
+  return [element('set', { id: CLOCK, attributeName: 'opacity', to: '1', ...loop }), ...written];
 }
 
-const framesIn = (spans: readonly Span[]) => spans.reduce((sum, { from, to }) => sum + to - from, 0);
+const framesIn = (spans: readonly FrameSpan[]) => spans.reduce((sum, { from, to }) => sum + to - from, 0);
 
-const isLong = ({ from, to }: Span) => to - from >= LONG_HOLD;
+const gapsBefore = (spans: readonly FrameSpan[]): FrameSpan[] =>
+  spans.map(({ from }, i) => ({ from: spans[i - 1]?.to ?? 0, to: from })).filter(({ from, to }) => from < to);
 
-/** Splits a series where its element is out of sight, and around each long hold. */
-function runsOf(series: readonly Held[]): Held[][] {
+const isLong = ({ from, to }: FrameSpan) => to - from >= LONG_HOLD;
+
+/** Splits a series where its element is out of sight, around each long hold, and before the final pause. */
+function runsOf(series: readonly Held[], count: number): Held[][] {
   const runs: Held[][] = [];
   for (const [i, held] of series.entries()) {
     const before = series[i - 1];
-    if (before?.to === held.from && !isLong(before) && !isLong(held)) runs[runs.length - 1].push(held);
+    if (before?.to === held.from && !isLong(before) && !isLong(held) && held.to < count)
+      runs[runs.length - 1].push(held);
     else runs.push([held]);
   }
   return runs;

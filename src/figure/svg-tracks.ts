@@ -3,13 +3,13 @@ import { groupBy } from '../engine/utils';
 import type { SvgElement, SvgNode } from './svg-markup';
 
 /** The frames from `from` up to, but not including, `to`. */
-export interface Span {
+export interface FrameSpan {
   readonly from: number;
   to: number;
 }
 
 /** An attribute's value, for as long as it stays the same. */
-export interface Held extends Span {
+export interface Held extends FrameSpan {
   readonly value: string;
 }
 
@@ -17,7 +17,7 @@ export interface Track {
   readonly identity: string;
   /** The element as it first appeared. */
   readonly element: SvgElement;
-  readonly shown: Span[];
+  readonly shown: FrameSpan[];
   /** The values of each attribute that can change gradually. */
   readonly values: Map<string, Held[]>;
   /** From back to front. */

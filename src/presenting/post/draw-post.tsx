@@ -4,7 +4,7 @@
  */
 import type { ReactNode } from 'react';
 import type { SentenceSpan } from '../../engine/scenario-text';
-import type { Film } from '../../figure/draw-animation';
+import type { FilmFrames } from '../../figure/draw-animation';
 import {
   around,
   captionAt,
@@ -19,7 +19,7 @@ import {
 } from '../../figure/draw-stills';
 import type { Box } from '../../picture/primitives/geometry';
 import { directionOf } from '../../ui/text-direction';
-import { altTextOf, framesOfPost, openingOf, type Post, type PostStill, stillsOfPost } from './post-stills';
+import { altTextOf, framesOfPost, labelsOf, openingOf, type Post, type PostStill, stillsOfPost } from './post-stills';
 
 /** The width of one step's picture. It's small because posts are read on phones too. */
 const WIDTH = { alone: 520, paired: 440 };
@@ -89,27 +89,29 @@ function labelOf(text: string, width: number, font: number, look: 'strong' | 'fa
 
 const warningOf = (still: PostStill, width: number) => labelOf(still.warning ?? '', width, 14, warningLookOf(still));
 
-/** The widths for a step's picture, which must fit between the margins if the post has a maximum width. */
-const widthsOf = ({ width }: Post) =>
-  width === undefined ? WIDTH : { alone: width - 2 * MARGIN, paired: Math.min(WIDTH.paired, width - 2 * MARGIN) };
+/** The width between the margins, or less if the post's maximum width demands it. */
+const limited = (width: number, post: Post) => Math.min(width, (post.width ?? Infinity) - 2 * MARGIN);
 
-const laidOut = (still: PostStill, { texts }: Post, width: number) =>
+const laidOut = (still: PostStill, post: Post, width: number) =>
   layOut(
     { ...still, warning: undefined },
-    { texts, theme: 'light', width },
+    { texts: labelsOf(post), theme: 'light', width: limited(width, post) },
     still.view.arrangement === 'rows' ? HARM_ROOM : 0,
   );
 
-/** The part of the stage inside `box`, centered in `width`. */
-const stageOf = ({ marks }: ReturnType<typeof layOut>, box: Box, width: number): Block => ({
-  height: box.height,
-  drawn: moved(Math.round((width - box.width) / 2) - box.x, -box.y, viewsOf(marks)),
-});
+/** The part of the stage inside `box`, centered in `width`. It may reach into the margins, and shrinks to fit them. */
+function stageOf({ marks }: ReturnType<typeof layOut>, box: Box, width: number): Block {
+  const drawn = moved(Math.round((width - box.width) / 2) - box.x, -box.y, viewsOf(marks));
+  const scale = Math.floor((100 * (width + 2 * MARGIN)) / box.width) / 100;
+  if (scale >= 1) return { height: box.height, drawn };
+  const shrunk = <g transform={`scale(${scale})`}>{drawn}</g>;
+  return { height: Math.ceil(box.height * scale), drawn: moved(Math.round((width * (1 - scale)) / 2), 0, shrunk) };
+}
 
 function sheetOf({ drawn, height }: Block, width: number, still: PostStill, post: Post, fontFaces: string) {
   const size = { width: width + 2 * MARGIN, height: Math.ceil(height) + 2 * MARGIN };
   const options = {
-    texts: post.texts,
+    texts: labelsOf(post),
     theme: 'light',
     hasBackground: true,
     title: post.part.title,
@@ -122,15 +124,14 @@ function sheetOf({ drawn, height }: Block, width: number, still: PostStill, post
 export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
   const stills = stillsOfPost(post);
   const last = stills[stills.length - 1];
-  const widths = widthsOf(post);
   const columns = stills.length > MAX_IN_ONE_COLUMN && post.width === undefined ? 2 : 1;
-  const panels = stills.map((still) => laidOut(still, post, columns > 1 ? widths.paired : widths.alone));
+  const panels = stills.map((still) => laidOut(still, post, columns > 1 ? WIDTH.paired : WIDTH.alone));
   if (stills.length === 1) {
     const [{ box }] = panels;
-    const picture = stacked([warningOf(last, box.width), stageOf(panels[0], box, box.width)]);
-    return sheetOf(picture, box.width, last, post, fontFaces);
+    const width = limited(box.width, post);
+    return sheetOf(stacked([warningOf(last, width), stageOf(panels[0], box, width)]), width, last, post, fontFaces);
   }
-  const column = Math.max(widths.paired, ...panels.map(({ box }) => box.width));
+  const column = limited(Math.max(WIDTH.paired, ...panels.map(({ box }) => box.width)), post);
   const width = columns * column + (columns - 1) * GAP;
   const heads = stills.map((still, i): Block => {
     const words = stacked([wordsOf(still.spans, column - INDENT, fontFaces), warningOf(still, column - INDENT)]);
@@ -172,11 +173,10 @@ export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
 /** The frames of a video or an animated SVG, which are all the same size. Each is drawn on demand. */
 export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
   const frames = framesOfPost(post, frameMs);
-  const widths = widthsOf(post);
   // Every fifth frame is enough to find the box that holds all moving marks.
-  const boxes = [...new Set(frames.filter((_, n) => n % 5 === 0))].map((one) => laidOut(one, post, widths.alone).box);
+  const boxes = [...new Set(frames.filter((_, n) => n % 5 === 0))].map((one) => laidOut(one, post, WIDTH.alone).box);
   const box = around(boxes, 0);
-  const width = Math.max(widths.paired, box.width);
+  const width = limited(Math.max(WIDTH.paired, box.width), post);
   const held = [...new Set(frames.filter(({ animation }) => animation === null))];
   const tallest = (blockOf: (still: PostStill) => Block) => {
     const height = Math.max(...held.map((still) => blockOf(still).height));
@@ -188,19 +188,19 @@ export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
     tallest(({ spans }) => wordsOf(spans, width, fontFaces)),
   ];
   const blockOf = (still: PostStill) =>
-    stacked([title, warning(still), stageOf(laidOut(still, post, widths.alone), box, width), space(8), words(still)]);
+    stacked([title, warning(still), stageOf(laidOut(still, post, WIDTH.alone), box, width), space(8), words(still)]);
   const draw = (still: PostStill) => sheetOf(blockOf(still), width, still, post, fontFaces);
   let drawn = { still: frames[0], ...draw(frames[0]) };
   const frame = (n: number) => {
     if (frames[n] !== drawn.still) drawn = { still: frames[n], ...draw(frames[n]) };
     return drawn.svg;
   };
-  const film: Film = {
+  const film: FilmFrames = {
     width: drawn.width,
     height: drawn.height,
     count: frames.length,
     frameMs,
-    name: post.part.title || post.texts.name,
+    name: post.part.title || labelsOf(post).name,
     described: [altTextOf(post)],
     isRepeat: (n) => frames[n] === frames[n - 1],
     contentOf: (n) => ({ drawn: moved(MARGIN, MARGIN, blockOf(frames[n]).drawn), classes: classesOf(frames[n]) }),

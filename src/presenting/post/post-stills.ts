@@ -1,4 +1,6 @@
 import type { SentenceSpan } from '../../engine/scenario-text';
+import { memoize } from '../../engine/utils';
+import { labelsBeside } from '../../figure/caption-language';
 import type { Still } from '../../figure/draw-stills';
 import { describeInLines } from '../../picture/stage/describe-marks';
 import type { StageTexts } from '../../picture/stage/stage-types';
@@ -21,6 +23,9 @@ export interface Post {
   readonly width?: number;
 }
 
+/** A lesson's captions needn't be in the language of the page that exports it. */
+export const labelsOf = memoize(({ part, texts }: Post) => labelsBeside(part.steps, texts));
+
 export interface PostStill extends Still {
   readonly sentence: string;
   /** The caption, split into bold and regular spans. */
@@ -39,7 +44,7 @@ function stillOf(step: SlideStep, among: readonly SlideStep[], post: Post, hides
   return {
     ...stillOfStep(step, among),
     broken: violationOf(step),
-    warning: step.showsFaults ? warningOfStep({ ...step, hidesRules }, post.texts, violationOf(step)) : '',
+    warning: step.showsFaults ? warningOfStep({ ...step, hidesRules }, labelsOf(post), violationOf(step)) : '',
     sentence: spans.map(({ text }) => text).join(''),
     spans,
     animation: null,
@@ -110,7 +115,8 @@ export function framesOfPost(post: Post, frameMs: number): PostStill[] {
 
 /** Builds alt text from the title and captions. A step with no caption gets a description of its picture. */
 export function altTextOf(post: Post): string {
-  const { part, steps, texts } = post;
+  const { part, steps } = post;
+  const texts = labelsOf(post);
   const stills = stillsOfPost(post);
   const lines = stills.flatMap((still, i) => {
     const said = still.sentence || describeInLines(still, { texts, broken: still.broken }).join(' ');

@@ -6,7 +6,7 @@ import { threeSites } from '../../figure/live-cluster';
 import { EMBED_BUILDER_TEXTS, loadTexts } from '../../i18n';
 import { describeInLines } from '../../picture/stage/describe-marks';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
-import { ANY, en, matching } from '../../testing/wording';
+import { ANY, en, matching, zh } from '../../testing/wording';
 import { loadDownloadPlans } from '../download/load-download-plans';
 import { drawFilm, drawNumberedPicture } from './draw-post';
 import { centralStepsOf, keyStepsOfPost } from './post-steps';
@@ -115,4 +115,19 @@ test.each(['en', 'zh'] as const)('the image and the GIF of Data centers time bot
       expect.stringContaining(stage.verdicts.committedIn(i ? 'x←2' : 'x←1', ms * 1000).replace('\u00a0', ' ')),
     ),
   );
+});
+
+test('a picture for phones has one column that fits', async () => {
+  const { key } = await postsOf('#lecture=tour', 'two-leaders');
+  expect(drawNumberedPicture(key, '').width).toBeGreaterThan(2 * 360);
+  expect(drawNumberedPicture({ ...key, width: 360 }, '').width).toBeLessThanOrEqual(360);
+});
+
+test.each([
+  ['en', 'S1 当选。', zh.startup.stage.role.leader],
+  ['zh', 'S1 wins.', en.stage.role.leader],
+] as const)('on a page in %s, the labels beside “%s” are in its language', async (language, caption, leader) => {
+  const { scenes } = lessonOrThrow(`servers 3\n> ${caption}\nelect S1\n> ${caption}\nwrite x←1 at S1`);
+  const { key } = await postsOf(`#lecture=own&run=${encodeAnyRun(scenes[0].run)}`, undefined, language);
+  expect(drawNumberedPicture(key, '').svg).toContain(`>${leader}<`);
 });

@@ -1,0 +1,46 @@
+import { gzipSync } from 'node:zlib';
+import { expect, test } from 'vitest';
+import { drawLessonAnimation } from '../cli/draw-lesson-animation';
+import { lessonIn } from '../draw';
+import { scenarioExamples } from '../i18n/en/scenario-text/examples';
+import { drawAnimation, type FilmFrames } from './draw-animation';
+
+/** A film of ten frames a second, which changes for its first two seconds. */
+const filmOf = (draw: (n: number) => ReturnType<FilmFrames['contentOf']>['drawn']): FilmFrames => ({
+  width: 100,
+  height: 100,
+  count: 40,
+  frameMs: 100,
+  name: '',
+  described: [],
+  isRepeat: (n) => n > 20,
+  contentOf: (n) => ({ drawn: draw(n), classes: [] }),
+});
+
+const movingPartOf = async (film: FilmFrames) => (await drawAnimation(film, () => true))!.svg.split('id="film"')[1];
+
+test('Figure 8 is light, and needs no script, font, or endless animation', async () => {
+  const svg = await drawLessonAnimation(lessonIn(scenarioExamples.figure8, {}));
+  expect(gzipSync(svg).length).toBeLessThan(35_000);
+  expect(svg).not.toMatch(/<script|font-face|href|indefinite|undefined|NaN/);
+}, 60_000);
+
+test('a steady motion keeps only its turning points', async () => {
+  const svg = await movingPartOf(filmOf((n) => <rect x={n <= 10 ? 2 * n : 30 - n} />));
+  expect(svg).toContain('<rect x="10"><animate attributeName="x" begin="t.begin+0s" dur="2s" values="0;20;');
+  expect(/values="([^"]*)"/.exec(svg)![1].split(';').length).toBeLessThanOrEqual(4);
+});
+
+test('only the mark that moves behind the others is drawn twice', async () => {
+  const svg = await movingPartOf(filmOf((n) => [...(n < 5 ? 'abc' : 'cab')].map((id) => <text key={id}>{id}</text>)));
+  expect(svg.match(/(?<=<text[^>]*>)\w/g)).toEqual(['c', 'a', 'b', 'c']);
+});
+
+test('an export can be canceled', async () => {
+  expect(
+    await drawAnimation(
+      filmOf(() => null),
+      () => false,
+    ),
+  ).toBeNull();
+});
