@@ -4,7 +4,7 @@ import { storyOfLesson } from '../../steps/lesson-story';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { faultsOfDeck, partsOfDeck } from '../../testing/teaching/deck-faults';
 import { en } from '../../testing/wording';
-import { textSlideOf } from '../plan/lecture-plan';
+import { type SlideStep, textSlideOf } from '../plan/lecture-plan';
 import { withOpeningsAndRules } from '../plan/part-slides';
 import { planOfStory } from '../plan/story-plan';
 import { deckStepsOf, liveUrlOf } from './deck-steps';
@@ -69,6 +69,37 @@ test('each line of a list is one bullet, even with bold words', async () => {
     'Two and three',
   ]);
   expect(faultsOfDeck(files)).toEqual([]);
+});
+
+/** The title and the body of a slide: the height of the box, and each paragraph's font size and gap, all in points. */
+async function boxesOf(step: SlideStep) {
+  const options = { title: 'Raft', language: 'en', withNotes: false, linkLabel: '' };
+  const files = partsOfDeck(await powerPointOf([{ step, number: '1', picture: null, url: null }], options));
+  const [, ...shapes] = files['ppt/slides/slide1.xml'].split('<p:sp>');
+  const numberIn = (xml: string, pattern: RegExp) => Number(pattern.exec(xml)?.[1] ?? 0);
+  return shapes.map((shape) => {
+    const [box, ...paragraphs] = shape.split('<a:p>');
+    return {
+      height: numberIn(box, / cy="(\d+)"/) / 12_700,
+      sizes: paragraphs.map((xml) => numberIn(xml, / sz="(\d+)"/) / 100),
+      gaps: paragraphs.map((xml) => numberIn(xml, /<a:spcPts val="(\d+)"/) / 100),
+    };
+  });
+}
+
+test.each([{}, { isList: true }] as const)('ten short lines fit on a text slide %j, and stay legible', async (kind) => {
+  const sentence = parseSentence(Array.from({ length: 10 }, (_, i) => `Topic ${i}`).join('\n'));
+  const [, { height, sizes, gaps }] = await boxesOf({ ...textSlideOf('1', 'Agenda'), sentence, ...kind });
+  expect(sizes).toHaveLength(10);
+  // A line of Calibri is 1.22 em tall, and the slide master adds 20% before a paragraph.
+  expect(sizes.reduce((sum, size, i) => sum + size * 1.22 * 1.2 + gaps[i], 0)).toBeLessThanOrEqual(height);
+  expect(Math.min(...sizes)).toBeGreaterThanOrEqual(18);
+});
+
+test('a poll without a cluster is larger than the lecture’s title', async () => {
+  const lesson = lessonOrThrow('? Which language do you use?\n- [ ] Go\n- [ ] Rust');
+  const [title, poll] = await boxesOf((await planOfStory(storyOfLesson(lesson), 'en', '')).steps[0]);
+  expect([title.sizes, poll.sizes]).toEqual([[24], [40, 36, 36]]);
 });
 
 test('without notes, no file holds them', async () => {

@@ -11,6 +11,7 @@ import {
   type SlideStep,
   stepNeedsFullWidth,
 } from '../plan/lecture-plan';
+import { fittedText } from './fit-text';
 import { withValidXml } from './valid-pptx';
 
 export interface DeckSlide {
@@ -33,13 +34,15 @@ export interface DeckOptions {
 /** In inches, on a slide of 13.33 by 7.5. The pictures have the proportions of `.slide-picture--bare`. */
 const TITLE = { x: 0.6, y: 0.3, w: 12.1, h: 0.7 };
 const LAYOUTS = {
-  words: { title: { x: 1.2, y: 0.9, w: 10.9, h: 1.4 }, body: { x: 1.2, y: 2.5, w: 10.9, h: 4.2 }, picture: null },
+  words: { title: { x: 1.2, y: 0.9, w: 10.9, h: 1.4 }, body: { x: 1.2, y: 2.5, w: 10.9, h: 4.4 }, picture: null },
+  poll: { title: { ...TITLE, x: 1.2, w: 10.9 }, body: { x: 1.2, y: 1.1, w: 10.9, h: 5.7 }, picture: null },
   beside: { title: TITLE, body: { x: 8, y: 1.1, w: 4.8, h: 5.7 }, picture: { x: 0.5, y: 1.1, w: 7.2, h: 5.9 } },
   above: { title: TITLE, body: { x: 0.6, y: 5.7, w: 12.1, h: 1.4 }, picture: { x: 1.55, y: 1.1, w: 10.24, h: 4.48 } },
 } as const;
 
 const COLORS = { ink: '16191D', quiet: '555C66', wrong: 'B3261E' };
 
+const HEADING = { fontSize: 44, color: COLORS.ink } as const;
 const PART_NAME = { fontSize: 24, color: COLORS.quiet, valign: 'bottom' } as const;
 
 /** XML can't hold most control characters. */
@@ -69,7 +72,8 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
   }
   const length = [step.sentence.text, step.asks?.text, step.lines].join().replace(/\p{sc=Han}/gu, '  ').length;
   const isLong = length > 220 || step.ruleCode !== undefined;
-  const fontSize = step.heading === undefined ? (isLong || stepNeedsFullWidth(step) ? 20 : 26) : isLong ? 24 : 28;
+  const besidePicture = isLong || stepNeedsFullWidth(step) ? 20 : 26;
+  const fontSize = step.heading !== undefined ? (isLong ? 24 : 28) : step.hasNoCluster ? 40 : besidePicture;
   const sentence = paragraphOf(step.heading === undefined ? printedSentenceOf(step) : step.sentence, {
     lang,
     fontSize,
@@ -89,15 +93,18 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
   return answered ? [...poll, ...sentence] : [...sentence, ...poll, ...code];
 }
 
+function layoutOf(step: SlideStep, hasPicture: boolean): keyof typeof LAYOUTS {
+  if (hasPicture) return stepNeedsFullWidth(step) ? 'above' : 'beside';
+  return step.heading === undefined ? 'poll' : 'words';
+}
+
 const dataUrlOf = (png: Uint8Array) => `image/png;base64,${toBase64(png)}`;
 
 export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOptions): Promise<Uint8Array> {
   const deck = new PptxGenJS();
   Object.assign(deck, { layout: 'LAYOUT_WIDE', title: printable(options.title), author: '', company: '', subject: '' });
-  for (const [name, { title, body, picture }] of Object.entries(LAYOUTS)) {
-    const [heading, text] = picture
-      ? [PART_NAME, 'middle' as const]
-      : [{ fontSize: 44, color: COLORS.ink }, 'top' as const];
+  for (const [name, { title, body }] of Object.entries(LAYOUTS)) {
+    const [heading, text] = name === 'words' ? [HEADING, 'top' as const] : [PART_NAME, 'middle' as const];
     deck.defineSlideMaster({
       title: name,
       objects: [
@@ -117,11 +124,15 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
     });
   }
   for (const { step, number, picture, url } of slides) {
-    const layout = picture === null ? 'words' : stepNeedsFullWidth(step) ? 'above' : 'beside';
+    const layout = layoutOf(step, picture !== null);
     const lang = step.voice?.language ?? options.language;
     const slide = deck.addSlide({ masterName: layout });
-    slide.addText(printable(step.heading ?? step.inPart?.title ?? options.title), { placeholder: 'title', lang });
-    slide.addText(wordsOf(step, lang), { placeholder: 'body' });
+    const title = {
+      text: printable(step.heading ?? step.inPart?.title ?? options.title),
+      options: { lang, fontSize: (layout === 'words' ? HEADING : PART_NAME).fontSize },
+    };
+    slide.addText(fittedText([title], LAYOUTS[layout].title), { placeholder: 'title' });
+    slide.addText(fittedText(wordsOf(step, lang), LAYOUTS[layout].body), { placeholder: 'body' });
     // A heading such as "The rule" doesn't say which part it belongs to, so add the part's title above it.
     if (step.inPart && step.heading !== undefined && step.heading !== step.inPart.title)
       slide.addText(printable(step.inPart.title), { ...TITLE, ...PART_NAME, x: LAYOUTS.words.title.x, lang });
