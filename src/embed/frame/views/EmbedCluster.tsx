@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { hiddenAfterTakeOver } from '../../../activities/reader/take-over';
 import type { AnyRun, Run } from '../../../engine/sim';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
@@ -7,6 +7,7 @@ import type { Step, StepPicture } from '../../../steps/step';
 import { pictureOfRun } from '../../../steps/step-stage';
 import { type UiCommandId, useAppState, useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
+import { useSize } from '../../../ui/useSize';
 import { ByHand } from '../../../views/by-hand/ByHand';
 import { LiveStage, type LiveStageProps } from '../../../views/LiveStage';
 import type { StageMenuState } from '../../../views/StageMenu';
@@ -15,6 +16,7 @@ import { isUnnamedCluster } from '../content/load-content';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { isCommandPermitted } from '../permissions';
 import { EmbedErrorBoundary } from './EmbedErrorBoundary';
+import { leastHeightOfRows } from './view-layout';
 
 const EmbedContextMenu = lazyComponent(async () => (await import('./EmbedContextMenu')).EmbedContextMenu);
 
@@ -29,18 +31,22 @@ function hasEntriesToShow(run: AnyRun): boolean {
 /**
  * The stage's view settings, with or without the logs as the embed's options say. If there are steps, it returns a
  * function that gives the settings for a step.
+ *
+ * @param height the stage's height in pixels
  */
-export function useEmbedView(): LiveStageProps['view'] {
+export function useEmbedView(height = Infinity): LiveStageProps['view'] {
   const hasLogs = useEmbedState(({ options, content }) => options.views.includes('log') || content.challenge !== null);
   const run = useAppState(({ session }) => session.run);
   const isUntouched = useEmbedModel().isUntouched();
   const player = useEmbedState((state) => state.player);
   // A new cluster begins with an election, which a ring shows best.
   const isFreePlay = useEmbedState(({ options, content }) => isUnnamedCluster(options, content));
-  // Use the ring for a run that has only elections, because rows of logs would be almost empty.
-  const isRing =
-    useEmbedState(({ content }) => player === null && content.run !== null && !hasEntriesToShow(content.run)) ||
-    isFreePlay;
+  // Use the ring for a run that has only elections, because rows of logs would be almost empty. Sites' names would
+  // squeeze a ring on a phone.
+  const hasSites = run.config.sites !== undefined;
+  const isElection = useEmbedState(({ content }) => !player && content.run !== null && !hasEntriesToShow(content.run));
+  const isShort = height < leastHeightOfRows(run.config.servers, hasSites);
+  const isRing = isFreePlay || (isElection && (isShort || !hasSites));
   const usual: StepPicture = isRing ? { arrangement: 'ring', expectsClient: isFreePlay } : pictureOfRun(run);
   const viewAt = (step?: Step): Partial<StageView> => {
     const picture = step?.picture ?? usual;
@@ -53,6 +59,8 @@ export function useEmbedView(): LiveStageProps['view'] {
       : { arrangement: 'ring', without: [...without, 'logs', 'values'] };
     return {
       ...(shown as Partial<StageView>),
+      // Short rows need the room of the verdicts, or their servers would overlap.
+      ...(isShort && hasLogs && !isRing && !step?.picture && { look: 'narrated' }),
       ...(!isUntouched && { subject: undefined, focus: null, words: undefined }),
     };
   };
@@ -66,7 +74,8 @@ export function InteractiveEmbedCluster() {
   const texts = useTexts();
   const words = useTexts(EMBED_TEXTS);
   const { options, resting, player } = useEmbedState((state) => state);
-  const view = useEmbedView();
+  const stage = useRef<HTMLElement>(null);
+  const view = useEmbedView(useSize(stage)?.height);
   const allows = (id: UiCommandId) => isCommandPermitted(id, options.allow);
   const sites = useSiteMenus(allows);
   const [menu, setMenu] = useState<StageMenuState | null>(null);
@@ -76,7 +85,7 @@ export function InteractiveEmbedCluster() {
   };
   return (
     <>
-      <section className="embed__stage" aria-label={texts.app.regions.stage}>
+      <section ref={stage} className="embed__stage" aria-label={texts.app.regions.stage}>
         <LiveStage
           player={player}
           view={view}

@@ -18,6 +18,9 @@ const MIN_VIEW_HEIGHTS: Readonly<Record<Exclude<EmbedView, 'log'>, number>> = {
 /** The height of the logs, with the indexes above them, in pixels. */
 export const logsHeight = (servers: number, rowHeight = 30): number => 31 + rowHeight * servers;
 
+/** The height at which the servers in rows have room for their terms, in pixels. */
+export const leastHeightOfRows = (servers: number, hasSites: boolean): number => 36 * servers + (hasSites ? 135 : 115);
+
 export const minViewHeight = (view: EmbedView, servers: number): number =>
   view === 'log' ? logsHeight(servers) : MIN_VIEW_HEIGHTS[view];
 
