@@ -1,5 +1,7 @@
 /** Embeds in other pages: a post, ten on a page, sandboxes, slides, and the embed builder. */
 import { type Browser, expect, type Frame, type FrameLocator, type Page, test } from '@playwright/test';
+import { compileScenario } from '../src/engine/scenario-text';
+import { defaultEmbedSize } from '../src/engine/share/embed-size';
 import { embedSnippet } from '../src/engine/share/embed-snippet';
 import { encodeRun } from '../src/engine/share/run-link';
 import { embedRelativeUrl } from '../src/engine/share/serialize-embed-options';
@@ -545,6 +547,32 @@ test('bookmarks are steps with captions, which the button for presenting leaves 
   // The embed also follows a change to only the URL hash.
   await embedsOf(page)[0].evaluate(() => window.location.replace('#seed=1&t=7048&from=7030'));
   await expect.poll(() => embed.getByRole('slider').getAttribute('aria-valuenow')).toMatch(/^7048/);
+});
+
+test('on a phone, a story with sites has large servers, and autoplay shows every caption', async ({ page }) => {
+  const sites3 = 'site East: S1 S2\nsite Middle: S3 S4\nsite West: S5';
+  const trips = 'round trip East Middle 12 ms\nround trip Middle West 50 ms\nround trip East West 70 ms';
+  const compiled = compileScenario(`servers 5\n${sites3}\n${trips}\nelect S1\nwrite x=1\ncrash S1`);
+  if (!compiled.ok) throw new Error(compiled.error.type);
+  const { text: _, ...plain } = compiled.value.run;
+  const crash = plain.actions.find(({ action }) => action.type === 'crash')?.at ?? 0;
+  const captions = ['Look before.', 'Look after.'];
+  const bookmarks = captions.map((caption, i) => ({ at: crash - 1 + i, name: '', caption, notes: '' }));
+  const run = encodeRun({ ...plain, bookmarks });
+  const options = { run, autoplay: true, t: { type: 'time', at: crash - 5000 }, to: 'cue:2' } as const;
+  const frame = embedSnippet('iframe', { ...parts(), height: defaultEmbedSize({}).height, options });
+  pages['story.html'] =
+    `<!doctype html><meta name="viewport" content="width=device-width"><title>Story</title><body style="margin:16px">${frame}`;
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto(`${sites.hosts.url}story.html`);
+  const embed = embedIn(page, 'iframe');
+  for (const caption of captions) {
+    await expect(embed.getByText(caption)).toBeVisible({ timeout: 15_000 });
+    await expect(embed.getByRole('button', { name: en.embed.pause })).toBeVisible();
+  }
+  await expect(embed.getByRole('button', { name: en.embed.play, exact: true })).toBeVisible({ timeout: 15_000 });
+  expect((await embed.locator('[data-server="2"] .server__disc').boundingBox())?.width).toBeGreaterThanOrEqual(40);
+  expect(await embedsOf(page)[0].evaluate(hidden)).toEqual([]);
 });
 
 test('a narrow embed offers the actions that its author allows', async ({ page, baseURL }) => {

@@ -5,7 +5,7 @@ import type { ExercisePlayer } from '../../activities/exercise/exercise-player';
 import { EMBED_DEFAULTS, type EmbedOptions } from '../../engine/share/embed-options';
 import type { StepPlayer } from '../../steps/step-player';
 import type { AppStore } from '../../store';
-import type { EmbedContent } from './content/embed-content-types';
+import type { EmbedBookmarks, EmbedContent } from './content/embed-content-types';
 import { createEmbedStore, fetchEmbedContent, showEmbedContent } from './content/load-content';
 import type { EmbedVisibility } from './playback/visibility';
 
@@ -16,6 +16,8 @@ export interface EmbedState {
   readonly player: StepPlayer | null;
   /** Runs a prediction challenge or a level. Null for any other content, including puzzles and code exercises. */
   readonly exercisePlayer: ExercisePlayer | null;
+  /** Whether the run is playing, or only waiting at a bookmark until its caption has been read. */
+  readonly playing: boolean;
   /** Whether autoplay stopped after five seconds and is waiting for the reader. */
   readonly resting: boolean;
   /** Whether the embed's first content failed to download. */
@@ -61,6 +63,7 @@ export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOpti
     content,
     exercisePlayer: ask(store, content),
     player: startStepPlayer(store, content, drivesPlayback),
+    playing: store.getState().playback.playing,
     resting: false,
     missing: false,
     misspelt: [],
@@ -71,6 +74,26 @@ export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOpti
   const isUntouched = () => {
     const { run } = store.getState().session;
     return run === shown || (state().player?.steps.some((step) => step.run === run) ?? false);
+  };
+  /** Stops playing from bookmark to bookmark. Null if the embed isn't doing that. */
+  let stopTelling: (() => void) | null = null;
+  const updatePlaying = () => {
+    const playing = stopTelling !== null || store.getState().playback.playing;
+    if (playing !== state().playing) set({ playing });
+  };
+  store.subscribe(updatePlaying);
+  const tell = (bookmarks: EmbedBookmarks, player: StepPlayer, holdsFirst: boolean) => {
+    stopTelling ??= bookmarks.tell(store, player, {
+      until: state().content.until,
+      holdsFirst,
+      applies: () => !embed.inLecture,
+      onStop: (hasEnded) => {
+        stopTelling = null;
+        updatePlaying();
+        if (hasEnded) embed.emit('ended');
+      },
+    });
+    updatePlaying();
   };
   const embed = {
     store,
@@ -96,6 +119,7 @@ export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOpti
     set,
     /** Shows different content, paused at its starting time. */
     show: (next: EmbedContent): void => {
+      stopTelling?.();
       state().player?.dispose();
       state().exercisePlayer?.dispose();
       showEmbedContent(store, state().options, next);
@@ -114,6 +138,7 @@ export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOpti
       const { player, exercisePlayer } = state();
       // Looking ahead would reveal the answer.
       if (exercisePlayer !== null) return false;
+      stopTelling?.();
       // Once the reader has changed the run, stepping ignores the bookmarks, which would discard those changes.
       if (player !== null && (state().content.story !== null || isUntouched()))
         return direction > 0 ? player.next() : player.back();
@@ -126,6 +151,7 @@ export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOpti
       const { player } = state();
       const index = player?.steps.findIndex((step) => step.id === id) ?? -1;
       if (player === null || index < 0) return false;
+      stopTelling?.();
       player.goTo(index);
       return true;
     },
@@ -134,7 +160,8 @@ export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOpti
       else store.setRate(speed);
       set({ options: { ...state().options, speed } });
     },
-    play: () => {
+    /** @param isUnasked whether the reader may not have read the current caption yet, as with autoplay */
+    play: (isUnasked = false): void => {
       const { exercisePlayer, player, content } = state();
       if (exercisePlayer !== null) {
         if (exercisePlayer.state().phase === 'revealed') exercisePlayer.watch();
@@ -145,15 +172,31 @@ export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOpti
         if (!player.next()) player.goTo(0);
         return;
       }
-      const { from, until } = content;
-      if (until !== null && isUntouched() && store.time() >= until) store.seek(from);
-      store.play();
+      const { from, until, bookmarks } = content;
+      const startsOver = until !== null && isUntouched() && store.time() >= until;
+      if (startsOver) store.seek(from);
+      const isTold = player !== null && bookmarks !== null && isUntouched() && showsCaptions(state().options, player);
+      if (isTold) tell(bookmarks, player, isUnasked || startsOver);
+      else store.play();
     },
-    toggle: (): void => (store.getState().playback.playing ? store.hold() : embed.play()),
+    pause: (): void => {
+      stopTelling?.();
+      store.pause();
+    },
+    toggle: (): void => {
+      if (state().playing) {
+        embed.pause();
+        store.hold();
+      } else embed.play();
+    },
     isUntouched,
   };
   return embed;
 }
+
+const showsCaptions = ({ narration, views }: EmbedOptions, { steps }: StepPlayer): boolean =>
+  (views.includes('why') || (views.includes('cluster') && narration !== 'off')) &&
+  steps.some(({ sentence }) => sentence.text !== '');
 
 /** Creates the player for the chapter or the bookmarks, at the step or time that the options specify. */
 function startStepPlayer(

@@ -99,9 +99,9 @@ export async function runEmbedCommand(
   if (refused !== null) throw new Error(refused);
   switch (command.type) {
     case 'play':
-      return embed.play();
+      return embed.play(true);
     case 'pause':
-      return store.pause();
+      return embed.pause();
     case 'seek':
       return seek(embed, command);
     case 'step':
@@ -195,6 +195,7 @@ async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { typ
     if (exercisePlayer.state().phase !== 'running') embed.store.seek(to.at);
     return;
   }
+  if (play) embed.pause();
   if (to.type === 'time') return void embed.store[play ? 'playIntoClimax' : 'seek'](to.at);
   if (!embed.goToStep(to.id)) {
     // The step may belong to another version of the chapter, such as the one that it replaced.
@@ -207,9 +208,10 @@ async function seek(embed: EmbedModel, { to, play }: Extract<EmbedCommand, { typ
 }
 
 /** Steps forward or backward, and returns the number of steps taken. */
-function step({ store, step, state }: EmbedModel, { by, n }: Extract<EmbedCommand, { type: 'step' }>): number {
+function step({ store, step, state, pause }: EmbedModel, { by, n }: Extract<EmbedCommand, { type: 'step' }>): number {
   const direction = n > 0 ? 1 : -1;
   if (by === 'cue' && state().player === null) throw new Error('There are no cues.');
+  if (by !== 'cue' && n !== 0) pause();
   for (let done = 0; done < Math.abs(n); done++) {
     const before = store.time();
     if (by === 'event') store.stepEvent(direction);
@@ -269,7 +271,7 @@ function stateOf(embed: EmbedModel): unknown {
   const time = store.time();
   return {
     t: Number(formatLinkTime(time)),
-    playing: playback.playing,
+    playing: embed.state().playing,
     speed: playback.auto ? 'auto' : playback.rate,
     scenario: session.scenario,
     story: content.story?.id ?? null,

@@ -106,11 +106,10 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
   };
   const ends = [
     store.subscribe((state, before) => {
-      const { playing, time } = state.playback;
-      const turned = playing !== before.playback.playing;
-      if (turned) tell(playing ? 'play' : 'pause', now());
-      else if (!playing && time !== before.playback.time) tell('seeked', now());
-      if (!playing && (turned || time !== before.playback.time)) link();
+      if (!embed.state().playing && state.playback.time !== before.playback.time) {
+        tell('seeked', now());
+        link();
+      }
       const { notice } = state.view;
       if (notice !== before.view.notice && notice?.type === 'broken') {
         const { property, servers, text } = notice.violation;
@@ -123,7 +122,9 @@ function watchStore(embed: EmbedModel, tell: HostPageBridge['emit']): () => void
       sentAt = real;
       tell('time', now());
     }),
-    embed.subscribe(({ player }, before) => {
+    embed.subscribe(({ player, playing }, before) => {
+      if (playing !== before.playing) tell(playing ? 'play' : 'pause', now());
+      if (!playing && before.playing) link();
       if (player !== before.player) followSteps();
     }),
   ];

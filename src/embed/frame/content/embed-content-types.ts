@@ -13,6 +13,7 @@ import type { AppStore } from '../../../store';
 import type { PuzzleLink } from '../../../store/route';
 import type { UserFunctionExercise } from '../../../user-code/rules/exercises';
 import type { createBookmarkPlayer } from '../playback/bookmark-player';
+import type { tellBookmarks } from '../playback/tell-bookmarks';
 
 /**
  * What could not be opened. The reader gets a message and a new cluster, except for `step`, where the content opens at
@@ -31,6 +32,7 @@ export interface EmbedStoryContent extends Story {
 export interface EmbedBookmarks {
   readonly steps: readonly Step[];
   readonly createPlayer: typeof createBookmarkPlayer;
+  readonly tell: typeof tellBookmarks;
 }
 
 export interface EmbedExerciseIdentity {

@@ -36,8 +36,9 @@ export async function fetchEmbedContent(what: EmbedContentOptions, language = sh
 async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   const { what, run, from, until } = content;
   if (what.run === null || run === null || (run.bookmarks ?? run.text) === undefined) return content;
-  const [{ stepsOfBookmarks, createBookmarkPlayer }] = await Promise.all([
+  const [{ stepsOfBookmarks, createBookmarkPlayer }, { tellBookmarks }] = await Promise.all([
     import('../playback/bookmark-player'),
+    import('../playback/tell-bookmarks'),
     import('../views/EmbedBookmarkCaption'),
   ]);
   const lessons = run.bookmarks ? null : await import('../../../activities/chapter/typed-lesson');
@@ -58,7 +59,7 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
   const steps = range.filter(({ time }) => time >= from && time <= (until ?? time));
   if (steps.length === 0) return content;
   const named = steps.find(({ id }) => what.t.type === 'cue' && id === what.t.id);
-  const bookmarks = { steps, createPlayer: createBookmarkPlayer };
+  const bookmarks = { steps, createPlayer: createBookmarkPlayer, tell: tellBookmarks };
   const start = range[0] === all[0] ? from : steps[0].time;
   const end = typeof what.to === 'string' ? steps[steps.length - 1].time : until;
   const part = { ...content, bookmarks, from: start, until: end, time: Math.max(start, content.time) };

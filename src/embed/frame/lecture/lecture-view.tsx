@@ -36,7 +36,7 @@ export async function mountLectureView(embed: EmbedModel, { again = false, along
   const { store } = embed;
   embed.inLecture = true;
   try {
-    if (along === undefined && !again) store.pause();
+    if (along === undefined && !again) embed.pause();
     const language = negotiateLanguage(store.getState().settings.language, navigator.languages);
     const [texts, words] = await Promise.all([loadTexts(language), EMBED_TEXTS.load(language)]);
     const kept = again ? readStoredLecture() : null;

@@ -38,7 +38,7 @@ export function beginAutoplay(embed: EmbedModel): void {
     }
     unasked = true;
     since = performance.now();
-    doing(() => embed.play());
+    doing(() => embed.play(true));
     if (options.controls === 'none') timer = setTimeout(rest, MAX_AUTOPLAY_MS - played);
   };
   const halt = () => {
@@ -46,7 +46,7 @@ export function beginAutoplay(embed: EmbedModel): void {
     if (!unasked) return;
     unasked = false;
     played += performance.now() - since;
-    doing(() => store.pause());
+    doing(() => embed.pause());
   };
   const rest = () => {
     halt();
@@ -71,12 +71,13 @@ export function beginAutoplay(embed: EmbedModel): void {
     }
   };
   visibility.onChange(look);
-  store.subscribe((state, before) => {
-    if (isAutoplayActing || over) return;
-    const turned = state.playback.playing !== before.playback.playing;
-    const acted = state.session.revision !== before.session.revision || state.view.selection !== before.view.selection;
-    // This also ends autoplay when the run pauses by itself at its end.
-    if (turned || acted) finish();
+  store.subscribe(({ session, view }, before) => {
+    const acted = session.revision !== before.session.revision || view.selection !== before.view.selection;
+    if (acted && !isAutoplayActing) finish();
+  });
+  // This also ends autoplay when the run pauses by itself at its end.
+  embed.subscribe(({ playing }, before) => {
+    if (playing !== before.playing && !isAutoplayActing) finish();
   });
   look();
 }

@@ -1,6 +1,6 @@
 import { type MouseEvent, type SVGProps, useEffect, useRef } from 'react';
 import { EMBED_TEXTS, useTexts } from '../../../i18n';
-import { useAppState, useAppStore } from '../../../store';
+import { useAppStore } from '../../../store';
 import { lazyComponent } from '../../../store/loading/lazy-component';
 import { IconButton } from '../../../ui';
 import { useEmbedModel, useEmbedState } from '../embed-context';
@@ -58,7 +58,7 @@ export function EmbedControlBar() {
 function PlayButton() {
   const model = useEmbedModel();
   const texts = useTexts(EMBED_TEXTS);
-  const playing = useAppState((state) => state.playback.playing);
+  const playing = useEmbedState((state) => state.playing);
   const nameOf = useShortcutNames();
   return (
     <IconButton
@@ -104,7 +104,7 @@ export function FullPageLink() {
     });
   });
   const onClick = (_: MouseEvent) => {
-    store.pause();
+    model.pause();
     update();
   };
   return (

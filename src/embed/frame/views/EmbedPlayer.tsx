@@ -179,8 +179,7 @@ function Faults() {
  */
 function Caption({ brief, isSilent, words }: StoryParts & { readonly brief: boolean; readonly isSilent: boolean }) {
   const texts = useTexts(EMBED_TEXTS);
-  const { content, player } = useEmbedState((state) => state);
-  const playing = useAppState(({ playback }) => playback.playing);
+  const { content, player, playing } = useEmbedState((state) => state);
   useAppState(({ session }) => session.run);
   const broken = useLatestViolation();
   const bookmarks = useEmbedModel().isUntouched() && content.story === null ? player : null;

@@ -29,7 +29,7 @@ export function EmbedSeekBar() {
   // A screen reader speaks every change of a focused slider, so its value holds still during playback.
   const [isFocused, setFocused] = useState(false);
   const [spoken, setSpoken] = useState({ time, end });
-  const isHeld = useAppState(({ playback }) => playback.playing) && isFocused;
+  const isHeld = useEmbedState((state) => state.playing) && isFocused;
   if (!isHeld && (spoken.time !== time || spoken.end !== end)) setSpoken({ time, end });
   const seek = (event: PointerEvent) => {
     const frame = event.currentTarget.getBoundingClientRect();
