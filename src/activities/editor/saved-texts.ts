@@ -118,6 +118,7 @@ export const restoreText = (saved: SavedText): void => void store([saved]);
 const titleOf = (text: string): string =>
   (
     /^\s*[#＃]+(.*\S)/m.exec(text)?.[1] ??
+    /^\s*[>＞](.*\S)/m.exec(text)?.[1] ??
     text
       .trim()
       .split(/\s*\n\s*/, 3)

@@ -203,6 +203,11 @@ function Steps(props: StepsProps) {
   });
   const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
   const box = useRef<HTMLDivElement>(null);
+  // biome-ignore lint/correctness/useExhaustiveDependencies: an edit or New may have removed the focused button.
+  useEffect(() => {
+    if (document.activeElement === document.body && navigator.userActivation?.isActive)
+      box.current?.focus({ preventScroll: true });
+  }, [player]);
   const answersBox = useRef<HTMLElement>(null);
   const showAnswers = () => {
     flushSync(() => setAskedWhy(true));
@@ -328,6 +333,7 @@ function Steps(props: StepsProps) {
           </RunCaveat>
         )}
       </div>
+      {hint && !step.hasNoCluster && <p className="story-editor__hint quiet">{hint}</p>}
       {editing && <StoryControls editing={editing} selected={selected} hasCluster={!step.hasNoCluster} />}
       <div className="story-editor__steps wrap">
         {steps.length === 1 ? null : (
@@ -361,7 +367,6 @@ function Steps(props: StepsProps) {
           </Button>
         )}
       </div>
-      {hint && !step.hasNoCluster && <p className="story-editor__hint quiet">{hint}</p>}
       {areQuestionsOpen && (
         <section
           ref={answersBox}

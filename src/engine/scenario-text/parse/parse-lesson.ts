@@ -51,7 +51,15 @@ export const parseScenario = (text: string): ScenarioResult<ParsedScenario> =>
 export const hasPuzzle = ({ scenes }: Lesson | Lesson<ParsedScenario>): boolean =>
   scenes.some(({ steps }) => steps.some(({ goal }) => goal));
 
+/** The editor needs the same text parsed for its picture, its notes, and its edits after each keystroke. */
+let latest: Lesson<ParsedScenario> | undefined;
+
 export function readLesson(text: string): Lesson<ParsedScenario> {
+  if (latest?.text !== text) latest = readLines(text);
+  return latest;
+}
+
+function readLines(text: string): Lesson<ParsedScenario> {
   const head = text.slice(0, SCENARIO_LIMITS.characters + 1);
   const lines = markedLinesOf(head);
   atLine(lines.length, () => withinLimit('characters', utf8Length(head)));
