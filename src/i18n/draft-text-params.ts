@@ -13,14 +13,22 @@ interface StepFacts {
   reconnected: { readonly servers: readonly ServerId[] | null };
   linkChange: { readonly change: 'repair' | 'hold' | 'release'; readonly from: ServerId; readonly to: ServerId };
   /** `voters` is empty if naming them would add nothing, or if the picture no longer shows their votes. */
-  won: { readonly server: ServerId; readonly term: Term; readonly voters: readonly ServerId[] };
+  won: {
+    readonly server: ServerId;
+    readonly term: Term;
+    readonly voters: readonly ServerId[];
+    /** A voter that has an entry that the winner lacks, but whose last entry is from an earlier term. */
+    readonly outdone: ServerId | null;
+  };
   /** Leaders from earlier terms that haven't heard of the new one. */
   stillLeads: { readonly servers: readonly ServerId[] };
-  /** A candidate that has been given `votes` votes, including its own, or null if the picture no longer shows them. */
+  /** A candidate that has received `votes` votes, including its own. */
   running: { readonly server: ServerId; readonly term: Term; readonly votes: number | null; readonly all: number };
   /** The script drops the replies to this server, or its answer to the client. */
   lost: { readonly server: ServerId; readonly what: 'replies' | 'answer' };
   retried: { readonly server: ServerId };
+  /** After a retry, this leader's log has the same request twice. */
+  repeated: { readonly server: ServerId; readonly write: string };
   unelected: { readonly server: ServerId };
   /** A leader steps down without learning of a new term. */
   resigned: { readonly server: ServerId };

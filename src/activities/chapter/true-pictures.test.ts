@@ -99,6 +99,11 @@ test.each(TOURS)('in $id, a vote that a tally hasn’t counted is seen in flight
   }
 });
 
+test('a step that elects a leader doesn’t end on “no majority”', () => {
+  const words = wordsOf(lastMarksOf(['S1: 1 2', 'S2: 1 2', 'S3: 1', 'S4: 1', 'S5: 1', '> Won.', 'elect S1 by S2 S3']));
+  expect(words).toEqual(expect.arrayContaining(['votes', '3 of 5']));
+});
+
 test('a tally blames an entry’s old term only if the entry is still uncommitted', () => {
   const wordsAfter = (oldLeader: string) =>
     wordsOf(

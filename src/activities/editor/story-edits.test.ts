@@ -2,8 +2,8 @@ import { describe, expect, it } from 'vitest';
 import { draftTexts } from '../../i18n/en/scenario-text/drafts';
 import { previewOf } from './preview';
 import {
-  stepInText,
   type SelectedStep,
+  stepInText,
   withCaption,
   withoutStep,
   withStepAfter,
@@ -36,7 +36,7 @@ function remove(text: string, words: string): string {
   return withoutStep(selected, place, line).text;
 }
 
-const STORY = `servers 3
+const STORY = `servers 5
 
 > One wins.
 elect S1
@@ -129,6 +129,16 @@ describe('cutting a step short', () => {
     const { selected, step } = select(add('servers 3\n> One wins.\nelect S1\n', 'One wins', 'write x←1'), 'S1');
     const { text } = withStepCutShort(selected, step, { losesAnswer: true });
     expect(text).toMatch(/> .*answer never reaches the client\.\nwrite x←1, answer lost\n$/);
-    expect(add(text, 'S1', 'retry at S1')).toMatch(/> The client retries at S1\./);
+    expect(add(text, 'S1', 'retry at S1')).toMatch(/> The client retries at S1\. .* x←1 twice, but .* only once\./);
   });
+});
+
+it('a candidate that never hears back has fewer votes, and a later caption about it as leader is marked', () => {
+  const story =
+    'servers 5\n> One.\nS1 times out, only to S2\n> Two.\ncut S1 S2\n> Three.\nS3 times out, only to S4 S5\n';
+  const elected = add(story, 'One', 'S1 asks S3 for its vote');
+  const { selected, step } = select(elected, 'S1 wins');
+  const { text } = withStepCutShort(selected, step, { losesReplies: true });
+  expect(text).toContain('> S1 is a candidate in term 1, with two of five votes. S1 doesn’t hear back.');
+  expect(text).toContain(`> Three.\n${MARK}`);
 });

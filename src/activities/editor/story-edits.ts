@@ -65,12 +65,17 @@ const isDraft = ({ text, preview, texts }: SelectedStep, line: number) =>
  * Finishes an edit that changes what happens. It drafts the caption at `drafted`, if any, and marks the steps below
  * `after` that now do something else. Both line numbers are in the new text.
  */
-function withConsequences(selected: SelectedStep, lines: string[], after: number, drafted: number | null): string {
-  const { preview } = previewOf(lines.join('\n'));
+function withConsequences(
+  selected: SelectedStep,
+  lines: string[],
+  after: number,
+  drafted: number | null,
+  { preview } = previewOf(lines.join('\n')),
+): string {
   const draft = drafted === null ? null : draftAt(preview, drafted, selected.texts);
   if (drafted !== null && draft !== null) lines[drafted - 1] = `> ${draft}`;
   const shift = lines.length - linesOf(selected.text).length;
-  return withChangedStepsMarked(lines, selected.preview, preview, { after, shift }, selected.texts.mark).join('\n');
+  return withChangedStepsMarked(lines, selected.preview, preview, { after, shift }, selected.texts).join('\n');
 }
 
 /** Adds a step after the selected one. Fails only if one of its own lines is refused. */
@@ -82,9 +87,9 @@ export function withStepAfter(
   const before = linesOf(selected.text);
   const line = last + 2;
   const lines = before.toSpliced(last, 0, '', '>', ...added, ...(last === before.length ? [''] : []));
-  const { error } = previewOf(lines.join('\n'));
-  if (error && error.line <= line + added.length) return { ok: false, error };
-  return { ok: true, value: { text: withConsequences(selected, lines, line, line), line } };
+  const read = previewOf(lines.join('\n'));
+  if (read.error && read.error.line <= line + added.length) return { ok: false, error: read.error };
+  return { ok: true, value: { text: withConsequences(selected, lines, line, line, read), line } };
 }
 
 export function withoutStep(selected: SelectedStep, { last }: StepLines, line: number): StoryEdit {

@@ -127,10 +127,10 @@ test('the answer says whether a table is possible, and why', () => {
     `"No. S2 couldn’t have received entry 2 from term 4 in time to win term 6. If the entry had arrived early, S2 would have denied a vote that another leader needed. After that election, no leader could have sent it."`,
   );
   expect(answerTo('1 / 1 / 2 / 2 / 3')).toMatchInlineSnapshot(
-    `"Yes, but it takes a later election, in term 5, that leaves no entries behind."`,
+    `"Yes, but it takes a later election, in term 5, that leaves no entries behind. Some servers would then be in a higher term than we assumed."`,
   );
   expect(answerTo('3 / 2 / 2 / 2 / 2')).toMatchInlineSnapshot(
-    `"Yes, but it takes a later election, in term 4, that leaves no entries behind."`,
+    `"Yes, but it takes a later election, in term 4, that leaves no entries behind. Some servers would then be in a higher term than we assumed."`,
   );
   expect(answerTo('3, term 3 / 2 / 2 / 2 / 2')).toMatchInlineSnapshot(
     `"No. These terms and votes are impossible. The logs themselves are possible, but they need elections up to term 4."`,

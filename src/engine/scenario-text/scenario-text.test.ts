@@ -408,7 +408,7 @@ test('steps follow one another, and know their sentence, subject and question', 
   expect(steps.map(({ subject }) => subject)).toEqual([
     { cells: [{ servers: [1, 2, 3], from: 2, to: 2 }] },
     {},
-    { servers: [2] },
+    { servers: [2], elected: 2 },
   ]);
   expect(steps[2].sentence.spans).toEqual([
     { text: 'S2 ', bold: true },

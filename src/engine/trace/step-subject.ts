@@ -44,6 +44,8 @@ export interface StepSubject {
   readonly servers?: readonly ServerId[];
   /** Exactly these cells are highlighted in pictures that show the logs. */
   readonly cells?: readonly LogCellRange[];
+  /** The server that the step elects. Its votes stay in the picture until a majority has acknowledged its entries. */
+  readonly elected?: ServerId;
   /** Draws the disks of `servers`, or of every server if `servers` is absent. */
   readonly disk?: boolean;
   /** Whether the step is about a client's request or reply. */

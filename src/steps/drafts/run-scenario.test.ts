@@ -149,7 +149,7 @@ test('Figure 8 by hand takes about a dozen steps', () => {
     > The leader, S1, crashes.
     crash S1
 
-    > S5 restarts. S5 wins term 4 with votes from S3 and S4. x←tea reached a majority but was never committed, so S5 can overwrite it.
+    > S5 restarts. S5 wins term 4. Its last entry is from a later term than S3’s, so S3 votes for it. x←tea reached a majority but was never committed, so S5 can overwrite it.
     restart S5
     elect S5 by S3 S4
     S5 sends heartbeats, only to S4
@@ -257,7 +257,7 @@ test('several groups are refused', () => {
 
 test('the claims checker can fail', () => {
   const past = historyOf(LED, 100 * MS)(100 * MS);
-  const won = { type: 'won', server: 1, term: 1, voters: [2] } as const;
+  const won = { type: 'won', server: 1, term: 1, voters: [2], outdone: null } as const;
   expect([won, { ...won, server: 2 }].map((part) => falseDraftClauses(part, past, 0).length)).toEqual([0, 2]);
   expect(falseDraftClauses(won, past, 90 * MS)).toEqual(['it won in this step']);
 });

@@ -61,7 +61,7 @@ function movesIn(step: Step): SummaryPart[] {
   ).flatMap(([change, status]): StepFact[] => {
     const servers = targets(change, status);
     const site = frame.network.sites?.find((one) => `${one.servers}` === `${idsOf(servers)}`)?.name;
-    const wasLeader = servers.length === 1 && status !== 'up' && wasIn(step, servers[0]).role === 'leader';
+    const wasLeader = servers.length === 1 && status !== 'up' && `${idsOf(leadersOf(before))}` === `${servers[0].id}`;
     return servers.length === 0 ? [] : [{ type: 'statusChange', change, servers: idsOf(servers), site, wasLeader }];
   });
   const last = actions.findLast(({ type }) => !['crash', 'pause', 'wipe', 'restart', 'resume'].includes(type));
@@ -180,8 +180,20 @@ function winning(step: Step): SummaryPart[] {
   const byVotes = isLatest(frame, after.currentTerm) && voters.length + 1 < frame.servers.length ? idsOf(voters) : [];
   const rivals = leadersOf(frame).filter((one) => one.term < after.currentTerm);
   const doomed = followsRules(trace, frame) ? overwriting(trace, frame, step.from) : null;
+  // A vote needs explaining if the voter has an entry that the winner lacks.
+  const outdone = events.find(
+    ({ before: was, after: is, flight }) =>
+      flight?.packet.type === 'RequestVote' &&
+      flight.packet.from === id &&
+      is?.currentTerm === after.currentTerm &&
+      is.votedFor === id &&
+      was &&
+      !holds(after.log, was.log) &&
+      was.log.term < (win.before?.log.term ?? 0),
+  );
+  const isExplained = outdone?.server && followsRules(trace, frame);
   return [
-    { type: 'won', server: id, term: after.currentTerm, voters: byVotes },
+    { type: 'won', server: id, term: after.currentTerm, voters: byVotes, outdone: isExplained ? outdone.server : null },
     ...(doomed ? [doomed] : rivals.length > 0 ? [{ type: 'stillLeads', servers: idsOf(rivals).sort() } as const] : []),
   ];
 }
@@ -207,14 +219,30 @@ function losing(step: Step): SummaryPart[] {
   if (usual.type === 'termClimbs' || usual.type === 'termStays') return [usual];
   const last = ran.reduce((a, b) => (b.term > a.term ? b : a));
   if (last.role !== 'candidate') return [{ type: 'unelected', server: last.id }];
-  return [running(frame, last)];
+  return [running(last)];
 }
 
-function running(frame: Frame, { id, term, configuration }: ServerView): SummaryPart {
-  const votes = isLatest(frame, term)
-    ? frame.servers.filter((one) => one.term === term && one.votedFor === id).length
-    : null;
-  return { type: 'running', server: id, term, votes, all: configuration.voters.length };
+function running({ id, term, votes, configuration }: ServerView): SummaryPart {
+  const received = votes?.filter((vote) => vote === 'granted').length ?? null;
+  return { type: 'running', server: id, term, votes: received, all: configuration.voters.length };
+}
+
+/** Says so if a retry has put its write in the log again, which would otherwise seem to run twice. */
+function repeating({ trace, frame }: Step, server: ServerId): SummaryPart[] {
+  const { log, role } = frame.servers[server - 1];
+  const { command } = log;
+  const isRepeat = ({ command: other }: Entry) =>
+    command.type === 'client' &&
+    other.type === 'client' &&
+    other.client === command.client &&
+    other.serial === command.serial;
+  const write = nameOf(log);
+  return role === 'leader' &&
+    write &&
+    followsRules(trace, frame) &&
+    entriesBetween(log, 1, log.index - 1).some(isRepeat)
+    ? [{ type: 'repeated', server, write }]
+    : [];
 }
 
 /** Says so if the script cut the step short, by dropping every reply to a server or its answer to the client. */
@@ -247,7 +275,7 @@ function stateOf(frame: Frame): SummaryPart {
   const [leader] = leadersOf(frame);
   if (leader) return { type: 'leads', server: leader.id, term: leader.term };
   const [candidate] = frame.servers.filter(({ role }) => role === 'candidate').sort((a, b) => b.term - a.term);
-  return candidate ? running(frame, candidate) : { type: 'leaderless', fallen: null, isPaused: false, hadLeader: true };
+  return candidate ? running(candidate) : { type: 'leaderless', fallen: null, isPaused: false, hadLeader: true };
 }
 
 /**
@@ -296,6 +324,7 @@ export function summaryOfStep(
     ...moves,
     ...retries.slice(-1),
     ...(outcome.length === 0 && isStalled ? [standing] : outcome),
+    ...retries.slice(-1).flatMap(({ server }) => repeating(step, server)),
     ...cutShort(step),
   ];
   const fallback = standing ?? stateOf(frame);

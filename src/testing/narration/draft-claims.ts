@@ -13,7 +13,6 @@ import {
   sentIn,
   serverOf,
   textOf,
-  votesIn,
 } from './facts';
 import { entriesOf, isBlocked, type RunPast, stores, type World } from './history';
 
@@ -42,7 +41,17 @@ const STEP_FACTS: {
       now.servers.every((a) => now.servers.every((b) => !isBlocked(now, a.id, b.id))),
   }),
   linkChange: ({ change }, { during }) => ({ 'it happened': during.some(({ action }) => action?.type === change) }),
-  won: ({ server, term, voters }, past) => ({
+  won: ({ server, term, voters, outdone }, past) => ({
+    'this voter’s last entry was from an earlier term':
+      outdone === null ||
+      past.during.some(
+        ({ server: id, flight, after }) =>
+          id === outdone &&
+          flight?.packet.type === 'RequestVote' &&
+          after?.votedFor === server &&
+          after.currentTerm === term &&
+          after.log.term < flight.packet.lastLogTerm,
+      ),
     'it won in this step': past.during.some(
       (one) => isWin(one) && one.server === server && one.after?.currentTerm === term,
     ),
@@ -55,10 +64,22 @@ const STEP_FACTS: {
   }),
   running: ({ server, term, votes }, past) => ({
     'it is a candidate': serverOf(past, server).role === 'candidate' && serverOf(past, server).currentTerm === term,
-    'it has this many votes':
+    'it has received this many votes':
       votes === null ||
       past.now.options.off.length > 0 ||
-      [...votesIn(past, term).values()].filter((id) => id === server).length === votes,
+      new Set(
+        past.steps.flatMap(({ kind, flight, after }) => {
+          const packet = kind === 'deliver' && after?.role === 'candidate' ? flight?.packet : undefined;
+          return packet?.type === 'RequestVoteResponse' &&
+            packet.to === server &&
+            packet.term === term &&
+            packet.voteGranted
+            ? packet.from
+            : [];
+        }),
+      ).size +
+        1 ===
+        votes,
   }),
   lost: ({ server, what }, { during }) => {
     const isIt = ({ type, from, to }: { type: string; from: number; to: number }) =>
@@ -69,6 +90,11 @@ const STEP_FACTS: {
   },
   retried: ({ server }, { during }) => ({
     'the client retried there': during.some(({ action }) => action?.type === 'retryRequest' && action.to === server),
+  }),
+  repeated: ({ server, write }, past) => ({
+    'the log has it twice':
+      entriesOf(serverOf(past, server).log).filter(({ command }) => textOf(command) === write).length > 1,
+    'no rule is off': past.now.options.off.length === 0,
   }),
   unelected: ({ server }, { during }) => ({
     'it asked': during.flatMap(sentIn).some(({ type, from }) => from === server && /Vote$/.test(type)),

@@ -251,10 +251,15 @@ function compileScene(
   const stops = [play(setup)];
   const opening = { view: runner.resolve(scene.view), sentSince: runner.exchanges.sentSince };
   const lastIndex = () => Math.max(...recorder.cluster.hosts.map(({ server }) => server.log.index));
+  const idleLeaders = () =>
+    recorder.cluster.hosts.flatMap(({ server }) =>
+      server.role === 'leader' && server.log.term < server.currentTerm ? server : [],
+    );
   const played = parsedSteps.map(({ instructions, about, turn, ...step }, i) => {
     const from = recorder.now;
     const heartbeats = instructions.some(({ instruction }) => instruction.type === 'heartbeats');
     const lastBefore = lastIndex();
+    const termsBefore = idleLeaders().map(({ currentTerm }) => currentTerm);
     stops.push(play(instructions));
     if (turn) later.push(...instructionsUpToTurn(parsedSteps.slice(i + 1)));
     const highest = highestIndexIn(about);
@@ -262,7 +267,9 @@ function compileScene(
       notes.push({ type: 'unknownEntry', line: step.detailLines.about ?? step.line, text: `${highest}` });
     }
     const present = names.slice(0, recorder.cluster.hosts.length);
-    const subject = about ?? { ...subjectOf(step.sentence.text, present), ...(heartbeats && { heartbeats }) };
+    const named = subjectOf(step.sentence.text, present);
+    const elected = named.cells ? undefined : idleLeaders().find((one) => !termsBefore.includes(one.currentTerm))?.id;
+    const subject = about ?? { ...named, ...(heartbeats && { heartbeats }), ...(elected && { elected }) };
     const sentSince =
       recorder.now > from || (instructions.length > 0 && runner.exchanges.halfWay !== null)
         ? runner.exchanges.sentSince

@@ -67,7 +67,7 @@ function possibility(found: Possibility): string {
     return `Yes, but not with the terms and votes that were assumed for the starting table.${found.laterTerm === null ? '' : ` ${later}`}`;
   }
   if (found.laterTerm !== null) {
-    return `Yes, but it takes a later election, in term ${found.laterTerm}, that leaves no entries behind.`;
+    return `Yes, but it takes a later election, in term ${found.laterTerm}, that leaves no entries behind. Some servers would then be in a higher term than we assumed.`;
   }
   const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
   if (elections === 0)

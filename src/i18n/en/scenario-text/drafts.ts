@@ -22,10 +22,13 @@ const facts: StepFactTexts = {
   reconnected: ({ servers: ids }) => (ids === null ? 'The network heals.' : `${servers(ids)} is no longer isolated.`),
   linkChange: ({ change, from, to }) =>
     `The link from ${server(from)} to ${server(to)} ${{ repair: 'is repaired', hold: 'holds its messages', release: 'releases its messages' }[change]}.`,
-  won: ({ server: id, term, voters }) =>
-    voters.length === 0
+  won: ({ server: id, term, voters, outdone }) => {
+    if (outdone !== null)
+      return `${server(id)} wins term ${term}. Its last entry is from a later term than ${server(outdone)}’s, so ${server(outdone)} votes for it.`;
+    return voters.length === 0
       ? `${server(id)} wins the election for term ${term}.`
-      : `${server(id)} wins term ${term} with ${voters.length === 1 ? 'a vote' : 'votes'} from ${servers(voters)}.`,
+      : `${server(id)} wins term ${term} with ${voters.length === 1 ? 'a vote' : 'votes'} from ${servers(voters)}.`;
+  },
   stillLeads: ({ servers: ids }) =>
     `${servers(ids)} still ${ids.length === 1 ? 'thinks it’s the leader' : 'think they’re leaders'}.`,
   running: ({ server: id, term, votes, all }) =>
@@ -33,6 +36,7 @@ const facts: StepFactTexts = {
   lost: ({ server: id, what }) =>
     what === 'replies' ? `${server(id)} doesn’t hear back.` : `${server(id)}’s answer never reaches the client.`,
   retried: ({ server: id }) => `The client retries at ${server(id)}.`,
+  repeated: ({ write }) => `The log has ${write} twice, but servers apply a request only once.`,
   unelected: ({ server: id }) => `${server(id)} asks for votes but isn’t elected.`,
   resigned: ({ server: id }) => `${server(id)} steps down.`,
   leads: ({ server: id, term }) => `${server(id)} is the leader in term ${term}.`,

@@ -149,7 +149,7 @@ export const answerTexts: typeof english = {
     if (found.isAboutStart)
       return `可能，只是替初始表格假定的任期和投票对不上。${found.laterTerm === null ? '' : `要得到这些日志，选举得进行到任期 ${found.laterTerm}，所以此后的任期实际上会更大。`}`;
     if (found.laterTerm !== null)
-      return `可能，但之后还得有选举：要一直进行到任期 ${found.laterTerm}，而它没有留下条目。`;
+      return `可能，但之后还得有选举：要一直进行到任期 ${found.laterTerm}，而它没有留下条目。这样一来，有些节点的任期会比这里假定的大。`;
     const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
     if (elections === 0) return found.after === 0 ? '可能，还没有过领导者时就会这样。' : '可能。所有日志都一样。';
     return `可能。从${found.after === 0 ? '空日志' : `都到条目 ${found.after} 为止的日志`}开始，经过 ${elections} 次选举就行。`;

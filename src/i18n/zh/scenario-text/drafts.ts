@@ -16,16 +16,20 @@ const facts: StepFactTexts = {
   reconnected: ({ servers: ids }) => (ids === null ? '网络恢复了。' : `${servers(ids)} 不再被单独隔离。`),
   linkChange: ({ change, from, to }) =>
     `${server(from)} 到 ${server(to)} 的链路${{ repair: '修好了', hold: '开始扣住消息', release: '放行了消息' }[change]}。`,
-  won: ({ server: id, term, voters }) =>
-    voters.length === 0
+  won: ({ server: id, term, voters, outdone }) => {
+    if (outdone !== null)
+      return `${server(id)} 当选任期 ${term} 的领导者。它最后一个条目的任期比 ${server(outdone)} 的大，所以 ${server(outdone)} 投票给了它。`;
+    return voters.length === 0
       ? `${server(id)} 当选任期 ${term} 的领导者。`
-      : `${server(id)} 得到 ${servers(voters)} 的选票，当选任期 ${term} 的领导者。`,
+      : `${server(id)} 得到 ${servers(voters)} 的选票，当选任期 ${term} 的领导者。`;
+  },
   stillLeads: ({ servers: ids }) => `${servers(ids)} 还以为自己是领导者。`,
   running: ({ server: id, term, votes, all }) =>
     `${server(id)} 是任期 ${term} 的候选人${votes === null ? '' : votes === 1 ? '，只有自己的一票' : `，得到了${number(all)}票中的${number(votes)}票`}。`,
   lost: ({ server: id, what }) =>
     what === 'replies' ? `${server(id)} 没有收到回复。` : `${server(id)} 的回复没能送到客户端。`,
   retried: ({ server: id }) => `客户端向 ${server(id)} 重试。`,
+  repeated: ({ write }) => `日志里有两条 ${write}，但同一个请求只会执行一次。`,
   unelected: ({ server: id }) => `${server(id)} 请求投票，但没能当选。`,
   resigned: ({ server: id }) => `${server(id)} 退位了。`,
   leads: ({ server: id, term }) => `${server(id)} 是任期 ${term} 的领导者。`,

@@ -215,7 +215,10 @@ function raftCount(
     ...commits.map(({ at, answer }) => (answer === 'yes' ? 1 : scene.effect(at)) - scene.effect(at + COUNT_STAYS)),
     ...acks.map(({ flight, end }) => scene.during(flight.sentAt, (end?.at ?? Infinity) + COUNT_STAYS)),
   );
-  return { decision: commitDecisionOf(index, server), opacity };
+  const decision = commitDecisionOf(index, server);
+  // "No majority" beside a step that elects this server would seem to be about its election.
+  const isShort = decision.evidence?.type === 'count' && !decision.evidence.rows.every(isMajority);
+  return isShort && scene.subject.elected === id ? { decision: election, opacity: 1 } : { decision, opacity };
 }
 
 /** The servers that have confirmed the leader's authority, shown while a read waits for them and briefly afterward. */
