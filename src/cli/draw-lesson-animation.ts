@@ -12,7 +12,10 @@ export function filmOfLesson(lesson: Lesson, { from, step, ...given }: Animation
   const { steps, options, stepAt } = prepareDrawing(lesson, given);
   const [first, last] = [stepAt(from ?? 0), stepAt(step)].map((one) => steps.indexOf(one));
   if (first > last) throw new RangeError(`the first step can't come after step ${steps[last].number}`);
-  const post = postOfSteps(lesson.title ?? '', steps, withoutSilentSetUp(steps.slice(first, last + 1)), options.texts);
+  const range = steps.slice(first, last + 1);
+  // The film plays into its first step anyway, but a later scene needs its set-up to play from.
+  const shown = range.slice(range.indexOf(withoutSilentSetUp(range)[0]));
+  const post = postOfSteps(lesson.title ?? '', steps, shown, options.texts);
   return drawFilm({ ...post, width: given.width }, ANIMATION_FRAME_MS, '');
 }
 

@@ -7,6 +7,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { serializeAnyRun } from '../engine/protocols/serialize-any-run';
 import { createRaftRun, defaultRunConfig } from '../engine/sim';
 import { DRAFTS } from '../i18n/draft-texts';
+import { en, zh } from '../testing/wording';
 import { main } from './raftarium';
 
 let folder = '';
@@ -189,4 +190,10 @@ test('--as animation draws a range of steps, or a saved run', async () => {
     expect(await animate(...flags)).toEqual([2, expect.stringMatching(/^draw: .*\n$/)]);
   writeFileSync(join(folder, 'a.raft'), serializeAnyRun(createRaftRun(3, defaultRunConfig(3))));
   expect(await animate()).toEqual([0, expect.stringContaining('<animateTransform ')]);
+});
+
+test('an animation plays a later scene from its start, and obeys --lang', async () => {
+  writeFileSync(join(folder, 'a.raft'), 'servers 3\n> 一。\ncrash S1\nscene\nservers 5\n> 二。\nS2 times out');
+  expect((await drawWith('--as', 'animation'))[1]).toContain(`>${zh.startup.stage.role.candidate}<`);
+  expect((await drawWith('--as', 'animation', '--lang', 'en'))[1]).toContain(`>${en.stage.role.candidate}<`);
 });

@@ -29,5 +29,5 @@ export function postOfSteps(
 ): Post {
   const slides = all.map(slidesOf);
   const steps = shown.flatMap((step) => slides[all.indexOf(step)]);
-  return { part: { title, opening: '', rule: '', steps: slides.flat() }, steps, texts };
+  return { part: { title, opening: '', rule: '', steps: slides.flat() }, steps, texts, keepsTexts: true };
 }

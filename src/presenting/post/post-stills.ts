@@ -17,6 +17,8 @@ export interface Post {
   readonly part: PostPart;
   readonly steps: readonly SlideStep[];
   readonly texts: StageTexts;
+  /** Whether to use `texts` even if the captions are in another language. */
+  readonly keepsTexts?: boolean;
   /** Whether this is a short looping clip, which skips the introduction and pauses less. */
   readonly isClip?: boolean;
   /** The maximum width in pixels, such as `PHONE_WIDTH`. With one, a numbered picture has a single column. */
@@ -24,7 +26,9 @@ export interface Post {
 }
 
 /** A lesson's captions needn't be in the language of the page that exports it. */
-export const labelsOf = memoize(({ part, texts }: Post) => labelsBeside(part.steps, texts));
+export const labelsOf = memoize(({ part, texts, keepsTexts }: Post) =>
+  keepsTexts ? texts : labelsBeside(part.steps, texts),
+);
 
 export interface PostStill extends Still {
   readonly sentence: string;
