@@ -177,6 +177,7 @@ test('a figure renders on the server and comes alive, with no copied file; and d
   ).toContain('>S3<');
   writeFileSync(join(folder, 'a.raft'), 'servers 3\nelect S1');
   expect(node(COMMAND, 'draw', 'a.raft')).toMatch(inOrder('fill="#025ec4"', `>${en.stage.role.leader}<`));
+  expect(node(COMMAND, 'draw', 'a.raft', '--as', 'animation')).toContain('<set ');
 
   // A copy, so that the package finds this app's React.
   cpSync(join(folder, 'node_modules/raftarium'), join(app, 'node_modules/raftarium'), { recursive: true });

@@ -1,22 +1,14 @@
 /** Draws a scenario as SVG, for the package and `raftarium draw`. */
 import { compileLesson, type Lesson } from './engine/scenario-text';
-import { labelsBeside } from './figure/caption-language';
 import { drawSequence } from './figure/draw-sequence';
-import { drawEachStill, drawStills, type Still } from './figure/draw-stills';
-import {
-  figureTextsFor,
-  indexOfStep,
-  stepsOfFigure,
-  stillOfFigure,
-  withoutSilentSetUp,
-  wordsOf,
-} from './figure/figure-content';
+import { prepareDrawing } from './figure/draw-setup';
+import { drawEachStill, drawStills } from './figure/draw-stills';
+import { withoutSilentSetUp, wordsOf } from './figure/figure-content';
 import { sequenceOfSteps, warningOfScene } from './figure/lesson-sequence';
 import { sequenceDiagramTexts as englishSequenceTexts } from './i18n/en/sandbox/sequence-diagram';
 import { figureTextsIn } from './i18n/figure-texts';
 import { sequenceDiagramTexts as chineseSequenceTexts } from './i18n/zh/sandbox/sequence-diagram';
 import { mermaidText } from './picture/sequence/mermaid-text';
-import type { TextStep } from './steps/scenario-steps';
 
 export interface DrawOptions {
   /** The step to draw, where 0 is the start. Defaults to the last step. `all` stacks every step with its caption. */
@@ -95,23 +87,4 @@ export function lessonIn(text: string, { language = 'en' }: Pick<DrawOptions, 'l
   const compiled = compileLesson(text);
   if (!compiled.ok) throw new RangeError(figureTextsIn(language).errors.error(compiled.error));
   return compiled.value;
-}
-
-export function prepareDrawing(lesson: Lesson, { theme = 'auto', width, language }: DrawOptions) {
-  if (!['auto', 'light', 'dark'].includes(theme)) throw new RangeError('theme must be auto, light or dark');
-  if (width !== undefined && !(width >= 320 && width <= 2000)) throw new RangeError('width must be from 320 to 2000');
-  const texts = figureTextsIn(language ?? 'en');
-  const steps = stepsOfFigure(lesson);
-  const { stage } = figureTextsFor(lesson, texts);
-  const stillOf = (step: TextStep, sentence = ''): Still => ({
-    ...stillOfFigure(step, steps, options.texts),
-    sentence,
-  });
-  const options = { texts: language ? stage : labelsBeside(steps, stage), theme, width, title: lesson.title };
-  const stepAt = (step: number | undefined): TextStep => {
-    const chosen = step === undefined ? steps.at(-1) : steps[indexOfStep(steps, `${step}`)];
-    if (chosen === undefined) throw new RangeError(texts.noStep(`${step}`, steps[steps.length - 1].number));
-    return chosen;
-  };
-  return { steps, stillOf, options, stepAt };
 }

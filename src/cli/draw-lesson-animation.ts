@@ -1,7 +1,8 @@
 /** Draws a scenario for `raftarium draw --as animation`. */
-import { prepareDrawing, type SequenceOptions } from '../draw';
+import type { SequenceOptions } from '../draw';
 import type { Lesson } from '../engine/scenario-text';
 import { ANIMATION_FRAME_MS, drawAnimation } from '../figure/draw-animation';
+import { prepareDrawing } from '../figure/draw-setup';
 import { withoutSilentSetUp } from '../figure/figure-content';
 import { drawFilm } from '../presenting/post/draw-post';
 import { postOfSteps } from '../presenting/post/lesson-post';

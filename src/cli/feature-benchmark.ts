@@ -35,7 +35,7 @@ const FEATURES: Record<string, Feature> = {
   compileScenario: withScenario(readRun),
   drawScenario: withScenario(draw),
   drawSequenceDiagram: withScenario(drawSequenceDiagram),
-  drawAnimation: (size) => () => drawLessonAnimation(lessonIn(scenarioOf(size / 5), {})),
+  drawAnimation: (size) => () => drawLessonAnimation(lessonIn(scenarioOf(size / 10), {})),
   askAboutDivergingLogs: (size) => {
     const logs = range(9).map(
       (server) =>
