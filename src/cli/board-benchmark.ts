@@ -2,7 +2,7 @@
 import { median } from 'd3';
 import { builtInPuzzle } from '../activities/board/load-puzzle';
 import { openPuzzle, puzzleReducer } from '../activities/board/puzzle-state';
-import { movesOf, parseMoves, replay, winOf } from '../engine/board';
+import { movesOfGame, parseMoves, replay, winOf } from '../engine/board';
 import { adviseOnPuzzle } from '../engine/board/search/board-tasks';
 import { puzzleTexts } from '../i18n/en/board/puzzles';
 import { runGeneratorToEnd } from '../lab';
@@ -40,7 +40,7 @@ export function slowestHintMs(): number {
         const game = replay(puzzle, parseMoves(opening));
         if (winOf(puzzle, game) !== null) return 0;
         const started = process.cpuUsage();
-        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves: movesOf(game) });
+        runGeneratorToEnd(adviseOnPuzzle, { text: puzzle.lesson.text, moves: movesOfGame(game) });
         const { user, system } = process.cpuUsage(started);
         return (user + system) / 1000;
       }),

@@ -47,7 +47,7 @@ export function searchSpaceOf(
     const playing = new MonitoredRun(watched, { ...base, actions }, situations.see);
     if (pick !== null) {
       playing.advance(at - 1);
-      const moves = movesOf(playing, kit, style);
+      const moves = allowedMoves(playing, kit, style);
       if (moves.length === 0) return null;
       playing.act(at, moves[pick(moves.length)]);
     }
@@ -149,5 +149,5 @@ const MOVES: Readonly<Record<MoveKind, (playing: MonitoredRun, kit: ProtocolKit,
 };
 
 /** All the moves that the round's `Style` allows and that could change something now. */
-const movesOf = (playing: MonitoredRun, kit: ProtocolKit, style: Style): AnyAction[] =>
+const allowedMoves = (playing: MonitoredRun, kit: ProtocolKit, style: Style): AnyAction[] =>
   style.kinds.flatMap((kind) => MOVES[kind](playing, kit, style));

@@ -9,11 +9,11 @@ import { openPuzzle, type PuzzleAction, puzzleReducer } from './puzzle-state';
 import { asideOf, gestureInWords, movesShown, sentenceOf } from './puzzle-words';
 import { againstRaft } from './unwinnable/against-raft';
 
-const movesOf = (moves: string) => parseMoves(moves) as BoardMove[];
+const parsed = (moves: string) => parseMoves(moves) as BoardMove[];
 
 describe('the hints', () => {
   function begin() {
-    let state = openPuzzle(puzzleIn(en['old-leader']), movesOf('32-13'));
+    let state = openPuzzle(puzzleIn(en['old-leader']), parsed('32-13'));
     const act = (action: PuzzleAction) => {
       state = puzzleReducer(state, action);
       return asideOf(state, null, true, texts);
@@ -28,7 +28,7 @@ describe('the hints', () => {
 
   test('give the question, the idea, the distance, and a move, then count down as the player follows them', () => {
     const { act, ask, answer, state } = begin();
-    const [first, second] = movesOf('w1-12');
+    const [first, second] = parsed('w1-12');
     expect([ask(), ask()]).toEqual(state().puzzle.task.hints);
     expect([ask(), answer({ type: 'way', moves: [first, second] }), ask()]).toEqual([
       texts.searching,
@@ -39,7 +39,7 @@ describe('the hints', () => {
       texts.distance(1),
       texts.tryMove(texts.talk('send', 1, 2, 1), ''),
     ]);
-    act({ type: 'move', move: movesOf('31')[0] });
+    act({ type: 'move', move: parsed('31')[0] });
     expect([state().hint, ask(), needsAdvice(state())]).toEqual([null, texts.searching, true]);
   });
 
@@ -56,8 +56,8 @@ describe('the hints', () => {
 });
 
 test('a hint says why a move helps even though it will be rejected', () => {
-  const state = openPuzzle(puzzleIn(en['figure-8']), movesOf('w1-32-w3'));
-  const hint = { type: 'move', move: movesOf('12')[0] } as const;
+  const state = openPuzzle(puzzleIn(en['figure-8']), parsed('w1-32-w3'));
+  const hint = { type: 'move', move: parsed('12')[0] } as const;
   expect(asideOf({ ...state, hint }, null, true, texts)).toContain(texts.learnsTerm('S1', 'S2', 2));
 });
 

@@ -4,6 +4,7 @@ import {
   type BoardMove,
   byRaftsRules,
   type Game,
+  gameAfter,
   type Harm,
   type PlayedOn,
   type Position,
@@ -13,7 +14,6 @@ import {
   replay,
   showHarm,
   winOf,
-  withMove,
 } from '../../engine/board';
 import { type BoardStep, pictureOfPuzzle, stepsOfPositions } from './board-steps';
 import { type Hints, hintsAfter, nextHint, withAdvice } from './hints';
@@ -79,7 +79,7 @@ export function puzzleReducer(state: PuzzleState, action: PuzzleAction): PuzzleS
   const { puzzle, game, win } = state;
   switch (action.type) {
     case 'move': {
-      const longer = win === null ? withMove(puzzle, game, action.move) : null;
+      const longer = win === null ? gameAfter(puzzle, game, action.move) : null;
       if (longer === null) return state;
       return stateAfter(puzzle, longer, hintsAfter(state, action.move), [positionOf(puzzle, game)]);
     }

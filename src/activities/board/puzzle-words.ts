@@ -3,11 +3,11 @@ import {
   actionsIn,
   type BoardMove,
   type Game,
+  gameAfter,
   MAX_MOVES,
   positionOf,
   talkKindOf,
   termOfTalk,
-  withMove,
 } from '../../engine/board';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Sentence } from '../../engine/scenario-text';
@@ -73,7 +73,7 @@ export const movesShown = (state: PuzzleState, { index }: ClipPlace, texts: Boar
 
 /** Explains why a suggested move helps if it will be rejected but passes on a term. Empty for any other move. */
 function purposeOf(move: BoardMove, { puzzle, game }: PuzzleState, texts: BoardTexts): string {
-  const outcome = withMove(puzzle, game, move)?.at(-1)?.outcome;
+  const outcome = gameAfter(puzzle, game, move)?.at(-1)?.outcome;
   if (outcome?.type !== 'noVote' && outcome?.type !== 'notTaken') return '';
   const { refusal, term } = outcome;
   const [from, to] = [serverName(outcome.from), serverName(outcome.to)];

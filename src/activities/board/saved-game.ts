@@ -1,6 +1,6 @@
 /** Keeps a puzzle's moves and hints in a playthrough, in a form that doesn't depend on the language. */
 import { useCallback, useRef, useState } from 'react';
-import { formatMoves, movesOf, type Puzzle, parseMoves } from '../../engine/board';
+import { formatMoves, movesOfGame, type Puzzle, parseMoves } from '../../engine/board';
 import { isRecord } from '../../engine/utils';
 import { isCount, type Playthrough } from '../../steps/playthrough';
 import { useLatest } from '../../ui/useLatest';
@@ -9,7 +9,7 @@ import { openPuzzle, type PuzzleAction, type PuzzleState, puzzleReducer } from '
 
 export function saveGame(playthrough: Playthrough, { game, hint, seen, advice, pick, hasGivenUp }: PuzzleState): void {
   const way = formatMoves(advice?.type === 'way' ? advice.moves : []);
-  playthrough.set('game', { moves: formatMoves(movesOf(game)), hint: hint?.type, seen, way, pick, hasGivenUp });
+  playthrough.set('game', { moves: formatMoves(movesOfGame(game)), hint: hint?.type, seen, way, pick, hasGivenUp });
   if (hint?.type === 'move') playthrough.set('wasShownMove', true);
 }
 

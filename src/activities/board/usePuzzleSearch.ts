@@ -1,6 +1,6 @@
 /** Hooks that run the solver during a puzzle. */
 import { useEffect } from 'react';
-import { movesOf } from '../../engine/board';
+import { movesOfGame } from '../../engine/board';
 import { needsAdvice } from './hints';
 import type { PuzzleAction, PuzzleState } from './puzzle-state';
 import { useBoardTask } from './useBoardTask';
@@ -8,7 +8,8 @@ import { useBoardTask } from './useBoardTask';
 /** Searches for a win from the current position once the player asks for a hint. */
 export function useAdvice(state: PuzzleState, dispatch: (action: PuzzleAction) => void): void {
   const { puzzle, game } = state;
-  const input = needsAdvice(state) && !puzzle.isUnwinnable ? { text: puzzle.lesson.text, moves: movesOf(game) } : null;
+  const input =
+    needsAdvice(state) && !puzzle.isUnwinnable ? { text: puzzle.lesson.text, moves: movesOfGame(game) } : null;
   const { output, hasFailed } = useBoardTask('adviseOnPuzzle', input);
   const isWaiting = state.hint?.type === 'searching';
   useEffect(() => {

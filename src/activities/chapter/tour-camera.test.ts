@@ -32,7 +32,7 @@ function cameraMoves(before: StagePicture, after: StagePicture): boolean {
 }
 
 /** The steps at which the camera moves within a scene, by the title of their part. */
-async function movesOf(tour: string, size: Size) {
+async function cameraMovesOf(tour: string, size: Size) {
   const [steps, stills] = [await stepsOfChapter(tour), await stillsOfChapter(tour, 'en', size)];
   const moves: Record<string, string[]> = {};
   for (const [i, [before, after]] of pairs(stills).entries()) {
@@ -53,7 +53,7 @@ const MOVES: Readonly<Record<string, Record<string, string[]>>> = {
 test.each(cross(TOURS, [LAPTOP_STAGE, PHONE_STAGE], ({ id }, size) => ({ id, size })))(
   'in $id at $size.width, the camera moves only for another arrangement',
   async ({ id, size }) => {
-    expect(await movesOf(id, size)).toEqual(MOVES[id]);
+    expect(await cameraMovesOf(id, size)).toEqual(MOVES[id]);
   },
 );
 

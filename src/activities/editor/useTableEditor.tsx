@@ -35,12 +35,15 @@ const ARROWS: Readonly<Record<string, readonly [rows: number, columns: number]>>
 /**
  * @param table null disables editing
  * @param options.servers if false, only the logs can be edited
- * @param options.movesOf returns extra menu items for the server with this ID
+ * @param options.menuItemsOf returns extra menu items for the server with this ID
  */
 export function useTableEditor(
   table: LogTable | null,
   onChange: (table: LogTable) => void,
-  { servers = true, movesOf }: { readonly servers?: boolean; readonly movesOf?: (id: number) => MenuItem[] } = {},
+  {
+    servers = true,
+    menuItemsOf,
+  }: { readonly servers?: boolean; readonly menuItemsOf?: (id: number) => MenuItem[] } = {},
 ): TableEditor {
   const words = useTexts(EDITOR_TEXTS).table;
   const [wanted, setWanted] = useState<Place>({ row: 0, column: -1 });
@@ -135,7 +138,7 @@ export function useTableEditor(
   };
 
   const isThere = open !== null && open.column < (rows[open.row]?.log.length ?? -1);
-  const moves = isThere && open.column < 0 ? (movesOf?.(open.row + 1) ?? []) : [];
+  const moves = isThere && open.column < 0 ? (menuItemsOf?.(open.row + 1) ?? []) : [];
   const menu = isThere ? (
     <Menu
       titled

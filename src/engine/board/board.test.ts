@@ -17,6 +17,7 @@ import {
   byRaftsRules,
   formatMoves,
   type Game,
+  gameAfter,
   MAX_MOVES,
   type PlayedMove,
   type Position,
@@ -27,7 +28,6 @@ import {
   showHarm,
   textOfGame,
   winOf,
-  withMove,
 } from '.';
 import { wordOf } from './move-outcome';
 
@@ -251,7 +251,7 @@ test('random moves can be made, are told truly, can be undone, and never break R
         const before = positionOf(puzzle, game);
         const state = stateOf(before);
         const moves = movesIn(puzzle, game);
-        const longer = withMove(puzzle, game, moves[pick % moves.length]) ?? [];
+        const longer = gameAfter(puzzle, game, moves[pick % moves.length]) ?? [];
         const played = longer[game.length];
         noteCommits(before, played, committed);
         expectTrue(played, before, committed);

@@ -1,7 +1,7 @@
 /** Replays a winning game with all of Raft's rules turned on. */
 import type { MoveOutcome } from './move-outcome';
 import { type Position, positionAt } from './position';
-import { type Game, type Puzzle, withMove } from './puzzle';
+import { type Game, gameAfter, type Puzzle } from './puzzle';
 
 export interface RaftsGame {
   readonly start: Position;
@@ -30,7 +30,7 @@ export function byRaftsRules(puzzle: Puzzle, own: Game): RaftsGame | null {
   let game: Game = [];
   let first = 0;
   for (const { move, outcome } of own) {
-    const longer = withMove({ ...puzzle, start }, game, move);
+    const longer = gameAfter({ ...puzzle, start }, game, move);
     if (longer === null) break;
     game = longer;
     const instead = game[game.length - 1].outcome;

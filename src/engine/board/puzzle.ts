@@ -71,7 +71,7 @@ export function puzzleOf(lesson: Lesson, language: string): Puzzle | null {
     instructions.flatMap((line) => moveOfInstruction(line.instruction) ?? []),
   );
   const game = replay(unsolved, moves);
-  if (winOf(unsolved, game) !== null) return { ...unsolved, solution: movesOf(game) };
+  if (winOf(unsolved, game) !== null) return { ...unsolved, solution: movesOfGame(game) };
   return { ...unsolved, hasFailedSolution: later.some(({ instructions }) => instructions.length > 0) };
 }
 
@@ -81,7 +81,7 @@ export function puzzleOfText(text: string, language: string): Puzzle | null {
   return lesson.ok ? puzzleOf(lesson.value, language) : null;
 }
 
-export const movesOf = (game: Game): BoardMove[] => game.map(({ move }) => move);
+export const movesOfGame = (game: Game): BoardMove[] => game.map(({ move }) => move);
 
 export const positionOf = ({ start }: Puzzle, game: Game): Position => game.at(-1) ?? start;
 
@@ -90,7 +90,7 @@ export const actionsIn = ({ task }: Puzzle, game: Game): readonly ServerAction[]
   (task.allows ?? []).filter((action) => action !== 'wipe' || game.every(({ move }) => move.type !== 'wipe'));
 
 /** The game after one more move; null if the puzzle or Raft does not allow that move, or the game has `MAX_MOVES`. */
-export function withMove(puzzle: Puzzle, game: Game, move: BoardMove): Game | null {
+export function gameAfter(puzzle: Puzzle, game: Game, move: BoardMove): Game | null {
   const position = positionOf(puzzle, game);
   const servers = serversOf(move);
   const isAllowed = move.type === 'talk' || move.type === 'write' || actionsIn(puzzle, game).includes(move.type);
@@ -104,7 +104,7 @@ export function withMove(puzzle: Puzzle, game: Game, move: BoardMove): Game | nu
 export function replay(puzzle: Puzzle, moves: readonly (BoardMove | null)[], from: Game = []): Game {
   let game = from;
   for (const move of moves) {
-    const longer = move && withMove(puzzle, game, move);
+    const longer = move && gameAfter(puzzle, game, move);
     if (longer === null) break;
     game = longer;
   }

@@ -180,7 +180,7 @@ function Steps(props: StepsProps) {
   const editor = useTableEditor(
     editsTable ? scenario.table : null,
     (table) => onTable?.(table, lesson.scenes.indexOf(scenario)),
-    { movesOf: (id) => serverItemsOf(editing, id, texts) },
+    { menuItemsOf: (id) => serverItemsOf(editing, id, texts) },
   );
   const makeMove = editing?.makeMove;
   const longest = Math.max(0, ...(editing?.frame.servers ?? []).map(({ log }) => log.index));

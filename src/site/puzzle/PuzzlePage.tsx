@@ -9,7 +9,7 @@ import { saveWonGame, solutions, solvedPuzzles } from '../../activities/progress
 import { useRulePath } from '../../activities/progress/useRulePath';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
-import { formatMoves, movesOf, type Puzzle, parseMoves, puzzleOfText } from '../../engine/board';
+import { formatMoves, movesOfGame, type Puzzle, parseMoves, puzzleOfText } from '../../engine/board';
 import { decodeRun } from '../../engine/share/run-link';
 import { hashText } from '../../engine/utils';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
@@ -65,14 +65,14 @@ function PlayedPuzzle({ link, puzzle, playthrough, firstMoves, onMoves }: Played
     finishPlaythrough(playthrough);
     if (link.run !== undefined) return;
     gradePuzzle(playthrough, link.puzzle, won.game.length);
-    saveWonGame(link.puzzle, formatMoves(movesOf(won.game)));
+    saveWonGame(link.puzzle, formatMoves(movesOfGame(won.game)));
   });
   const { game, win } = state;
   const [first] = useState(() => ({ game, isCutShort: win === null && game.length < parseMoves(firstMoves).length }));
   const title = puzzle.lesson.title ?? texts.title;
   usePageTitle(`${title} · Raftarium`);
   useEffect(() => {
-    const moves = formatMoves(movesOf(game));
+    const moves = formatMoves(movesOfGame(game));
     onMoves(moves);
     replaceUrl(puzzleAddress({ ...link, moves }));
   }, [game, link, onMoves]);

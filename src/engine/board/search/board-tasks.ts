@@ -4,14 +4,14 @@ import { formatMoves } from '../move-list-format';
 import {
   actionsIn,
   type Game,
+  gameAfter,
   MAX_MOVES,
-  movesOf,
+  movesOfGame,
   type Puzzle,
   positionOf,
   puzzleOfText,
   replay,
   winOf,
-  withMove,
 } from '../puzzle';
 import { knownWay } from './known-way';
 import { isMirrored, quickPositionAt } from './quick-position';
@@ -41,7 +41,7 @@ function puzzleIn(text: string): Puzzle {
 /** Replays `way` on the board and returns its moves up to the win; null if it doesn't win. */
 function confirmed(puzzle: Puzzle, game: Game, way: readonly BoardMove[] | null): BoardMove[] | null {
   const whole = way && replay(puzzle, way, game);
-  return whole && winOf(puzzle, whole) && movesOf(whole.slice(game.length));
+  return whole && winOf(puzzle, whole) && movesOfGame(whole.slice(game.length));
 }
 
 function* search(puzzle: Puzzle, game: Game, bounds: SearchBounds): Generator<SearchProgress, SearchResult, void> {
@@ -62,7 +62,7 @@ function* wayOn(puzzle: Puzzle, game: Game, positions: number): Generator<unknow
   if (result.way !== null || solution === null) return result;
   const start = quickPositionAt(positionOf(puzzle, game), goal);
   const way = yield* knownWay(start, actionsIn(puzzle, game), solution, Math.min(2 * positions, SIDE_POSITIONS.known));
-  const isOnSolution = formatMoves(solution).startsWith(formatMoves(movesOf(game)));
+  const isOnSolution = formatMoves(solution).startsWith(formatMoves(movesOfGame(game)));
   return { ...result, way: confirmed(puzzle, game, way ?? (isOnSolution ? solution.slice(game.length) : null)) };
 }
 
@@ -73,7 +73,7 @@ function* wayOn(puzzle: Puzzle, game: Game, positions: number): Generator<unknow
 function* plannedWay(puzzle: Puzzle, game: Game): Generator<unknown, BoardMove[] | null, void> {
   if (puzzle.solution === null) return null;
   const start = quickPositionAt(positionOf(puzzle, game), puzzle.goal);
-  const way = yield* knownWay(start, actionsIn(puzzle, game), puzzle.solution, SIDE_POSITIONS.known, movesOf(game));
+  const way = yield* knownWay(start, actionsIn(puzzle, game), puzzle.solution, SIDE_POSITIONS.known, movesOfGame(game));
   return confirmed(puzzle, game, way);
 }
 
@@ -85,7 +85,7 @@ export function* adviseOnPuzzle(input: {
   const puzzle = puzzleIn(input.text);
   let game: Game = [];
   for (const move of input.moves) {
-    game = withMove(puzzle, game, move) ?? game;
+    game = gameAfter(puzzle, game, move) ?? game;
     yield null;
   }
   const { way, covered } = yield* wayOn(puzzle, game, HINT_POSITIONS);

@@ -5,14 +5,14 @@ import { runGeneratorToEnd } from '../../../lab/run-generator-task';
 import { movesIn, play, puzzleIn } from '../../../testing/board-games';
 import { TEST_SEED } from '../../../testing/seeded-sample';
 import { seededRandom } from '../../utils';
-import { formatMoves, type Game, movesOf, type Puzzle, positionOf, replay, winOf, withMove } from '..';
+import { formatMoves, type Game, gameAfter, movesOfGame, type Puzzle, positionOf, replay, winOf } from '..';
 import { adviseOnPuzzle } from './board-tasks';
 import { quickMove } from './quick-move';
 import { type QuickPosition, quickPositionAt } from './quick-position';
 import { everyMove } from './shortest-win';
 
 const advise = ({ lesson }: Puzzle, game: Game) =>
-  runGeneratorToEnd(adviseOnPuzzle, { text: lesson.text, moves: movesOf(game) });
+  runGeneratorToEnd(adviseOnPuzzle, { text: lesson.text, moves: movesOfGame(game) });
 
 /** Tries every game without deduplicating positions, so that a key collision can't hide a win. */
 function winsWithin(puzzle: Puzzle, game: Game, moves: number): boolean {
@@ -36,10 +36,10 @@ test('from 100 random positions, the hints win in as many moves as they say, and
     let game: Game = [];
     for (let draw = 0; draw <= seededRandom(TEST_SEED, i, 99) % 6; draw++) {
       const moves = movesIn(puzzle, game);
-      const longer = withMove(puzzle, game, moves[seededRandom(TEST_SEED, i, draw) % moves.length]) ?? game;
+      const longer = gameAfter(puzzle, game, moves[seededRandom(TEST_SEED, i, draw) % moves.length]) ?? game;
       if (winOf(puzzle, longer) === null) game = longer;
     }
-    const told = `${puzzle.lesson.title}: ${formatMoves(movesOf(game))}`;
+    const told = `${puzzle.lesson.title}: ${formatMoves(movesOfGame(game))}`;
     let advice = advise(puzzle, game);
     const noWinWithin = advice.type === 'way' ? advice.moves.length - 1 : advice.covered;
     expect(winsWithin(puzzle, game, Math.min(noWinWithin, 4)), told).toBe(false);
@@ -51,7 +51,7 @@ test('from 100 random positions, the hints win in as many moves as they say, and
     // Ask for a new hint after each move.
     for (let left = advice.type === 'way' ? advice.moves.length : 0; left > 0 && advice.type === 'way'; left--) {
       expect(advice.moves.length, told).toBeLessThanOrEqual(left);
-      game = withMove(puzzle, game, advice.moves[0]) ?? game;
+      game = gameAfter(puzzle, game, advice.moves[0]) ?? game;
       if (winOf(puzzle, game) !== null) break;
       advice = advise(puzzle, game);
     }

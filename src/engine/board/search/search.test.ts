@@ -7,7 +7,7 @@ import { movesIn, play, puzzleIn } from '../../../testing/board-games';
 import { IS_FULL_TEST, TEST_SEED } from '../../../testing/seeded-sample';
 import { entriesBetween } from '../../cluster-model';
 import type { ServerHost } from '../../sim';
-import { type BoardMove, formatMoves, type Game, movesOf, positionOf, replay, winOf, withMove } from '..';
+import { type BoardMove, formatMoves, type Game, gameAfter, movesOfGame, positionOf, replay, winOf } from '..';
 import { recast } from '../board-move';
 import { adviseOnPuzzle, searchPuzzle } from './board-tasks';
 import { PositionKeys } from './position-key';
@@ -17,7 +17,7 @@ import { isMirrored, type QuickPosition, quickPositionAt } from './quick-positio
 const search = (text: string, moves: number, positions = 50_000) =>
   runGeneratorToEnd(searchPuzzle, { text, bounds: { moves, positions } });
 const advise = (text: string, moves: string) =>
-  runGeneratorToEnd(adviseOnPuzzle, { text, moves: movesOf(play(puzzleIn(text), moves)) });
+  runGeneratorToEnd(adviseOnPuzzle, { text, moves: movesOfGame(play(puzzleIn(text), moves)) });
 
 /** The search writes different values than the board does, so values are compared by order of first appearance. */
 function stateOf(hosts: readonly ServerHost[]) {
@@ -63,8 +63,8 @@ describe('search and board agree move by move, with each rule off and on', () =>
           const moves = movesIn(puzzle, game);
           const move = moves[number % moves.length];
           const before = stateOf(state.hosts);
-          const [longer, after] = [withMove(puzzle, game, move), quickMove(state, move)];
-          const told = `${text}\n${formatMoves([...movesOf(game), move])}`;
+          const [longer, after] = [gameAfter(puzzle, game, move), quickMove(state, move)];
+          const told = `${text}\n${formatMoves([...movesOfGame(game), move])}`;
           expect(stateOf(state.hosts), told).toEqual(before);
           expect(after && [after.isWon, stateOf(after.hosts)], told).toEqual(
             longer && [winOf(puzzle, longer) !== null, stateOf(positionOf(puzzle, longer).hosts)],
@@ -85,11 +85,11 @@ describe('the key of a position', () => {
     const puzzle = puzzleIn(text);
     const start = quickPositionAt(puzzle.start, puzzle.goal);
     const keys = new PositionKeys(start.origin);
-    return new Set(games.map((moves) => keys.keyOf(after(start, movesOf(play(puzzle, moves))), []))).size;
+    return new Set(games.map((moves) => keys.keyOf(after(start, movesOfGame(play(puzzle, moves))), []))).size;
   };
 
   test('does not depend on the names of the servers, unless a cut tells them apart', () => {
-    const moves = movesOf(play(puzzleIn(en.raft), '12-w1-13-32-c2'));
+    const moves = movesOfGame(play(puzzleIn(en.raft), '12-w1-13-32-c2'));
     const renamed = formatMoves(moves.map((move) => recast(move, [3, 1, 2])));
     expect(keysOf(en.raft, formatMoves(moves), renamed)).toBe(1);
     expect(keysOf(en.raft.replace('servers 3', 'servers 3\ncut S1 S2 | S3'), 'c1-13', 'c1-31')).toBe(2);
