@@ -56,18 +56,15 @@ test('an open Download dialog follows an edit in another tab', async ({ page, co
   await expect(other.locator('.handout')).toContainText('After the edit');
 });
 
-test('the editor and the Embed page say what the selected step does', async ({ page }) => {
+test('the editor says what the selected step does', async ({ page }) => {
   await emulateReducedMotion(page);
   await page.addInitScript(() => localStorage.setItem('raftarium.example', 'servers 3\n> One.\ncut S3\n> Two.'));
   const reading = page.locator('.step-reading');
-  for (const address of ['#example', '#embed']) {
-    await page.goto(address);
-    if (address === '#embed') await page.getByRole('radio', { name: en.embedBuilder.figure.sources.own }).check();
-    await click(page, en.figure.next);
-    await expect(reading).toContainText(
-      stepReadingTexts.effects([{ type: 'cutOff', servers: ['S3'], others: ['S1', 'S2'] }]),
-    );
-    await page.getByRole('textbox').first().press('ControlOrMeta+End');
-    await expect(reading).toContainText(stepReadingTexts.noActions);
-  }
+  await page.goto('#example');
+  await click(page, en.figure.next);
+  await expect(reading).toContainText(
+    stepReadingTexts.effects([{ type: 'cutOff', servers: ['S3'], others: ['S1', 'S2'] }]),
+  );
+  await page.getByRole('textbox').first().press('ControlOrMeta+End');
+  await expect(reading).toContainText(stepReadingTexts.noActions);
 });

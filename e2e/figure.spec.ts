@@ -215,21 +215,16 @@ test('one download and one paste give a post a cluster to partition, write to, a
   expect(requests).toEqual(['post.html', 'figure.js']);
 });
 
-test('the Embed page and the iframe builder keep what was typed across a reload and Back', async ({ page }) => {
+test('the Embed page follows the editor, and the iframe builder keeps what was typed across a reload', async ({
+  page,
+}) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('#embed');
   await page.getByRole('radio', { name: en.embedBuilder.figure.sources.own }).check();
-  const scenario = page.locator('.builder__source');
-  await scenario.fill(`${ELECTION}\nhalf a li`);
-  await page.reload();
-  await expect(scenario).toHaveValue(`${ELECTION}\nhalf a li`);
-  await scenario.fill(ELECTION);
   await page.getByRole('link', { name: en.embedBuilder.figure.edit }).click();
-  await expect(scenario).toHaveCount(0);
-  await page.getByRole('textbox', { name: en.editor.editor }).press('ControlOrMeta+End');
-  await page.keyboard.insertText('\n> More.');
+  await page.getByRole('textbox', { name: en.editor.editor }).fill(`${ELECTION}\n> More.`);
   await page.goBack();
-  await expect(scenario).toHaveValue(`${ELECTION}\n> More.`);
+  await expect(page.locator('.share__code')).toContainText('> More.');
   await page.getByRole('link', { name: en.share.page.toIframe }).click();
   await page.getByLabel(en.embedBuilder.caption).fill('My caption');
   await page.reload();
@@ -237,9 +232,12 @@ test('the Embed page and the iframe builder keep what was typed across a reload 
 });
 
 test('the Embed page exports a chosen range of steps @slow', async ({ page }) => {
+  await page.addInitScript(
+    (text) => localStorage.setItem('raftarium.example', text),
+    'servers 3\n> One.\n> Two.\n> Three.\n> Four.',
+  );
   await page.goto('#embed');
   await page.getByRole('radio', { name: en.embedBuilder.figure.sources.own }).check();
-  await page.locator('.builder__source').fill('servers 3\n> One.\n> Two.\n> Three.\n> Four.');
   await expect(sentence(page.getByRole('figure'))).toHaveText('One.');
   await page.getByRole('radio', { name: en.share.destinations.image }).check();
   const dialog = page.locator('.download');
@@ -250,22 +248,17 @@ test('the Embed page exports a chosen range of steps @slow', async ({ page }) =>
   await expect(dialog.getByRole('textbox')).toHaveValue('1. Two.\n2. Three.');
 });
 
-test('the Embed page writes the code of a figure from the text at hand, and that code works @slow', async ({
-  page,
-}) => {
+test('Share writes the code of a figure with its options, and that code works @slow', async ({ page }) => {
   await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), ELECTION);
-  await page.goto('#embed');
-  await page.getByRole('radio', { name: en.embedBuilder.figure.sources.own }).check();
+  await page.goto('#example');
+  await shareTo(page, 'page');
   await page.getByText(en.share.page.options).click();
   await page.getByRole('checkbox', { name: en.share.page.mark.timers }).first().uncheck();
-  await expect(page.getByRole('textbox', { name: en.embedBuilder.figure.text })).toHaveValue(
-    /^# Election\nfigure without timers\n/,
-  );
-  expect(await page.evaluate(() => localStorage.getItem('raftarium.example'))).toBe(ELECTION);
-  await expect(figureOf(page, 'Election').locator('.rim')).toHaveCount(0);
+  await expect(page.locator('.share__code')).toContainText(/# Election\nfigure without timers\n/);
   await openHost(page, (await page.locator('.share__code').textContent()) ?? '', '<meta charset="utf-8">');
   await button(figureOf(page, 'Election'), en.figure.next).click();
   await expect(leaders(figureOf(page, 'Election'))).toHaveCount(1);
+  await expect(figureOf(page, 'Election').locator('.rim')).toHaveCount(0);
 });
 
 test('an embed can go without narration, or show logs alone', { tag: '@slow' }, async ({ page: embed }) => {

@@ -111,6 +111,7 @@ test('a tour’s captions and questions show without the cluster, and a question
 test('the Embed page offers no code for a mistake, and no layout that the steps override', async ({ page }) => {
   const { copy, fixFirst, page: words } = en.share;
   const texts = en.embedBuilder.figure;
+  await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), 'servers 3\nelect S9');
   await page.goto('#embed');
   await page.getByText(words.options, { exact: true }).click();
   const layout = page.getByRole('group', { name: words.arrangement });
@@ -118,7 +119,6 @@ test('the Embed page offers no code for a mistake, and no layout that the steps 
   await page.getByRole('radio', { name: texts.sources.part }).click();
   await expect(layout).toBeHidden();
   await page.getByRole('radio', { name: texts.sources.own }).click();
-  await page.getByRole('textbox', { name: texts.text }).fill('servers 3\nelect S9');
   await expect(page.getByText(fixFirst)).toBeVisible();
   await expect(page.getByRole('button', { name: copy, exact: true })).toBeHidden();
 });

@@ -124,6 +124,10 @@ test('the snippets for figures work in Markdown, without delaying or moving the 
   const [live] = snippetsIn('README.md');
   const [inGuide, ...prose] = snippetsIn('docs/guides/figures.md');
   expect(inGuide).toBe(live);
+  await page.addInitScript(
+    (text) => localStorage.setItem('raftarium.example', text),
+    'servers 3\n\n> 1 < 2 & 3\nS1 times out\n\n> Two.\ncrash S1',
+  );
   await page.goto('#embed');
   const code = page.locator('.share__code');
   await expect(code).toHaveText(live);
@@ -133,7 +137,6 @@ test('the snippets for figures work in Markdown, without delaying or moving the 
   await expect(code).toHaveText(live.slice(live.indexOf('<pre')));
   await page.getByRole('combobox', { name: en.share.page.tool }).selectOption(en.share.page.plainHtml);
   await page.getByRole('radio', { name: builder.figure.sources.own }).check();
-  await page.locator('.builder__source').fill('servers 3\n\n> 1 < 2 & 3\nS1 times out\n\n> Two.\ncrash S1');
   await expect(page.getByRole('figure')).toContainText('Two.');
 
   await expectFigure(page, [await code.textContent(), ...prose].join('\n\n'));

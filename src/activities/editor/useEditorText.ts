@@ -32,8 +32,6 @@ export interface EditorText {
    * @param line the line that was selected before the edit, which Undo returns to
    */
   type(text: string, replacesAll: boolean, line?: number): void;
-  /** Like `type`, but overwrites only the saved text with this key, and saves a copy of any other. Returns the key used. */
-  typeInto(key: string | undefined, text: string, replacesAll: boolean): string | undefined;
   /** Replaces the text after a click. Unlike a keystroke, each click is undone separately. */
   replace(text: string, line: number): void;
   /** Whether the latest change was typed. */
@@ -75,7 +73,6 @@ export function useEditorText(link: EditorLink, first: string): EditorText {
     const saved = before === null && next.trim() === '' ? null : saveText(next, before);
     nameInHistoryEntry(saved);
     setState({ ...state, shown: next, history: nextHistory, saved, isUnreadable: false });
-    return saved?.key;
   };
   const edit = (next: string, isSeparate: boolean, line: number, typedAt: number | null) =>
     keep(next, isSeparate, afterEdit(history, { text, line, isSeparate }, typedAt));
@@ -95,8 +92,7 @@ export function useEditorText(link: EditorLink, first: string): EditorText {
       nameInHistoryEntry(next.saved);
       setState({ ...next, stepId: undefined });
     },
-    type: (typed, replacesAll, line = 0) => void edit(typed, replacesAll, line, Date.now()),
-    typeInto: (key, typed, replacesAll) => keep(typed, key !== state.saved?.key || replacesAll, EMPTY_HISTORY),
+    type: (typed, replacesAll, line = 0) => edit(typed, replacesAll, line, Date.now()),
     replace: (next, line) => {
       if (next !== text) edit(next, false, line, null);
     },

@@ -1,5 +1,5 @@
 import './share.css';
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import { SHARE_TEXTS, useTexts } from '../../i18n';
 import { Button } from '../../ui';
 
@@ -19,6 +19,9 @@ export function CodeToCopy({ text, labels, renew, autoFocus }: CodeToCopyProps) 
   const code = useRef<HTMLPreElement>(null);
   const [copied, setCopied] = useState('');
   const [isRefused, setRefused] = useState(false);
+  useEffect(() => {
+    if (autoFocus) code.current?.scrollIntoView({ block: 'nearest' });
+  }, [autoFocus]);
   const copy = async () => {
     const next = renew?.() ?? text;
     try {

@@ -3,7 +3,6 @@ import { useMemo } from 'react';
 import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
 import { SHARE_TEXTS, useTexts } from '../../i18n';
 import { SelectField, TextField } from '../../ui';
-import { useSettled } from '../../ui/useSettled';
 import { BLOG_TOOLS } from './blog-tools';
 import { FigureOptionFields } from './FigureOptionFields';
 import { estimateFigureHeight, FIGURE_CODE_KINDS, figureCode } from './figure-code';
@@ -11,8 +10,6 @@ import { folderAddressOf } from './folder-address';
 import { InstallSteps } from './InstallSteps';
 import { useDraft } from './useDraft';
 import { useTypedFolder } from './useTypedFolder';
-
-const TYPING_PAUSE_MS = 150;
 
 export interface SharedFigure {
   readonly text: string;
@@ -32,13 +29,11 @@ export function PageSteps({ text, plays = ['steps', 'loop', 'still', 'live'], on
   const hasFolder = kind === 'React' || BLOG_TOOLS[kind].base !== undefined;
   const parsed = useMemo(() => parseScenario(text), [text]);
   const options = parsed.ok ? parsed.value.figure : null;
-  // Running a scenario is too slow to repeat after every keystroke.
-  const settled = useSettled(text, TYPING_PAUSE_MS);
   const [height, isArrangedByStep] = useMemo(() => {
-    const lesson = compileLesson(settled);
+    const lesson = compileLesson(text);
     const scenes = lesson.ok ? lesson.value.scenes : [];
-    return [estimateFigureHeight(settled), scenes.some(({ steps }) => steps.some(({ view }) => view.arrangement))];
-  }, [settled]);
+    return [estimateFigureHeight(text), scenes.some(({ steps }) => steps.some(({ view }) => view.arrangement))];
+  }, [text]);
   const sandbox = options?.sandbox === true;
   const code = figureCode(kind, { text, base: folder ?? '', language, sandbox, height, notice: texts.notice });
   return (

@@ -1,9 +1,8 @@
-import { useDeferredValue, useMemo, useRef, useState } from 'react';
+import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { coversAll } from '../../activities/code-editor/changed-range';
-import { savedTexts } from '../../activities/editor/saved-texts';
-import { addressOfScenario, useEditorText } from '../../activities/editor/useEditorText';
+import { latestText } from '../../activities/editor/saved-texts';
+import { addressOfScenario } from '../../activities/editor/useEditorText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions } from '../../engine/scenario-text';
 import { withFigureLine } from '../../engine/scenario-text/figure-line';
@@ -15,21 +14,12 @@ import { Share } from '../../presenting/share/Share';
 import { iframeAddressOfPart, partOfTour, textOfPart } from '../../presenting/share/tour-figures';
 import { useDraft } from '../../presenting/share/useDraft';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
-import { updateHistoryState } from '../../store/address/url-writer';
 import { chapterAddress, chapterLectureAddress, editorAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
-import { OwnFigure } from './OwnFigure';
 
 const SOURCES = ['live', 'sites', 'part', 'own'] as const;
 type Source = (typeof SOURCES)[number];
-
-const PLAYS = {
-  live: ['live'],
-  sites: ['live'],
-  part: ['steps', 'loop'],
-  own: undefined,
-} as const;
 
 /** The tour's section on partitions. It's the default part, and it stands in for a live cluster in image exports. */
 const PARTITION = { tour: 'tour', stepId: 'two-leaders' };
@@ -39,11 +29,7 @@ interface FigureDraft {
   readonly partKey?: string;
   /** The options for the built-in figures. An author's own scenario has its options in its text. */
   readonly chosen?: Partial<Record<Source, FigureOptions>>;
-  /** The saved text that this page created. Any other may be a lesson that's in use, so edits go to a copy. */
-  readonly textKey?: string;
 }
-
-const isAllSelected = (field: HTMLTextAreaElement) => coversAll(field.value, field.selectionStart, field.selectionEnd);
 
 interface FigureBuilderProps {
   /** The scenario, or the step of a tour, that the author came with. */
@@ -62,27 +48,7 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
   }));
   const { source, partKey, chosen } = draft;
   const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
-  const [link] = useState({ text: given, run: null });
-  const own = useEditorText(link, texts.first);
-  const isSample = link.text === null && own.saved === null && own.text.trim() !== '';
-  const setText = (text: string, replacesAll = false) => {
-    const isNew = savedTexts().every((saved) => saved.text !== text);
-    const textKey = own.typeInto(draft.textKey, text, replacesAll);
-    if (isNew) change({ textKey });
-  };
-  const wasAllSelected = useRef(false);
-  // React's `onBeforeInput` doesn't fire for deletions.
-  const watchSelection = (field: HTMLTextAreaElement | null) => {
-    if (field !== null)
-      field.onbeforeinput = () => {
-        wasAllSelected.current = isAllSelected(field);
-      };
-  };
-  // The editor continues the same saved text, so its changes are here after Back, even if it starts a new one.
-  const handToEditor = () => {
-    if (!isSample) setText(own.text);
-    if (given === null) updateHistoryState({ text: undefined });
-  };
+  const [own] = useState(() => given ?? latestText()?.text);
 
   const loaded = useLocalizedResource(source === 'part' ? TOUR_PARTS : null);
   const parts = (source === 'part' && loaded.data) || [];
@@ -96,12 +62,8 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
     const options = chosen?.[source];
     return options && original ? withFigureLine(original, options) : original;
   }, [source, part, chosen, examples]);
-  const text = source !== 'own' ? builtIn : isSample ? texts.first : own.text;
-  const deferred = useDeferredValue(text);
-  // Only typing is deferred, because a running figure can hold up a deferred value for seconds.
-  const shown = source === 'own' ? deferred : text;
-  const [cursorLine, setCursorLine] = useState(0);
-  const lesson = useMemo(() => compileLesson(shown), [shown]);
+  const text = source === 'own' ? own || texts.first : builtIn;
+  const lesson = useMemo(() => compileLesson(text), [text]);
   const [run, runForAudience] = useMemo(() => {
     // A part with its usual options is exported from its tour, which knows the central steps.
     if (source === 'live' || (source === 'part' && !chosen?.part) || !lesson.ok) return [];
@@ -112,8 +74,7 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
     return [told.ok ? told.value.scenes[0].run : run, forAudience(run)].map((one) => encodeAnyRun(one));
   }, [lesson, source, chosen, texts, examples]);
   const chapter = run ? 'own' : (part?.tour.id ?? PARTITION.tour);
-  const onOptions = (changed: FigureOptions) =>
-    source === 'own' ? setText(withFigureLine(text, changed)) : change({ chosen: { ...chosen, [source]: changed } });
+  const onOptions = (changed: FigureOptions) => change({ chosen: { ...chosen, [source]: changed } });
   // A live cluster has no run of its own, so its iframe shows the run that the author saw last.
   const fields = runForAudience ? `run=${runForAudience}` : (lastRunAddress()?.slice(1) ?? 'servers=5');
   return (
@@ -138,46 +99,29 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
           />
         )}
         {source === 'own' && (
-          <>
-            <textarea
-              ref={watchSelection}
-              translate="no"
-              className="input builder__source"
-              aria-label={texts.text}
-              value={text}
-              rows={8}
-              spellCheck={false}
-              autoCapitalize="off"
-              onChange={({ target }) => setText(target.value, wasAllSelected.current || isAllSelected(target))}
-              onSelect={({ currentTarget: { value, selectionStart } }) =>
-                setCursorLine(value.slice(0, selectionStart).split('\n').length)
-              }
-            />
-            <PrivateLink href={editorAddress(text)} onClick={handToEditor}>
-              {texts.edit}
-            </PrivateLink>
-          </>
+          <PrivateLink className="button" href={editorAddress(text)}>
+            {texts.edit}
+          </PrivateLink>
         )}
-        {source === 'own' && lesson.ok ? (
-          <OwnFigure lesson={lesson.value} line={cursorLine} />
-        ) : (
-          shown !== '' && (
-            <ShadowFigure portal={createPortal} className="builder__figure" text={shown} texts={figureTexts} />
-          )
+        {text !== '' && (
+          <ShadowFigure portal={createPortal} className="builder__figure" text={text} texts={figureTexts} />
         )}
         {source === 'live' && <p className="share__hint">{texts.aboutLive}</p>}
         <a href={`article${languageSuffix(language)}.html`}>{texts.article}</a>
       </div>
-      {(shown !== '' || source === 'own') && (
+      {text !== '' && (
         <Share
           first="page"
           link={
             part && !run
               ? chapterAddress({ chapter, stepId: part.id })
-              : addressOfScenario(shown, lesson.ok ? lesson.value : null, true)
+              : addressOfScenario(text, lesson.ok ? lesson.value : null, true)
           }
           page={{
-            figure: { text, plays: PLAYS[source], onOptions },
+            figure:
+              source === 'own'
+                ? { text }
+                : { text, plays: source === 'part' ? ['steps', 'loop'] : ['live'], onOptions },
             iframe: part ? iframeAddressOfPart(part) : `#embed&${fields}`,
           }}
           lecture={lesson.ok ? chapterLectureAddress({ chapter, run, stepId: null }) : null}

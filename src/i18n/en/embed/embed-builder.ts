@@ -15,7 +15,6 @@ write x=1 at S1
 crash ${near}
 write x=2 at S1`,
     article: 'See an example post',
-    text: 'Scenario',
     first: `servers 3
 elect S1
 write x←1 at S1
@@ -26,7 +25,7 @@ S1 sends heartbeats
 write x←2 at S1, only to S2
 
 button "Crash the leader": crash leader`,
-    edit: 'Open in the editor, with syntax help',
+    edit: 'Change it in the editor',
   },
   frameTitle: 'Embed Raft with an iframe',
   about:

@@ -15,7 +15,6 @@ write x=1 at S1
 crash ${near}
 write x=2 at S1`,
     article: '查看示例文章',
-    text: '场景',
     first: `servers 3
 elect S1
 write x←1 at S1
@@ -26,7 +25,7 @@ S1 sends heartbeats
 write x←2 at S1, only to S2
 
 button "让领导者宕机": crash leader`,
-    edit: '到编辑器里修改，那里有语法说明',
+    edit: '到编辑器里修改',
   },
   frameTitle: '用 iframe 嵌入 Raft',
   about: '插图做不到的事可以交给 iframe：展示其他协议和练习，按原来的时序重放运行过程，还能让你的页面通过 API 控制它。',
