@@ -61,6 +61,7 @@ test('the editor says what the selected step does', async ({ page }) => {
   await page.addInitScript(() => localStorage.setItem('raftarium.example', 'servers 3\n> One.\ncut S3\n> Two.'));
   const reading = page.locator('.step-reading');
   await page.goto('#example');
+  await click(page, en.editor.ask);
   await click(page, en.figure.next);
   await expect(reading).toContainText(
     stepReadingTexts.effects([{ type: 'cutOff', servers: ['S3'], others: ['S1', 'S2'] }]),

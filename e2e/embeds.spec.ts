@@ -652,6 +652,8 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
     await expect(choice.getByRole('radio')).toBeChecked();
     await expect(code).toContainText(text);
   }
+  // A slide has larger text, so the preview reloads.
+  await expect(page.locator('.builder__frame')).toHaveAttribute('src', /scale=1\.5/);
   // After a step in the preview, a button copies the preview's state into the code.
   await preview.getByRole('button', { name: en.embed.forward }).click();
   await page.getByRole('button', { name: en.embedBuilder.take }).click();

@@ -251,7 +251,8 @@ test('the Embed page exports a chosen range of steps @slow', async ({ page }) =>
 test('Share writes the code of a figure with its options, and that code works @slow', async ({ page }) => {
   await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), ELECTION);
   await page.goto('#example');
-  await shareTo(page, 'page');
+  await page.getByRole('button', { name: en.editor.actions.share, exact: true }).click();
+  await page.getByRole('radio', { name: en.share.destinations.page }).check();
   await page.getByText(en.share.page.options).click();
   await page.getByRole('checkbox', { name: en.share.page.mark.timers }).first().uncheck();
   await expect(page.locator('.share__code')).toContainText(/# Election\nfigure without timers\n/);

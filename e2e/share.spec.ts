@@ -1,5 +1,5 @@
 /** The Share dialog, from the sandbox, the editor, and a tour. */
-import { writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import { editorAddress } from '../src/store/route.ts';
@@ -114,4 +114,20 @@ test('a tour shares the part that it’s in, also by way of the iframe builder',
   await expect(code(page)).toContainText('story=tour-2');
   await button(page, en.embedBuilder.toFigure).click();
   await expect(code(page)).toHaveText(figure ?? '');
+});
+
+test('a strip for phones is one narrow column', async ({ page }) => {
+  await openPage(page, editorAddress('servers 3\n> One.\n> Two.\n> Three.\n> Four.'));
+  await shareTo(page, 'image');
+  const widthOfStrip = async () => {
+    const [file] = await Promise.all([
+      page.waitForEvent('download'),
+      button(page, en.download.formats.picture).click(),
+    ]);
+    // A PNG's width is in its header.
+    return readFileSync(await file.path()).readUInt32BE(16);
+  };
+  const usual = await widthOfStrip();
+  await page.getByRole('checkbox', { name: en.download.narrow }).check();
+  expect(await widthOfStrip()).toBeLessThan(usual / 2);
 });
