@@ -43,11 +43,11 @@ test('a leader commits and crashes before it answers, and the client retries', a
 
 test('a change in the middle marks a later caption, and a later line that fails is kept', async ({ page }) => {
   await emulateReducedMotion(page);
-  const story = 'servers 3\nelect S1\n> Calm.\n> Cut.\ncut S1\n> Stuck.\nwrite x=1 at S1\n> Down.\ncrash S1';
+  const story = 'servers 3\nelect S1\n> Calm.\n> Severed.\ncut S1\n> Stuck.\nwrite x=1 at S1\n> Down.\ncrash S1';
   await openPage(page, editorAddress(story));
   const goTo = (words: string) => page.locator('.cm-line', { hasText: words }).click();
   const mark = page.getByText(matching(caption.changed(ANY_TEXT)));
-  await goTo('Cut.');
+  await goTo('Severed.');
   await expect(page).toHaveURL(/run=/);
   const before = page.url();
   await chooseFromMenu(page, step.menu, step.remove);
