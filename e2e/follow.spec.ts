@@ -412,7 +412,7 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   await page.keyboard.press('d');
   await lead.locator('.slide__pad').click({ position: { x: 60, y: 60 } });
   await expect(audience.locator('.slide__ink path')).toHaveCount(1);
-  await page.keyboard.press('PageDown');
+  await page.keyboard.press('PageUp');
   await expect(audience.locator('.slide__ink path')).toHaveCount(0);
   await page.keyboard.press('PageDown');
   const there = await expectSame(lead, audience);
