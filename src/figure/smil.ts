@@ -16,7 +16,7 @@ const LONG_HOLD = 25;
 
 /** How far an interpolated value may be from the frame's own. */
 const toleranceOf = (name: string, value: string) =>
-  name === 'opacity' || value.startsWith('scale') ? 0.03 : name === 'stroke-dashoffset' ? 0.5 : 0.2;
+  name === 'opacity' ? 0.08 : value.startsWith('scale') ? 0.03 : name === 'stroke-dashoffset' ? 1 : 0.3;
 
 interface Keyframe {
   readonly frame: number;
@@ -26,6 +26,9 @@ interface Keyframe {
 const element = (tag: string, attributes: SvgElement['attributes']): SvgElement => ({ tag, attributes, children: [] });
 
 const short = (value: number, digits: number) => `${Number(value.toFixed(digits))}`;
+
+/** Most of a file is these lists, so they leave out leading zeros. */
+const listOf = (values: readonly string[]) => values.join(';').replace(/\b0\./g, '.');
 
 export function animatedTreeOf(tracks: readonly Track[], { count, frameMs }: Record<'count' | 'frameMs', number>) {
   const seconds = (frames: number) => `${short((frames * frameMs) / 1000, 3)}s`;
@@ -48,8 +51,8 @@ export function animatedTreeOf(tracks: readonly Track[], { count, frameMs }: Rec
       attributeName: name,
       ...(name === 'transform' && { type: run[0].value.split('(')[0] }),
       ...timingOf(span),
-      values: values.join(';'),
-      ...(keyframes.length > 2 && { keyTimes: keyTimes.join(';') }),
+      values: listOf(values),
+      ...(keyframes.length > 2 && { keyTimes: listOf(keyTimes) }),
     });
   };
 
