@@ -414,7 +414,8 @@ test('an audience follows without leading, a preview stands still, and a sandbox
   await expect(audience.locator('.slide__ink path')).toHaveCount(1);
   await page.keyboard.press('PageUp');
   await expect(audience.locator('.slide__ink path')).toHaveCount(0);
-  await page.keyboard.press('PageDown');
+  await page.keyboard.press('End');
+  await expect(stepOf(lead)).toHaveText(startingWith(en.lecture.step(2, ANY)));
   const there = await expectSame(lead, audience);
 
   // A copy that joins late or reloads jumps to the current time without moving the others.

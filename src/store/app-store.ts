@@ -115,7 +115,7 @@ const COMMANDS = {
   /** Switches to the next slower or faster speed. */
   changeRate: playback.stepPlaybackRate,
   /** Turns on the sandbox's handling of actions on a paused run; see `isHeld`. */
-  showOutcomes: (core: StoreInternals, shows: boolean) => {
+  showOutcomes: (core: StoreInternals, shows: boolean | null) => {
     core.showsOutcomes = shows;
   },
 

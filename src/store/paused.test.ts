@@ -32,6 +32,13 @@ test.each([true, false])('a new cluster plays only if the old one did: %s', (was
   expect([isPlaying(), store.frame().servers.length]).toEqual([wasPlaying, 3]);
 });
 
+test('a new cluster also stays paused while the timeline is open', () => {
+  const { store, isPlaying } = sandboxAt(createRaftRun(1), 10 * MS);
+  store.showOutcomes(false);
+  store.newCluster(3);
+  expect(isPlaying()).toBe(false);
+});
+
 test('after a reload and a rewind, Undo takes out the last move', () => {
   const { store } = sandboxAt(withMove(createRaftRun(1), 400 * MS, [{ type: 'crash', server: 1 }]), 100 * MS);
   expect(store.getState().session.undoable).toBe(true);

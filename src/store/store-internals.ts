@@ -111,8 +111,8 @@ export function createStoreInternals(environment: StoreEnvironment, run: AnyRun,
     branches: 0,
     /** Whether something has interrupted steady playback since the last frame, such as a seek or a pause. */
     hasJumped: false,
-    /** Whether an action on a paused run starts playback, up to the action's outcome. */
-    showsOutcomes: false,
+    /** Whether an action on a paused run may start playback, up to the action's outcome. Null outside the sandbox. */
+    showsOutcomes: null as boolean | null,
     /** Finds where a breakpoint pauses playback. It's set along with the breakpoints. */
     findHit: undefined as typeof firstBreakpointHit | undefined,
     /** Whether playback was paused with `hold`, usually by the reader, in which case an action doesn't resume it. */

@@ -210,7 +210,8 @@ export function hold(core: StoreInternals): void {
 export function isHeld(core: StoreInternals): boolean {
   const { playback, view } = core.state.getState();
   if (core.isHeld) return true;
-  return core.showsOutcomes && !playback.playing && !isMotionReduced(core) && !isInvited(core) && view.task === null;
+  const isSandbox = core.showsOutcomes !== null;
+  return isSandbox && !playback.playing && !isMotionReduced(core) && !isInvited(core) && view.task === null;
 }
 
 /** Whether a scenario is waiting for the reader to try something at the play head. */

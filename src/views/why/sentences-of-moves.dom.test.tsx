@@ -30,7 +30,7 @@ async function open(language: Language = 'en', reduced = false) {
   const run = createNewClusterRun(5, 1, () => 1, { sites, roundTrips, isQuiet: true });
   const { store, page } = createFakeEnvironment({ reduced });
   store.openRun({ ...run, actions: [{ at: MS, action: { type: 'expireTimer', server: 2 }, by: 'script' }] }, SECOND);
-  store.showOutcomes(reduced);
+  store.showOutcomes(reduced || null);
   const host = document.body.appendChild(document.createElement('div'));
   const root = createStrictRoot(host);
   onTestFinished(() => act(() => root.unmount()));
