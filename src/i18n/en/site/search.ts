@@ -34,7 +34,10 @@ export const siteSearchTexts = {
     'tour/kept': 'majorities, odd number of servers',
     'tour-2/append': 'log consistency, consistency check',
     'tour-2/on-majority': 'Figure 8',
+    'tour-3/no-answer': 'client never gets a reply, client sends the write again, resend a request, retry',
     'tour-3/timeouts': 'election timeouts',
+    'tour-3/grows': 'log is too big, disk is full, running out of disk space',
+    'tour-3/swap': 'add a machine to the cluster, take a server out of the cluster',
   },
   chapters: {
     'two-phase-commit': '2PC, 3PC, three-phase commit',
@@ -140,8 +143,8 @@ export const siteSearchTexts = {
     },
     learn: {
       title: 'Course and progress',
-      text: 'All the parts of the course, and which ones you’ve read.',
-      also: 'contents, my progress, progress, continue, go on',
+      text: 'All the parts of the course, which ones you’ve read, and a backup of your work.',
+      also: 'contents, my progress, progress, continue, go on, backup, back up my progress, export my progress',
     },
     teach: {
       title: 'Teach Raft',

@@ -34,7 +34,10 @@ export const siteSearchTexts: typeof en = {
     'tour/kept': '多数派, 奇数个节点',
     'tour-2/append': '日志一致性, 一致性检查',
     'tour-2/on-majority': '图 8',
+    'tour-3/no-answer': '客户端没收到回复, 又发一遍, 重发请求, 重试',
     'tour-3/timeouts': '选举超时',
+    'tour-3/grows': '日志太大, 日志越来越大, 磁盘放不下, 磁盘满了, 磁盘空间不够',
+    'tour-3/swap': '给集群加一台机器, 加节点, 去掉一台机器',
   },
   chapters: {
     'two-phase-commit': '三阶段提交',
@@ -122,8 +125,8 @@ export const siteSearchTexts: typeof en = {
     },
     learn: {
       title: '目录',
-      text: '课程的各个小节，以及你读过哪些。',
-      also: '我的进度, 进度, 继续学习',
+      text: '课程的各个小节、你读过哪些，以及学习记录的备份。',
+      also: '我的进度, 进度, 继续学习, 备份, 导出进度',
     },
     teach: {
       title: '用来教学',
