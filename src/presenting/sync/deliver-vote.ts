@@ -1,5 +1,4 @@
 import type { PollBallot } from './class-messages';
-import { postWithin } from './long-polling';
 
 /** How long the first request may take. Each later one gets that much longer, in case the network is only slow. */
 const VOTE_TIMEOUT_MS = 5000;
@@ -27,7 +26,8 @@ export function deliverVote(address: string, vote: Vote, { onDelivered, onReject
   let timeout = 0;
   const send = async () => {
     timeout = Math.min(timeout + VOTE_TIMEOUT_MS, MAX_VOTE_TIMEOUT_MS);
-    const response = await postWithin(timeout, address, vote).catch(() => null);
+    const request = { method: 'POST', body: JSON.stringify(vote), signal: AbortSignal.timeout(timeout) };
+    const response = await fetch(address, request).catch(() => null);
     if (response?.ok) onDelivered();
     else if (isWanted) {
       if (response?.status === 409) onRejected?.();

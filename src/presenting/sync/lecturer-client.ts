@@ -6,7 +6,7 @@ import { useSyncExternalStore } from 'react';
 import { loadText, storeText } from '../../store/browser-storage';
 import { CLASS_KEY as KEY } from '../../store/stored-keys';
 import type { PhoneDisplayState, ServerToLecturerMessage, SittingChange } from './class-messages';
-import { postWithin, type Subscription } from './long-polling';
+import type { Subscription } from './long-polling';
 import { subscribeAcrossTabs } from './shared-subscription';
 
 /** The latest state from the server. */
@@ -15,6 +15,7 @@ export interface LecturerState extends ServerToLecturerMessage {
   readonly outage: 'away' | 'gone' | 'redisAway' | 'redisFull' | null;
 }
 
+/** A request can hang for minutes on a bad network. */
 const SEND_TIMEOUT_MS = 10_000;
 
 let state: LecturerState | null = null;
@@ -70,8 +71,10 @@ async function textOf(request: Promise<Response>): Promise<string> {
 }
 
 /** Sends a command to the class. Resolves to null if there's no class, and rejects if the request fails. */
-const command = async (what: string, value: unknown): Promise<string | null> =>
-  connection && state && textOf(postWithin(SEND_TIMEOUT_MS, addressOf(connection.key, what), value));
+async function command(what: string, value: unknown): Promise<string | null> {
+  const request = { method: 'POST', body: JSON.stringify(value), signal: AbortSignal.timeout(SEND_TIMEOUT_MS) };
+  return connection && state && textOf(fetch(addressOf(connection.key, what), request));
+}
 
 export const sendPhoneDisplayState = (steering: PhoneDisplayState): Promise<unknown> => command('steer', steering);
 

@@ -29,14 +29,6 @@ export interface Subscription {
   close(): void;
 }
 
-/** Posts JSON. Rejects after `timeoutMs`, because a request can hang for minutes on a bad network. */
-export function postWithin(timeoutMs: number, address: string, value: unknown): Promise<Response> {
-  const request = new AbortController();
-  const timer = setTimeout(() => request.abort(), timeoutMs);
-  const init = { method: 'POST', body: JSON.stringify(value), signal: request.signal };
-  return fetch(address, init).finally(() => clearTimeout(timer));
-}
-
 export function subscribeToState<Message>(
   address: string,
   onMessage: (message: Message) => void,

@@ -79,6 +79,13 @@ test.each([0, 404, 409, 502, 503])(
 );
 
 test('an answer whose request hangs is sent again', async () => {
+  // Fake timers don't reach the platform's own timer.
+  const timeout = vi.spyOn(AbortSignal, 'timeout').mockImplementation((ms) => {
+    const request = new AbortController();
+    setTimeout(() => request.abort(), ms);
+    return request.signal;
+  });
+  onTestFinished(() => timeout.mockRestore());
   status = -1;
   const tab = await openTab();
   await act(async () => tab.phone.answer([[2]]));
