@@ -1,10 +1,10 @@
 /** The texts that surround a puzzle's board. */
 import type { ServerAction } from '../../../engine/scenario-text';
-import { commonPhrases } from '../core/common-phrases';
+import { anyOf, commonPhrases } from '../core/common-phrases';
 import { moveTexts } from './moves';
 import { unwinnableTexts } from './unwinnable';
 
-const { list, number, capital } = commonPhrases;
+const { number, capital } = commonPhrases;
 
 const moves = (count: number): string => `${number(count)} ${count === 1 ? 'move' : 'moves'}`;
 
@@ -20,7 +20,7 @@ export const boardTexts = {
     [
       'Drag from one server to another to send a message.',
       canWrite && 'Press + to send a write.',
-      actions.length > 0 && `Tap a server to ${list(actions.map((action) => TAPS[action])).replace(' and ', ' or ')}.`,
+      actions.length > 0 && `Tap a server to ${anyOf(actions.map((action) => TAPS[action]))}.`,
     ]
       .filter(Boolean)
       .join(' '),

@@ -6,8 +6,14 @@ const NUMBERS = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'e
 /** A server's name, such as "S3". */
 const server = serverName;
 
-const list = (items: readonly string[]): string =>
-  items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')}, and ${items[items.length - 1]}`;
+// The locale is fixed, so that a picture reads the same for every reader.
+const AND = new Intl.ListFormat('en-US');
+const OR = new Intl.ListFormat('en-US', { type: 'disjunction' });
+
+const list = (items: readonly string[]): string => AND.format(items);
+
+/** Joins alternatives with "or". */
+export const anyOf = (items: readonly string[]): string => OR.format(items);
 
 const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 

@@ -10,7 +10,7 @@ import { serverName as server } from '../../server-display-names';
 import { commonPhrases } from './common-phrases';
 import { stageDescriptionTexts } from './stage-description';
 
-const { servers } = commonPhrases;
+const { list, servers } = commonPhrases;
 
 const granted = ({ votes }: VoteTallyRow): number => votes.filter((vote) => vote === 'granted').length;
 
@@ -127,10 +127,10 @@ function reason(evidence: DecisionEvidence, asker: number | null): string {
       return `already voted for ${server(evidence.candidate)} in term ${evidence.term}`;
     case 'count': {
       const { rows, terms, of } = evidence;
-      const shares = rows.map((row) => `${granted(row)} of ${row.voters.length}`).join(' and ');
+      const shares = list(rows.map((row) => `${granted(row)} of ${row.voters.length}`));
       if (terms !== undefined) return `${shares}, but term ${terms.entry} ≠ ${terms.leader}`;
       if (rows.every((row) => granted(row) >= row.majority)) return `${shares} ${COUNTED[of]}`;
-      return `${shares}, needs ${rows.map(({ majority }) => majority).join(' and ')}`;
+      return `${shares}, needs ${list(rows.map(({ majority }) => String(majority)))}`;
     }
     case 'committed':
       return `${other}’s commitIndex is ${evidence.index}`;
@@ -205,7 +205,7 @@ export const decisionCardTexts = {
     `Both counted ${ids.length > 1 ? `votes from ${servers(ids)}` : `${servers(ids)}’s vote`}`,
   broken: (property: string): string => BROKEN[property] ?? 'A safety property is violated',
   brokenEntry: (ids: readonly number[], index: number): string =>
-    `${ids.length > 1 ? 'compare' : 'at'} index ${index} on ${ids.map(server).join(' and ')}`,
+    `${ids.length > 1 ? 'compare' : 'at'} index ${index} on ${servers(ids)}`,
   clock: (milliseconds: number): string => `at ${milliseconds} ms`,
   timeLeft: (milliseconds: number): string =>
     milliseconds < 2000 ? `${milliseconds} ms` : `${(milliseconds / 1000).toFixed(1)} s`,

@@ -73,7 +73,7 @@ const stage = {
   describe: (id: number, state: string, term: number | null, rest: readonly string[]): string =>
     [server(id), state.toLowerCase(), term !== null && `term ${term}`, ...rest].filter(Boolean).join(', '),
   /** What a state machine contains. The word "stores" is reserved for logs. */
-  holds: (values: readonly string[]): string => `value: ${values.join(' and ') || 'none'}`,
+  holds: (values: readonly string[]): string => `value: ${commonPhrases.list(values) || 'none'}`,
   partition: (sides: readonly (readonly number[])[]): string =>
     `The network is partitioned: ${sides.map(commonPhrases.servers).join('; ')}.`,
   sites: {

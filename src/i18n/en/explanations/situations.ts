@@ -231,7 +231,7 @@ function acrossSites(
       ? `${home} has a majority by itself.`
       : `The acknowledgment that made a majority came from within ${home}.`;
   const copy = `${['second', 'third', 'fourth', 'fifth'][majority - 2] ?? 'last'} copy had to come from ${last}.`;
-  if (lost.length > 0) return `With ${lost.join(' and ')} ${areLostDown ? 'down' : 'out of reach'}, the ${copy}`;
+  if (lost.length > 0) return `With ${list(lost)} ${areLostDown ? 'down' : 'out of reach'}, the ${copy}`;
   const needs = `${server(leader)} needs ${outside === 1 ? 'one copy' : `${commonPhrases.number(outside)} copies`} outside ${home}`;
   return isNearest ? `${needs}, and ${last} is nearest.` : `${needs}, and the ${copy}`;
 }

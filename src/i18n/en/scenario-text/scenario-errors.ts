@@ -7,9 +7,9 @@ import type {
   VoteObstacle,
 } from '../../../engine/scenario-text';
 import type { Absence, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
+import { commonPhrases } from '../core/common-phrases';
 
-export const listOf = (items: readonly string[]): string =>
-  items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')}, and ${items.at(-1)}`;
+export const listOf = commonPhrases.list;
 
 const LIMITS: Readonly<Record<ScenarioLimit, (most: string) => string>> = {
   characters: (most) =>
