@@ -156,7 +156,7 @@ export function viewOfStep(step: Step, steps: readonly Step[]): StageView {
   };
   if (view.without?.includes('logs') && !room.parts.includes('logs')) return view;
   const last = scene.reduce((latest, other) => (other.time > latest.time ? other : latest), step);
-  const hidesNoops = view.look === 'chapter' && scene.every(({ picture }) => picture?.without?.includes('indexes'));
+  const hidesNoops = scene.every(({ picture }) => picture?.without?.includes('indexes'));
   const entries =
     lengths.get(last) ?? longestLogUntil(groupOf(last), last.time, hidesNoops ? lengthWithoutNoops : undefined);
   lengths.set(last, entries);

@@ -15,6 +15,8 @@ import type { PlayRequest } from './play-request';
 export interface StepPicture extends Omit<StageView, 'subject' | 'entries' | 'playedFrom' | 'room'> {
   /** Whether the step hides parts explicitly, in which case an embed must not add the logs or values back. */
   readonly isChosen?: boolean;
+  /** Whether `without` also lists whatever the caption isn't about, which a reader who takes over needs back. */
+  readonly hidesIdleParts?: boolean;
 }
 
 export interface StepQuestion {

@@ -6,6 +6,7 @@ import { TOURS } from '../../content/tours/catalog';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import type { RuleId } from '../../engine/raft';
 import { type AnyProtocolTypes, type AnyRun, isServerToServerPacket, SECOND } from '../../engine/sim';
+import { lookOf } from '../../picture/stage/looks';
 import { recentHistory } from '../../picture/stage/scene/recent-history';
 import type { StagePart } from '../../picture/stage/stage-view';
 import { SILENCE, type Step, type StepPicture } from '../../steps/step';
@@ -124,7 +125,7 @@ export function outcomeSteps(posed: PosedChallenge, { run: played, from, until }
   const picture = pictureOf(posed);
   const run = drawnRun(played, picture);
   const { decidedAt, play, rule, tally, parts, untold } = posed.situation;
-  const counts = needsCounts(posed) || picture.look === 'voteExercise' || RULES_THAT_COUNT.includes(rule);
+  const counts = needsCounts(posed) || lookOf(picture).showsVotes || RULES_THAT_COUNT.includes(rule);
   const hidden: StagePart[] = counts && tally === undefined ? [] : ['tallies'];
   // Without a tally, the reader counts the votes from the servers' labels.
   const look = tally === null && parts.some(({ id }) => id === 'votes') ? 'voteExercise' : picture.look;

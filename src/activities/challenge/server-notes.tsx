@@ -1,9 +1,11 @@
 /** The notes that a challenge shows beside its servers: a timer's time left, a round-trip time, or what a server did. */
+
 import type { ChallengeInstance, ChallengeServerAnnotation } from '../../content/challenges';
 import { MILLISECOND } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame } from '../../engine/trace/frame-types';
 import { type ChallengeListTexts, formatInstant, useTexts } from '../../i18n';
+import { lookOf } from '../../picture/stage/looks';
 import type { Step } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 
@@ -20,7 +22,7 @@ export function serverNotesAt(
 
 /** In a question about votes, marks each server that has restarted, and names its vote if the restart erased it. */
 export function restartNotes(question: Step, contents: ChallengeListTexts): readonly (string | null)[] | undefined {
-  if (question.picture?.look !== 'voteExercise') return undefined;
+  if (!lookOf(question.picture ?? {}).showsVotes) return undefined;
   const trace = traceOfStep(question);
   return frameAt(trace, question.time).servers.map(({ id, status, votedFor }) => {
     const crash = question.run.actions.findLast(

@@ -34,6 +34,7 @@ export function pictureOfChapterStep(chapter: Chapter, { step, act }: LocatedSte
     arrangement: isRows ? 'rows' : 'ring',
     focus: step.focus,
     isChosen: hasLogs && (!showsAll || step.without !== undefined),
+    hidesIdleParts: !showsAll,
     look: showsAll ? 'plain' : 'chapter',
     keepsHues: true,
     pointers: pointersOf(step.about) ?? (stage === 'next' ? 'both' : stage === 'rejections' ? stage : undefined),

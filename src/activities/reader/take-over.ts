@@ -24,7 +24,7 @@ const requestsUntil = ({ actions }: AnyRun, time = Number.POSITIVE_INFINITY) =>
 /** The parts of a step's picture that can stay hidden when the reader takes it over. */
 export function hideableParts({ picture, run }: Step): readonly StagePart[] {
   const hidden = picture?.without ?? [];
-  if (picture?.look !== 'chapter') return hidden;
+  if (!picture?.hidesIdleParts) return hidden;
   // A chapter's tasks rely on values, tallies, and indexes, so the logs stay hidden only where it chose a ring over rows.
   const choseRing = picture.arrangement === 'ring' && pictureOfRun(run).arrangement === 'rows';
   return hidden.filter((part) => part === 'logs' && choseRing);

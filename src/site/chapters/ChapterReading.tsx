@@ -6,7 +6,7 @@ import { titleOfPart } from '../../store/texts/part-title';
 import { Button, Icon } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { linkItem } from '../shell/site-menu';
-import { ChapterPicture, ChapterWords, knowsRoles, StepSource } from './chapter-parts';
+import { ChapterPicture, ChapterWords, FrozenChapterWords, knowsRoles, StepSource } from './chapter-parts';
 import { ExerciseMenu } from './lazy-ending';
 import { ReadingFrame } from './ReadingFrame';
 import { ReturnLink } from './ReturnLink';
@@ -40,7 +40,7 @@ export function ChapterReading({ isExcerpt, ...props }: ReadingProps & { readonl
       mayTakeOver={mayTakeOver}
       footnote={source}
       picture={<ChapterPicture player={player} onOpen={takeOver} />}
-      Words={ChapterWords}
+      Words={story.replacement === undefined ? ChapterWords : FrozenChapterWords}
     >
       {isLost && index === 0 && <p role="status">{words.pages.story.noSuchStep}</p>}
       {basics && (

@@ -37,16 +37,23 @@ function Figure(props: Pick<ChapterPictureProps, 'onOpen'> & { readonly step: St
   );
 }
 
+interface ChapterWordsProps {
+  readonly sentence: Sentence;
+  readonly step: Step;
+  /** Where to look for terms: in the bold spans, or in the plain text. */
+  readonly termsIn?: 'term' | 'text';
+}
+
 /**
- * A term in bold opens its definition, and pointing at a server's name highlights that server on the stage. Frozen
- * chapters have no bold, so all of their terms open. The glossary is Raft's, so none opens beside another protocol.
+ * A term in bold opens its definition, and pointing at a server's name highlights that server on the stage. The
+ * glossary is Raft's, so no term opens beside another protocol.
  */
-export function ChapterWords({ sentence, step }: { readonly sentence: Sentence; readonly step: Step }) {
+export function ChapterWords({ sentence, step, termsIn = 'term' }: ChapterWordsProps) {
   const parts = sentence.spans.flatMap(({ text, bold }): readonly (CaptionPart | { type: 'term'; text: string })[] =>
     bold ? [{ type: 'term', text }] : splitCaption(text),
   );
   const isRaft = showsStage(step) && protocolKitOf(step.run).hasRoles;
-  const opening = isRaft && (step.picture?.look === 'chapter' ? 'term' : 'text');
+  const opening = isRaft && termsIn;
   const marked = useGlossaryTerms(parts.map(({ type, text }) => (type === opening ? text : '')));
   const wordsAt = (i: number) => (parts[i].type === opening ? marked[i] : parts[i].text || null);
   return parts.map((part, i) => (
@@ -59,6 +66,9 @@ export function ChapterWords({ sentence, step }: { readonly sentence: Sentence; 
     </Fragment>
   ));
 }
+
+/** Frozen chapters have no bold, so all of their terms open. */
+export const FrozenChapterWords = (props: ChapterWordsProps) => <ChapterWords {...props} termsIn="text" />;
 
 /** In a tour, only the terms in bold open their definition. */
 export const TourWords = ({ sentence }: { readonly sentence: Sentence }) => (

@@ -4,6 +4,7 @@ import { hiddenAfterTakeOver, hideableParts } from '../../activities/reader/take
 import { isTour } from '../../content/tours/catalog';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useLocalizedResource, useTexts } from '../../i18n';
+import { lookOf } from '../../picture/stage/looks';
 import type { StagePart, StageView } from '../../picture/stage/stage-view';
 import { type Step, type Story, stepsWithWord, stepToTakeOver } from '../../steps/step';
 import { pictureOfRun, viewOfStep } from '../../steps/step-stage';
@@ -82,7 +83,7 @@ function viewToTakeOver(steps: readonly Step[], step: Step): StageView {
   return {
     ...view,
     arrangement,
-    look: view.look === 'chapter' ? 'takenChapter' : 'pane',
+    look: lookOf(view).isQuiet ? 'takenChapter' : 'pane',
     subject: undefined,
     focus: null,
     notice: undefined,

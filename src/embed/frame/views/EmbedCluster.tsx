@@ -51,7 +51,7 @@ export function useEmbedView(height = Infinity): LiveStageProps['view'] {
   const viewAt = (step?: Step): Partial<StageView> => {
     const picture = step?.picture ?? usual;
     const without =
-      step && (picture.words || picture.look === 'chapter') && !isUntouched
+      step && (picture.words || picture.hidesIdleParts) && !isUntouched
         ? hiddenAfterTakeOver(step, run)
         : (picture.without ?? []).filter((part) => picture.isChosen || (part !== 'logs' && part !== 'values'));
     const shown = hasLogs
