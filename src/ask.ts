@@ -151,11 +151,18 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   const told = { notes, ...(scene.end > 0 && { happened: happeningsOf(run, at) }) };
   const about = typeof step === 'number' ? texts.about.step(step) : texts.about.end;
   // Without answers about the starting table, the final logs are what the reader came for.
-  if (at > tableAt && (step !== undefined || typeof typed === 'string'))
-    return judgeRun(run, at, typeof typed === 'string' ? null : typed, { about, ...told }, texts);
+  if (at > tableAt && (step !== undefined || typeof typed === 'string')) {
+    const later = { about, ...told, notes: [...notes, ...assumedAtStart(scene.table, run, texts)] };
+    return judgeRun(run, at, typeof typed === 'string' ? null : typed, later, texts);
+  }
   if (step !== undefined) return judge(typed, { about, ...told }, texts);
   const story = () => (scene.hasImpossibleStart ? null : possibilityOfStory(run, at, null));
   return judge(typed, { about: at > tableAt ? texts.about.start : texts.about.table, ...told }, texts, story);
+}
+
+function assumedAtStart(table: LogTable | null, run: Run, texts: Texts): string[] {
+  const assumed = table ? assumedTermsOf(table, run.config.options.off.length > 0) : [];
+  return assumed.length === 0 ? [] : [texts.assumedAtStart(assumed)];
 }
 
 /** Notes about what the answers ignore. */
@@ -173,6 +180,7 @@ function askRun(text: string, texts: Texts): AskReport {
   const run = runOfRaftGroup(read.value.run, 1) as Run;
   const time = read.value.time ?? 0;
   checkBudget(run, time);
-  const told = { about: texts.about.instant, notes: [], happened: happeningsOf(run, time) };
-  return judgeRun(run, time, startingTableOf(run), told, texts);
+  const start = startingTableOf(run);
+  const notes = run.text === undefined ? [] : assumedAtStart(start, run, texts);
+  return judgeRun(run, time, start, { about: texts.about.instant, notes, happened: happeningsOf(run, time) }, texts);
 }

@@ -4,6 +4,7 @@ import { type DrawOptions, SEQUENCE_TEXTS } from '../draw';
 import { hasImpossibleStart } from '../engine/log-questions/impossible-start';
 import { loadAllProtocols, protocolKitOf } from '../engine/protocols/kit-registry';
 import { type Lesson, lessonOfRun } from '../engine/scenario-text';
+import { upgradedTextOf } from '../engine/scenario-text/tables/print-table';
 import { timeInName } from '../engine/share/link-time-format';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
 import { type AnyRun, MILLISECOND, type Microseconds, type Run, runOfRaftGroup, SECOND } from '../engine/sim';
@@ -56,7 +57,7 @@ export async function readRunToDraw(
   const asked = lengthMs * MILLISECOND || read.time || timeInName(name);
   const time = asked || (run.actions.at(-1)?.at ?? 0) + SECOND;
   const lesson = asked ? null : lessonOfRun(run);
-  const source = link.has('example') ? run.text : lesson?.text;
+  const source = link.has('example') || lesson ? upgradedTextOf(run) : undefined;
   const { groups = 1 } = run.config;
   if (groups === 1) return { run, time, lesson, source };
   const group = Number(link.get('g') ?? 1);

@@ -1,5 +1,7 @@
 /** Makes a sequence diagram of a lesson's steps, with their captions. */
+
 import { compileLesson, lessonOfRun } from '../engine/scenario-text';
+import { upgradedTextOf } from '../engine/scenario-text/tables/print-table';
 import type { AnyRun } from '../engine/sim';
 import type { SequenceTexts } from '../i18n';
 import { planSequence, sequenceAt, sequenceRange } from '../picture/sequence/build-sequence';
@@ -81,8 +83,9 @@ function withoutIdleClient(sequence: Sequence): Sequence {
 
 /** The captions of the scenario that a run was compiled from, as far as the run still follows it. */
 export function storyOfRun(run: AnyRun): SequenceStory | undefined {
-  if (run.text === undefined) return undefined;
-  const compiled = compileLesson(run.text);
+  const text = upgradedTextOf(run);
+  if (text === undefined) return undefined;
+  const compiled = compileLesson(text);
   const lesson = lessonOfRun(run) ?? (compiled.ok ? compiled.value : null);
   if (lesson === null) return undefined;
   const steps = stepsOfFigure(lesson);

@@ -1,10 +1,12 @@
 /** "What if?" on a slide. The instructor makes a move, or edits a log in a scenario, and the slide shows the result. */
+
 import { useMemo, useState } from 'react';
 import { withoutUsualTerms } from '../activities/editor/table-edits';
 import { useLogAnswers } from '../activities/editor/useLogAnswers';
 import { useTableEditor } from '../activities/editor/useTableEditor';
 import { candidatesOf, tableOfFrame } from '../engine/log-questions';
 import { compileScenario, type LogTable, parseLesson } from '../engine/scenario-text';
+import { upgradedTextOf } from '../engine/scenario-text/tables/print-table';
 import { frameAt } from '../engine/trace/frame-at';
 import type { Frame } from '../engine/trace/frame-types';
 import { ANSWER_TEXTS, EDITOR_TEXTS, useTexts } from '../i18n';
@@ -27,7 +29,7 @@ function usePausedTable(): LogTable | null {
   return useMemo(() => {
     const table = time === null ? '' : tableOfFrame(frameAt(trace, time));
     if (typeof table === 'string') return null;
-    const typed = time === 0 ? parseLesson(run.text ?? '') : null;
+    const typed = time === 0 ? parseLesson(upgradedTextOf(run) ?? '') : null;
     return typed?.ok && typed.value.scenes.length === 1 ? typed.value.scenes[0].table : withoutUsualTerms(table);
   }, [run, trace, time]);
 }

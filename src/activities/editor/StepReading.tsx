@@ -2,6 +2,7 @@
 import './step-reading.css';
 import { useMemo } from 'react';
 import { STEP_IDS } from '../../content/step-ids';
+import { assumedTermsOf } from '../../engine/log-questions';
 import { stepEffectsOf } from '../../engine/log-questions/step-effects';
 import { type Lesson, notesOfLesson } from '../../engine/scenario-text';
 import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
@@ -18,6 +19,7 @@ export function StepReading({ step: { scene, line, time } }: { readonly step: Te
   const from = isSetup ? scene.tableAt : (written?.from ?? time);
   const effects = useMemo(() => stepEffectsOf(scene, from, time), [scene, from, time]);
   if (scene.end === scene.tableAt && scene.steps.length === 0) return null;
+  const assumed = assumedTermsOf(scene.table, scene.run.config.options.off.length > 0);
   const omitted = effects.length - 2 * SHOWN_AT_EACH_END;
   const said =
     omitted > 1
@@ -27,6 +29,7 @@ export function StepReading({ step: { scene, line, time } }: { readonly step: Te
     <div className="step-reading">
       <b>{isSetup ? texts.setupTitle : texts.title}</b>
       <p>{said || (from === time ? texts.noActions : texts.noEffects)}</p>
+      {assumed.length > 0 && <p className="quiet">{texts.assumedAtStart(assumed)}</p>}
       <p className="quiet">{texts.captionFirst}</p>
     </div>
   );

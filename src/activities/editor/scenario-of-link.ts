@@ -1,6 +1,8 @@
 /** Turns a link to the sandbox into a scenario. */
+
 import { loadScenario } from '../../content/load-scenario';
 import { detectProtocol } from '../../engine/protocols/detect-protocol';
+import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
 import { parseLinkTime } from '../../engine/share/link-time-format';
 import { runFromText } from '../../engine/share/parse-run-text';
 import { SECOND } from '../../engine/sim';
@@ -23,6 +25,7 @@ export async function scenarioOfLink(fields: string, texts: DraftTexts): Promise
   const read = runFromText(`#${fields}`);
   if (!read.ok) return null;
   const { run, time } = read.value;
-  if (run.text !== undefined && parseRoute(fields)?.page !== 'play') return { ok: true, text: run.text, warning: null };
+  const text = upgradedTextOf(run);
+  if (text !== undefined && parseRoute(fields)?.page !== 'play') return { ok: true, text, warning: null };
   return scenarioOfRun(run, time || (run.actions.at(-1)?.at ?? 0) + SECOND, texts);
 }

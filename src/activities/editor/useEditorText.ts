@@ -1,7 +1,9 @@
 /** Holds the editor's text, which is loaded from the URL or from this device and is then saved to both. */
+
 import { useEffect, useState } from 'react';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Lesson } from '../../engine/scenario-text';
+import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { withoutNoteLines } from '../../engine/share/note-lines';
@@ -43,7 +45,7 @@ export interface EditorText {
 
 function textIn({ text, run }: EditorLink): string | null {
   const decoded = run === null ? null : decodeAnyRun(run);
-  return (decoded?.ok ? decoded.value.text : text) ?? null;
+  return (decoded?.ok ? upgradedTextOf(decoded.value) : text) ?? null;
 }
 
 /** The saved text that the history entry points to. After a quick reload, it may be newer than the URL. */

@@ -1,6 +1,6 @@
 /** Turns a table's terms, leaders, and commits into constraints for the history search. */
 import type { LogTable } from '../scenario-text/scenario-types';
-import { termsOf } from '../scenario-text/tables/assumed-terms';
+import { highestTermOf, termsOf } from '../scenario-text/tables/assumed-terms';
 import type { Search } from './answer-types';
 import { holdersOf } from './contradictions';
 import type { HistoryBounds, HistorySearch, Round } from './history-search';
@@ -31,7 +31,11 @@ export function* firstHistory(
 /** The alternative sets of constraints under which the table's claims can hold, starting with the earliest terms. */
 export function boundsOf(table: LogTable, tree: LogTree, claims: readonly Claim[]): HistoryBounds[] {
   const { rows } = table;
-  const terms = termsOf(table);
+  // A follower's assumed term mustn't rule out a history, so it may be as high as any in the table.
+  const terms = termsOf(table).map((assumed, i) => {
+    const { term, leader, candidate } = rows[i];
+    return term !== undefined || leader || candidate ? assumed : Math.max(assumed, highestTermOf(table));
+  });
   const highest = Math.max(...terms);
   const isBound = claims.includes('terms') && rows.some((row) => row.term !== undefined || row.votedFor !== undefined);
   // Each election after the last entry's term settles at least one server's log, so only a few later terms need to be

@@ -1,5 +1,6 @@
 /** Three questions about a table of logs: can it happen, who can win the next election, and which entries are safe? */
 import { type LogTable, termsOf } from '../scenario-text';
+import { withLeadersInSharedTerm } from '../scenario-text/tables/assumed-terms';
 import { groupBy } from '../utils';
 import type { AssumedTerm, LogAnswers, Search } from './answer-types';
 import { candidatesOf } from './candidates';
@@ -23,8 +24,8 @@ export function* answerLogQuestions(table: LogTable): Search<LogAnswers> {
 }
 
 /** The terms that are assumed where the table gives none. Term 0 is not listed. */
-export function assumedTermsOf(table: LogTable): AssumedTerm[] {
-  const terms = termsOf(table);
+export function assumedTermsOf(table: LogTable, hasRuleOff = false): AssumedTerm[] {
+  const terms = termsOf(hasRuleOff ? withLeadersInSharedTerm(table) : table);
   const open = table.rows.flatMap(({ name, term, leader, candidate }, i) => {
     const role = leader ? 'leader' : candidate ? 'candidate' : 'follower';
     return term === undefined && terms[i] > 0 ? ({ name, role, term: terms[i] } as const) : [];

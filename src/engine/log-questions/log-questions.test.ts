@@ -186,7 +186,7 @@ describe('assumed terms', () => {
     ['1 1, leader / 1 1 1 / 1', '2 2 2'],
     ['2 2 2, leader / 2 3 / 2 3', '2 3 3'],
     ['1 1, leader / 1 2, leader / 1', '1 2 2'],
-    ['1, leader / 1, term 5 / 1', '5 5 5'],
+    ['1, leader / 1, term 5 / 1', '1 5 1'],
     ['1, candidate / 1 / 1', '2 1 1'],
   ])('%j: %s', (text, terms) => expect(termsOf(tableOf(text)).join(' ')).toBe(terms));
 

@@ -27,5 +27,5 @@ export { LESSON_LABELS, type LessonLabel, STAGE_LABELS, WORD_PLACEHOLDER } from 
 export { CLAUSE_EXAMPLES, LESSON_EXAMPLES, LINE_EXAMPLES, type LineExample } from './syntax/line-examples';
 export { RULE_NAMES } from './syntax/rule-names';
 export { highestTermOf, termsOf } from './tables/assumed-terms';
-export { printTable, withTable } from './tables/print-table';
+export { printTable, upgradedTextOf, withTable } from './tables/print-table';
 export { initialStatesOf } from './tables/table';

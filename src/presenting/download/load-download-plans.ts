@@ -1,4 +1,5 @@
 import { compileLesson, type Lesson } from '../../engine/scenario-text';
+import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
 import { stepsOfFigure } from '../../figure/figure-content';
 import { type Language, loadTexts } from '../../i18n';
 import { loadPageLinks } from '../../store/loading/preload-for-address';
@@ -15,7 +16,8 @@ export async function loadDownloadPlans(language: Language, address: string) {
   const loaded = place && (await loadLecturePlan(place, texts, links));
   if (place === null || loaded === null) throw new Error('There is no such lecture.');
   const plan = await printablePlanOf(loaded.plan, language);
-  const text = place.source.type === 'own' ? plan.steps.find(({ run }) => run.text !== undefined)?.run.text : undefined;
+  const written = place.source.type === 'own' ? plan.steps.find(({ run }) => run.text !== undefined) : undefined;
+  const text = written && upgradedTextOf(written.run);
   const compiled = text === undefined ? null : compileLesson(text);
   /** Null unless the lecture is a lesson that an author wrote. */
   const lesson = compiled?.ok ? compiled.value : null;

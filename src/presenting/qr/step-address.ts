@@ -1,5 +1,5 @@
 import { encodeAnyRun } from '../../engine/protocols/run-link';
-import { compileLesson } from '../../engine/scenario-text';
+import { compileLesson, upgradedTextOf } from '../../engine/scenario-text';
 import { joinExcerpts } from '../../engine/scenario-text/excerpt';
 import { stepLineOf } from '../../engine/scenario-text/syntax/line-kinds';
 import { forAudience } from '../../engine/share/for-audience';
@@ -19,7 +19,7 @@ const OF_THE_PART = ['opening', 'rule', 'exercise'];
 export function readerAddressOf({ origin, run }: Pick<SlideStep, 'origin' | 'run'>, most: number): string | null {
   if (origin === undefined) return null;
   if (origin.story !== null) return chapterAddress({ chapter: origin.story, stepId: origin.stepId });
-  const whole = compileLesson(forAudience(run).text ?? '');
+  const whole = compileLesson(upgradedTextOf(forAudience(run)) ?? '');
   if (!whole.ok) return null;
   const { text, title, scenes } = whole.value;
   const address = (first: (typeof scenes)[0], stepId: string) => {

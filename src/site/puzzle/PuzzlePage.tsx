@@ -1,4 +1,5 @@
 /** A puzzle's page. The URL holds the moves, so any game can be shared as a link. */
+
 import { useEffect, useMemo, useState } from 'react';
 import { Board } from '../../activities/board/Board';
 import { builtInPuzzle } from '../../activities/board/load-puzzle';
@@ -10,6 +11,7 @@ import { useRulePath } from '../../activities/progress/useRulePath';
 import { useWayOn } from '../../activities/progress/useWayOn';
 import { nextPuzzleOf, PUZZLES } from '../../content/puzzles';
 import { formatMoves, movesOfGame, type Puzzle, parseMoves, puzzleOfText } from '../../engine/board';
+import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
 import { decodeRun } from '../../engine/share/run-link';
 import { hashText } from '../../engine/utils';
 import { BOARD_TEXTS, PUZZLE_TEXTS, useTexts } from '../../i18n';
@@ -29,7 +31,7 @@ export function PuzzlePage({ link }: { readonly link: PuzzleLink }) {
   const puzzle = useMemo(() => {
     if (link.run === undefined) return builtInPuzzle(link.puzzle, texts, language);
     const run = decodeRun(link.run);
-    return run.ok ? puzzleOfText(run.value.text ?? '', language) : null;
+    return run.ok ? puzzleOfText(upgradedTextOf(run.value) ?? '', language) : null;
   }, [link, texts, language]);
   // Switching languages keeps the current game, but opening a different link starts a new one.
   const [played, setPlayed] = useState({ link, opened: 0, moves: link.moves ?? '' });

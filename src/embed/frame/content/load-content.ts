@@ -42,8 +42,9 @@ async function withBookmarkSteps(content: EmbedContent): Promise<EmbedContent> {
     import('../views/EmbedBookmarkCaption'),
   ]);
   const lessons = run.bookmarks ? null : await import('../../../activities/chapter/typed-lesson');
-  if (what.story === null && lessons?.isPuzzleRun(run))
-    return (await import('./load-challenge')).withPuzzle(content, { puzzle: 'own', run: what.run }, run.text);
+  const puzzle = what.story === null ? lessons?.puzzleTextOf(run) : undefined;
+  if (puzzle !== undefined)
+    return (await import('./load-challenge')).withPuzzle(content, { puzzle: 'own', run: what.run }, puzzle);
   const story = lessons?.storyOfRun(run) ?? null;
   if (story !== null && (what.story === 'own' || needsReader(story))) {
     const [{ withStory }, { encodeRun }] = await Promise.all([import('./load-story'), importLinkCodec()]);

@@ -35,7 +35,8 @@ import type {
 import { subjectOf } from '../syntax/sentences';
 import { normalize } from '../syntax/typography';
 import { withSites } from '../syntax/words';
-import { highestTermOf } from '../tables/assumed-terms';
+import { withLeadersInSharedTerm, withOlderTerms } from '../tables/assumed-terms';
+import { upgradedTextOf } from '../tables/print-table';
 import { initialStatesOf } from '../tables/table';
 import { InstructionRunner, startsFromSending } from './carry-out';
 import { refuseMissingRoundTrips } from './carry-out-timing';
@@ -129,7 +130,8 @@ function compilersOf({ compiler, config }: Run): readonly CompilerVersion[] {
 export function sceneWithout(rule: RuleSwitch, run: Run): { run: Run; typedUntil: Microseconds } | null {
   // Compiler 7 spent a few microseconds on laying out sites, so its runs have other times than a newer one's.
   const version = run.compiler === undefined && run.config.sites ? 7 : COMPILER_VERSIONS[0];
-  const lesson = version === 7 ? attempt(() => lessonOf(run.text ?? '', version)) : compileLesson(run.text ?? '');
+  const text = upgradedTextOf(run) ?? '';
+  const lesson = version === 7 ? attempt(() => lessonOf(text, version)) : compileLesson(text);
   if (!lesson.ok) return null;
   const partings = lesson.value.scenes.map(({ run: { config, actions } }) => {
     if (String(config.initial?.map(({ log }) => log)) !== String(run.config.initial?.map(({ log }) => log))) return 0;
@@ -161,7 +163,9 @@ function lessonOf(typed: string, requested: CompilerVersion): Lesson {
   // same.
   const version = requested >= 5 && hasPuzzle(lesson) ? 3 : requested;
   let events = 0;
-  const scenes = lesson.scenes.map((scene) =>
+  const asRead = (scene: ParsedScenario) =>
+    requested >= 9 ? scene : { ...scene, table: withOlderTerms(scene.table, scene.options.off.length > 0) };
+  const scenes = lesson.scenes.map(asRead).map((scene) =>
     withTurns(scene, (steps) => {
       const recorder = new RunRecorder(
         { ...runOf(scene, version), text: lesson.text, compiler: requested },
@@ -368,10 +372,7 @@ function runOf(scene: ParsedScenario, version: CompilerVersion): Run {
   const { rows, firstIndex } = table;
   // A single server gets two spare hosts, in its own site if it has one.
   const servers = rows.length === 1 ? RUN_LIMITS.serversLeast : rows.length;
-  // With a rule off, any server could have won the highest term, so a leader defaults to that term.
-  const term = highestTermOf(table);
-  const given = options.off.length === 0 ? rows : rows.map((row) => (row.leader ? { term, ...row } : row));
-  const states = initialStatesOf({ firstIndex, rows: given }).map((state, i) =>
+  const states = initialStatesOf(options.off.length === 0 ? table : withLeadersInSharedTerm(table)).map((state, i) =>
     stateWithout(version >= 4 ? options.off : [], state, rows[i].votedFor === undefined && state.votedFor !== i + 1),
   );
   const usual = defaultRunConfig(servers);

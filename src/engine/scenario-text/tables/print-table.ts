@@ -1,8 +1,10 @@
 /** Prints a table in scenario syntax. */
+import type { AnyRun } from '../../sim';
 import { linesOf, parseLesson } from '../parse/parse-lesson';
 import type { LogTable, TableRow } from '../scenario-types';
 import { type Spelling, spellingOf } from '../syntax/line-spelling';
 import { printCommand, splitOutsideQuotes } from '../syntax/words';
+import { withOlderTerms } from './assumed-terms';
 
 export function printTable({ firstIndex, rows }: LogTable, spelling = spellingOf('en')): string {
   const names = rows.map(({ name }) => name);
@@ -47,4 +49,14 @@ export function withTable(text: string, table: LogTable, scene = 0): string | nu
     return [i + 1 === tableLines[0] ? printTable(table) : '', comments].filter(Boolean);
   };
   return linesOf(text).flatMap(replaced).join('\n');
+}
+
+/** A run's text, with any terms typed in that the newest compiler would assume differently from the run's own. */
+export function upgradedTextOf({ text, compiler = 0 }: AnyRun): string | undefined {
+  if (text === undefined || compiler >= 9) return text;
+  const parsed = parseLesson(text);
+  return (parsed.ok ? parsed.value.scenes : []).reduce((upgraded, { table, options }, i) => {
+    const older = withOlderTerms(table, options.off.length > 0);
+    return older === table ? upgraded : (withTable(upgraded, older, i) ?? upgraded);
+  }, text);
 }

@@ -131,14 +131,16 @@ const notApplicable: Readonly<Record<NotApplicable, string>> = {
     'These logs are too long to analyze. The limit is 100 entries after their common prefix, with terms up to 9,999.',
 };
 
-function assumed(all: readonly AssumedTerm[]): string {
+function listAssumed(all: readonly AssumedTerm[]): string {
   const parts = all.map(({ servers, role, term }) => {
     const verb = { leader: 'is the leader of', candidate: 'is a candidate in', follower: 'is in' }[role];
     const plural = { leader: 'are leaders of', candidate: 'are candidates in', follower: 'are in' }[role];
     return `${listOf(servers)} ${servers.length > 1 ? plural : verb} term ${term}`;
   });
-  return `Assumed: ${parts.join('; ')}.`;
+  return parts.join('; ');
 }
+
+export const assumedAtStart = (all: readonly AssumedTerm[]): string => `Assumed at the start: ${listAssumed(all)}.`;
 
 export function happening(event: Deed): string {
   switch (event.what) {
@@ -222,7 +224,8 @@ export const answerTexts = {
   impossibleRow: (why: string) => `No. ${why}`,
   cutsIgnored: 'The network is partitioned. These answers assume that it heals first.',
   wipesIgnored: 'A disk was wiped. These answers assume that disks never lose data, as Raft does.',
-  assumed,
+  assumed: (all: readonly AssumedTerm[]) => `Assumed: ${listAssumed(all)}.`,
+  assumedAtStart,
   happened: { title: 'What happened', columns: ['ms', 'who', 'what', 'term'], what: happening },
   questions: {
     possible: 'Can this happen?',

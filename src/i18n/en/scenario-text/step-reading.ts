@@ -1,6 +1,6 @@
 /** Tells authors what the lines of a step did. */
 import type { StepEffect } from '../../../engine/log-questions/step-effects';
-import { happening } from './answers';
+import { assumedAtStart, happening } from './answers';
 import { listOf } from './scenario-errors';
 
 function effect(one: StepEffect): string {
@@ -39,5 +39,6 @@ export const stepReadingTexts = {
   omitted: (count: number) => `(${count} more events)`,
   noActions: 'Nothing, because there are no actions here.',
   noEffects: 'No role, vote, log, or connection changes yet.',
+  assumedAtStart,
   captionFirst: 'Put each caption (a line that starts with “>”) before the actions it describes.',
 };

@@ -1,4 +1,4 @@
-import type { EntryId, Future, Impossibility } from '../../../engine/log-questions';
+import type { AssumedTerm, EntryId, Future, Impossibility } from '../../../engine/log-questions';
 import type { Deed } from '../../../engine/log-questions/happenings';
 import type { answerTexts as english } from '../../en/scenario-text/answers';
 import { propertyNames } from '../core/property-names';
@@ -47,6 +47,17 @@ function impossibility(reason: Impossibility): string {
 
 const wins = ({ leader, isIndirect }: Future) =>
   isIndirect ? `先写入或复制一些条目，再由 ${leader} 当选` : ` ${leader} 当选`;
+
+function listAssumed(all: readonly AssumedTerm[]): string {
+  const parts = all.map(({ servers, role, term }) =>
+    role === 'follower'
+      ? `${listOf(servers)} 在任期 ${term}`
+      : `${listOf(servers)} 是任期 ${term} 的${role === 'leader' ? '领导者' : '候选人'}`,
+  );
+  return parts.join('；');
+}
+
+export const assumedAtStart = (all: readonly AssumedTerm[]): string => `假定开始时：${listAssumed(all)}。`;
 
 export function happening(event: Deed): string {
   switch (event.what) {
@@ -125,14 +136,8 @@ export const answerTexts: typeof english = {
   impossibleRow: (why) => `不可能。${why}`,
   cutsIgnored: '网络现在是断开的。下面的回答假定它已经恢复。',
   wipesIgnored: '有磁盘被清空过。下面的回答和 Raft 一样，假定磁盘上的数据不会丢。',
-  assumed(all) {
-    const parts = all.map(({ servers, role, term }) =>
-      role === 'follower'
-        ? `${listOf(servers)} 在任期 ${term}`
-        : `${listOf(servers)} 是任期 ${term} 的${role === 'leader' ? '领导者' : '候选人'}`,
-    );
-    return `这里假定：${parts.join('；')}。`;
-  },
+  assumed: (all) => `这里假定：${listAssumed(all)}。`,
+  assumedAtStart,
   happened: {
     title: '发生了什么',
     columns: ['毫秒', '节点', '事件', '任期'],

@@ -1,6 +1,6 @@
 import type { StepEffect } from '../../../engine/log-questions/step-effects';
 import type { stepReadingTexts as english } from '../../en/scenario-text/step-reading';
-import { happening } from './answers';
+import { assumedAtStart, happening } from './answers';
 import { listOf } from './scenario-errors';
 
 function effect(one: StepEffect): string {
@@ -38,5 +38,6 @@ export const stepReadingTexts: typeof english = {
   omitted: (count) => `（此处省略 ${count} 个事件）`,
   noActions: '这里没有动作，所以什么也没发生。',
   noEffects: '角色、选票、日志和连接暂时都没有变化。',
+  assumedAtStart,
   captionFirst: '每句说明（以“>”开头的行）要写在它所描述的动作之前。',
 };
