@@ -1,4 +1,5 @@
 /** Times the main click or keystroke of each feature, at a usual size and at ten times that. Part of `npm run bench`. */
+import { readFileSync } from 'node:fs';
 import type { Browser, Locator, Page } from '@playwright/test';
 import { max, median, range, sum } from 'd3';
 import { createLecture, encodeLecture, type Lecture, lectureToJson } from '../src/engine/share/lecture-file';
@@ -145,8 +146,12 @@ const VISITS: readonly (readonly [(size: number) => string, Record<string, Input
   ],
   [(size) => `${busyLink(size)}&compare=noElectionRestriction`, { writeInComparison: click(button(en.move.write())) }],
   [
-    (size) => editorAddress(scenarioOf(10 * size)),
-    { typeInScenario: after((page) => page.locator('.cm-line').nth(2).click(), press('x')) },
+    // Fifty steps, and the second tour.
+    (size) => editorAddress(size === 1 ? scenarioOf(50) : readFileSync('src/content/tours/tour-2.en.raft', 'utf8')),
+    {
+      typeInScenario: after((page) => page.locator('.cm-line', { hasText: /^>/ }).first().click(), press('x')),
+      moveInScenario: click(button(en.move.partition)),
+    },
   ],
   [(size) => `#lecture=named&steps=${encodeLecture(lectureOf(size))}`, { nextSlide: press('PageDown') }],
   [

@@ -59,7 +59,9 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   const isPhone = usePageLayout().form === 'narrow';
   const mayLoseWork = useMayLoseWork();
   const settled = useSettled(draft.text, TYPING_PAUSE_MS);
-  const text = useDeferredValue(draft.isTyped && draft.text.length > LONG_TEXT ? settled : draft.text);
+  const deferred = useDeferredValue(draft.text.length > LONG_TEXT ? settled : draft.text);
+  // Typing shows in the text at once, but a move has nothing to show until its picture is ready.
+  const text = draft.isTyped ? deferred : draft.text;
   const { preview, isCurrent, error, fault } = usePreview(text);
   const { steps, lesson } = preview;
   // `cursor` is the line that the picture should show, and `goal` is the line that the editor should jump to.
