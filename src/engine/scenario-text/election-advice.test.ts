@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioErrorTexts } from '../../i18n/en/scenario-text/scenario-errors';
+import { scenarioErrorTexts as chinese } from '../../i18n/zh/scenario-text/scenario-errors';
 import { runsOf } from '../../testing/seeded-sample';
 import { compileScenario } from '.';
 
@@ -43,4 +44,50 @@ test.each([
 ])('the advice for %j is %s', (text, advice) => {
   const result = compileScenario(text);
   expect(!result.ok && scenarioErrorTexts.error(result.error)).toMatch(advice);
+});
+
+test.each([
+  ['servers 2\nelect S2\ncrash S2\nS1 sends heartbeats', /Add “restart S2” and “elect S1” before/],
+  ['S1: 1\nS2: 1 2\nS3: 1 2\nS1 sends heartbeats', /do this\. S1 can’t win an election here\. S2 and S3 vote no[^“]*$/],
+  ['S1: 1\nS2: 1\nS3: 1\nS1 sends heartbeats', /“elect S1”.*“, leader”/],
+  ['S1: 1, leader\nS2: 1\nS3: 1\ncrash S1\ncopy S1 to S2', /Add “restart S1” and “elect S1” before/],
+  ['servers 3\nelect S1\ncrash S2\nwrite x=1, only to S3, until S2 hears', /S2 is down\. Change or remove/],
+  ['servers 3\nelect S1\ncrash S2 S3\nadd S4', /Let a write reach a majority/],
+])('the advice for %j was tried', (text, advice) => {
+  const result = compileScenario(text);
+  expect(!result.ok && scenarioErrorTexts.error(result.error)).toMatch(advice);
+});
+
+test('the lines that an error says to add make its line work, in both languages', async () => {
+  const anyOf = (...forms: string[]) =>
+    fc
+      .tuple(fc.constantFrom(...forms), fc.shuffledSubarray(['S1', 'S2', 'S3'], { minLength: 2 }))
+      .map(([form, [one, other]]) => form.replaceAll('@', one).replace('%', other));
+  const before = anyOf('crash @', 'pause @', 'isolate @', 'cut @', 'elect @', 'write at @, only to %', '@ times out');
+  const last = anyOf(
+    '@ sends heartbeats',
+    'copy @ to %',
+    '@ asks % for its vote',
+    'write at @, until % hears',
+    'add S4',
+  );
+  let advised = 0;
+  const property = fc.property(fc.array(before, { maxLength: 6 }), last, (lines, line) => {
+    const story = lines.reduce(
+      (text, one) => (compileScenario(`${text}\n${one}`).ok ? `${text}\n${one}` : text),
+      'servers 3',
+    );
+    const result = compileScenario(`${story}\n${line}`);
+    if (result.ok) return;
+    const messages = [scenarioErrorTexts.error(result.error), chinese.error(result.error)];
+    for (const message of messages) {
+      const advice = /[Aa]dd (“.*”) before this line|(?:之前加上|先写)(“.*”)/.exec(message)?.[0];
+      if (advice === undefined) continue;
+      advised++;
+      const added = [...advice.matchAll(/“([^”]+)”/g)].map(([, one]) => one);
+      expect(compileScenario([story, ...added, line].join('\n')).ok, `${story}\n${line}\n${message}`).toBe(true);
+    }
+  });
+  await fc.assert(property, { numRuns: runsOf(300) });
+  expect(advised).toBeGreaterThan(50);
 });

@@ -1,7 +1,7 @@
 /** Finds likely mistakes in a lesson. The lesson still plays, so they are reported as notes, not as errors. */
 import { closestSpelling } from '../spelling-suggestions';
 import { arithmeticNotesIn } from './compile/arithmetic-notes';
-import { decisionNotesIn } from './compile/compile-scenario';
+import { notesOfReplay } from './compile/compile-scenario';
 import { harmlessOptionsIn } from './compile/harmless-options';
 import { endlessElections, lateCaptions } from './compile/story-notes';
 import { notesOfScene } from './compile/unsynced-disks';
@@ -61,7 +61,8 @@ function unknownPlace(place: string, chapters: StepIds): Omit<ReadingNote, 'line
  * The notes for all scenes, in line order. Add a new check here if it can be made after compiling, so that figures
  * don't load it. The engine doesn't know the chapters, so the caller passes them in.
  */
-export function notesOfLesson({ scenes, text, word }: Lesson, chapters: StepIds): ReadingNote[] {
+export function notesOfLesson(lesson: Lesson, chapters: StepIds): ReadingNote[] {
+  const { scenes, text, word } = lesson;
   const unknown = scenes
     .flatMap(({ steps }) => steps)
     .flatMap(({ chapter, line, detailLines }): ReadingNote[] => {
@@ -71,7 +72,7 @@ export function notesOfLesson({ scenes, text, word }: Lesson, chapters: StepIds)
   const ofScenes = readLesson(text).scenes.flatMap((scene, i) => [
     ...notesOfScene(scenes[i]),
     ...arithmeticNotesIn(scene, linesOfScene(scene)),
-    ...decisionNotesIn(scene),
+    ...notesOfReplay(lesson, i),
     ...lateCaptions(scene),
     ...endlessElections(linesOfScene(scene), scenes[i]),
     ...harmlessOptionsIn(scenes[i]),

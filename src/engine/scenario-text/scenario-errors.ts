@@ -45,6 +45,20 @@ export interface Absence {
   readonly servers: readonly string[];
 }
 
+/** A line to add before one that fails. It ends an absence, or makes a server win, run, write, or get a request. */
+export interface Remedy {
+  readonly type: Absence['type'] | 'elect' | 'stand' | 'write' | 'deliver';
+  readonly servers: readonly string[];
+}
+
+/** What to suggest instead of a problem's usual remedy, which was tried and wasn't enough. */
+export interface Advice {
+  /** The lines that do work, or none. */
+  readonly remedies: readonly Remedy[];
+  /** The problem that the attempt ran into, if it's a different one. */
+  readonly setback?: ScenarioProblem;
+}
+
 /** Things that authors ask for but the scenario language can't express. */
 export type UnsayableTopic = 'backup' | 'corruption' | 'fullDisk' | 'learner' | 'groups' | 'load';
 
@@ -54,7 +68,9 @@ export type ScenarioProblem =
   /** With `isWrongLine`, the line tries to bring the servers back, but from a different state. */
   | (Absence & { readonly isWrongLine?: true })
   | { readonly type: 'serverCount' | 'siteCount'; readonly count: number }
-  | { readonly type: 'siteName' | 'siteIsServer' | 'siteTwice' | 'emptySite' | 'siteNotServer'; readonly site: string }
+  /** `part` is the character or word that the name can't have. */
+  | { readonly type: 'siteName'; readonly site: string; readonly part: string }
+  | { readonly type: 'siteIsServer' | 'siteTwice' | 'emptySite' | 'siteNotServer'; readonly site: string }
   | { readonly type: 'twoSites'; readonly server: string; readonly site: string; readonly other: string }
   | { readonly type: 'noSite'; readonly server: string }
   | { readonly type: 'addToSite'; readonly server: string; readonly site: string }
@@ -194,7 +210,7 @@ export type ScenarioProblem =
   | { readonly type: 'neverCommits'; readonly index: LogIndex };
 
 /** `line` is 1-based. */
-export type ScenarioError = ScenarioProblem & { readonly line: number };
+export type ScenarioError = ScenarioProblem & { readonly advice?: Advice; readonly line: number };
 
 /** Whether the row's syntax is valid, but its state is impossible in Raft. That answers "Can this happen?". */
 export const isImpossibleRow = ({ type }: ScenarioProblem): boolean =>

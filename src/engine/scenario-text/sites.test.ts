@@ -282,6 +282,7 @@ const FAR = `${THREE_SITES}round trip Cork San Jose 10 ms\nround trip San Jose P
 
 test.each([
   [`${FAR}elect S1`, { type: 'shortTimeouts', line: 7, text: '280' }],
+  [`${FAR}round trip Cork San Jose 20 ms`, { type: 'shortTimeouts', line: 7, text: '280' }],
   ['servers 3\ndelay 100 ms', { type: 'shortTimeouts', line: 2, text: '200' }],
   [`${FAR}选举超时 1000 毫秒`, { type: 'sameTimeouts', line: 8, hint: '1000-2000' }],
 ])('the author of %j is warned about endless elections, until they take the advice', (text, note) => {
@@ -314,4 +315,36 @@ test('links, files, buttons, and screen readers keep the sites', () => {
     'Site Ohio has S3 and S4. A round trip to Virginia takes 12 ms. A round trip to Oregon takes 50 ms.',
   );
   expect(said).not.toContain('Slow');
+});
+
+test.each(['Washington, D.C.', '2', '2 West', 'N. Virginia', 'The Dalles', '华盛顿，特区'])(
+  'a site named %s works wherever Ohio does',
+  (name) => {
+    const lines = [
+      'priority Ohio 0',
+      'focus Ohio',
+      'write x=1, only to Ohio',
+      'hold Ohio to Oregon',
+      'cut Virginia | Ohio',
+      'heal',
+      'add S6 to Ohio',
+      'Ohio crashes',
+      'Ohio 重启',
+      'wipe Ohio',
+    ];
+    const text = `${LED}${lines.join('\n')}`;
+    const [named, usual] = [text.replaceAll('Ohio', name), text].map(compiled);
+    expect([named.run.actions, named.view]).toEqual([usual.run.actions, usual.view]);
+    expect(decodeRun(encodeRun(named.run))).toEqual({ ok: true, value: named.run });
+  },
+);
+
+test.each([
+  ['Trinidad and Tobago', 'and'],
+  ['AT&T', '&'],
+  ['nobody', 'nobody'],
+])('the name %s is refused because of “%s”', (name, part) => {
+  expect(compileScenario(LAYOUT.replaceAll('Ohio', name))).toMatchObject({
+    error: { type: 'siteName', line: 3, part },
+  });
 });

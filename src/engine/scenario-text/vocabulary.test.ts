@@ -114,11 +114,6 @@ test('a clock keeps its speed when it is set ahead', () => {
   expect(simulateRaftRun(run, end).hosts[1]).toMatchObject({ clockRate: 1_500_000, clockOffset: 5000 });
 });
 
-test('a request that no leader takes gets a note', () => {
-  expect(sceneOf('servers 3\nwrite at S1').notes).toMatchObject([{ type: 'knowsNoLeader', line: 2 }]);
-  expect(sceneOf(`${LED}write at S2`).notes).toEqual([]);
-});
-
 describe('two servers', () => {
   const text = 'servers 2\nelect S1\ncrash S2\nwrite x←1 at S1';
 

@@ -1,6 +1,6 @@
 /** The sites of a new cluster, as the reader is typing them. */
 import { range, sum } from 'd3';
-import { isSiteName, siteNamed } from '../../engine/scenario-text/syntax/site-names';
+import { faultInSiteName, siteNamed } from '../../engine/scenario-text/syntax/site-names';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { exactly, MILLISECOND, meanOf, pairsOf, roundTripBetween } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
@@ -66,7 +66,7 @@ export function readSiteRows(
   const problems = sites.flatMap(({ name }, i) => {
     const isTaken = /^S[1-9]$/i.test(name) || siteNamed(sites.slice(0, i), name) !== undefined;
     if (name === '') return words.unnamed(i + 1);
-    return isSiteName(name) && !isTaken && name.length <= RUN_LIMITS.siteName
+    return faultInSiteName(name) === undefined && !isTaken && name.length <= RUN_LIMITS.siteName
       ? []
       : words.nameFault(name, RUN_LIMITS.siteName);
   });

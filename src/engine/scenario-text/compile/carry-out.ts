@@ -76,7 +76,6 @@ export class InstructionRunner {
     if (instruction.type === 'delay') recorder.isRetimed = true;
     else if ('lost' in instruction || ['elect', 'copy'].includes(instruction.type)) recorder.isRetimed = false;
     this.exchanges.beginLine(instruction);
-    if (instruction.type === 'request') this.noteRefusal(instruction);
     if ('lost' in instruction) {
       this.exchanges.carryOut(instruction);
       return;
@@ -253,15 +252,5 @@ export class InstructionRunner {
     if (crashed) recorder.unanswered = recorder.unanswered.filter((one) => one.client !== client);
     recorder.act({ type, client });
     if (crashed) recorder.settle({});
-  }
-
-  /**
-   * Adds a note if a request goes to a server that knows of no leader, because the author may have forgotten to elect
-   * one.
-   */
-  private noteRefusal({ server }: InstructionOf<'request'>): void {
-    const id = this.servers.id(server);
-    if (this.servers.host(id).status !== 'up' || this.servers.leads(id) || this.servers.takerOf(id) !== id) return;
-    this.notes.push({ type: 'knowsNoLeader', text: this.servers.name(id) });
   }
 }

@@ -40,7 +40,9 @@ import { upgradedTextOf } from '../tables/print-table';
 import { initialStatesOf } from '../tables/table';
 import { InstructionRunner, startsFromSending } from './carry-out';
 import { refuseMissingRoundTrips } from './carry-out-timing';
+import { withCheckedAdvice } from './checked-advice';
 import { DecisionNotes } from './decision-notes';
+import { IdleLines } from './idle-lines';
 import { judgeOption } from './judge-turn';
 import { COMPILER_VERSIONS, type CompilerVersion, RunRecorder } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
@@ -72,6 +74,8 @@ export function compileLesson(text: string): ScenarioResult<Lesson> {
   for (const version of /fsync/i.test(text) ? ([6, 5] as const) : [])
     if (!released.ok) released = attempt(() => lessonOf(text, version));
   if (released.ok) return released;
+  if (!result.ok && result.error.type !== 'unknownLine')
+    return { ...result, error: withCheckedAdvice(result.error, text, compile) };
   const { line = 0, hint = null } = result.ok || result.error.type !== 'unknownLine' ? {} : result.error;
   if (hint === null || !/^(?:(?:crash and )?restart|resume|rejoin|add|加入) |重启$|重新联网$/.test(hint)) return result;
   // The parser doesn't know what state a server is in, so try its suggestion for bringing one back.
@@ -146,22 +150,38 @@ export function sceneWithout(rule: RuleSwitch, run: Run): { run: Run; typedUntil
   return partial.ok ? { run: partial.value, typedUntil } : null;
 }
 
-/** Plays a scene again to find its misplaced decisions. */
-export function decisionNotesIn(scene: ParsedScenario): readonly ReadingNote[] {
-  if (!linesOfScene(scene).some(({ instruction }) => instruction.type === 'decide')) return [];
-  const recorder = new RunRecorder(runOf(scene, COMPILER_VERSIONS[0]), 0);
+/** Plays a lesson's scene again to find its misplaced decisions and the lines that have no effect. */
+export function notesOfReplay(lesson: Lesson, at: number): readonly ReadingNote[] {
+  const { table, run } = lesson.scenes[at];
+  const scene = { ...readLesson(lesson.text).scenes[at], table };
+  const version = versionFor(lesson, COMPILER_VERSIONS.find((one) => one === run.compiler) ?? COMPILER_VERSIONS[0]);
+  const recorder = new RunRecorder(runOf(scene, version), 0, version);
+  const decisions = new DecisionNotes(recorder, scene.names);
+  const idle = new IdleLines(recorder, scene.names);
   const played = attempt(() =>
-    compileScene(scene, scene.steps, recorder, false, new DecisionNotes(recorder, scene.names)),
+    compileScene(scene, scene.steps, recorder, lesson.hasTricks, (lines, i, carryOut) =>
+      idle.watch(lines[i], () => decisions.watch(lines, i, carryOut)),
+    ),
   );
-  return played.ok ? played.value.notes.filter(({ type }) => type === 'neverDecided' || type === 'decidedLate') : [];
+  if (!played.ok) return [];
+  return [
+    ...decisions.notesAt(played.value.run, played.value.end, goesOn(scene)),
+    ...idle.notesAtEnd(goesOn(scene) || lesson.hasTricks === true),
+  ];
 }
+
+/** A game's link stores only its moves, so puzzles use a pinned compiler version to keep their starting state the same. */
+const versionFor = (lesson: Lesson | Lesson<ParsedScenario>, requested: CompilerVersion): CompilerVersion =>
+  requested >= 5 && hasPuzzle(lesson) ? 3 : requested;
+
+/** Whether the reader can keep playing after these steps. */
+const goesOn = ({ buttons, figure, steps }: ParsedScenario): boolean =>
+  buttons.length > 0 || figure.sandbox || figure.play === 'live' || steps.some(({ goal }) => goal);
 
 function lessonOf(typed: string, requested: CompilerVersion): Lesson {
   // Links are UTF-8, which cannot encode a lone surrogate.
   const lesson = readLesson(typed.replace(/\p{Surrogate}/gu, '\ufffd'));
-  // A game's link stores only its moves, so puzzles use a pinned compiler version to keep their starting state the
-  // same.
-  const version = requested >= 5 && hasPuzzle(lesson) ? 3 : requested;
+  const version = versionFor(lesson, requested);
   let events = 0;
   const asRead = (scene: ParsedScenario) =>
     requested >= 9 ? scene : { ...scene, table: withOlderTerms(scene.table, scene.options.off.length > 0) };
@@ -220,7 +240,7 @@ function compileScene(
   parsedSteps: readonly ParsedStep[],
   recorder: RunRecorder,
   hasTricks = false,
-  decisions?: DecisionNotes,
+  watch?: (lines: readonly NumberedInstruction[], at: number, carryOut: () => void) => void,
 ): CompiledScenario {
   const { line, title, table, names, timing, setup, buttons, figure } = scene;
   refuseMissingRoundTrips(scene, linesOfScene(scene), recorder.version);
@@ -238,7 +258,7 @@ function compileScene(
       recorder.joins = false;
       atLine(line, () => {
         const carryOut = () => runner.disks.watch(line, instruction, later, () => runner.carryOut(instruction));
-        if (decisions) decisions.watch(lines, i, carryOut);
+        if (watch) watch(lines, i, carryOut);
         else carryOut();
         if (recorder.isLegacy || !startsFromSending(later, isExact)) runner.exchanges.goHalfWay();
       });
@@ -281,14 +301,13 @@ function compileScene(
     return { ...step, subject, sentSince, view: runner.resolve(step.view) };
   });
   const { unaskedLosses, now: end } = recorder;
-  const isInteractive = buttons.length > 0 || figure.sandbox || figure.play === 'live';
-  const goesOn = isInteractive || parsedSteps.some(({ goal }) => goal);
   const lastLine = [...setup, ...linesOfSteps(parsedSteps)].at(-1);
-  if (!goesOn) notes.push(...unsettledEnding(lastLine, new ScenarioServers(recorder, names)));
+  if (!goesOn({ ...scene, steps: parsedSteps }))
+    notes.push(...unsettledEnding(lastLine, new ScenarioServers(recorder, names)));
   recorder.joins = false;
   recorder.awaitHeartbeats();
   const run = withSitesInConfig(recorder.finish());
-  notes.push(...(decisions?.notesAt(run, end, goesOn) ?? []), ...runner.disks.notes);
+  notes.push(...runner.disks.notes);
   // If `until sent` took no time, the step still stops with the messages in flight, before the next line acts.
   const instants = stops.map(({ now, halfWay }) => {
     if (halfWay === null) return now;

@@ -78,6 +78,8 @@ export class RunRecorder {
   isLayingOut = false;
   /** Whether a delay has changed since the last message, in which case the author may want a server to time out. */
   isRetimed = false;
+  /** Is told of each transition, except those of a fork. */
+  observer: ((transition: Transition) => void) | null = null;
   private run: Run;
   private readonly actions: RecordedAction[];
   /** The drops that are still to come, in order of time. */
@@ -107,6 +109,7 @@ export class RunRecorder {
       cluster: cloneRaftCluster(this.cluster),
       run: { ...this.run, actions },
       actions,
+      observer: null,
       drops: [...this.drops],
       losses: new Map(this.losses),
       unanswered: [...this.unanswered],
@@ -266,6 +269,7 @@ export class RunRecorder {
         });
         this.drops.sort((a, b) => a.at - b.at);
       }
+      this.observer?.(transition);
       hasEnded ||= ends?.(transition) ?? false;
     });
     this.now = time;

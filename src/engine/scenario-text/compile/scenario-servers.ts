@@ -30,6 +30,10 @@ export class ScenarioServers {
     return other !== id && isLinkCut(this.recorder.cluster.network, id, other) ? 'cutOff' : null;
   }
 
+  isHeld(from: ServerId, to: ServerId): boolean {
+    return this.recorder.cluster.network.holds[directedLinkIndex(from, to)];
+  }
+
   /** Whether a partition, a cut, or a hold stops messages between two servers in either direction. */
   isBlockedBetween(one: ServerId, other: ServerId): boolean {
     const { groups, cuts, holds } = this.recorder.cluster.network;

@@ -23,7 +23,11 @@ export function unsettledEnding(last: NumberedInstruction | undefined, servers: 
   const stale = servers
     .named()
     .find(
-      ({ id }) => servers.leads(id) && servers.termOf(id) < servers.termOf(leader) && !servers.silenceOf(leader, id),
+      ({ id }) =>
+        servers.leads(id) &&
+        servers.termOf(id) < servers.termOf(leader) &&
+        !servers.silenceOf(leader, id) &&
+        !servers.isHeld(leader, id),
     );
   if (!stale || !['heal', 'rejoin', 'repair', 'resume'].includes(change)) return [];
   return [{ type: 'unsettled', line, text: servers.name(stale.id), hint: servers.name(leader) }];
@@ -31,9 +35,11 @@ export function unsettledEnding(last: NumberedInstruction | undefined, servers: 
 
 /** Warns if a scene ends with timeouts that can keep the servers from ever electing a leader. */
 export function endlessElections(lines: readonly NumberedInstruction[], { run, end }: CompiledScenario): ReadingNote[] {
-  const lastOf = (type: string) => lines.findLast(({ instruction }) => instruction.type === type);
-  const line = (lastOf('electionTimeout') ?? lastOf('delay'))?.line;
-  if (line === undefined) return [];
+  const timeout = lines.findLast(({ instruction }) => instruction.type === 'electionTimeout');
+  const delays = lines.flatMap(({ line, instruction }) =>
+    instruction.type === 'delay' ? { line, most: instruction.duration.max } : [],
+  );
+  if (timeout === undefined && delays.length === 0) return [];
   const taken = handOver(run, end);
   const { hosts, network, timing, electionTimeouts } = simulateRaftRun(taken.run, taken.time);
   const timeouts = hosts.map(
@@ -46,6 +52,7 @@ export function endlessElections(lines: readonly NumberedInstruction[], { run, e
   const [ms, better] = (isShort ? [min + max, 3 * (min + max)] : [least, least]).map((time) =>
     Math.ceil(time / MILLISECOND),
   );
+  const { line } = timeout ?? delays.findLast(({ most }) => most === max) ?? delays[delays.length - 1];
   return [{ type: isShort ? 'shortTimeouts' : 'sameTimeouts', line, text: `${ms}`, hint: `${better}-${2 * better}` }];
 }
 

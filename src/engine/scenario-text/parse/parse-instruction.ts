@@ -104,7 +104,7 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
   const time = isTimingLine(text) ? null : TIME_IN_LINE.exec(text);
   if (time && !/^wait/i.test(text)) refuseLine(line, { type: 'timeInLine', text: excerpt(`${time[1]} ${time[2]}`) });
   const read = attempt(() =>
-    isTimingLine(text)
+    isTimingLine(text) || /^priority \d/i.test(text)
       ? timingOf(text, names)
       : (decisionOf(text, names) ?? commandOf(text, names) ?? exchangeOf(text, names)),
   );

@@ -121,7 +121,7 @@ export class SceneReader {
 
   /** @param word the value of the `{word}` placeholder in rows and instructions */
   add(line: number, source: string, word: string | null): void {
-    const typed = withoutListMark(source);
+    const typed = this.beginsWithSite(source) ? source : withoutListMark(source);
     if (typed === '' || /^(?:\/\/|```|~~~)/.test(typed)) return;
     this.isEmpty = false;
     const { step } = this;
@@ -181,22 +181,24 @@ export class SceneReader {
       return;
     }
     const text = this.isRowThatIsDown(typed) || SITE_LINE.test(english) ? typed : english;
+    // `wipe 2` could be a row, but not once there are sites, which may have numbers for names.
+    const lettered = this.siteLines.length > 0 ? text.replace(/(?<=^\w+ )\d/, 'S$&') : text;
     const button = BUTTON.exec(typed);
     const figure = FIGURE_LINE.exec(text);
     if (button !== null) {
       this.buttons.push({ line, label: unquote(button[1]), text: button[2] });
     } else if (figure !== null) {
       this.figure = withFigureOptions(this.figure, figure[1]);
-    } else if (isTimingLine(text) && !this.hasBegun && this.steps.length === 0) {
+    } else if ([text, lettered].some(isTimingLine) && !this.hasBegun && this.steps.length === 0) {
       this.timing.push({ line, text: typed });
-    } else if (this.isAction(text) || (this.step !== this.steps.at(-1) && RULE_OFF.test(text))) {
+    } else if ([text, lettered].some(isInstruction) || (this.step !== this.steps.at(-1) && RULE_OFF.test(text))) {
       this.hasBegun = true;
       // What happens after a question or a goal is the next step, even without a sentence.
       const last = this.steps.at(-1);
       if (last?.options || last?.details.some((one) => stepLineOf(one.text)?.keyword === 'goal'))
         this.beginStep(line, '', null);
       (this.step?.lines ?? this.setup).push({ line, text: typed });
-    } else if (VIEW_LINE.test(text)) {
+    } else if (VIEW_LINE.test(lettered)) {
       (this.step?.views ?? this.views).push({ line, text });
     } else if (text !== '') {
       const [above] = this.tableLines.length === 0 ? this.setup : [];
@@ -208,9 +210,9 @@ export class SceneReader {
     }
   }
 
-  /** `wipe 2` could be a row, but not once there are sites, which may have numbers for names. */
-  private isAction(text: string): boolean {
-    return isInstruction(text) || (this.siteLines.length > 0 && isInstruction(text.replace(/(?<=^\w+ )\d/, 'S$&')));
+  /** A name such as “N. Virginia” starts like an item of a list. */
+  private beginsWithSite(line: string): boolean {
+    return this.siteLines.some(({ text }) => line.startsWith(`${SITE_LINE.exec(text)?.[1]} `));
   }
 
   /** A server may be named “site A” too, and its row is followed by a log instead of servers. */

@@ -3,7 +3,7 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import { exactly, halfOf, linksBetween, type Site, siteOf } from '../../sim';
 import { atLine, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { TimingInstruction } from '../scenario-types';
-import { isSiteName, siteKey, siteNamed } from '../syntax/site-names';
+import { faultInSiteName, siteKey, siteNamed } from '../syntax/site-names';
 import { findServer, namesIn, type ServerNames, serverNamed } from '../syntax/words';
 import type { SourceLine } from '../tables/table-layout';
 
@@ -17,7 +17,8 @@ export function parseSites(lines: readonly SourceLine[], names: readonly string[
       const [, typed, list] = SITE_LINE.exec(text) ?? [];
       const name = typed.normalize();
       withinLimit('siteName', name.length);
-      if (!isSiteName(name)) refuse({ type: 'siteName', site: excerpt(name) });
+      const part = faultInSiteName(name);
+      if (part !== undefined) refuse({ type: 'siteName', site: excerpt(name), part: excerpt(part) });
       if (findServer(names, name) !== null) refuse({ type: 'siteIsServer', site: name });
       if (siteNamed(sites, name)) refuse({ type: 'siteTwice', site: name });
       if (list === '') refuse({ type: 'emptySite', site: name });

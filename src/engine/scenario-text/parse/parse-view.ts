@@ -6,14 +6,15 @@ import { refuseLine } from '../syntax/unknown-lines';
 import { findServer, serverRefs } from '../syntax/words';
 import { ARRANGEMENTS, VIEW_MARKS, type ViewMark } from './figure-options';
 
-export const VIEW_LINE = /^(focus|show|hide|as) (?![:\d])(?:(?:on|a|the) (?=\S{2}))?(.+?)\.?$/i;
+export const VIEW_LINE = /^(?:focus|show|hide|as) [^:\d]/i;
+const VIEW_WORDS = /^(\w+) (?:(?:on|a|the) (?=\S{2}))?(.+?)\.?$/i;
 
 export const PLAIN_VIEW: ScenarioView<never> = { focus: null, hidden: [], shown: [], arrangement: null };
 
 type View = ScenarioView<ServerRef>;
 
 export function withViewLine(view: View, text: string, names: readonly string[]): View {
-  const [, word, rest] = VIEW_LINE.exec(text) ?? refuseLine(text);
+  const [, word, rest] = VIEW_WORDS.exec(text) ?? refuseLine(text);
   const verb = word.toLowerCase();
   if (verb === 'focus') return { ...view, focus: focusOf(rest, names) };
   if (verb === 'as') {

@@ -6,7 +6,8 @@ import type {
   ScenarioProblem,
   VoteObstacle,
 } from '../../../engine/scenario-text';
-import type { Absence, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
+import { englishLineOf } from '../../../engine/scenario-text/compile/remedy-lines';
+import type { Absence, Advice, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 import { commonPhrases } from '../core/common-phrases';
 
 export const listOf = commonPhrases.list;
@@ -61,23 +62,35 @@ export function describeObstacle(obstacle: VoteObstacle): string {
 }
 
 /** Why the servers are unavailable, and the scenario line that brings them back. */
-function explainAbsence({ type, servers }: Absence): { state: string; line: string } {
+function explainAbsence(absence: Absence): { state: string; line: string } {
+  const { type, servers } = absence;
   const [are, their] = servers.length > 1 ? ['are', 'their'] : ['is', 'its'];
-  const names = servers.join(' ');
-  const [state, line] = {
-    down: ['down', `restart ${names}`],
-    paused: ['paused', `resume ${names}`],
-    isolated: ['running but isolated', `rejoin ${names}`],
-    cutOff: [`running, but some of ${their} messages can’t get through`, 'heal'],
-    removed: ['running but not in the cluster', `add ${names}`],
+  const state = {
+    down: 'down',
+    paused: 'paused',
+    isolated: 'running but isolated',
+    cutOff: `running, but some of ${their} messages can’t get through`,
+    removed: 'running but not in the cluster',
   }[type];
-  return { state: `${listOf(servers)} ${are} ${state}.`, line };
+  return { state: `${listOf(servers)} ${are} ${state}.`, line: englishLineOf(absence) };
 }
 
-function describeAbsence(absence: Absence, isWrongLine = false): string {
+/** States a problem, followed by its usual advice unless that was tried and wasn't enough. */
+function advised(state: string, usual: string, advice: Advice | undefined): string {
+  if (advice === undefined) return `${state} ${usual}`;
+  const { remedies, setback } = advice;
+  if (remedies.length > 0)
+    return `${state} Add ${listOf(remedies.map((one) => `“${englishLineOf(one)}”`))} before this line.`;
+  if (setback === undefined) return `${state} Change or remove this line.`;
+  if (setback.type !== 'cannotWin') return `${state} There’s a second problem too. ${describeProblem(setback)}`;
+  return [state, `${setback.server} can’t win an election here.`, ...setback.obstacles.map(describeObstacle)].join(' ');
+}
+
+function describeAbsence(absence: Absence, isWrongLine = false, advice?: Advice): string {
   const { state, line } = explainAbsence(absence);
   const them = absence.servers.length > 1 ? 'them' : 'it';
-  return `${state} ${isWrongLine ? `To bring ${them} back, write “${line}”.` : `Add “${line}” before this line.`}`;
+  const usual = isWrongLine ? `To bring ${them} back, write “${line}”.` : `Add “${line}” before this line.`;
+  return advised(state, usual, advice);
 }
 
 function adviceToCandidate({ obstacles, absences }: ScenarioProblem & { type: 'cannotWin' }): string {
@@ -88,22 +101,29 @@ function adviceToCandidate({ obstacles, absences }: ScenarioProblem & { type: 'c
   return `To ask more servers, add ${listOf(absences.map((one) => `“${explainAbsence(one).line}”`))} before this line.`;
 }
 
-function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
+function describeNever(
+  { what, server, seconds, absence }: ScenarioProblem & { type: 'never' },
+  advice?: Advice,
+): string {
   const verb = { answers: 'answer', hears: 'receive anything', leads: 'become the leader', timesOut: 'time out' };
   if (what === 'sent') return 'This line doesn’t send any messages. Remove “until sent”.';
   if (what === 'clientHears')
     return 'The client never gets a response. Remove the “until” condition, or let the request reach a majority.';
   if (seconds !== null && server && absence && (what === 'leads' || what === 'timesOut')) {
     const { state, line } = explainAbsence(absence);
-    return `${state} Fixing that may not be enough for ${server} to ${verb[what]}, so replace the wait with two lines, “${line}” and “${what === 'leads' ? `elect ${server}` : `${server} times out`}”.`;
+    return advised(
+      state,
+      `Fixing that may not be enough for ${server} to ${verb[what]}, so replace the wait with two lines, “${line}” and “${what === 'leads' ? `elect ${server}` : `${server} times out`}”.`,
+      advice,
+    );
   }
   if (seconds !== null)
-    return `${server ? `${server} fails` : 'No server manages'} to ${verb[what]} within ${seconds} seconds. ${absence ? describeAbsence(absence) : 'Wait for a fixed time instead, as in “wait 1 s”.'}`;
+    return `${server ? `${server} fails` : 'No server manages'} to ${verb[what]} within ${seconds} seconds. ${absence ? describeAbsence(absence, false, advice) : 'Wait for a fixed time instead, as in “wait 1 s”.'}`;
   if (what === 'timesOut')
     return `Timers only run during a wait. Put “wait until ${server ?? 'somebody'} times out” on its own line.`;
   if (what === 'leads')
     return `${server ? `${server} doesn’t get` : 'No candidate gets'} a majority of the votes. Remove the “until” condition to see why.`;
-  return `No request reaches ${server ?? 'any server'}. ${absence ? describeAbsence(absence) : 'Remove the “until” condition.'}`;
+  return `No request reaches ${server ?? 'any server'}. ${absence ? describeAbsence(absence, false, advice) : 'Remove the “until” condition.'}`;
 }
 
 const describeWrapped = (text: string) =>
@@ -121,7 +141,8 @@ function describeUnknownLine({ text, hint, cause, forms = [] }: Extract<Scenario
   return `“${text}” isn’t recognized. ${syntax} If this is a caption, start the line with “>”.`;
 }
 
-function describeProblem(problem: ScenarioProblem): string {
+function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }): string {
+  const { advice } = problem;
   switch (problem.type) {
     case 'limit':
       return LIMITS[problem.limit](problem.most.toLocaleString('en'));
@@ -154,7 +175,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'noMessage':
       return `No message from ${problem.server} to ${problem.other} is in flight. Stop an earlier line while one is on its way, with “, until ${problem.server} hears” for a write or a reply, or “, until sent” for a timeout or a heartbeat.`;
     case 'notSentYet':
-      return `${problem.server} hasn’t received the request yet, so it has sent nothing to ${problem.other}. Add “go on until ${problem.server} hears” before this line.`;
+      return advised(
+        `${problem.server} hasn’t received the request yet, so it has sent nothing to ${problem.other}.`,
+        `Add “go on until ${problem.server} hears” before this line.`,
+        advice,
+      );
     case 'notCut':
       return `The link from ${problem.server} to ${problem.other} isn’t cut. Remove this line.`;
     case 'notHeld':
@@ -246,7 +271,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'siteCount':
       return `A cluster can have at most ${problem.count} sites.`;
     case 'siteName':
-      return `“${problem.site}” can’t be a site’s name. Use letters, digits, and spaces, and no word that means anything else in a scenario.`;
+      return `“${problem.site}” can’t be a site’s name, because “${problem.part}” would be misread in other lines. Use letters, digits, and spaces, and no word that means something else in a scenario.`;
     case 'siteIsServer':
       return `${problem.site} is already the name of a server. Give the site another name.`;
     case 'siteTwice':
@@ -282,13 +307,21 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notPaused':
       return `${problem.server} isn’t paused. Pause it first or remove this line.`;
     case 'notLeader':
-      return `${problem.server} isn’t the leader, and only a leader can do this. Add “elect ${problem.server}” before this line, or add “, leader” to its row if it should start as the leader.`;
+      return advised(
+        `${problem.server} isn’t the leader, and only a leader can do this.`,
+        `Add “elect ${problem.server}” before this line, or add “, leader” to its row if it should start as the leader.`,
+        advice,
+      );
     case 'otherLeads':
-      return `Only a leader can do this, and the leader is now ${problem.other}. Name that server instead, or add “elect ${problem.server}” before this line.`;
+      return advised(
+        `Only a leader can do this, and the leader is now ${problem.other}.`,
+        `Name that server instead, or add “elect ${problem.server}” before this line.`,
+        advice,
+      );
     case 'leaderHasNoTimeout':
       return `${problem.server} is the leader, so it has no election timer. Let a follower time out instead.`;
     case 'never':
-      return describeNever(problem);
+      return describeNever(problem, advice);
     case 'otherWins':
       return `${problem.other} won the election and stays the leader, so ${problem.server} never takes over. To accept any leader, write “wait until somebody leads”. To choose the winner, use an “elect” line, which also says if that server can’t win.`;
     case 'heartbeats':
@@ -302,7 +335,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'nothingUnderWay':
       return 'No messages are in flight. To let timers run, write “wait 300 ms”.';
     case 'notStanding':
-      return `${problem.server} is a follower at this point, and only a candidate can ask for a vote. To start an election that stays open, add “${problem.server} times out, only to nobody” before this line.`;
+      return advised(
+        `${problem.server} is a follower at this point, and only a candidate can ask for a vote.`,
+        `To start an election that stays open, add “${problem.server} times out, only to nobody” before this line.`,
+        advice,
+      );
     case 'needsPreVotes':
       return `${problem.server} isn’t a candidate, and with pre-vote it can’t become one on its own. To ask for votes one at a time, turn pre-vote off.`;
     case 'wonAlready':
@@ -310,7 +347,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notCandidate':
       return `${problem.server} can’t be a candidate in this state. A candidate has voted for itself, isn’t the leader, and is in a later term than its last entry.`;
     case 'notAdded':
-      return `${problem.server} isn’t in the cluster yet. Put “add ${problem.server}” before this line.`;
+      return advised(
+        `${problem.server} isn’t in the cluster yet.`,
+        `Put “add ${problem.server}” before this line.`,
+        advice,
+      );
     case 'isMember':
       return `${problem.server} is already a member. Use a new name to add a server.`;
     case 'notMember':
@@ -320,7 +361,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'changePending':
       return `${problem.server} can’t start a membership change until the previous one commits. Let that change reach a majority first.`;
     case 'ownTermFirst':
-      return `${problem.server} can’t change the configuration until it has committed an entry from its current term. Write one first, or add “with no-op”.`;
+      return advised(
+        `${problem.server} can’t change the configuration until it has committed an entry from its current term.`,
+        `Write one first, or add “with no-op”.`,
+        advice,
+      );
     case 'notChanged':
       return 'The membership change doesn’t commit. Make sure the leader can reach a majority and any new servers.';
     case 'nothingApplied':
@@ -340,7 +385,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notCopied':
       return `${problem.other} doesn’t accept the entries from ${problem.server}. Use “${problem.server} sends heartbeats” instead to see why.`;
     case 'deposed':
-      return `${problem.server} discovers term ${problem.term} and steps down. Use the current leader, or elect ${problem.server} again.`;
+      return advised(
+        `${problem.server} discovers term ${problem.term} and steps down.`,
+        `Use the current leader, or elect ${problem.server} again.`,
+        advice,
+      );
     case 'noSuchEntry':
       return `${problem.server} has no entry ${problem.index}. Use an index that’s in its log.`;
     case 'oldTermEntry':
@@ -348,7 +397,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'neverCommits':
       return `Entry ${problem.index} never commits, because no leader replicates it to a majority. Let it reach more servers, or remove the “until” condition.`;
     default:
-      return describeAbsence(problem, problem.isWrongLine);
+      return describeAbsence(problem, problem.isWrongLine, advice);
   }
 }
 
@@ -369,6 +418,34 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   endsCut: () => 'This replaces the previous partition. To keep both, list every group, as in “cut S1 | S2 | S3”.',
   knowsNoLeader: (text) =>
     `${text} isn’t the leader and doesn’t know of one, so it rejects the request. To make it the leader, add “, leader” to its row or write “elect ${text}” first.`,
+  needsElection: (text) =>
+    `${text} isn’t the leader and doesn’t know of one, so it rejects the request. To make it the leader, write “elect ${text}” first.`,
+  cannotLead: (text) =>
+    `${text} isn’t the leader and doesn’t know of one, so it rejects the request. It can’t win an election at this point either.`,
+  askedWhileDown: (text) => `The request goes to ${text}, which is down, so it’s lost.`,
+  neverAccepted: () => 'No leader ever accepts this request, so it has no effect.',
+  readWaits: (text) =>
+    `${text} never answers this read. A leader has to commit an entry from its current term first, and ${text} doesn’t.`,
+  neverBegins: () =>
+    'This line appends no configuration entry. The leader first waits for the new servers to catch up, so its messages have to reach them, and their replies have to come back.',
+  neverTakesOver: (text) =>
+    `The transfer doesn’t make ${text} the leader. ${text} has to get the leader’s whole log and its request to start an election, and then win a majority.`,
+  leadsAlready: () => 'This server is already a leader, so there’s no new election.',
+  holdsAlready: () => 'The condition is already met, so this line does nothing.',
+  nothingInFlight: () => 'No messages are in flight, so this line does nothing.',
+  healsNothing: () =>
+    'No link is cut or held, so this line does nothing. It doesn’t restart servers or reset delays and loss rates.',
+  changesNothing: () => 'The cluster is already in this state, so this line changes nothing.',
+  stillCut: () => 'Another cut or partition still blocks these links. To end them all, write “heal”.',
+  notReached: (text) => `This line’s messages don’t reach ${text}, because of an earlier crash or cut.`,
+  noAnswer: () =>
+    'No client is waiting for an answer, so “answer lost” does nothing. To lose the servers’ replies, write “replies lost”.',
+  nothingHeld: () => 'No message is ever held here. A hold only stops the messages that arrive after it.',
+  nothingLost: () =>
+    'No message is lost at this rate before the scenario ends. To lose specific messages, add “, only to” and the servers that do get them to an action.',
+  settingUnused: () => 'This setting only applies from here on, and it affects nothing before the scenario ends.',
+  noHeartbeat: () => 'A leader only acts on priorities when it sends heartbeats, and no such line or wait follows.',
+  noWait: () => 'Timers run only during a wait, and none follows. To let them run, add a line like “wait 300 ms”.',
   disksFinished: () =>
     `The disks finished writing before this crash, so it loses nothing. On a real machine, a write that isn’t synced can sit in the page cache for seconds. ${TO_LOSE_A_WRITE}`,
   luckyWrite: () =>

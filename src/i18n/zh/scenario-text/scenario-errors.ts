@@ -1,5 +1,5 @@
 import type { ReadingNote, ScenarioLimit, ScenarioProblem, VoteObstacle } from '../../../engine/scenario-text';
-import type { Absence, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
+import type { Absence, Advice, Remedy, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 import type { scenarioErrorTexts as english } from '../../en/scenario-text/scenario-errors';
 
 export const listOf = (items: readonly string[]): string => items.join('、');
@@ -52,21 +52,44 @@ export function describeObstacle(obstacle: VoteObstacle): string {
   }
 }
 
-function explainAbsence({ type, servers }: Absence): { state: string; line: string } {
+function lineOf({ type, servers }: Remedy): string {
   const names = servers.join(' ');
-  const [state, line] = {
-    down: ['已宕机', `${names} 重启`],
-    paused: ['已暂停', `${names} 恢复`],
-    isolated: ['仍在运行，只是断网了', `${names} 重新联网`],
-    cutOff: ['仍在运行，只是和部分节点之间的网络不通', '网络恢复'],
-    removed: ['仍在运行，但不是集群的成员', `加入 ${names}`],
+  return {
+    down: `${names} 重启`,
+    paused: `${names} 恢复`,
+    isolated: `${names} 重新联网`,
+    cutOff: '网络恢复',
+    removed: `加入 ${names}`,
+    elect: `${names} 当选`,
+    stand: `${names} 超时，谁也收不到`,
+    write: `向 ${names} 写入 1 个条目`,
+    deliver: `继续，直到 ${names} 收到`,
   }[type];
-  return { state: `${listOf(servers)} ${state}。`, line };
 }
 
-function describeAbsence(absence: Absence, isWrongLine = false): string {
+function explainAbsence(absence: Absence): { state: string; line: string } {
+  const state = {
+    down: '已宕机',
+    paused: '已暂停',
+    isolated: '仍在运行，只是断网了',
+    cutOff: '仍在运行，只是和部分节点之间的网络不通',
+    removed: '仍在运行，但不是集群的成员',
+  }[absence.type];
+  return { state: `${listOf(absence.servers)} ${state}。`, line: lineOf(absence) };
+}
+
+function advised(state: string, usual: string, advice: Advice | undefined): string {
+  if (advice === undefined) return `${state}${usual}`;
+  const { remedies, setback } = advice;
+  if (remedies.length > 0) return `${state}请在这一行之前加上${remedies.map((one) => `“${lineOf(one)}”`).join('、')}。`;
+  if (setback === undefined) return `${state}请修改或删掉这一行。`;
+  if (setback.type !== 'cannotWin') return `${state}此外还有一个问题：${describeProblem(setback)}`;
+  return `${state}${setback.server} 此时也赢不了选举。${setback.obstacles.map(describeObstacle).join('')}`;
+}
+
+function describeAbsence(absence: Absence, isWrongLine = false, advice?: Advice): string {
   const { state, line } = explainAbsence(absence);
-  return `${state}${isWrongLine ? '要恢复正常，请写' : '请在这一行之前加上'}“${line}”。`;
+  return advised(state, `${isWrongLine ? '要恢复正常，请写' : '请在这一行之前加上'}“${line}”。`, advice);
 }
 
 function adviceToCandidate({ obstacles, absences }: ScenarioProblem & { type: 'cannotWin' }): string {
@@ -76,14 +99,21 @@ function adviceToCandidate({ obstacles, absences }: ScenarioProblem & { type: 'c
   return `要争取更多选票，请在这一行之前加上${absences.map((one) => `“${explainAbsence(one).line}”`).join('和')}。`;
 }
 
-function describeNever({ what, server, seconds, absence }: ScenarioProblem & { type: 'never' }): string {
-  const cause = absence ? describeAbsence(absence) : '';
+function describeNever(
+  { what, server, seconds, absence }: ScenarioProblem & { type: 'never' },
+  advice?: Advice,
+): string {
+  const cause = absence ? describeAbsence(absence, false, advice) : '';
   const verb = { answers: '回复', hears: '收到消息', leads: '当选', timesOut: '超时' };
   if (what === 'sent') return '没有消息发出。';
   if (what === 'clientHears') return '客户端等不到回复。';
   if (seconds !== null && server && absence && (what === 'leads' || what === 'timesOut')) {
     const { state, line } = explainAbsence(absence);
-    return `${state}即使恢复了，${server} 也不一定会自己${verb[what]}。请把这一行换成两行：“${line}”和“${server} ${verb[what]}”。`;
+    return advised(
+      state,
+      `即使恢复了，${server} 也不一定会自己${verb[what]}。请把这一行换成两行：“${line}”和“${server} ${verb[what]}”。`,
+      advice,
+    );
   }
   if (seconds !== null)
     return `等了 ${seconds} 秒，${server ? `${server} 还是没有` : '还是没有节点'}${verb[what]}。${cause}`;
@@ -107,7 +137,8 @@ function describeUnknownLine({ text, hint, cause, forms = [] }: Extract<Scenario
   return `看不懂“${text}”。${syntax}如果这是解说，请在行首加“>”。`;
 }
 
-function describeProblem(problem: ScenarioProblem): string {
+function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }): string {
+  const { advice } = problem;
   switch (problem.type) {
     case 'limit':
       return LIMITS[problem.limit](problem.most);
@@ -140,7 +171,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'noMessage':
       return `路上没有 ${problem.server} 发给 ${problem.other} 的消息。请让前面的动作在消息还在路上时停下：写入或回复用“，直到 ${problem.server} 收到”，超时或心跳用“，直到发出”。`;
     case 'notSentYet':
-      return `${problem.server} 还没收到请求，所以还没有给 ${problem.other} 发消息。请在这一行之前加上“继续，直到 ${problem.server} 收到”。`;
+      return advised(
+        `${problem.server} 还没收到请求，所以还没有给 ${problem.other} 发消息。`,
+        `请在这一行之前加上“继续，直到 ${problem.server} 收到”。`,
+        advice,
+      );
     case 'notCut':
       return `${problem.server} 到 ${problem.other} 的链路没有被切断。请删掉这一行。`;
     case 'notHeld':
@@ -232,7 +267,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'siteCount':
       return `一个集群最多有 ${problem.count} 个机房。`;
     case 'siteName':
-      return `“${problem.site}”不能用作机房名。请用文字、数字和空格，并避开在场景里另有含义的词。`;
+      return `“${problem.site}”不能用作机房名，因为“${problem.part}”写在别的行里会被误读。请用文字、数字和空格，并避开在场景里另有含义的词。`;
     case 'siteIsServer':
       return `${problem.site} 已经是节点的名字了，请给机房换个名字。`;
     case 'siteTwice':
@@ -268,13 +303,21 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notPaused':
       return `${problem.server} 没有暂停。`;
     case 'notLeader':
-      return `这件事只有领导者能做，而 ${problem.server} 不是。可以先写“${problem.server} 当选”；如果它一开始就该是领导者，请在它那一行末尾加上“，领导者”。`;
+      return advised(
+        `这件事只有领导者能做，而 ${problem.server} 不是。`,
+        `可以先写“${problem.server} 当选”；如果它一开始就该是领导者，请在它那一行末尾加上“，领导者”。`,
+        advice,
+      );
     case 'otherLeads':
-      return `这件事只有领导者能做，而现在的领导者是 ${problem.other}。请改用它，或者先写“${problem.server} 当选”。`;
+      return advised(
+        `这件事只有领导者能做，而现在的领导者是 ${problem.other}。`,
+        `请改用它，或者先写“${problem.server} 当选”。`,
+        advice,
+      );
     case 'leaderHasNoTimeout':
       return `${problem.server} 是领导者，领导者没有选举定时器。`;
     case 'never':
-      return describeNever(problem);
+      return describeNever(problem, advice);
     case 'otherWins':
       return `${problem.other} 赢得了选举，之后一直是领导者，轮不到 ${problem.server}。如果谁当选都行，请写“等到有人当选”；要指定由谁胜出，请改写成“${problem.server} 当选”，它选不上时也会说明原因。`;
     case 'heartbeats':
@@ -288,7 +331,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'nothingUnderWay':
       return '路上没有消息了。想让定时器走起来，请写“等待 300 毫秒”。';
     case 'notStanding':
-      return `${problem.server} 此时是跟随者，而只有候选人才能拉票。要发起一场暂时不出结果的选举，请在这一行之前加上“${problem.server} 超时，谁也收不到”。`;
+      return advised(
+        `${problem.server} 此时是跟随者，而只有候选人才能拉票。`,
+        `要发起一场暂时不出结果的选举，请在这一行之前加上“${problem.server} 超时，谁也收不到”。`,
+        advice,
+      );
     case 'needsPreVotes':
       return `${problem.server} 不是候选人；启用 pre-vote 后，它也不能独自成为候选人。要逐个拉票，请关闭 pre-vote。`;
     case 'wonAlready':
@@ -296,7 +343,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notCandidate':
       return `${problem.server} 不可能是候选人：候选人不是领导者，票投给了自己，任期也比自己最后一个条目的大。`;
     case 'notAdded':
-      return `${problem.server} 还没有加入。`;
+      return advised(`${problem.server} 还没有加入。`, `请在这一行之前加上“加入 ${problem.server}”。`, advice);
     case 'isMember':
       return `${problem.server} 已经是成员了。`;
     case 'notMember':
@@ -306,7 +353,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'changePending':
       return `上一次成员变更提交之前，${problem.server} 不会开始下一次。`;
     case 'ownTermFirst':
-      return `${problem.server} 要先提交一个本任期的条目，才能变更成员。可以先写入一次，或者加一行“启用 no-op”。`;
+      return advised(
+        `${problem.server} 要先提交一个本任期的条目，才能变更成员。`,
+        `可以先写入一次，或者加一行“启用 no-op”。`,
+        advice,
+      );
     case 'notChanged':
       return '成员变更提交不了：它到不了多数派，或者到不了新节点。';
     case 'nothingApplied':
@@ -324,7 +375,11 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'notCopied':
       return `${problem.other} 没有收下 ${problem.server} 的条目。`;
     case 'deposed':
-      return `已经有了更大的任期 ${problem.term}，${problem.server} 被拒绝后退位。`;
+      return advised(
+        `已经有了更大的任期 ${problem.term}，${problem.server} 被拒绝后退位。`,
+        `请改用现在的领导者，或者先写“${problem.server} 当选”。`,
+        advice,
+      );
     case 'noSuchEntry':
       return `${problem.server} 没有条目 ${problem.index}。`;
     case 'oldTermEntry':
@@ -332,7 +387,7 @@ function describeProblem(problem: ScenarioProblem): string {
     case 'neverCommits':
       return `条目 ${problem.index} 提交不了：没有领导者把它复制到多数派。`;
     default:
-      return describeAbsence(problem, problem.isWrongLine);
+      return describeAbsence(problem, problem.isWrongLine, advice);
   }
 }
 
@@ -351,6 +406,29 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   endsCut: () => '先前的分区到此结束。两个都要保留，就把各方写全：“分区 S1 | S2 | S3”。',
   knowsNoLeader: (text) =>
     `${text} 不是领导者，也不知道谁是，所以拒绝了请求。想让它当领导者，请在它那一行末尾加上“，领导者”，或先写“${text} 当选”。`,
+  needsElection: (text) => `${text} 不是领导者，也不知道谁是，所以拒绝了请求。想让它当领导者，请先写“${text} 当选”。`,
+  cannotLead: (text) => `${text} 不是领导者，也不知道谁是，所以拒绝了请求。它此时也赢不了选举。`,
+  askedWhileDown: (text) => `请求发给了已经宕机的 ${text}，所以丢失了。`,
+  neverAccepted: () => '始终没有领导者接受这个请求，所以它不起作用。',
+  readWaits: (text) => `${text} 始终没有回答这次读取：领导者要先提交一个本任期的条目，而它一直没有提交。`,
+  neverBegins: () =>
+    '这一行没有追加配置条目。领导者要先等新节点追上日志，所以它的消息必须送到新节点，新节点的回复也必须送回来。',
+  neverTakesOver: (text) =>
+    `这次转移没有让 ${text} 当上领导者。它要先收到领导者的全部日志和发起选举的通知，再赢得多数派的选票。`,
+  leadsAlready: () => '这个节点已经是领导者，所以不会有新的选举。',
+  holdsAlready: () => '条件已经满足，所以这一行不起作用。',
+  nothingInFlight: () => '路上没有消息，所以这一行不起作用。',
+  healsNothing: () => '没有链路被切断或扣住，所以这一行不起作用。它不会重启节点，也不会重置延迟和丢包率。',
+  changesNothing: () => '集群已经是这个状态，所以这一行什么也没改变。',
+  stillCut: () => '这些链路仍被别的切断或分区挡着。要全部解除，请写“网络恢复”。',
+  notReached: (text) => `由于先前的宕机或断网，这一行的消息到不了 ${text}。`,
+  noAnswer: () => '没有客户端在等回复，所以“给客户端的回复丢失”不起作用。要丢掉节点之间的回复，请写“回复丢失”。',
+  nothingHeld: () => '这里始终没有扣住任何消息。只有在这一行之后到达的消息才会被扣住。',
+  nothingLost: () =>
+    '直到场景结束，这个丢包率也没有丢掉任何消息。要丢掉特定的消息，请在动作后面加上“，只发给”和收得到的节点。',
+  settingUnused: () => '这项设置只对之后的事起作用，而直到场景结束都没有用到它。',
+  noHeartbeat: () => '领导者只在发送心跳时才看优先级，而后面既没有发送心跳，也没有等待。',
+  noWait: () => '定时器只在等待时才走，而后面没有等待。想让它走起来，请加一行“等待 300 毫秒”。',
   disksFinished: () =>
     `这次宕机之前磁盘已经写完，所以什么也没丢。在真实的机器上，没有 fsync 的数据可能在页缓存（page cache）里停留好几秒。${TO_LOSE_A_WRITE}`,
   luckyWrite: () => `这次宕机抹掉了一个还没落盘的条目。条目还在，只是因为别的节点上还有一份。${TO_LOSE_A_WRITE}`,
