@@ -3,13 +3,14 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
 import { editorAddress } from '../src/store/route.ts';
-import { en } from '../src/testing/wording';
+import { en, titleOf } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import {
   chooseFromMenu,
   clipboardText,
   emulateReducedMotion,
   expect,
+  goTo,
   linkTo,
   openPage,
   quietRun,
@@ -60,6 +61,9 @@ test('five gestures make an animated image and its line of Markdown', async ({ p
   expect(await accessibilityViolations(page)).toEqual([]);
   const [, altText, file] = /^!\[(.+)\]\((\S+\.svg)\)$/.exec(await clipboardText(page)) ?? [];
   expect(altText).toContain('S2');
+  for (const name of [en.share.destinations.slides, en.share.destinations.image])
+    await page.getByRole('radio', { name }).check();
+  await expect(code(page)).toContainText(file);
   await openPost(page, outputDir, `<img src="${file}">`);
   await expect(page.locator('img')).not.toHaveJSProperty('naturalWidth', 0);
   await page.goto(pathToFileURL(`${outputDir}/${file}`).href);
@@ -79,6 +83,11 @@ test('the sandbox’s Share leads to an iframe that starts before the move, and 
   await page.getByRole('link', { name: en.panels.share.embed }).click();
   await expect(code(page)).toContainText('t=800&');
   await button(page, en.embedBuilder.toFigure).click();
+  await expect(editor).toContainText('crash S2');
+
+  await goTo(page, CRASH);
+  await goTo(page, '#embed');
+  await button(page, en.embedBuilder.figure.lastRun).click();
   await expect(editor).toContainText('crash S2');
 });
 
@@ -112,6 +121,8 @@ test('a tour shares the part that it’s in, also by way of the iframe builder',
   const figure = await code(page).textContent();
   await page.getByRole('link', { name: en.share.page.toIframe }).click();
   await expect(code(page)).toContainText('story=tour-2');
+  // The code grows when the tour has loaded, which moves the button below it.
+  await expect(code(page)).toContainText(titleOf('tour-2/on-majority'));
   await button(page, en.embedBuilder.toFigure).click();
   await expect(code(page)).toHaveText(figure ?? '');
 });

@@ -1,5 +1,5 @@
 import './download.css';
-import { useState } from 'react';
+import { Activity, useState } from 'react';
 import type { Lesson } from '../../engine/scenario-text';
 import { DOWNLOAD_TEXTS, PLAYBACK_TOOL_TEXTS, SEQUENCE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -36,9 +36,10 @@ export function Downloads({ kind, address, stepId, hasOurNotes }: DownloadsProps
         {failed && <Button onClick={retry}>{texts.retry}</Button>}
       </div>
     );
-  if (kind === 'image')
-    return (
-      <>
+  return (
+    <>
+      {/* A finished image's Markdown line has to survive a look at the slides. */}
+      <Activity mode={kind === 'image' ? 'visible' : 'hidden'}>
         {plans.parts.length === 0 ? (
           <p>{texts.noPictures}</p>
         ) : (
@@ -50,27 +51,28 @@ export function Downloads({ kind, address, stepId, hasOurNotes }: DownloadsProps
             {hasDiagram && <SequenceDownloads key={address} lesson={plans.lesson} />}
           </details>
         )}
-      </>
-    );
-  return (
-    <>
-      <SlideDownloads plan={plans.lecture} hasOurNotes={hasOurNotes || plans.isOurs} />
-      <section className="download">
-        <h3>{texts.paper}</h3>
-        <div className="wrap">
-          <PrivateLink className="button" href={handoutAddress(address)}>
-            {texts.handout}
-          </PrivateLink>
-          <PrivateLink className="button" href={slidesAddress(address)}>
-            {texts.pdf}
-          </PrivateLink>
-          {plans.lecture.steps.some(({ teaching }) => teaching?.exercise) && (
-            <PrivateLink className="button" href={sheetAddress(address)}>
-              {texts.sheet}
-            </PrivateLink>
-          )}
-        </div>
-      </section>
+      </Activity>
+      {kind === 'slides' && (
+        <>
+          <SlideDownloads plan={plans.lecture} hasOurNotes={hasOurNotes || plans.isOurs} />
+          <section className="download">
+            <h3>{texts.paper}</h3>
+            <div className="wrap">
+              <PrivateLink className="button" href={handoutAddress(address)}>
+                {texts.handout}
+              </PrivateLink>
+              <PrivateLink className="button" href={slidesAddress(address)}>
+                {texts.pdf}
+              </PrivateLink>
+              {plans.lecture.steps.some(({ teaching }) => teaching?.exercise) && (
+                <PrivateLink className="button" href={sheetAddress(address)}>
+                  {texts.sheet}
+                </PrivateLink>
+              )}
+            </div>
+          </section>
+        </>
+      )}
     </>
   );
 }

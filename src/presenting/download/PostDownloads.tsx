@@ -34,7 +34,8 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
     return { image, film, seconds: secondsOfPost(film) };
   }, [part, choice, range, hasCentral, stage, isNarrow]);
   const [altText, setAltText] = useState('');
-  const [markdown, setMarkdown] = useState('');
+  /** The name of the last image that was downloaded. */
+  const [imageName, setImageName] = useState('');
   const [hasFailed, setFailed] = useState(false);
   const { running, start, cancel } = useExportJob<PostFormat>();
   const download = (format: PostFormat) => {
@@ -45,9 +46,8 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
       const file = await postFile(post, format, progress);
       if (file === null || !progress(1)) return;
       const name = downloadBlobWithSafeName(file.blob, part.title || 'raftarium', file.ending);
-      const described = altTextOf(post);
-      setAltText(described);
-      setMarkdown(format === 'video' ? '' : markdownImageOf(name, described));
+      setAltText(altTextOf(post));
+      setImageName(format === 'video' ? '' : name);
     };
     return start(format, make, () => setFailed(true));
   };
@@ -93,10 +93,10 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
         {running && <progress aria-label={texts.formats[running.kind]} max={1} value={running.part} />}
       </div>
       <p role="status">{hasFailed ? texts.notMade : texts.postAbout(seconds, film.isClip)}</p>
-      {markdown !== '' && (
+      {imageName !== '' && (
         <>
           <h3>{texts.markdown}</h3>
-          <CodeToCopy key={markdown} text={markdown} autoFocus />
+          <CodeToCopy key={imageName} text={markdownImageOf(imageName, altText)} autoFocus />
         </>
       )}
       {altText !== '' && (
@@ -105,7 +105,7 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
           hint={texts.altTextHint}
           rows={2}
           value={altText}
-          autoFocus={markdown === ''}
+          autoFocus={imageName === ''}
           onFocus={(event) => event.target.select()}
           onChange={setAltText}
         />

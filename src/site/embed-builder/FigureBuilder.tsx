@@ -17,6 +17,7 @@ import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { chapterAddress, chapterLectureAddress, editorAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
+import { ToFigureButton } from './ToFigureButton';
 
 const SOURCES = ['live', 'sites', 'part', 'own'] as const;
 type Source = (typeof SOURCES)[number];
@@ -76,7 +77,8 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
   const chapter = run ? 'own' : (part?.tour.id ?? PARTITION.tour);
   const onOptions = (changed: FigureOptions) => change({ chosen: { ...chosen, [source]: changed } });
   // A live cluster has no run of its own, so its iframe shows the run that the author saw last.
-  const fields = runForAudience ? `run=${runForAudience}` : (lastRunAddress()?.slice(1) ?? 'servers=5');
+  const lastRun = lastRunAddress()?.slice(1);
+  const fields = runForAudience ? `run=${runForAudience}` : (lastRun ?? 'servers=5');
   return (
     <section className="builder__main builder__main--figure">
       <div className="builder__sources">
@@ -86,6 +88,7 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
           choices={SOURCES.map((value) => ({ value, label: texts.sources[value] }))}
           onChange={(source) => change({ source })}
         />
+        {lastRun?.startsWith('run=') && given === null && <ToFigureButton label={texts.lastRun} fields={lastRun} />}
       </div>
       <div className="builder__column">
         {loaded.failed && <Button onClick={loaded.retry}>{texts.retry}</Button>}

@@ -4,6 +4,7 @@ export const embedBuilderTexts = {
   figure: {
     source: 'Start with',
     sources: { live: 'A live cluster', sites: 'Data centers', part: 'A part of the course', own: 'Your own scenario' },
+    lastRun: 'Make a figure of your sandbox run',
     retry: 'The course didn’t load. Try again',
     aboutLive:
       'Readers can partition the network to get two leaders, and then write to both. The code starts S1 as the leader and gives S4 a short timeout, so that the second election is quick.',

@@ -46,5 +46,5 @@ export const downloadTexts = {
     `The animation runs for ${seconds} seconds and needs no scripts. If a site refuses SVG, use the GIF or the video. The strip shows ${isClip ? 'all the key steps' : 'the same steps'} as still pictures.`,
   markdown: 'Put the file next to your Markdown file, and paste this line',
   altText: 'Alt text',
-  altTextHint: 'Paste this into your post along with the file',
+  altTextHint: 'For a site that asks for it separately',
 };

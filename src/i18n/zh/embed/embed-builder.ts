@@ -5,6 +5,7 @@ export const embedBuilderTexts: typeof english = {
   figure: {
     source: '从哪里开始',
     sources: { live: '实时集群', sites: '跨机房', part: '课程中的一节', own: '自己写场景' },
+    lastRun: '把沙盒里的运行做成插图',
     retry: '内容没能加载，再试一次',
     aboutLive:
       '读者可以制造网络分区，得到两个领导者，再分别向它们写入。代码让 S1 先当选，并缩短 S4 的超时，这样第二次选举很快就有结果。',

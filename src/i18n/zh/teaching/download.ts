@@ -7,8 +7,8 @@ export const downloadTexts: typeof english = {
   notMade: '没能生成下载文件，请再试一次。',
 
   pictures: '每页的图片',
-  film: '影片',
-  frames: '影片的逐帧图片',
+  film: '讲课视频',
+  frames: '视频的逐帧图片',
   speakerNotes: '演讲者备注',
   allSteps: 'PowerPoint 包含全部步骤',
   slidesAbout: (isWhole) =>
@@ -21,7 +21,7 @@ export const downloadTexts: typeof english = {
   hasNotes: '拿到文件的人都能看到备注。',
   hasNoNotes: '其中不含备注。',
   picturesMade: '图片已下载。',
-  filmMade: '影片已下载。',
+  filmMade: '视频已下载。',
   framesMade: (milliseconds) => `这个浏览器在这里无法编码视频，所以下载的是逐帧图片，每张 ${milliseconds} ms。`,
   liveLink: '到 Raftarium 看动画',
 
@@ -46,5 +46,5 @@ export const downloadTexts: typeof english = {
     `动画时长 ${seconds} 秒，不需要脚本。知乎、公众号等不接受 SVG 的地方，请用 GIF 或视频。分步图用静止的画面列出${isClip ? '全部关键步骤' : '同样的步骤'}。`,
   markdown: '把文件和 Markdown 文件放在一起，再粘贴这一行',
   altText: '替代文字',
-  altTextHint: '插图时一起贴进文章',
+  altTextHint: '供单独填写替代文字的网站使用',
 };
