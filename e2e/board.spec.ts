@@ -53,6 +53,8 @@ test('the first puzzle is won by dragging, replayed with the rule on, and marked
     'href',
     '#story=tour&cue=votes&from=lookup',
   );
+  await page.getByRole('link', { name: en.board.seeInTour }).click();
+  await page.getByRole('link', { name: en.pages.backToChallenges }).click();
   await button(page, en.pages.nextExercise).click();
   await expect(sentence(page)).toContainText(puzzleGoalOf('anybody-leads'));
   await page.getByRole('link', { name: startingWith(en.board.title) }).click();

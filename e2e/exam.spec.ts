@@ -58,6 +58,12 @@ test('the first page goes on, and the tours lead to a test and its mistakes', as
     .first()
     .click();
   await expect(page.locator('#narration')).toContainText(captionOf('tour/available'));
+  const lookup = page.url();
+  await page.getByRole('link', { name: en.tour.backToQuiz }).click();
+  await expect(heading).toHaveText(exactly(en.worksheet.quiz.result(ANY, 10)));
+  // Without a page to return to, the step leads on to where the reader left off.
+  await page.goto('about:blank');
+  await page.goto(lookup);
   await page.getByRole('link', { name: en.progress.next.goOn(titleOf('tour-3/no-answer')) }).click();
   await expect(page).toHaveURL(/#story=tour-3&cue=no-answer$/);
 });

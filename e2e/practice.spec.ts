@@ -246,6 +246,63 @@ test('a rule’s quick questions are checked off once every answer is right', as
   await expect(questions).toContainText(en.progress.done);
 });
 
+test('a rule’s page shows the mistakes that its card mentions', async ({ page }) => {
+  await page.goto('./#practice');
+  const missed = { count: 2, at: 1, result: 'wrong', rights: 0, due: 1, wasRight: true };
+  const attempts = { 'written/tour-2/completeness': missed, 'challenge/safe-to-apply': missed };
+  await page.evaluate(
+    (record) => localStorage.setItem('raftarium.practice', record),
+    JSON.stringify({ version: 1, attempts }),
+  );
+  await page.reload();
+  await page.getByRole('link').filter({ hasText: en.practice.missed }).tap();
+  const questions = link(page, startingWith(en.practice.questions));
+  await expect(questions).toContainText(en.practice.missed);
+  await expect(questions.locator('svg')).toHaveCount(0);
+  await expect(page.locator('[href^="#challenge=safe-to-apply"]')).toContainText(en.practice.lastWrong);
+});
+
+test('the text in every rule’s card is large enough for a phone', async ({ page }) => {
+  await page.goto('./#practice');
+  await expect(page.locator('.contents__picture')).toHaveCount(16);
+  for (const picture of await page.locator('.contents__picture').all()) {
+    await picture.scrollIntoViewIfNeeded();
+    await expect(picture.locator('text').first()).toBeVisible();
+    const sizes = await picture
+      .locator('text')
+      .evaluateAll((texts: SVGTextElement[]) =>
+        texts.map((text) => Number.parseFloat(getComputedStyle(text).fontSize) * (text.getScreenCTM()?.a ?? 0)),
+      );
+    expect(Math.min(...sizes)).toBeGreaterThan(7);
+  }
+});
+
+test('a part that’s worth reading again leads back to the end of the round', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await page.goto('./#practice=written/tour-2/longest');
+  await expect(page.getByRole('textbox')).toBeVisible();
+  await page.evaluate(() => {
+    const round = { queue: ['written/tour-2/longest'], results: ['wrong'], place: 1, isNamed: true };
+    const name = '#practice=written/tour-2/longest';
+    const saved = { name, visits: [history.state.entry], changedAt: Date.now(), values: { round, isFinished: true } };
+    sessionStorage.setItem('raftarium.sittings', JSON.stringify([saved]));
+  });
+  await page.reload();
+  await link(page, titleOf('tour-2/longest')).tap();
+  await expect(link(page, en.tour.backTo(en.pages.practice))).toBeInViewport();
+  await page.reload();
+  await link(page, en.tour.backTo(en.pages.practice)).tap();
+  await expect(page.locator('.practice-end')).toContainText(en.progress.practice.readAgain);
+});
+
+test('typing in a code exercise keeps its rule in the address', async ({ page }) => {
+  await page.goto('./#write=commitEntries&from=rule-own-term');
+  await page.locator('.cm-content').pressSequentially('// mine');
+  await page.reload();
+  await expect(page.locator('.cm-content')).toContainText('// mine');
+  await expect(page).toHaveURL(/#write=commitEntries&from=rule-own-term$/);
+});
+
 test('Reference says what a chapter covers, and the data center figure says what to try', async ({ page }) => {
   await page.goto('./#reference');
   await expect(page.locator('main a[href="#story=earlier-terms"]')).toContainText(chapterTitles['earlier-terms'].about);

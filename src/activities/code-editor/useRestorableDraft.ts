@@ -51,7 +51,7 @@ export function useRestorableDraft(
     save(next);
     setEdited(true);
     // Otherwise, a reload would bring back the link's code.
-    replaceUrl(`#write=${id}`);
+    replaceUrl(currentHash().replace(/&code=[^&]*/, ''));
   };
   const replace = (next: string) => {
     const others = replaced.filter(({ source }) => source !== next && source !== draft);

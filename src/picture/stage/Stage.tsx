@@ -51,7 +51,7 @@ const LEAST_SIZE: Size = { width: 540, height: 340 };
  * Stops browsers from translating the stage, whose texts are names or are fitted to their space. It's spread from an
  * object because React's types only allow this attribute in HTML.
  */
-const UNTRANSLATED = { translate: 'no' };
+export const UNTRANSLATED = { translate: 'no' };
 
 /** Draws the cluster: each server with its log and values, the clients, and the messages between them. */
 export function Stage(props: StageProps) {

@@ -2,13 +2,13 @@
 import { type ReactNode, useEffect, useMemo, useState } from 'react';
 import { openPlaythrough, type SavedPlaythrough } from '../../activities/progress/saved-playthroughs';
 import { type Playthrough, PlaythroughContext, usePlaythrough, usePlaythroughValue } from '../../steps/playthrough';
-import { isBackFromSandbox } from '../../store/address/previous-page';
+import { isBackFromDetour } from '../../store/address/previous-page';
 import { currentHistoryEntry } from '../shell/useScrollRestoration';
 
 /** @param link the page's route, for a page that stays mounted when the reader opens another link to it */
 export function usePagePlaythrough(name: string, link?: unknown): SavedPlaythrough {
   // biome-ignore lint/correctness/useExhaustiveDependencies: each link has its own history entry.
-  return useMemo(() => openPlaythrough(name, currentHistoryEntry(), isBackFromSandbox()), [name, link]);
+  return useMemo(() => openPlaythrough(name, currentHistoryEntry(), isBackFromDetour()), [name, link]);
 }
 
 /** Keeps one exercise's values apart from those of the others in the playthrough. */

@@ -1,7 +1,7 @@
 import { useState } from 'react';
 import { type CoursePart, partEndingAt } from '../../content/course';
 import type { Step } from '../../steps/step';
-import { FIRST_VOTE, ruleOfOrigin, TOUR_ADDRESS } from '../../store/route';
+import { FIRST_VOTE, TOUR_ADDRESS } from '../../store/route';
 import { hasProgress } from '../../store/stored-keys';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { ExerciseMenu, endsWithCode, PartCode, PartOffers, PartRule, usePreloadedEnding } from './lazy-ending';
@@ -17,8 +17,7 @@ export function TourReading(props: ReadingProps) {
   const isNarrow = usePageLayout().form === 'narrow';
   const partEndedBy = ({ id }: Step) => partEndingAt(`${story.id}/${id}`);
   const part = partEndedBy(step);
-  // A part that was opened from a rule in Practice ends by leading back there.
-  const returns = part !== undefined && ruleOfOrigin(link.from) !== undefined;
+  const returns = part !== undefined && reader.isDetour;
   const { end, skip } = part && !returns ? waysAfterPart(part, words) : { end: reader.wayBack };
   usePreloadedEnding(
     player.steps

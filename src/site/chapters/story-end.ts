@@ -7,9 +7,11 @@ import type { tourTexts } from '../../i18n/en/site/tour';
 import type { Story } from '../../steps/step';
 import {
   algorithmToReturnTo,
+  parseRoute,
   placeAddress,
   practiceAddress,
   puzzleAddress,
+  type Route,
   ruleOfOrigin,
   SELF_TEST_ADDRESS,
   stepAddress,
@@ -56,6 +58,23 @@ export function wayBackTo(from: string | undefined, words: Words): WayOn | undef
     return { label: words.pages.backToList, address: practiceAddress(rule ? { rule } : { kind: 'story' }) };
   const title = from && titleAt(from, words);
   return title ? { label: words.texts.backTo(title), address: placeAddress(from) } : undefined;
+}
+
+/** The pages that send a reader to look up a step, and the label of the link back to each. */
+const LOOKUP_ORIGINS: Partial<Record<Route['page'], (words: Words) => string>> = {
+  puzzle: ({ pages }) => pages.backToChallenges,
+  round: ({ texts, pages }) => texts.backTo(pages.practice),
+  quiz: ({ texts }) => texts.backToQuiz,
+  summary: ({ texts, pages }) => texts.backTo(pages.summary),
+};
+
+export const isLookupOrigin = ({ page }: Route): boolean => page in LOOKUP_ORIGINS;
+
+/** Links back to the page where the reader looked up a step. */
+export function wayBackFromLookup(address: string, words: Words): WayOn | undefined {
+  const route = parseRoute(address);
+  const label = route && LOOKUP_ORIGINS[route.page]?.(words);
+  return label ? { label, address } : undefined;
 }
 
 /** Links to this chapter's replacement, or else to the next reference chapter, or else back to the reference page. */

@@ -13,10 +13,11 @@ import { narratedStepIndex, type Step, type Story, stepToTakeOver } from '../../
 import type { StepPlayer } from '../../steps/step-player';
 import { useAppStore } from '../../store';
 import { continueInSandbox } from '../../store/address/continue-in-sandbox';
+import { useDetourOrigin } from '../../store/address/previous-page';
 import { replaceUrl } from '../../store/address/url-writer';
-import { type ChapterLink, chapterAddress } from '../../store/route';
+import { type ChapterLink, chapterAddress, LOOKUP, ruleOfOrigin } from '../../store/route';
 import { PreloadSandboxContext } from '../shell/sandbox-preload';
-import { wayBackTo } from './story-end';
+import { isLookupOrigin, wayBackFromLookup, wayBackTo } from './story-end';
 import { useSavedPlace } from './useSavedPlace';
 
 export interface ReadingProps {
@@ -39,7 +40,9 @@ export function useReader(props: ReadingProps) {
   const index = useStepInAddress(link, player);
   const step = player.steps[index];
   const place = `${story.id}/${step.id}`;
-  const wayBack = link.from === place ? undefined : wayBackTo(link.from, words);
+  const linkedBack = link.from === place ? undefined : wayBackTo(link.from, words);
+  const origin = useDetourOrigin(link.from === LOOKUP || link.from === 'quiz' ? isLookupOrigin : null, link);
+  const wayBack = origin === null ? linkedBack : wayBackFromLookup(origin, words);
   const isLast = index + 1 === player.steps.length;
   const [wasFinished] = useState(() => isLastChapterStep(link.chapter, getReadingProgress().places[link.chapter]));
   useSavedPlace(story, link, player);
@@ -58,10 +61,12 @@ export function useReader(props: ReadingProps) {
     isLast,
     /** The link to the page that the reader came from. */
     wayBack,
+    /** Whether the reader came for just one part of a tour, which then ends by leading back. */
+    isDetour: origin !== null || ruleOfOrigin(link.from) !== undefined,
     /** Whether a link, such as one from a wrong answer, has led here in a story that the reader had finished. */
     isLookedUp: wasFinished && index === wanted && !isLast && !step.part && !step.question,
     /** What a menu of exercises at this step returns to. */
-    returnPlace: (wayBack && link.from) ?? place,
+    returnPlace: (linkedBack && link.from) ?? place,
     takeOver: useTakeOver(story, player),
   };
 }

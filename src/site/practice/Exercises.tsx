@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { addressOf, type ListedExercise, loadExerciseList } from '../../activities/progress/exercise-list';
+import { mistakesOf } from '../../activities/progress/practice-round';
 import { useProgress } from '../../activities/progress/progress';
 import { hasBeenRight } from '../../activities/progress/schedule';
 import { puzzleStatusOf } from '../../activities/progress/solved-puzzles';
@@ -29,8 +30,9 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
   const rule = PRACTICE_RULES.find((one) => one.id === id);
   const part = rule && findPart(rule.part);
   const questions = rule ? exerciseKeysOf(rule).filter((key) => /^(turn|written)\//.test(key)) : [];
-  const { attempts } = useProgress().practice;
-  const isAnswered = questions.every((key) => hasBeenRight(attempts[key]));
+  const progress = useProgress();
+  const isMissed = mistakesOf(progress).some(({ key }) => questions.includes(key));
+  const isAnswered = !isMissed && questions.every((key) => hasBeenRight(progress.practice.attempts[key]));
   const { done } = useTexts(PROGRESS_TEXTS);
   return (
     <>
@@ -48,6 +50,7 @@ export function ExercisesOfRule({ rule: id }: { readonly rule: string }) {
                 {isAnswered && <Icon name="check" size={16} />}
                 {texts.questions}
                 {isAnswered && <span className="unseen">{done}</span>}
+                {isMissed && <span className="contents__mark">{texts.missed}</span>}
               </a>
             </div>
           )}
@@ -123,6 +126,8 @@ function Row({ exercise: { kind, id, key, title, about }, href, number }: RowPro
   const { done, puzzleStatuses } = useTexts(PROGRESS_TEXTS);
   const { score } = useTexts(CHALLENGE_LIST_TEXTS);
   const progress = useChallengeProgress();
+  const { lastWrong } = useTexts(PRACTICE_TEXTS);
+  const isMissed = mistakesOf(useProgress()).some((mistake) => mistake.key === key);
   const isDone = useIsDone()(key);
   const { right, answered } = challengeScoreOf(progress, id);
   const isChallenge = kind === 'challenge';
@@ -135,7 +140,7 @@ function Row({ exercise: { kind, id, key, title, about }, href, number }: RowPro
           <span className="quiet">{number}</span> {title}
         </h3>
         <span className="contents__mark">
-          {isDone && <Icon name="check" size={16} />} {mark}
+          {isDone && !isMissed && <Icon name="check" size={16} />} {isMissed ? lastWrong : mark}
         </span>
         <p>{about}</p>
       </a>

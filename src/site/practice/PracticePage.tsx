@@ -10,9 +10,10 @@ import { PRACTICE_TEXTS, PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { EXERCISE_KINDS, type PracticeLink, practiceAddress, roundAddress, SELF_TEST_ADDRESS } from '../../store/route';
 import { usePageTitle } from '../../views/layout/document-hooks';
+import { usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PictureCard } from '../shell/contents/PictureCard';
-import { PART_THUMBNAILS } from '../shell/contents/Thumbnail';
+import { PART_CLOSE_UPS, PART_THUMBNAILS } from '../shell/contents/Thumbnail';
 import { PageShell } from '../shell/PageShell';
 import { useIsDone } from './useIsDone';
 
@@ -96,6 +97,7 @@ function Rules() {
   const texts = useTexts(PRACTICE_TEXTS);
   const progress = useProgress();
   const isDone = useIsDone();
+  const isNarrow = usePageLayout().form === 'narrow';
   const [mistakes, due] = [mistakesOf(progress), dueRules(progress)];
   return (
     <>
@@ -110,7 +112,7 @@ function Rules() {
           return (
             <PictureCard
               key={rule.id}
-              pictures={PART_THUMBNAILS}
+              pictures={isNarrow ? PART_CLOSE_UPS : PART_THUMBNAILS}
               id={rule.part}
               heading="h2"
               {...{ href, title, mark }}

@@ -1,5 +1,7 @@
 /** Remembers the page that the reader came from, so that they can go back to where they were. */
-import { parseRoute, ruleOfOrigin } from '../route';
+import { useEffect, useMemo } from 'react';
+import { parseRoute, type Route } from '../route';
+import { currentHash, historyState, updateHistoryState } from './url-writer';
 
 let previous = '';
 
@@ -8,15 +10,32 @@ export function rememberPreviousPage(hash: string): void {
   previous = hash;
 }
 
-/** The URL hash of the page that the reader came from, if it asks questions or belongs to a rule. */
-export function previousExerciseAddress(): string | null {
-  const route = parseRoute(previous);
-  const asks = route?.page === 'challenge' || route?.page === 'quiz' || route?.page === 'round';
-  return asks || (route && 'from' in route && ruleOfOrigin(route.from)) ? previous : null;
+/** The page that the latest detour leads back to. */
+let detourOrigin = '';
+
+/**
+ * The URL hash of the page that the reader left for this detour, or null if `accepts` rejects that page. The history
+ * entry keeps the answer, for a reload and for Back.
+ *
+ * @param link the detour's route, for a page that stays mounted when the reader opens another link to it
+ */
+export function useDetourOrigin(accepts: ((route: Route) => boolean) | null, link?: unknown): string | null {
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each link has its own history entry.
+  const origin = useMemo(() => {
+    if (accepts === null) return null;
+    const saved = historyState().exercise;
+    const route = parseRoute(previous);
+    return typeof saved === 'string' ? saved : route && accepts(route) ? previous : '';
+  }, [accepts, link]);
+  useEffect(() => {
+    detourOrigin = origin ?? '';
+    if (origin !== null) updateHistoryState({ exercise: origin });
+  }, [origin]);
+  return origin || null;
 }
 
-/** Whether the reader is coming back from a sandbox that another page opened. */
-export function isBackFromSandbox(): boolean {
+/** Whether the reader is coming back from a sandbox that this page opened, or from a step that they looked up. */
+export function isBackFromDetour(): boolean {
   const route = parseRoute(previous);
-  return route?.page === 'play' && route.back !== null;
+  return route?.page === 'story' ? detourOrigin === currentHash() : route?.page === 'play' && route.back !== null;
 }

@@ -41,6 +41,7 @@ export const practiceTexts = {
   groups,
   otherProtocols: 'Other protocols',
   missed: 'Has mistakes',
+  lastWrong: 'Wrong last time',
   due: 'Due',
   doneCount: (count: number) => `${count} done`,
   allRules: 'All rules',

@@ -52,6 +52,7 @@ export const tourTexts = {
   fromTheStart: 'New to Raft? Start the tour from the beginning',
   startAgain: 'Start over',
   backToAlgorithm: 'Back to the algorithm',
+  backToQuiz: 'Back to your answers',
   backToSandbox: 'Back to the sandbox',
   backTo: (title: string) => `Back to “${title}”`,
   partOf: (number: number, count: number) => `Part ${number} of ${count}`,

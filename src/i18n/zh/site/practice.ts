@@ -31,6 +31,7 @@ export const practiceTexts: typeof en = {
   },
   otherProtocols: '其他协议',
   missed: '有错题',
+  lastWrong: '上次答错了',
   due: '该复习了',
   doneCount: (count) => `已完成 ${count} 个`,
   allRules: '全部规则',

@@ -44,6 +44,7 @@ export const tourTexts: typeof english = {
   fromTheStart: '第一次接触 Raft？从头开始看',
   startAgain: '从头再来',
   backToAlgorithm: '回到算法',
+  backToQuiz: '回到测验',
   backToSandbox: '回到沙盒',
   backTo: (title: string) => `回到“${title}”`,
   partOf: (number, count) => `第 ${number}/${count} 节`,
