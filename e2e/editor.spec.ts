@@ -462,3 +462,16 @@ test('a copied link opens at the violation, whose caveat a phone shows without s
   await phone.goto(await clipboardText(page));
   await expect(phone.getByText(en.stage.wipedDisk)).toBeInViewport({ ratio: 1 });
 });
+
+test('every unreadable line is marked at once, and the syntax page can be copied', async ({ page, context }) => {
+  await context.grantPermissions(['clipboard-read', 'clipboard-write']);
+  await page.goto('./#example');
+  await page.getByRole('textbox', { name: en.editor.editor }).fill('servers 3\nwrite S1 x=1\ncrash S2\nvote S3 S1');
+  await expect(page.locator('.story-editor__error p')).toHaveText([errorInLine(2), errorInLine(4)]);
+  await expect(page.locator('.cm-lintRange-error')).toHaveText(['write S1 x=1', 'vote S3 S1']);
+  await page.getByRole('button', { name: en.editor.syntax, exact: true }).click();
+  await page.getByRole('button', { name: en.editor.grammar.copy }).click();
+  const published = await (await page.request.get('./llms.txt')).text();
+  expect(published).toContain('```raft');
+  await expect.poll(() => clipboardText(page)).toBe(published);
+});

@@ -134,11 +134,13 @@ test('a figure takes font and theme from its page, and nothing else', async ({ p
 
 test('a faulty text says why, and later figures work, in their language and in the room reserved', async ({ page }) => {
   const element = `<raftarium-figure lang="zh" style="display:block;height:400px">${ELECTION}</raftarium-figure>`;
-  await openHost(page, block('servers 3\ncrash S7') + element, '<script defer src="figure.js"></script>');
+  await openHost(page, block('servers 3\ncrash S7\ncrash S8') + element, '<script defer src="figure.js"></script>');
   await expect(page.getByRole('figure').first()).toHaveText(
     inOrder(
       en.refusal.error(facts({ line: 2, type: 'unknownServer', text: 'S7', names: ['S1', 'S2', 'S3'] })),
       'crash S7',
+      en.refusal.error(facts({ line: 3, type: 'unknownServer', text: 'S8', names: ['S1', 'S2', 'S3'] })),
+      'crash S8',
     ),
   );
   await expect(button(figureOf(page, 'Election'), zh.figure.next)).toBeVisible();

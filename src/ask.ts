@@ -24,6 +24,7 @@ import { detectProtocol } from './engine/protocols/detect-protocol';
 import type { RaftOptions } from './engine/raft';
 import {
   compileLesson,
+  describeEach,
   isImpossibleRow,
   isRunText,
   type LogTable,
@@ -133,7 +134,7 @@ function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskR
   }
   const compiled = compileLesson(text);
   if (!compiled.ok) {
-    const error = texts.error(compiled.error);
+    const error = describeEach(compiled.error, texts.error);
     if (!parsed.ok) throw new RangeError(error);
     const typed = typedTable(parsed.value.table, parsed.value.options);
     if (step !== undefined || typeof typed === 'string') throw new RangeError(error);

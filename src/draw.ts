@@ -1,5 +1,5 @@
 /** Draws a scenario as SVG, for the package and `raftarium draw`. */
-import { compileLesson, type Lesson } from './engine/scenario-text';
+import { compileLesson, describeEach, type Lesson } from './engine/scenario-text';
 import { drawSequence } from './figure/draw-sequence';
 import { prepareDrawing } from './figure/draw-setup';
 import { drawEachStill, drawStills } from './figure/draw-stills';
@@ -85,6 +85,6 @@ export function drawLessonSteps(
 
 export function lessonIn(text: string, { language = 'en' }: Pick<DrawOptions, 'language'>): Lesson {
   const compiled = compileLesson(text);
-  if (!compiled.ok) throw new RangeError(figureTextsIn(language).errors.error(compiled.error));
+  if (!compiled.ok) throw new RangeError(describeEach(compiled.error, figureTextsIn(language).errors.error));
   return compiled.value;
 }

@@ -51,6 +51,17 @@ test.each([['ask'], ['show'], ['open'], ['trace', '--run']])('%s names the fault
   ]);
 });
 
+test.each([['ask'], ['show'], ['open'], ['draw'], ['trace', '--run']])(
+  '%s lists every unreadable line',
+  async (...argv) => {
+    const [, said] = await runOn(`${TABLE}write S1 x=1\ncrash S2\nvote S3 S1`, ...argv);
+    expect(said.trim().split('\n')).toEqual([
+      expect.stringContaining('write x=1 at S1'),
+      expect.stringContaining('S1 times out'),
+    ]);
+  },
+);
+
 test('ask first prints the table as it read it, with what it passed over and assumed', async () => {
   const [, said] = await runOn('Exercise 3\nS1: 2 2 2, leader // stale\nS2: 2 3\nS3: 2 3', 'ask');
   expect(said.split('\n\n')[0].split('\n')).toMatchInlineSnapshot(`

@@ -11,6 +11,8 @@ Describes what happened in a scenario, whether its logs are possible, who can wi
   echo "S1: 3 / S2: 3 3 4 / S3: 3 3 5" | raftarium ask -
   raftarium ask "https://…#run=…&t=1044"    analyze the cluster at that moment
 
+  To learn how to write a scenario, read dist/llms.txt in this package.
+
   --step N    analyze the cluster after step N (use "last" for the end of the scenario)
   --json      print JSON, including links that replay each proof
   --lang L    output language: en or zh

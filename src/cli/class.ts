@@ -4,7 +4,7 @@ import { MAX_PHONES } from '../class-server/class-room';
 import { isPrivateAddress, lanAddresses, watchLanAddresses } from '../class-server/network-addresses';
 import { createClassRequestHandler, NEW_NAMES } from '../class-server/request-handler';
 import { simulatePhones } from '../class-server/simulated-phones';
-import { beginsAsScenario, compileLesson } from '../engine/scenario-text';
+import { beginsAsScenario, compileLesson, describeEach } from '../engine/scenario-text';
 import { createLecture, LECTURE_LIMITS, lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
 import { runLinkErrorMessage } from '../engine/share/link-errors';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
@@ -116,7 +116,7 @@ function readLecture([path, ...others]: readonly string[]): string | undefined {
   const text = valueOrUsageError(readTextFile(path));
   if (beginsAsScenario(text)) {
     const scenario = compileLesson(text);
-    if (!scenario.ok) throw new UsageError(`${path}: ${scenarioErrorTexts.error(scenario.error)}`);
+    if (!scenario.ok) throw new UsageError(`${path}: ${describeEach(scenario.error, scenarioErrorTexts.error)}`);
     const name = (scenario.value.title ?? '').slice(0, LECTURE_LIMITS.name);
     return lectureToJson(createLecture(name, [{ type: 'scenario', text }]));
   }

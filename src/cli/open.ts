@@ -3,7 +3,7 @@ import { randomUUID } from 'node:crypto';
 import { accessSync, constants, createReadStream, readFileSync } from 'node:fs';
 import { fileErrorMessage } from '../class-server/file-errors';
 import type { HttpRequestHandler } from '../class-server/request-handler';
-import { compileLesson } from '../engine/scenario-text';
+import { compileLesson, describeEach } from '../engine/scenario-text';
 import { linkFragmentOf } from '../engine/share/parse-run-text';
 import { scenarioErrorTexts } from '../i18n/en/scenario-text/scenario-errors';
 import {
@@ -50,7 +50,7 @@ export const main = defineCommand('open', HELP, async (argv) => {
   // A scenario is only checked here. It's served like any file, because a link to it would print its speaker notes.
   if (positionals.length === 1 && /\.raft$/i.test(first)) {
     const scenario = compileLesson(valueOrUsageError(readTextFile(first)));
-    if (!scenario.ok) throw new UsageError(`${first}: ${scenarioErrorTexts.error(scenario.error)}`);
+    if (!scenario.ok) throw new UsageError(`${first}: ${describeEach(scenario.error, scenarioErrorTexts.error)}`);
   }
   const files: OfferedFile[] = [];
   try {

@@ -10,7 +10,7 @@ import {
   useSyncExternalStore,
 } from 'react';
 import type { ServerId } from '../engine/cluster-model';
-import { compileLesson, type Lesson, type ScenarioError } from '../engine/scenario-text';
+import { compileLesson, eachError, type Lesson, type ScenarioError } from '../engine/scenario-text';
 import { linesOf } from '../engine/scenario-text/parse/parse-lesson';
 import { clamp } from '../engine/utils';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
@@ -88,8 +88,12 @@ function FaultyFigure({ text, error, texts }: FigureViewProps & { readonly error
   const figure = useRef<HTMLElement>(null);
   return (
     <figure className="figure is-faulty" ref={figure} style={usePageColors(figure)}>
-      <p>{texts.errors.error(error)}</p>
-      <code translate="no">{linesOf(text)[error.line - 1]?.trim().slice(0, 200)}</code>
+      {eachError(error).map((one) => (
+        <div key={`${one.line} ${one.type}`}>
+          <p>{texts.errors.error(one)}</p>
+          <code translate="no">{linesOf(text)[one.line - 1]?.trim().slice(0, 200)}</code>
+        </div>
+      ))}
     </figure>
   );
 }

@@ -3,7 +3,7 @@
  * interactive.
  */
 import { draw } from '../draw';
-import { compileLesson } from '../engine/scenario-text';
+import { compileLesson, eachError } from '../engine/scenario-text';
 import { forAudience } from '../engine/share/for-audience';
 import { stepsOfFigure, wordsOf } from '../figure/figure-content';
 import { figureTextsIn } from '../i18n/figure-texts';
@@ -55,9 +55,11 @@ export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
   const texts = figureTextsIn(language);
   const compiled = compileLesson(typed);
   if (!compiled.ok) {
-    const line = fenceLineOf(block) + compiled.error.line;
-    const reason = texts.errors.problem(compiled.error);
-    throw Object.assign(new Error(`${block.file ?? 'Markdown'}:${line}: ${reason}`), { line });
+    const fence = fenceLineOf(block);
+    const reasons = eachError(compiled.error).map(
+      (error) => `${block.file ?? 'Markdown'}:${fence + error.line}: ${texts.errors.problem(error)}`,
+    );
+    throw Object.assign(new Error(reasons.join('\n')), { line: fence + compiled.error.line });
   }
   const [{ figure, title }] = compiled.value.scenes;
   const all = stepsOfFigure(compiled.value);

@@ -9,7 +9,7 @@ import { TextEditor, type TextEditorProps } from './TextEditor';
 export interface CodeEditorProps extends TextEditorProps {
   /** The names to offer as completions, each with its description. */
   readonly fields: Readonly<Record<string, string>>;
-  /** Returns the message for a syntax error. Runtime errors are passed in `fault` instead. */
+  /** Returns the message for a syntax error. Runtime errors are passed in `faults` instead. */
   readonly syntaxError: (line: number) => string;
 }
 

@@ -36,11 +36,11 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
     onJudged ?? (() => undefined),
   );
   const error = result?.type === 'failed' ? result.error : null;
-  const fault = useMemo(
+  const faults = useMemo(
     () =>
       error === null || error.line === null
-        ? null
-        : { line: error.line, text: userCodeErrorSentence(error, id, texts) },
+        ? []
+        : [{ line: error.line, text: userCodeErrorSentence(error, id, texts) }],
     [error, id, texts],
   );
   const run = (start: () => void) => {
@@ -59,7 +59,7 @@ export function CodeExercise({ exercise, source, onChange, onJudged, Editor, isT
         onChange={onChange}
         fields={texts.fields}
         syntaxError={texts.errors.syntax}
-        fault={fault}
+        faults={faults}
       />
       <div className="wrap">
         <Button variant="primary" onClick={isBusy ? stop : () => run(hunt)}>

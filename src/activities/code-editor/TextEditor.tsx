@@ -22,7 +22,7 @@ export interface TextEditorProps {
   readonly onCursor?: (line: number) => void;
   /** Passing a new object moves the cursor to this line, without moving the focus. */
   readonly goTo?: { readonly line: number };
-  readonly fault: { readonly line: number; readonly text: string } | null;
+  readonly faults: readonly { readonly line: number; readonly text: string }[];
   readonly marked?: LineRange | null;
   /** Takes the place of the editor's own undo history, for a text that's also edited elsewhere. */
   readonly history?: Readonly<Record<'undo' | 'redo', (() => void) | null>>;
@@ -80,7 +80,7 @@ function outsideHistory(travel: (direction: 'undo' | 'redo') => void): Extension
 
 /** @param props.language returns the CodeMirror extension for the language, and is called when the editor is created */
 export function TextEditor(props: TextEditorProps & { readonly language: () => Extension }) {
-  const { label, hint, source, goTo, fault, marked = null } = props;
+  const { label, hint, source, goTo, faults, marked = null } = props;
   const box = useRef<HTMLDivElement>(null);
   const hintId = useId();
   const view = useRef<EditorView | null>(null);
@@ -154,11 +154,19 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
   }, [goTo]);
   useEffect(() => {
     const editor = view.current;
-    if (editor === null || fault === null || fault.line > editor.state.doc.lines) return;
-    const { from, to } = editor.state.doc.line(fault.line);
-    editor.dispatch(setDiagnostics(editor.state, [{ from, to, severity: 'error', message: fault.text }]));
+    if (editor === null || faults.length === 0) return;
+    const { doc } = editor.state;
+    const diagnostics = faults
+      .filter(({ line }) => line <= doc.lines)
+      .map(({ line, text }) => ({
+        from: doc.line(line).from,
+        to: doc.line(line).to,
+        severity: 'error' as const,
+        message: text,
+      }));
+    editor.dispatch(setDiagnostics(editor.state, diagnostics));
     return () => view.current?.dispatch(setDiagnostics(view.current.state, []));
-  }, [fault]);
+  }, [faults]);
   return (
     <>
       <p id={hintId} hidden>

@@ -17,9 +17,7 @@ function Editor() {
   draft = useEditorText(LINK, '');
   const [undo, redo] = [draft.undo, draft.redo].map((travel) => travel && (() => travel(0)));
   const { text, type } = draft;
-  return (
-    <TextEditor label="" source={text} onChange={type} fault={null} history={{ undo, redo }} language={() => []} />
-  );
+  return <TextEditor label="" source={text} onChange={type} faults={[]} history={{ undo, redo }} language={() => []} />;
 }
 
 function openEditor() {

@@ -1,4 +1,5 @@
 import { useMemo, useState } from 'react';
+import { eachError } from '../../engine/scenario-text';
 import { SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { previewOf, type ScenarioPreview } from './preview';
 
@@ -8,6 +9,9 @@ export function usePreview(text: string) {
   const { preview, error } = useMemo(() => previewOf(text), [text]);
   const [lastGood, setLastGood] = useState(() => preview ?? (previewOf('servers 3').preview as ScenarioPreview));
   if (preview !== null && preview !== lastGood) setLastGood(preview);
-  const fault = useMemo(() => error && { line: error.line, text: errors.problem(error) }, [error, errors]);
-  return { preview: preview ?? lastGood, isCurrent: preview !== null, error, fault };
+  const faults = useMemo(
+    () => (error ? eachError(error) : []).map((one) => ({ line: one.line, text: errors.problem(one) })),
+    [error, errors],
+  );
+  return { preview: preview ?? lastGood, isCurrent: preview !== null, error, faults };
 }

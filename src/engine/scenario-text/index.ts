@@ -13,6 +13,8 @@ export { hasPuzzle, linesOf, parseLesson, parseScenario } from './parse/parse-le
 export { SCENARIO_OPTIONS } from './parse/parse-scenario';
 export { beginsAsScenario, isRunText, isScenarioText, runFromAnyText } from './read-run';
 export {
+  describeEach,
+  eachError,
   isImpossibleRow,
   printable,
   SCENARIO_LIMITS,

@@ -79,5 +79,7 @@ export function notesOfLesson(lesson: Lesson, chapters: StepIds): ReadingNote[] 
   ]);
   const lines = markedLinesOf(text);
   const ofText = [...wrappedSentencesIn(lines), ...visibleCommentsIn(lines), ...strayPlaceholdersIn(lines, word)];
-  return [...ofScenes, ...ofText, ...unknown].sort((a, b) => a.line - b.line);
+  // A line that repeats its action would otherwise repeat its note.
+  const distinct = new Map(ofScenes.map((note) => [JSON.stringify(note), note])).values();
+  return [...distinct, ...ofText, ...unknown].sort((a, b) => a.line - b.line);
 }

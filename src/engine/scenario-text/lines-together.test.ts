@@ -80,7 +80,7 @@ test('a rejected line comes with a hint', () => {
   expect(errorOf('S2 挂掉')).toMatchInlineSnapshot(`"Line 3: “S2 挂掉” isn’t recognized. Did you mean “S2 宕机”?"`);
   expect(errorOf('server 7')).toMatchInlineSnapshot(`"Line 3: “server 7” isn’t recognized. Did you mean “servers 7”?"`);
   expect(errorOf('split 1 | 2 3')).toMatchInlineSnapshot(
-    `"Line 3: “split 1 | 2 3” isn’t recognized. Use the form “cut <server> | <server>” or “cut <server> to <server>” or “cut between <server> and <server>”. If this is a caption, start the line with “>”."`,
+    `"Line 3: “split 1 | 2 3” isn’t recognized. Write it like “cut S1 | S2 S3” or “cut S1 to S2” or “cut between S1 and S2”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('write, only to nobody / add S4')).toMatchInlineSnapshot(
     `"Line 4: S1 can’t change the configuration until it has committed an entry from its current term. Let a write reach a majority first."`,

@@ -6,7 +6,7 @@ import { errorResult, okResult, type Result } from '../utils';
 import { compileLesson } from './compile/compile-scenario';
 import { isInstruction } from './parse/parse-instruction';
 import { linesOf, parseScenario } from './parse/parse-lesson';
-import { SCENARIO_LIMITS, type ScenarioError } from './scenario-errors';
+import { describeEach, SCENARIO_LIMITS, type ScenarioError } from './scenario-errors';
 import { inEnglish } from './syntax/chinese-lines';
 import { hasDiagramHeader } from './syntax/sequence-syntax';
 import { normalize } from './syntax/typography';
@@ -70,7 +70,7 @@ export function beginsAsScenario(given: string): boolean {
 export function runFromAnyText(text: string, describe: (error: ScenarioError) => string): Result<ParsedRunText> {
   if (!isScenarioText(text)) return runFromText(text);
   const compiled = compileLesson(text);
-  if (!compiled.ok) return errorResult(describe(compiled.error));
+  if (!compiled.ok) return errorResult(describeEach(compiled.error, describe));
   const [{ run, end }] = compiled.value.scenes.filter(({ isSecondCase }) => !isSecondCase).slice(-1);
   return okResult({ run, time: end });
 }

@@ -9,6 +9,8 @@ export const SCENARIO_LIMITS = {
   clients: 2,
   /** Entries per log in the table, and per `write`. */
   entries: 100,
+  /** The count in `S3 times out 4 times`. */
+  repeats: 100,
   term: 9999,
   firstIndex: 1_000_000,
   name: RUN_LIMITS.name,
@@ -82,9 +84,11 @@ export type ScenarioProblem =
       readonly hint: string | null;
       /** Whether the line reads like prose instead of a command. */
       readonly isSentence?: boolean;
-      /** The syntax of lines that start with the same keyword. */
+      /** Examples of lines that start with the same keyword. */
       readonly forms?: readonly string[];
-      readonly cause?: 'outcome' | 'severalActions' | undefined;
+      /** The server to use in other examples. */
+      readonly server?: string;
+      readonly cause?: 'outcome' | 'vote' | 'severalActions' | undefined;
     }
   | { readonly type: 'unknownServer'; readonly text: string; readonly names: readonly string[] }
   | {
@@ -209,8 +213,19 @@ export type ScenarioProblem =
   | { readonly type: 'oldTermEntry'; readonly server: string; readonly index: LogIndex; readonly term: Term }
   | { readonly type: 'neverCommits'; readonly index: LogIndex };
 
-/** `line` is 1-based. */
-export type ScenarioError = ScenarioProblem & { readonly advice?: Advice; readonly line: number };
+/** `line` is 1-based. `others` are the later lines that can't be read either. */
+export type ScenarioError = ScenarioProblem & {
+  readonly advice?: Advice;
+  readonly line: number;
+  readonly others?: readonly ScenarioError[];
+};
+
+/** An error for each faulty line. */
+export const eachError = ({ others = [], ...first }: ScenarioError): ScenarioError[] => [first, ...others];
+
+/** A line of text for each faulty line. */
+export const describeEach = (error: ScenarioError, describe: (error: ScenarioError) => string): string =>
+  eachError(error).map(describe).join('\n');
 
 /** Whether the row's syntax is valid, but its state is impossible in Raft. That answers "Can this happen?". */
 export const isImpossibleRow = ({ type }: ScenarioProblem): boolean =>

@@ -17,6 +17,7 @@ import {
   CLAUSE_EXAMPLES,
   compileScenario,
   continueRun,
+  eachError,
   isScenarioText,
   LINE_EXAMPLES,
   parseScenario,
@@ -457,12 +458,14 @@ test('a scenario is told from links, JSON, logs and prose, even if it is faulty'
   expect(['3/1/4', 'A:3/B:1', 'S1: 2 1', '# Title\nelect S1'].every(isScenarioText)).toBe(true);
 });
 
-describe('any text gives a run that its link and file keep, or one sentence with its line', () => {
+describe('any text gives a run that its link and file keep, or a sentence for each faulty line', () => {
   function check(text: string): void {
     const result = compileScenario(text);
     if (!result.ok) {
-      expect(english.error(result.error)).toMatch(/^Line [1-9]\d*: [^\n]{5,400}$/);
-      expect(chinese.error(result.error)).toMatch(/^第 \d+ 行：[^\n]+[。？]$/);
+      for (const error of eachError(result.error)) {
+        expect(english.error(error)).toMatch(/^Line [1-9]\d*: [^\n]{5,400}$/);
+        expect(chinese.error(error)).toMatch(/^第 \d+ 行：[^\n]+[。？]$/);
+      }
       return;
     }
     const { run, end, table } = result.value;

@@ -61,6 +61,25 @@ const CASES: readonly (readonly [meant: string, typed: readonly string[], before
   ['priority S2 3', ['S2 has priority 3']],
   ['wait 40 ms', ['sleep 40 ms', '40 ms later']],
   ['heartbeat 40 ms', ['heartbeats every 40 ms']],
+  ['write y=7 at S2', ['write S2 y=7', 'S2 writes y=7', 'write y 7 at S2', '写入 S2 y=7', 'S2 写入 y=7']],
+  ['write tea at S2', ['write S2 tea']],
+  ['read a at S2', ['read S2 a', 'S2 reads a']],
+  ['retry at S2', ['retry b=1 at S2']],
+  [
+    'S2 times out, only to S3',
+    ['vote S3 S2', 'S3 votes for S2', 'requestvote S2 S3', 'S2 times out, to S3', '投票 S3 S2', 'S3 投票给 S2'],
+  ],
+  ['S2 times out, until S3 answers', ['S2 times out, until S3 replies']],
+  ['S2 times out', ['election S2', 'vote for S2', 'S2 requests votes']],
+  ['elect S2', ['leader S2', 'leader: S2']],
+  ['S1 sends heartbeats', ['S1 heartbeat']],
+  ['S1 sends heartbeats, only to S2', ['heartbeat S1 -> S2']],
+  ['copy S1 to S2', ['copy S1 S2']],
+  ['transfer leadership to S2', ['transfer S1 S2', 'S1 transfers leadership to S2']],
+  ['wait until somebody leads', ['wait for a leader'], 'crash S1'],
+  ['crash S2', ['S2: crash', 'crash: S2', 'S2 down']],
+  ['heal', ['heal all'], 'cut S2'],
+  ['cut S1 S2 | S3 S4 S5', ['partition {S1, S2} {S3, S4, S5}', 'partition S1 S2 / S3 S4 S5']],
   ['delay 40 ms', ['latency 40 ms', 'delay 40']],
 ];
 
@@ -80,8 +99,19 @@ test.each(WITHOUT_FSYNC)('the suggestion for %j turns that rule off', (line) => 
   expect(run.config.options.off).toEqual(['ackBeforeFsync']);
 });
 
+const OF_TEXT = [
+  ['title: A split vote', '# A split vote'],
+  ['caption S1 wins', '> S1 wins'],
+  ['%% for later', '// for later'],
+  ['enable pre-vote', 'with pre-vote'],
+];
+
+test.each(OF_TEXT)('the suggestion for %j is %j', (line, hint) =>
+  expect(compileLesson(`servers 3\n${line}`)).toMatchObject({ error: { line: 2, hint } }),
+);
+
 test('every suggestion has a case', () => {
-  const lines = [...CASES.flatMap(([, typed]) => typed), ...WITHOUT_FSYNC];
+  const lines = [...CASES.flatMap(([, typed]) => typed), ...WITHOUT_FSYNC, ...OF_TEXT.map(([line]) => line)];
   const used = lines.map((line) => REWORDINGS.find(([words]) => words.test(line)));
   expect(REWORDINGS.filter((one) => !used.includes(one)).map(([, line]) => line)).toEqual([]);
 });
@@ -95,7 +125,6 @@ test.each([
   'S2 和 S3 断开',
   'S2 和 S3 重连',
   'S2 syncs to S1',
-  'S2 requests votes',
   'S2 leaves',
   'set currentTerm=3 on S2',
   'wait 2',

@@ -180,8 +180,6 @@ describe('actions', () => {
   });
 
   test.each([
-    'S2 votes for S1',
-    'S2 and S3 vote for S1',
     'S2 deletes entry 1',
     'S1 steps down',
     'S2 rolls back entry 1',
@@ -190,12 +188,19 @@ describe('actions', () => {
     'S1 gets a majority',
     'S2 sends an ack to S1',
     'the followers reject it',
-    'S2 投票给 S1',
     'S2 删除条目 1',
   ])('%j is explained as an outcome', (line) => {
     for (const start of [ELECTED, 'servers 3\n'])
       expect(compileLesson(start + line)).toMatchObject({ error: { cause: 'outcome', hint: null } });
   });
+
+  test.each(['S2 votes for S1', 'S2 and S3 vote for S1', 'vote S2 S1', 'S2 投票给 S1'])(
+    '%j is explained as a vote',
+    (line) => {
+      for (const start of [ELECTED, 'servers 3\n'])
+        expect(compileLesson(start + line)).toMatchObject({ error: { cause: 'vote' } });
+    },
+  );
 
   test.each(['S1 crashes and S2 times out', 'S2 restarts and times out', 'S1 宕机后 S2 超时'])(
     '%j has to be split',

@@ -152,22 +152,22 @@ test('an error names its cause', () => {
     `"“S2 的磁盘满了” isn’t supported. Simulated disks never fill up, but you can stall one with “slow disk”."`,
   );
   expect(errorOf('upgrade S1')).toMatchInlineSnapshot(
-    `"“upgrade S1” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+    `"“upgrade S1” isn’t recognized. Actions look like “S1 times out”, “write x=1 at S1”, or “crash S1”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('shop for disks')).toMatchInlineSnapshot(
-    `"“shop for disks” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+    `"“shop for disks” isn’t recognized. Actions look like “S1 times out”, “write x=1 at S1”, or “crash S1”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('升级节点 S1')).toMatchInlineSnapshot(
-    `"“升级节点 S1” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+    `"“升级节点 S1” isn’t recognized. Actions look like “S1 times out”, “write x=1 at S1”, or “crash S1”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('Everything is fine.')).toMatchInlineSnapshot(
-    `"“Everything is fine.” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+    `"“Everything is fine.” isn’t recognized. Actions look like “S1 times out”, “write x=1 at S1”, or “crash S1”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('slow disk S1')).toMatchInlineSnapshot(
-    `"“slow disk S1” isn’t recognized. Use the form “slow disk <server> … ms”. If this is a caption, start the line with “>”."`,
+    `"“slow disk S1” isn’t recognized. Write it like “slow disk S1 400 ms”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('slow network')).toMatchInlineSnapshot(
-    `"“slow network” isn’t recognized. Use the form “delay … ms” or “delay <server> to <server> … ms”. If this is a caption, start the line with “>”."`,
+    `"“slow network” isn’t recognized. Write it like “delay 10 ms” or “delay S1 to S2 90 ms”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('wpie S3')).toMatchInlineSnapshot(`"“wpie S3” isn’t recognized. Did you mean “wipe S3”?"`);
   expect(errorOf('S3 has priority 2')).toMatchInlineSnapshot(
@@ -183,16 +183,16 @@ test('an error names its cause', () => {
     `"“S1 sends hartbeats” isn’t recognized. Did you mean “S1 sends heartbeats”?"`,
   );
   expect(errorOf('S1 sends flowers')).toMatchInlineSnapshot(
-    `"“S1 sends flowers” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+    `"“S1 sends flowers” isn’t recognized. Actions look like “S1 times out”, “write x=1 at S1”, or “crash S1”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('S1 takes over')).toMatchInlineSnapshot(
-    `"“S1 takes over” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+    `"“S1 takes over” isn’t recognized. Actions look like “S1 times out”, “write x=1 at S1”, or “crash S1”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('S2 is partitioned')).toMatchInlineSnapshot(
     `"“S2 is partitioned” isn’t recognized. Did you mean “isolate S2”?"`,
   );
   expect(errorOf('split into two groups')).toMatchInlineSnapshot(
-    `"“split into two groups” isn’t recognized. Use the form “cut <server> | <server>” or “cut <server> to <server>” or “cut between <server> and <server>”. If this is a caption, start the line with “>”."`,
+    `"“split into two groups” isn’t recognized. Write it like “cut S1 | S2 S3” or “cut S1 to S2” or “cut between S1 and S2”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('heartbeats every 50 ms')).toMatchInlineSnapshot(
     `"“heartbeats every 50 ms” isn’t recognized. Did you mean “heartbeat 50 ms”?"`,

@@ -10,13 +10,13 @@ import { savedTexts, withTitles } from '../../activities/editor/saved-texts';
 import type { StoryEdit } from '../../activities/editor/story-edits';
 import { type EditorText, useEditorAddress, useEditorText } from '../../activities/editor/useEditorText';
 import { usePreview } from '../../activities/editor/usePreview';
-import { hasPuzzle, isImpossibleRow, withTable } from '../../engine/scenario-text';
+import { eachError, hasPuzzle, isImpossibleRow, withTable } from '../../engine/scenario-text';
 import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import type { EditorLink } from '../../store/route';
 import { useMayLoseWork } from '../../store/useMayLoseWork';
-import { Button, joinMenus, MenuButton, type MenuItem, menuItem } from '../../ui';
+import { Button, joinMenus, MenuButton, type MenuItem, menuItem, useFocusableScroll } from '../../ui';
 import { useEventListener } from '../../ui/useEventListener';
 import { useSettled } from '../../ui/useSettled';
 import { usePageTitle } from '../../views/layout/document-hooks';
@@ -62,7 +62,9 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   const deferred = useDeferredValue(draft.text.length > LONG_TEXT ? settled : draft.text);
   // Typing shows in the text at once, but a move has nothing to show until its picture is ready.
   const text = draft.isTyped ? deferred : draft.text;
-  const { preview, isCurrent, error, fault } = usePreview(text);
+  const { preview, isCurrent, error, faults } = usePreview(text);
+  const messages = draft.isUnreadable ? [words.unreadable] : error ? eachError(error).map(errors.error) : [];
+  const errorScroll = useFocusableScroll<HTMLDivElement>(words.errors);
   const { steps, lesson } = preview;
   // `cursor` is the line that the picture should show, and `goal` is the line that the editor should jump to.
   const [cursor, setCursor] = useState(() => {
@@ -164,16 +166,18 @@ function Editor({ draft }: { readonly draft: EditorText }) {
             hint={words.leave}
             source={draft.text}
             names={steps[index].scene.table.rows.map(({ name }) => name)}
-            fault={fault}
+            faults={faults}
             marked={marked}
             history={{ undo, redo }}
             onChange={type}
             goTo={goal}
             onCursor={(line) => setCursor({ line })}
           />
-          <p className="story-editor__error" role="status">
-            {draft.isUnreadable ? words.unreadable : error && errors.error(error)}
-          </p>
+          <div className="story-editor__error" {...errorScroll} role="status">
+            {messages.map((message) => (
+              <p key={message}>{message}</p>
+            ))}
+          </div>
           <ReadingNotes lesson={isCurrent ? lesson : null} />
           {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}
           {mayLoseWork && draft.saved !== null && <p className="story-editor__notes quiet">{words.actions.storage}</p>}

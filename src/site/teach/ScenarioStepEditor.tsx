@@ -5,7 +5,7 @@ import { stepIndexOfLine } from '../../activities/editor/preview';
 import { ReadingNotes, StepReading } from '../../activities/editor/StepReading';
 import { usePreview } from '../../activities/editor/usePreview';
 import { useTableEditor } from '../../activities/editor/useTableEditor';
-import { withTable } from '../../engine/scenario-text';
+import { describeEach, withTable } from '../../engine/scenario-text';
 import { LECTURE_LIMITS } from '../../engine/share/lecture-file';
 import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { Stage } from '../../picture/stage/Stage';
@@ -20,7 +20,7 @@ export function ScenarioStepEditor({ text, onChange }: ScenarioStepEditorProps) 
   const { stage } = useTexts();
   const words = useTexts(EDITOR_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
-  const { preview, isCurrent, error, fault } = usePreview(text);
+  const { preview, isCurrent, error, faults } = usePreview(text);
   const [line, setLine] = useState(0);
   const { steps, lesson } = preview;
   const step = steps[stepIndexOfLine(steps, line)];
@@ -37,11 +37,11 @@ export function ScenarioStepEditor({ text, onChange }: ScenarioStepEditorProps) 
           hint={words.leave}
           source={text}
           names={scenario.table.rows.map(({ name }) => name)}
-          fault={fault}
+          faults={faults}
           onChange={(next) => onChange(next.slice(0, LECTURE_LIMITS.scenario))}
           onCursor={setLine}
         />
-        <p role="status">{error && errors.error(error)}</p>
+        <p role="status">{error && describeEach(error, errors.error)}</p>
         <ReadingNotes lesson={isCurrent ? lesson : null} />
         {isCurrent && <StepReading step={step} />}
       </div>

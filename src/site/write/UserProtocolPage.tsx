@@ -78,11 +78,11 @@ export function UserProtocolPage({ className, code, from }: UserProtocolPageProp
   const { result, isCurrent, play, hunt, stop, watch, openInSandbox } = useOwnCode(source, isKnown, draft.approve);
   usePageTitle(texts.pageTitle);
   const error = result?.type === 'failed' ? result.error : result?.type === 'fault' ? result.fault : null;
-  const fault = useMemo(
+  const faults = useMemo(
     () =>
       error === null || error === 'lost' || error.line === null
-        ? null
-        : { line: error.line, text: protocolErrorSentence(error, texts.errors) },
+        ? []
+        : [{ line: error.line, text: protocolErrorSentence(error, texts.errors) }],
     [error, texts],
   );
   const isBusy = result?.type === 'searching';
@@ -115,7 +115,7 @@ export function UserProtocolPage({ className, code, from }: UserProtocolPageProp
         onChange={draft.edit}
         fields={{ ...texts.tools, ...texts.given }}
         syntaxError={texts.errors.syntax}
-        fault={fault}
+        faults={faults}
       />
       {isCurrent && <OwnConsole />}
       <Files source={source} onOpen={draft.replace} />

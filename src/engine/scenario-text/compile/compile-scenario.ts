@@ -22,6 +22,7 @@ import {
 } from '../../sim';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
 import { hasPuzzle, linesOf, linesOfScene, linesOfSteps, readLesson } from '../parse/parse-lesson';
+import { withUnreadableLines } from '../parse/unreadable-lines';
 import { atLine, attempt, type ScenarioResult, withinLimit } from '../scenario-errors';
 import type {
   CompiledScenario,
@@ -68,7 +69,7 @@ const EXACT: readonly Instruction['type'][] = [
 /** Compiles a lesson deterministically. Each scene's run stores the lesson's full source. Never throws. */
 export function compileLesson(text: string): ScenarioResult<Lesson> {
   const compile = (source: string) => attempt(() => lessonOf(source, COMPILER_VERSIONS[0]));
-  const result = compile(text);
+  const result = withUnreadableLines(text, compile(text));
   // A published figure must keep playing, even if it relies on a write that a crash would now lose.
   let released = result;
   for (const version of /fsync/i.test(text) ? ([6, 5] as const) : [])
@@ -80,8 +81,11 @@ export function compileLesson(text: string): ScenarioResult<Lesson> {
   if (hint === null || !/^(?:(?:crash and )?restart|resume|rejoin|add|加入) |重启$|重新联网$/.test(hint)) return result;
   // The parser doesn't know what state a server is in, so try its suggestion for bringing one back.
   const tried = compile([...linesOf(text).slice(0, line - 1), hint].join('\n'));
-  if (tried.ok || tried.error.line !== line) return result;
-  return 'isWrongLine' in tried.error || tried.error.type === 'notIsolated' ? tried : result;
+  if (result.ok || tried.ok || tried.error.line !== line) return result;
+  const { others } = result.error;
+  return 'isWrongLine' in tried.error || tried.error.type === 'notIsolated'
+    ? { ok: false, error: { ...tried.error, ...(others && { others }) } }
+    : result;
 }
 
 /** Compiles a lesson and returns its first scene. Never throws. */

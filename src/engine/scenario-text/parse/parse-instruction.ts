@@ -97,6 +97,21 @@ export function namesAfter(line: string, names: ServerNames): ServerNames {
   return withSites(all, sites);
 }
 
+const REPETITION =
+  /(?<= (?:times? ?out|heartbeats?)\b.*?),? (?:(\S+) (?:more )?times|twice|[x×] ?(\d+))(?: in a row)?(?=,|$| only| until)/i;
+const NUMBERS = ['one two three four five six seven eight nine ten'.split(' '), [...'一二三四五六七八九十']];
+
+/** Splits a line such as `S3 times out 4 times` into the line that it repeats and the count. */
+export function repetitionIn(line: string, names: ServerNames): { readonly once: string; readonly times: number } {
+  const text = plain(line, names);
+  const found = text.length > LONGEST_INSTRUCTION || /^(?:write|read|wait)/i.test(text) ? null : REPETITION.exec(text);
+  const word = (found?.[1] ?? found?.[2] ?? '2').toLowerCase().replace('两', '2');
+  const times = /^\d+$/.test(word) ? Number(word) : Math.max(...NUMBERS.map((words) => words.indexOf(word))) + 1;
+  return found && times > 0
+    ? { once: text.replace(REPETITION, ''), times: withinLimit('repeats', times) }
+    : { once: line, times: 1 };
+}
+
 /** Parses a normalized line in either language. */
 export function parseInstruction(line: string, names: readonly string[]): Instruction {
   const text = plain(line, names);
@@ -109,7 +124,7 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
       : (decisionOf(text, names) ?? commandOf(text, names) ?? exchangeOf(text, names)),
   );
   if (read.ok) return read.value ?? refuseLine(line);
-  if (read.error.type === 'badCommand') refuseLine(line, read.error);
+  if (read.error.type === 'badCommand' || read.error.type === 'badUntil') refuseLine(line, read.error);
   // In “S1 restarts and times out”, the problem isn't that no server is named “restarts”.
   const isProse =
     read.error.type === 'unknownServer' &&
@@ -127,7 +142,12 @@ function linkOf(text: string, names: readonly string[]): LinkInstruction | null 
     ? null
     : new RegExp(`^${LINK_VERB} (?:from )?([^|]+) to ([^|]+)$`, 'i').exec(text);
   if (!between && /^cut between /i.test(text))
-    refuse({ type: 'unknownLine', text: excerpt(text), hint: null, forms: ['cut between … and …'] });
+    refuse({
+      type: 'unknownLine',
+      text: excerpt(text),
+      hint: null,
+      forms: [`cut between ${names[0]} and ${names.at(-1)}`],
+    });
   const found = between ?? oneWay;
   if (found === null) return null;
   const [from, to] = [serverRefs(names, found[2]), serverRefs(names, found[3])];

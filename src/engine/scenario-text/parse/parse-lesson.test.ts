@@ -65,7 +65,7 @@ test('an error says what is wrong and where', () => {
   const errorOf = (lines: string) => thrownBy(() => lessonOrThrow(`servers 3\n${lines}`));
   expect(errorOf('label leder "Chef"')).toMatchInlineSnapshot(`"Line 2: “leder” isn’t a valid option. Try leader."`);
   expect(errorOf('language German')).toMatchInlineSnapshot(
-    `"Line 2: “language German” isn’t recognized. Use the form “language de”. If this is a caption, start the line with “>”."`,
+    `"Line 2: “language German” isn’t recognized. Write it like “language de”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('name early')).toMatchInlineSnapshot(
     `"Line 2: This line describes a step, but no step has started. Add a caption that starts with “>” above it."`,
@@ -75,7 +75,7 @@ test('an error says what is wrong and where', () => {
   );
   expect(errorOf('> a\nabout timer')).toMatchInlineSnapshot(`"Line 3: “timer” isn’t a valid option. Try timers."`);
   expect(errorOf('> a\nabout copies')).toMatchInlineSnapshot(
-    `"Line 3: “copies” isn’t recognized. Use the form “about S1, entry 2, copies”. If this is a caption, start the line with “>”."`,
+    `"Line 3: “copies” isn’t recognized. Write it like “about S1, entry 2, copies”. If this is a caption, start the line with “>”."`,
   );
   expect(errorOf('> a\ninvite crash\n> b')).toMatchInlineSnapshot(
     `"Line 2: This step invites the reader to do something that doesn’t happen in the next step. Add that action there, or remove “invite”."`,

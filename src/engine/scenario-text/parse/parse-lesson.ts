@@ -64,17 +64,25 @@ function readLines(text: string): Lesson<ParsedScenario> {
   const lines = markedLinesOf(head);
   atLine(lines.length, () => withinLimit('characters', utf8Length(head)));
   atLine(SCENARIO_LIMITS.lines + 1, () => withinLimit('lines', lines.length));
+  const read = parseLines(lines);
+  return read.ok ? { ...read.value, text } : atLine(read.error.line, () => refuse(read.error));
+}
+
+/** @param count how many servers to assume for a scene that doesn't say */
+export function parseLines(
+  lines: readonly string[],
+  count: number | null = null,
+): ScenarioResult<Omit<Lesson<ParsedScenario>, 'text'>> {
   const reader = new LessonReader();
   const read = attempt(() => {
     for (const [i, line] of lines.entries()) atLine(i + 1, () => reader.add(i + 1, line));
-    return reader.finish();
+    return reader.finish(count);
   });
-  if (read.ok) return { ...read.value, text };
+  if (read.ok) return read;
   const colored = lines.findIndex((line) => line.search(COLOR_CODES) >= 0);
-  if (colored >= 0) atLine(colored + 1, () => refuse({ type: 'colorCodes' }));
+  if (colored >= 0) return { ok: false, error: { type: 'colorCodes', line: colored + 1 } };
   const better = [sequenceErrorIn, wrappedSentenceAt, layoutErrorIn].map((errorIn) => errorIn(lines, read.error));
-  const error = better.find(Boolean) ?? read.error;
-  return atLine(error.line, () => refuse(error));
+  return { ok: false, error: better.find(Boolean) ?? read.error };
 }
 
 class LessonReader {
@@ -147,7 +155,7 @@ class LessonReader {
     }
   }
 
-  finish(): Omit<Lesson<ParsedScenario>, 'text'> {
+  finish(count: number | null): Omit<Lesson<ParsedScenario>, 'text'> {
     this.endPart();
     const { language, labels, word, headings } = this;
     const title = headings[0]?.title ?? null;
@@ -157,7 +165,7 @@ class LessonReader {
     const names = new Set<string>();
     let previous = 0;
     const scenes = (written.length > 0 ? written : this.scenes).map((reader) => {
-      const scene = reader.finish();
+      const scene = reader.finish(count);
       if (scene.isSecondCase) return { ...scene, title };
       const steps = scene.steps.map((step) => {
         const { line, name } = step;

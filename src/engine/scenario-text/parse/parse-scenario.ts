@@ -4,6 +4,7 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import { closestSpelling } from '../../spelling-suggestions';
 import { atLine, attempt, excerpt, refuse } from '../scenario-errors';
 import type {
+  NumberedInstruction,
   ParsedScenario,
   ParsedStep,
   PartTeaching,
@@ -25,7 +26,7 @@ import { nameWithRoleIn } from '../tables/parse-row';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
-import { isInstruction, namesAfter, parseInstruction } from './parse-instruction';
+import { isInstruction, namesAfter, parseInstruction, repetitionIn } from './parse-instruction';
 import { parseSites, SITE_LINE } from './parse-sites';
 import { detailsOf, KEY_STEP_LINE, SKIP_LINE, teachingWith } from './parse-step';
 import { isTimingLine } from './parse-timing';
@@ -269,13 +270,15 @@ export class SceneReader {
     return parseTable(withSemicolonsAsCommas(rows), this.firstIndex, this.count ?? lone?.count ?? null);
   }
 
-  finish(): Omit<ParsedScenario, 'title'> {
+  /** @param count how many servers to assume if the scene doesn't say */
+  finish(count: number | null): Omit<ParsedScenario, 'title'> {
     const { line, options, figure } = this;
     const hasNoCluster = this.tableLines.length === 0;
     // A poll doesn't have to be about a cluster. Every step needs a run, so it gets servers that aren't drawn.
     const isPoll = !this.hasBegun && this.steps.some((step) => step.options);
+    this.count ??= count;
     if (hasNoCluster)
-      this.count = isPoll ? RUN_LIMITS.serversLeast : atLine(line, () => refuse({ type: 'serverCount', count: 0 }));
+      this.count ??= isPoll ? RUN_LIMITS.serversLeast : atLine(line, () => refuse({ type: 'serverCount', count: 0 }));
     const { table, notes: ofTable } = this.readTable();
     const notes = [...ofTable, ...this.notes];
     const headings = notes.filter(({ type }) => type === 'heading').map(({ line }) => line);
@@ -298,18 +301,22 @@ export class SceneReader {
         }
         return { line, instruction };
       });
+    const readRepeated = ({ line, text }: SourceLine) => {
+      const { once, times } = atLine(line, () => repetitionIn(text, names));
+      return Array<NumberedInstruction>(times).fill(read({ line, text: once }));
+    };
     let latest: ParsedScenario['view'] = PLAIN_VIEW;
     const viewAfter = (lines: readonly SourceLine[]) => {
       for (const { line, text } of lines) latest = atLine(line, () => withViewLine(latest, text, names));
       return latest;
     };
     const timing = this.timing.map(read);
-    const setup = this.setup.map(read);
+    const setup = this.setup.flatMap(readRepeated);
     const view = viewAfter(this.views);
     const stepOf = ({ lines, views, details, turn, ...step }: DraftStep): ParsedStep => {
       const choices = step.prediction?.options ?? step.options;
       if (choices !== null && choices.length < 2) atLine(step.line, () => refuse({ type: 'fewOptions' }));
-      const instructions = lines.map(read);
+      const instructions = lines.flatMap(readRepeated);
       const said: StepDetails = {};
       const detailLines: Record<string, number> = {};
       for (const { line, text } of details) {

@@ -14,6 +14,8 @@ const TIME = String.raw`(?<![\w.])(\d[\d.]*(?: [~到至-] \d[\d.]*)? (?:毫秒|�
 
 const PERCENT = String.raw`(?<![\w.])(\d[\d.]* %)`;
 
+const TIMES = String.raw`((?<![\w.])\d+|[一二两三四五六七八九十]) 次`;
+
 const LINK_VERBS = {
   切断: 'cut',
   修复: 'repair',
@@ -134,6 +136,8 @@ const LINES = rewrites({
   [`${WHO} 当选`]: 'elect $1',
   [`${WHO} 复制[给到] ${WHO},? 到条目 (\\d+) (?:为止)?`]: 'copy $1 to $2 up to entry $3',
   [`${WHO} 复制[给到] ${WHO}`]: 'copy $1 to $2',
+  [`${WHO} [又再]?(?:连续)? (?:(?:选举)?超时了? ${TIMES}|${TIMES}超时)`]: '$1 times out $2$3 times',
+  [`${WHO} [又再]?(?:连续)?发送?(?:心跳 ${TIMES}| ${TIMES}心跳)`]: '$1 sends heartbeats $2$3 times',
   [`${WHO} (?:同时)?(?:(?:选举)?超时|发起选举)`]: '$1 times out',
   [`${WHO} 发送?心跳`]: '$1 sends heartbeats',
   [`${WHO} (?:生成)?快照`]: 'snapshot $1',

@@ -24,6 +24,7 @@ const SPELLINGS = Object.entries({
   [`${WHO} sends another heartbeat(, .+?)?`]: '$1 sends heartbeats$2',
   '(?:the )?client retries( at .+?)?': 'retry$1',
   'wait for (\\d.*?)': 'wait $1',
+  '(wait [\\d.]+) ?(?:(m)illi)?sec(?:ond)?s?': '$1 $2s',
   [`${WHO} ${CRASHES}`]: 'crash $1',
   [`kill ${WHO}`]: 'crash $1',
   [`${WHO} ${RESTARTS}`]: 'restart $1',

@@ -17,6 +17,8 @@ const SLOTS: Readonly<Record<string, string>> = {
   TIME: String.raw`\d[\d.]* ?m?s`,
 };
 const SET_TIMEOUT = '(?:set )?(?:the |--)?(?:election[ _-]?)?time[ -]?out(?: ?[:=] ?| to | )';
+const TO = '(?: to | ?-+> ?| ?→ ?| )';
+const PUT = '(?:write|put|set|propose|submit|append|request|client)';
 const CLIENT = '(?:(?:the |a )?client )?';
 
 /**
@@ -41,7 +43,7 @@ export const REWORDINGS = Object.entries({
   '(?:(?:reconnect|heal|repair) ONE|ONE reconnects)': 'rejoin $1$2',
   '(?:disconnect|partition) ONE from MANY': 'cut between $1 and $2',
   'ONE (?:is|gets) (?:disconnected|partitioned|cut off) from MANY': 'cut between $1 and $2',
-  'split MANY ?\\| ?MANY': 'cut $1 | $2',
+  '(?:split|partition) MANY ?[|/] ?MANY': 'cut $1 | $2',
   'ONE (?:(?:becomes|is|is elected) (?:the )?(?:new )?leader|is elected|leads|wins(?: the election)?)': 'elect $1',
   'ONE (?:becomes (?:the )?leader (?:in|of|for)|wins) term (\\d+)': 'elect $1 in term $2',
   'ONE (?:becomes (?:a )?candidate|campaigns|timed out)': '$1 times out',
@@ -59,7 +61,33 @@ export const REWORDINGS = Object.entries({
   'ONE sends (?:a )?heartbeats? to MANY': '$1 sends heartbeats, only to $2',
   'ONE (?:sends (?:its log|entries|appendentries)|(?:replicates|copies)(?: its log)?) to MANY': 'copy $1 to $2',
   'ONE (?:sends|replicates|copies) entry (\\d+) to MANY': 'copy $1 to $3 up to entry $2',
-  'replicate ONE to MANY': 'copy $1 to $2',
+  [`(?:replicate|copy|sync) ONE${TO}MANY`]: 'copy $1 to $2',
+  [`heartbeats? ONE${TO}MANY`]: '$1 sends heartbeats, only to $2',
+  'ONE heartbeats?': '$1 sends heartbeats',
+  [`(?:votes? MANY(?: for |${TO})ONE|MANY (?:votes?|grants? (?:its |a )?vote) (?:for |to )?ONE)`]:
+    '$2$4 times out, only to $1$3',
+  [`request[ _]?votes? ONE${TO}MANY`]: '$1 times out, only to $2',
+  '(?:(?:(?:start )?election|campaign|candidate|vote(?: for)?|request[ _]?votes?):? ONE|ONE requests votes)':
+    '$1$2 times out',
+  'leader(?: ?[:=] ?| )ONE': 'elect $1',
+  '(?:transfer(?: leadership)?(?: from)? ONE(?: to)?|ONE transfers leadership to) ONE': 'transfer leadership to $3',
+  [`${CLIENT}${PUT}s? (?:(?:to|at|on) )?ONE[:,]? WRITE`]: 'write $2 at $1',
+  [`ONE:? ${PUT}s? WRITE`]: 'write $2 at $1',
+  'write (?:(?:to|at|on) )?([a-z]+\\d)[:,]? (\\w+|"[^"]*"|\\w+\\+\\+)': 'write $2 at $1',
+  '(?:write|put|set) ([a-z]) (\\d+)( at \\w+)?': 'write $1=$2$3',
+  '(?:(?:read|get) (?:(?:from|at) )?([a-z]+\\d):?|ONE reads?) (\\w+)': 'read $3 at $1$2',
+  'retry .+ (?:at|to|on) ONE': 'retry at $1',
+  '(.+), (?:only|to) MANY': '$1, only to $2',
+  '(.+ until .+) (?:replies|responds)': '$1 answers',
+  'wait (?:for|until) (?:an? |the )?(?:new )?(?:leader|election)': 'wait until somebody leads',
+  '(?:ONE: (crash|restart)|(crash|restart): ONE)': '$2$3 $1$4',
+  '(?:down MANY|MANY down)': 'crash $1$2',
+  'heal all': 'heal',
+  '(?:partition|split) [[{(]MANY[\\]})][ ,|]*[[{(]MANY[\\]})]': 'cut $1 | $2',
+  'title:? (.+)': '# $1',
+  '(?:caption|say|step \\d+):? (.+)': '> $1',
+  '(?:%%|--) (.+)': '// $1',
+  '(?:enable|use) (pre-?vote|no-?op|check-?quorum)': 'with $1',
   [`${CLIENT}(?:send|write|put|set|propose|submit)s? WRITE (?:to|at|on) ONE`]: 'write $1 at $2',
   [`${CLIENT}(?:send|write|put|set|propose|submit)s? WRITE`]: 'write $1',
   [`${CLIENT}(?:get|read)s? (\\w+) (?:from|at|on) ONE`]: 'read $1 at $2',
@@ -85,6 +113,8 @@ export const REWORDINGS = Object.entries({
   'MANY ?加入(?:集群)?': '加入 $1',
   'MANY ?(?:退出|离开)集群': '移除 $1',
   '等待?,? ?直到 ?(.+(?:当选|超时|回复|收到|提交))': '等到 $1',
+  '(?:写入 ?ONE ?|ONE ?写入 ?)WRITE': '向 $1$2 写入 $3',
+  '(?:投票 ?MANY ONE|MANY ?投票?给 ?ONE)': '$2$4 超时，只发给 $1$3',
   '设置 ?WRITE': '写入 $1',
 }).map(
   ([words, line]) =>
@@ -148,8 +178,8 @@ export function suggestionFor(text: string): string | null {
   return listed.replace(pattern, line).replace(/2×([\d.]+)/, (_, value) => `${2 * value}`);
 }
 
-/** The syntax of the lines that start with the same keyword, with blanks for servers and numbers. */
-function formsLike(text: string): string[] {
+/** Examples of the lines that start with the same keyword, about these servers. */
+function formsLike(text: string, servers: readonly string[]): string[] {
   const keywordOf = (line: string) =>
     /^(?:slow disk|[a-z]{2,}\b|\p{sc=Han}{2,})/iu
       .exec(line.replace(/^S1 times out$|^time out/i, 'timeout'))?.[0]
@@ -164,11 +194,10 @@ function formsLike(text: string): string[] {
     .flatMap(({ en, zh }) => [en, zh])
     .filter((line) => keyword !== undefined && keywordOf(line) === keyword)
     .slice(0, 3)
-    .map((line) =>
-      line
-        .replace(/S\d(?: S\d)*/g, /\p{sc=Han}/u.test(line) ? '<节点>' : '<server>')
-        .replace(/x←3|\bx\b|[\d.]*\d/g, '…'),
-    );
+    .map((line) => {
+      let next = 0;
+      return line.replace(/S[1-3]/g, () => servers[next++]);
+    });
 }
 
 const OUTCOME_VERBS =
@@ -219,8 +248,16 @@ export function refuseLine(typed: string, otherwise?: ScenarioProblem): never {
     /[.!?。]$/.test(typed) || start.split(' ').length > 7 || /(?:\p{sc=Han}\P{sc=Han}*){13}/u.test(start);
   const topic = unsayableTopicOf(start);
   if (topic !== undefined && !isSentence) refuse({ type: 'unsayable', text, topic });
-  const forms = formsLike(start);
+  const servers = [...new Set([...(start.match(/\b(?:[A-Z]|[A-Za-z]+\d)\b|[甲乙丙丁戊]/g) ?? []), 'S1', 'S2', 'S3'])];
+  const forms = formsLike(start, servers);
   const isOutcome = hint === null ? forms.length === 0 && ANY_OUTCOME.test(start) : narratesOutcome(start);
-  const cause = isOutcome ? 'outcome' : hint === null && hasSeveralActions(start) ? 'severalActions' : undefined;
-  return refuse({ type: 'unknownLine', text, hint, isSentence, forms, cause });
+  const isVote = /vote|投/i.test(start) && /times out|超时/.test(hint ?? '');
+  const cause = isVote
+    ? 'vote'
+    : isOutcome
+      ? 'outcome'
+      : hint === null && hasSeveralActions(start)
+        ? 'severalActions'
+        : undefined;
+  return refuse({ type: 'unknownLine', text, hint, isSentence, forms, server: servers[0], cause });
 }

@@ -131,10 +131,10 @@ test('an ambiguous or impossible table is rejected', () => {
     `"Line 1: The column “nextIndex” isn’t recognized. Use one column for the log or one per index. You can also add role, currentTerm, votedFor, and commitIndex."`,
   );
   expect(reading('Server Log currentTerm\nA 1 4\nB 1 4\nC 1 2')).toMatchInlineSnapshot(
-    `"Line 1: “Server Log currentTerm” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+    `"Line 1: “Server Log currentTerm” isn’t recognized. Actions look like “S1 times out”, “write x=1 at S1”, or “crash S1”. If this is a caption, start the line with “>”."`,
   );
   expect(reading('Server Term Log\nA 1 4\nB 1 4\nC 1 2')).toMatchInlineSnapshot(
-    `"Line 1: “Server Term Log” isn’t recognized. See the editor’s syntax reference for the available actions. If this is a caption, start the line with “>”."`,
+    `"Line 1: “Server Term Log” isn’t recognized. Actions look like “S1 times out”, “write x=1 at S1”, or “crash S1”. If this is a caption, start the line with “>”."`,
   );
   expect(reading('\t1\t2\tAge\nA\t1\t1\t7\nB\t1\t1\t7\nC\t1\t1\t7')).toMatchInlineSnapshot(
     `"Line 1: “1	2	Age” doesn’t look like a server’s row. Use the form “S1: 1 1 | 2, term 3”, or start the line with “//” to make it a comment."`,

@@ -2,6 +2,7 @@
 import type { EntryId } from '../../../engine/log-questions';
 import { listOf } from './scenario-errors';
 import { stepReadingTexts } from './step-reading';
+import { syntaxReferenceTexts } from './syntax-reference';
 
 const named = (entries: readonly EntryId[]) =>
   entries.length > 4
@@ -12,6 +13,7 @@ export const editorTexts = {
   title: 'Editor',
   editor: 'Scenario text',
   leave: 'Press Tab to accept a suggestion, or to leave the text if there isn’t one.',
+  errors: 'Errors',
   text: 'Text',
   syntax: 'Syntax',
   examples: 'Examples',
@@ -108,56 +110,8 @@ export const editorTexts = {
     contradictory: 'There’s no answer, because these logs contradict each other.',
     pause: 'Pause and analyze the logs',
     messagesLost: 'These answers assume that messages in flight are lost.',
-    outdated: 'Fix the highlighted line to update the picture and see the answers.',
+    outdated: 'Fix the highlighted lines to update the picture and see the answers.',
     edit: 'Edit a copy of these logs',
   },
-  grammar: {
-    title: 'Syntax reference',
-    /** The language of the lines that the editor suggests. */
-    spelling: 'en' as 'en' | 'zh',
-    lines: [
-      ['S1: 1 1 2', 'A server and the terms of its entries. List three to nine servers, with any short names'],
-      ['S2: 1:x=3 | 2, leader', 'An entry with a command. Entries to the left of the bar are committed'],
-      ['…, term 5, voted for S2, down', 'A server’s current term, vote, and status'],
-      ['servers 5\nfirst entry 11', 'Start with one to nine empty logs, or set the first index'],
-      [
-        'site Ohio: S1 S2\nround trip Ohio Oregon 50 ms',
-        'Put the servers in data centers. A site’s name stands for its servers, as in “crash Ohio”. To grow a site, write “add S6 to Ohio”',
-      ],
-      [
-        'S1 times out\nS1 sends heartbeats\nwrite x=3 at S1\nread x at S1',
-        'Run an action and deliver all the messages it causes',
-      ],
-      ['…, only to S2 S3\n…, until entry 3 commits', 'Limit who receives the messages, or stop early'],
-      ['elect S5 by S3 S4\ncopy S1 to S2 up to entry 2', 'Elect a leader, or replicate its log'],
-      [
-        'crash S1\nrestart S1\ncut S1 S2 | S3\nheal\nwait 300 ms',
-        'Cause failures and recover from them. Timers only run during a wait',
-      ],
-      ['with no-op\nwithout election-restriction', 'Turn an option on or a rule off'],
-      ['> A caption', 'Start a step that plays the actions below it'],
-      ['? A question\n- [ ] wrong\n- [x] right', 'Ask a multiple-choice question'],
-    ],
-    moreTitle: 'Timing, message loss, membership, and display',
-    more: [
-      ['S1 and S2 time out', 'Start two elections at once'],
-      ['S1: 1 2, candidate', 'A candidate with vote requests in flight'],
-      ['delay 10 ms\ndelay S1 to S3 90 ms', 'Set the latency of every link, or of one direction'],
-      ['timeout S1 150 ms\ntimeout 150 to 300 ms\nheartbeat 50 ms', 'Set a timer to a fixed time or a random range'],
-      ['wait until 400 ms\nwait until somebody leads', 'Run the timers until a given time or event'],
-      ['…, until sent\ngo on until S2 hears', 'Spread one exchange over several steps'],
-      [
-        'cut S1 to S2\n…, replies lost\n…, answer lost',
-        'Cut a link in one direction, drop the servers’ replies, or drop the response to the client',
-      ],
-      ['loss 20%\nduplication 20%', 'Drop or duplicate a percentage of messages'],
-      ['hold S1 to S2\nrelease S1 to S2', 'Hold messages and deliver them later'],
-      ['slow disk S3 400 ms\nwipe S3', 'Slow down a disk, or erase it'],
-      ['transfer leadership to S2\npriority S2 3', 'Transfer leadership, or set a preferred leader'],
-      ['retry at S2', 'Resend the client’s last unanswered request'],
-      ['snapshot S1\nadd S4\nremove S3', 'Take a snapshot, or change the membership'],
-      ['focus S1 client\nhide logs\nshow timers\nas ring', 'Choose what the picture shows from this step on'],
-    ],
-    note: 'You can also paste a table from slides or a spreadsheet. Press Ctrl+Space for suggestions.',
-  },
+  grammar: syntaxReferenceTexts,
 };

@@ -19,6 +19,7 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: string) => string>> = {
   scenes: (most) => `A lesson can have at most ${most} scenes. Split it into two files.`,
   clients: (most) => `A scenario can have at most ${most} clients. Use a lower client number.`,
   entries: (most) => `A line can have at most ${most} entries.`,
+  repeats: (most) => `A line can repeat at most ${most} times.`,
   term: (most) => `A term can be at most ${most}.`,
   firstIndex: (most) => `The first index can be at most ${most}.`,
   name: (most) => `A name can have at most ${most} characters.`,
@@ -129,15 +130,23 @@ function describeNever(
 const describeWrapped = (text: string) =>
   `“${text}” looks like a continuation of the line above, but each line is read separately. Join the two lines, or put a blank line between them.`;
 
-function describeUnknownLine({ text, hint, cause, forms = [] }: Extract<ScenarioProblem, { hint: unknown }>): string {
+function describeUnknownLine({
+  text,
+  hint,
+  cause,
+  forms = [],
+  server = 'S1',
+}: Extract<ScenarioProblem, { hint: unknown }>): string {
+  if (cause === 'vote' && hint !== null)
+    return `“${text}” is about a vote, and the simulator decides those. To cause one, start the election with “${hint}”. If a line above already starts it, make this line a caption with “>”.`;
   if (cause === 'outcome')
     return `“${text}” describes an outcome, and the simulator decides those. To show it as a caption, start the line with “>”.${hint === null ? '' : ` To make it happen, write “${hint}”.`}`;
   if (cause === 'severalActions') return `“${text}” has more than one action. Put each action on its own line.`;
   if (hint !== null) return `“${text}” isn’t recognized. Did you mean “${hint}”?`;
   const syntax =
     forms.length > 0
-      ? `Use the form ${forms.map((form) => `“${form}”`).join(' or ')}.`
-      : 'See the editor’s syntax reference for the available actions.';
+      ? `Write it like ${forms.map((form) => `“${form}”`).join(' or ')}.`
+      : `Actions look like “${server} times out”, “write x=1 at ${server}”, or “crash ${server}”.`;
   return `“${text}” isn’t recognized. ${syntax} If this is a caption, start the line with “>”.`;
 }
 
@@ -185,7 +194,7 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }
     case 'notHeld':
       return `Messages from ${problem.server} to ${problem.other} aren’t being held. Add “hold ${problem.server} to ${problem.other}” before they’re sent.`;
     case 'unknownRule':
-      return `There’s no rule named “${problem.text}”.${problem.hint === null ? ' Type “without” in the editor to see the list.' : ` Did you mean ${problem.hint}?`}`;
+      return `There’s no rule named “${problem.text}”.${problem.hint === null ? ' Name one as in “without election-restriction”.' : ` Did you mean ${problem.hint}?`}`;
     case 'unknownOption':
       return `“${problem.text}” isn’t a valid option. Try ${problem.hint ?? 'no-op or pre-vote'}.`;
     case 'unknownServer':
@@ -201,7 +210,7 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }
     case 'colorCodes':
       return 'This line contains terminal color codes. Remove them, or save the text again with colors turned off.';
     case 'badCommand':
-      return `“${problem.text}” isn’t a valid command. Use the form key=value, or put free text in quotes.`;
+      return `“${problem.text}” isn’t a valid command. Write one command per line, as in “write x=1 at S1”, and put free text in quotes.`;
     case 'badPair':
       return `It isn’t clear which number in “${problem.text}” is the index and which is the term. List only the terms, as in 1 1 2.`;
     case 'notRow':
@@ -211,7 +220,7 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }
     case 'strayNumber':
       return `The ${problem.text} in ${problem.server}’s row is separate from its log. List the entries together, followed by details like “, term 3”.`;
     case 'badUntil':
-      return `“${problem.text}” isn’t a valid condition. Use a form like “until … answers”, “until … leads”, or “until entry … commits”.`;
+      return `“${problem.text}” isn’t a valid condition. Write it like “until S2 answers”, “until S2 leads”, or “until entry 1 commits”.`;
     case 'lateSetup':
       return 'Servers and options must come before the first action. Move this line up, or start a new cluster with the line “scene”.';
     case 'lateRoundTrip':

@@ -10,6 +10,7 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: number) => string>> = {
   scenes: (most) => `一份文本最多 ${most} 个场景。`,
   clients: (most) => `这里的客户端编号最大是 ${most}。`,
   entries: (most) => `一行最多写 ${most} 个条目。`,
+  repeats: (most) => `一行最多重复 ${most} 次。`,
   term: (most) => `任期最大是 ${most}。`,
   firstIndex: (most) => `起始索引最大是 ${most}。`,
   name: (most) => `名字最多 ${most} 个字符。`,
@@ -125,15 +126,23 @@ function describeNever(
 const describeWrapped = (text: string) =>
   `“${text}”不会接在上一行的句子后面。一句话请写在同一行；如果是两回事，中间空一行。`;
 
-function describeUnknownLine({ text, hint, cause, forms = [] }: Extract<ScenarioProblem, { hint: unknown }>): string {
+function describeUnknownLine({
+  text,
+  hint,
+  cause,
+  forms = [],
+  server = 'S1',
+}: Extract<ScenarioProblem, { hint: unknown }>): string {
+  if (cause === 'vote' && hint !== null)
+    return `“${text}”说的是投票，而票投给谁由模拟器决定。要引起投票，请用“${hint}”发起选举。如果前面已经发起了选举，请在这一行的行首加“>”，把它作为解说。`;
   if (cause === 'outcome')
     return `“${text}”描述的是结果，而结果由模拟器决定。要把它作为解说显示，请在行首加“>”。${hint === null ? '' : `要促成这个结果，请写“${hint}”。`}`;
   if (cause === 'severalActions') return `“${text}”包含多个动作。请每行只写一个。`;
   if (hint !== null) return `看不懂“${text}”。是不是想写“${hint}”？`;
   const syntax =
     forms.length > 0
-      ? `这类行的格式是${forms.map((form) => `“${form}”`).join('或')}。`
-      : '可用的动作见编辑器里的写法列表。';
+      ? `这类行可以写成${forms.map((form) => `“${form}”`).join('或')}。`
+      : `动作可以写成“${server} 超时”“向 ${server} 写入 x=1”或“${server} 宕机”。`;
   return `看不懂“${text}”。${syntax}如果这是解说，请在行首加“>”。`;
 }
 
@@ -181,7 +190,7 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }
     case 'notHeld':
       return `${problem.server} 发给 ${problem.other} 的消息没有被扣住。`;
     case 'unknownRule':
-      return `没有“${problem.text}”这条规则。${problem.hint === null ? '' : `是不是 ${problem.hint}？`}`;
+      return `没有“${problem.text}”这条规则。${problem.hint === null ? '规则名的写法如“关闭 election-restriction”。' : `是不是 ${problem.hint}？`}`;
     case 'unknownOption':
       return `没有“${problem.text}”这个选项，试试 ${problem.hint ?? 'no-op 或 pre-vote'}。`;
     case 'unknownServer':
@@ -197,7 +206,7 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }
     case 'colorCodes':
       return '这一行含有终端的颜色代码。请删掉它们，或者关闭彩色输出后重新保存。';
     case 'badCommand':
-      return `“${problem.text}”不是命令。请写成 x←3，任意文字要加引号。`;
+      return `“${problem.text}”不是命令。每行写一条命令，如“向 S1 写入 x=1”，任意文字要加引号。`;
     case 'badPair':
       return `分不清“${problem.text}”里哪个是索引、哪个是任期。只写任期就行，如 1 1 2。`;
     case 'notRow':
