@@ -59,6 +59,8 @@ interface LastWritten {
   fields: Map<string, string>;
 }
 
+const INPUT_KINDS: readonly unknown[] = ['timeout', 'tick', 'clientRequest', 'recv'];
+
 class Exporter {
   private readonly cluster: SimulatedCluster;
   private readonly write: (line: JsonFields) => void;
@@ -71,6 +73,11 @@ class Exporter {
   private readonly network = new PartitionTraceWriter();
   /** The servers that won by their own vote alone. Each becomes the leader once that vote is on disk. */
   private readonly alone = new Set<ServerId>();
+  /**
+   * The servers that have had an input. In the format, everything that a server sends belongs to its latest input, so a
+   * read or a transfer needs a line of its own only if it's the first thing that a leader from a table does.
+   */
+  private readonly handling = new Set<unknown>();
   /** The copies of each duplicated message still in transit, and whether one has arrived. */
   private readonly copies = new Map<number, { left: number; arrived: boolean }>();
 
@@ -124,10 +131,7 @@ class Exporter {
       case 'deliver':
         if (flight?.packet.type === 'ClientRequest') {
           if (transition.before?.role !== 'leader') return;
-          const sends = transition.events.some(
-            (one) => one.type === 'send' && isServerToServerPacket(one.flight.packet),
-          );
-          if (flight.packet.command.operation.type === 'read' && !sends) return;
+          if (flight.packet.command.operation.type === 'read' && this.handling.has(node)) return;
           const cmd = commandJson(flight.packet.command);
           this.line(transition, { node, kind: 'clientRequest', cmd, state: this.changedState(transition, host) });
         } else if (flight !== null) {
@@ -200,12 +204,13 @@ class Exporter {
   }
 
   /**
-   * In the format, a server acts only on an input. So a transfer is written as a request, and so is the no-op that a
-   * leader skipped when it was elected by hand. Without that no-op, `lead` is a round of heartbeats.
+   * The no-op that a leader skipped when it was elected by hand is written as a request. Without that no-op, `lead` is a
+   * round of heartbeats.
    */
   private leaderLine(transition: Transition, host: ServerHost, action: Action): void {
     const { before, rules, events } = transition;
     if (before?.role !== 'leader' || rules.length + events.length === 0) return;
+    if (action.type === 'transfer' && this.handling.has(exportedServerId(host.id))) return;
     const noop = rules.includes('appendNoop') ? commandJson({ type: 'noop' }) : null;
     const cmd = action.type === 'transfer' ? { transfer: exportedServerId(action.to) } : noop;
     const input = cmd === null ? { kind: 'tick' } : { kind: 'clientRequest', cmd };
@@ -319,6 +324,7 @@ class Exporter {
   }
 
   private line(transition: Transition, line: JsonFields): void {
+    if (INPUT_KINDS.includes(line.kind)) this.handling.add(line.node);
     this.write({ t: transition.at / 1000, ...line });
   }
 
