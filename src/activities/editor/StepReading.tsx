@@ -19,7 +19,6 @@ export function StepReading({ step: { scene, line, time } }: { readonly step: Te
   const from = isSetup ? scene.tableAt : (written?.from ?? time);
   const effects = useMemo(() => stepEffectsOf(scene, from, time), [scene, from, time]);
   if (scene.end === scene.tableAt && scene.steps.length === 0) return null;
-  const assumed = assumedTermsOf(scene.table, scene.run.config.options.off.length > 0);
   const omitted = effects.length - 2 * SHOWN_AT_EACH_END;
   const said =
     omitted > 1
@@ -29,21 +28,30 @@ export function StepReading({ step: { scene, line, time } }: { readonly step: Te
     <div className="step-reading">
       <b>{isSetup ? texts.setupTitle : texts.title}</b>
       <p>{said || (from === time ? texts.noActions : texts.noEffects)}</p>
-      {assumed.length > 0 && <p className="quiet">{texts.assumedAtStart(assumed)}</p>}
       <p className="quiet">{texts.captionFirst}</p>
     </div>
   );
 }
 
-/** @param lesson null while there's no lesson for the current text */
-export function ReadingNotes({ lesson }: { readonly lesson: Lesson | null }) {
+interface ReadingNotesProps {
+  /** Null while there's no lesson for the current text. */
+  readonly lesson: Lesson | null;
+  readonly step: TextStep | undefined;
+}
+
+export function ReadingNotes({ lesson, step }: ReadingNotesProps) {
+  const { assumedAtStart } = useTexts(EDITOR_TEXTS).reading;
   const { note } = useTexts(SCENARIO_ERROR_TEXTS);
   const notes = useMemo(() => (lesson ? notesOfLesson(lesson, STEP_IDS) : []), [lesson]);
+  // A scene that's only a table has its assumptions next to the answers about it.
+  const scene = lesson && step && step.scene.end > step.scene.tableAt ? step.scene : null;
+  const assumed = scene ? assumedTermsOf(scene.table, scene.run.config.options.off.length > 0) : [];
   return (
     <ul className="story-editor__notes quiet" aria-live="polite">
       {notes.map(note).map((text) => (
         <li key={text}>{text}</li>
       ))}
+      {assumed.length > 0 && <li>{assumedAtStart(assumed)}</li>}
     </ul>
   );
 }

@@ -54,7 +54,7 @@ export interface Remedy {
 }
 
 /** What to suggest instead of a problem's usual remedy, which was tried and wasn't enough. */
-export interface Advice {
+export interface CheckedAdvice {
   /** The lines that do work, or none. */
   readonly remedies: readonly Remedy[];
   /** The problem that the attempt ran into, if it's a different one. */
@@ -215,7 +215,7 @@ export type ScenarioProblem =
 
 /** `line` is 1-based. `others` are the later lines that can't be read either. */
 export type ScenarioError = ScenarioProblem & {
-  readonly advice?: Advice;
+  readonly advice?: CheckedAdvice;
   readonly line: number;
   readonly others?: readonly ScenarioError[];
 };

@@ -178,7 +178,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
               <p key={message}>{message}</p>
             ))}
           </div>
-          <ReadingNotes lesson={isCurrent ? lesson : null} />
+          <ReadingNotes lesson={isCurrent ? lesson : null} step={steps[index]} />
           {whole !== null && hasPuzzle(whole) && <PuzzleCheck lesson={whole} />}
           {mayLoseWork && draft.saved !== null && <p className="story-editor__notes quiet">{words.actions.storage}</p>}
           <div className="story-editor__help">

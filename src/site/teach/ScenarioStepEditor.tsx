@@ -42,7 +42,7 @@ export function ScenarioStepEditor({ text, onChange }: ScenarioStepEditorProps) 
           onCursor={setLine}
         />
         <p role="status">{error && describeEach(error, errors.error)}</p>
-        <ReadingNotes lesson={isCurrent ? lesson : null} />
+        <ReadingNotes lesson={isCurrent ? lesson : null} step={step} />
         {isCurrent && <StepReading step={step} />}
       </div>
       {!step.hasNoCluster && (

@@ -7,7 +7,7 @@ import type {
   VoteObstacle,
 } from '../../../engine/scenario-text';
 import { englishLineOf } from '../../../engine/scenario-text/compile/remedy-lines';
-import type { Absence, Advice, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
+import type { Absence, CheckedAdvice, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 import { commonPhrases } from '../core/common-phrases';
 
 export const listOf = commonPhrases.list;
@@ -77,7 +77,7 @@ function explainAbsence(absence: Absence): { state: string; line: string } {
 }
 
 /** States a problem, followed by its usual advice unless that was tried and wasn't enough. */
-function advised(state: string, usual: string, advice: Advice | undefined): string {
+function advised(state: string, usual: string, advice: CheckedAdvice | undefined): string {
   if (advice === undefined) return `${state} ${usual}`;
   const { remedies, setback } = advice;
   if (remedies.length > 0)
@@ -87,7 +87,7 @@ function advised(state: string, usual: string, advice: Advice | undefined): stri
   return [state, `${setback.server} can’t win an election here.`, ...setback.obstacles.map(describeObstacle)].join(' ');
 }
 
-function describeAbsence(absence: Absence, isWrongLine = false, advice?: Advice): string {
+function describeAbsence(absence: Absence, isWrongLine = false, advice?: CheckedAdvice): string {
   const { state, line } = explainAbsence(absence);
   const them = absence.servers.length > 1 ? 'them' : 'it';
   const usual = isWrongLine ? `To bring ${them} back, write “${line}”.` : `Add “${line}” before this line.`;
@@ -104,7 +104,7 @@ function adviceToCandidate({ obstacles, absences }: ScenarioProblem & { type: 'c
 
 function describeNever(
   { what, server, seconds, absence }: ScenarioProblem & { type: 'never' },
-  advice?: Advice,
+  advice?: CheckedAdvice,
 ): string {
   const verb = { answers: 'answer', hears: 'receive anything', leads: 'become the leader', timesOut: 'time out' };
   if (what === 'sent') return 'This line doesn’t send any messages. Remove “until sent”.';
@@ -150,7 +150,7 @@ function describeUnknownLine({
   return `“${text}” isn’t recognized. ${syntax} If this is a caption, start the line with “>”.`;
 }
 
-function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }): string {
+function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedAdvice }): string {
   const { advice } = problem;
   switch (problem.type) {
     case 'limit':

@@ -1,5 +1,5 @@
 import type { ReadingNote, ScenarioLimit, ScenarioProblem, VoteObstacle } from '../../../engine/scenario-text';
-import type { Absence, Advice, Remedy, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
+import type { Absence, CheckedAdvice, Remedy, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 import type { scenarioErrorTexts as english } from '../../en/scenario-text/scenario-errors';
 
 export const listOf = (items: readonly string[]): string => items.join('、');
@@ -79,7 +79,7 @@ function explainAbsence(absence: Absence): { state: string; line: string } {
   return { state: `${listOf(absence.servers)} ${state}。`, line: lineOf(absence) };
 }
 
-function advised(state: string, usual: string, advice: Advice | undefined): string {
+function advised(state: string, usual: string, advice: CheckedAdvice | undefined): string {
   if (advice === undefined) return `${state}${usual}`;
   const { remedies, setback } = advice;
   if (remedies.length > 0) return `${state}请在这一行之前加上${remedies.map((one) => `“${lineOf(one)}”`).join('、')}。`;
@@ -88,7 +88,7 @@ function advised(state: string, usual: string, advice: Advice | undefined): stri
   return `${state}${setback.server} 此时也赢不了选举。${setback.obstacles.map(describeObstacle).join('')}`;
 }
 
-function describeAbsence(absence: Absence, isWrongLine = false, advice?: Advice): string {
+function describeAbsence(absence: Absence, isWrongLine = false, advice?: CheckedAdvice): string {
   const { state, line } = explainAbsence(absence);
   return advised(state, `${isWrongLine ? '要恢复正常，请写' : '请在这一行之前加上'}“${line}”。`, advice);
 }
@@ -102,7 +102,7 @@ function adviceToCandidate({ obstacles, absences }: ScenarioProblem & { type: 'c
 
 function describeNever(
   { what, server, seconds, absence }: ScenarioProblem & { type: 'never' },
-  advice?: Advice,
+  advice?: CheckedAdvice,
 ): string {
   const cause = absence ? describeAbsence(absence, false, advice) : '';
   const verb = { answers: '回复', hears: '收到消息', leads: '当选', timesOut: '超时' };
@@ -146,7 +146,7 @@ function describeUnknownLine({
   return `看不懂“${text}”。${syntax}如果这是解说，请在行首加“>”。`;
 }
 
-function describeProblem(problem: ScenarioProblem & { readonly advice?: Advice }): string {
+function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedAdvice }): string {
   const { advice } = problem;
   switch (problem.type) {
     case 'limit':
