@@ -1,9 +1,7 @@
 /** Results of an experiment: the outcome of each trial, and their text formats. */
 import { group, sum } from 'd3';
-import { COMPARED_PROTOCOLS } from '../../content/protocols/comparison-runs';
 import { trialSetupOf } from './bases';
 import { AWS_REGIONS } from './bases/continents';
-import { READ_STRATEGIES } from './bases/reads';
 import {
   type Experiment,
   type ExperimentSeries,
@@ -96,15 +94,10 @@ export function resultsToJson(experiment: Experiment, results: ExperimentResults
   return { experiment: id, base, measure, unit: experimentUnit(experiment), trials, seed, lines };
 }
 
-const numbered = (names: readonly string[], first: number) => names.map((name, i) => `${first + i}=${name}`).join(' ');
+const REGIONS = AWS_REGIONS.map((name, i) => `${i + 1}=${name}`).join(' ');
 
-/** The parameters whose numbers stand for names. */
-const VALUE_NAMES: Partial<Record<ExperimentParameterId, string>> = {
-  leader: numbered(AWS_REGIONS, 1),
-  client: numbered(AWS_REGIONS, 1),
-  protocol: numbered(COMPARED_PROTOCOLS, 1),
-  reads: numbered(READ_STRATEGIES, 0),
-};
+/** The parameters whose numbers stand for names. A protocol or a way of reading is named by its line instead. */
+const VALUE_NAMES: Partial<Record<ExperimentParameterId, string>> = { leader: REGIONS, client: REGIONS };
 
 /** What a reader needs to repeat the experiment. */
 export function resultsMetadataLines(experiment: Experiment, results: ExperimentResults): string[] {

@@ -11,7 +11,7 @@ import { secondsToMicroseconds, type TrialSetup, trialConfig } from '../trial-se
  * The ways to read, which go either through the log (§8) or around it (§6.4 of the dissertation). The `reads` setting
  * is an index into this list.
  */
-export const READ_STRATEGIES = ['log', 'readIndex', 'lease', 'stale'] as const satisfies readonly ('log' | ReadMode)[];
+const READ_STRATEGIES = ['log', 'readIndex', 'lease', 'stale'] as const satisfies readonly ('log' | ReadMode)[];
 
 /** A random stream that the simulation does not use. */
 const READ_STREAM = 83;
