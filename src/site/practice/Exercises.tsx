@@ -140,7 +140,8 @@ function Row({ exercise: { kind, id, key, title, about }, href, number }: RowPro
           <span className="quiet">{number}</span> {title}
         </h3>
         <span className="contents__mark">
-          {isDone && !isMissed && <Icon name="check" size={16} />} {isMissed ? lastWrong : mark}
+          {isDone && !isMissed && <Icon name="check" size={16} />} {(!isMissed || isChallenge) && <span>{mark}</span>}
+          {isMissed && (isChallenge && mark ? ` · ${lastWrong}` : lastWrong)}
         </span>
         <p>{about}</p>
       </a>
