@@ -195,7 +195,7 @@ test.each(Object.entries(CASES))('%s keeps the work of both tabs', (_, check) =>
 
 /** These files store plain text, which has no format version. They can't recognize data from a newer release. */
 const PLAIN_TEXTS = ['saved-texts.ts', 'draft-and-consent.ts'];
-const SINGLE_VALUES = ['FilesPlace.tsx', 'lecturer-client.ts', 'present-lecture-file.ts', 'public-url.ts'];
+const SINGLE_VALUES = ['useTypedFolder.ts', 'lecturer-client.ts', 'present-lecture-file.ts', 'public-url.ts'];
 
 test.each(Object.keys(CASES).filter((name) => !PLAIN_TEXTS.includes(name)))(
   '%s leaves alone what a newer version has saved',

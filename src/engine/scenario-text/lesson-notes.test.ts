@@ -50,6 +50,7 @@ test.each([
   ['write a\n> Next.\nS3 refuses the entries\nwrite b', ''],
   ['write x=5\nwrite x += 1\nwrite x += 2', 'appendsText 3 x'],
   ['write x=x+1', 'storesText 2 x'],
+  ['write x=1\nread S1', 'keyIsServer 3'],
   ['write x+=a\nwrite x=a-1\nwrite x++', ''],
   ['scene\nS1: 1\nS2: 1:n=n*2\nS3: 1', 'storesText 4 n'],
   ['scene\nservers 3\n> {word}', 'placeholder 4'],

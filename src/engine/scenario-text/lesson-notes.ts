@@ -3,7 +3,7 @@ import { closestSpelling } from '../spelling-suggestions';
 import { arithmeticNotesIn } from './compile/arithmetic-notes';
 import { notesOfReplay } from './compile/compile-scenario';
 import { harmlessOptionsIn } from './compile/harmless-options';
-import { endlessElections, lateCaptions } from './compile/story-notes';
+import { endlessElections, keysNamedLikeServers, lateCaptions } from './compile/story-notes';
 import { notesOfScene } from './compile/unsynced-disks';
 import { linesOfScene, markedLinesOf, readLesson } from './parse/parse-lesson';
 import { excerpt } from './scenario-errors';
@@ -73,6 +73,7 @@ export function notesOfLesson(lesson: Lesson, chapters: StepIds): ReadingNote[] 
     ...notesOfScene(scenes[i]),
     ...arithmeticNotesIn(scene, linesOfScene(scene)),
     ...notesOfReplay(lesson, i),
+    ...keysNamedLikeServers(linesOfScene(scene), scene.names),
     ...lateCaptions(scene),
     ...endlessElections(linesOfScene(scene), scenes[i]),
     ...harmlessOptionsIn(scenes[i]),

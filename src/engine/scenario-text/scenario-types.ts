@@ -85,6 +85,7 @@ export interface ReadingNote {
     | 'decidedLate'
     | 'appendsText'
     | 'storesText'
+    | 'keyIsServer'
     | 'cross'
     | 'wrapped'
     | 'placeholder'

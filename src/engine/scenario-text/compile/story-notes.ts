@@ -56,6 +56,14 @@ export function endlessElections(lines: readonly NumberedInstruction[], { run, e
   return [{ type: isShort ? 'shortTimeouts' : 'sameTimeouts', line, text: `${ms}`, hint: `${better}-${2 * better}` }];
 }
 
+/** Warns about `read S1`, which looks like a read at that server. */
+export const keysNamedLikeServers = (lines: readonly NumberedInstruction[], names: readonly string[]): ReadingNote[] =>
+  lines.flatMap(({ line, instruction }) => {
+    const [operation] = instruction.type === 'request' ? instruction.operations : [];
+    const isMistaken = operation?.type === 'read' && names.includes(operation.key);
+    return isMistaken ? { type: 'keyIsServer', line, text: operation.key } : [];
+  });
+
 const ACTION_WORDS: Partial<Record<Instruction['type'], RegExp>> = {
   request: /client|write|客户端|写入/i,
   crash: /crash|宕机|崩溃/i,

@@ -468,6 +468,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   appendsText: (text, key) => `“${text}” appends text, so 5 followed by 1 becomes 51. To add one, write ${key}++.`,
   storesText: (text, key) =>
     `“${text}” stores the expression as text without evaluating it. Write the result instead. The only arithmetic available is ${key}++.`,
+  keyIsServer: (name) => `This reads a key named ${name}. To ask that server for a value, write “read x at ${name}”.`,
   termAndCommand: (text) =>
     `“${text}” was read as a term and a command. If you meant an index and a term, list only the terms, as in 1 1 2.`,
   termsCountUp: (text) =>

@@ -20,7 +20,10 @@ export const syntaxReferenceTexts = {
       'with no-op\nwith pre-vote\nwith check-quorum\nwithout election-restriction\nwithout own-term-rule',
       'Before any action, turn an option on or a rule off',
     ],
-    ['> Caption\n? Question\n- [ ] Wrong\n- [x] Right', 'A caption or a multiple-choice question starts a step'],
+    [
+      '> Caption\n? Question\n- [ ] Wrong\n- [x] Right',
+      'A caption or a multiple-choice question starts a step. The actions below a question play in the step after it',
+    ],
     [
       'S1 times out\nS3 times out 4 times',
       'Play a whole election in the server’s next term. It may lose. A leader can’t time out, even a stale one',
@@ -28,11 +31,11 @@ export const syntaxReferenceTexts = {
     ['S1 and S2 time out', 'Start two elections at once. One usually wins'],
     [
       'elect S1\nelect S5 by S3 S4',
-      'Time out until elected, without replicating. It’s an error if the server can’t win',
+      'Time out until elected. Nothing is replicated, not even a no-op, until the next heartbeat or write. It’s an error if the server can’t win',
     ],
     [
       'S1 sends heartbeats',
-      'A leader repairs logs, spreads its term and commit index, or discovers a higher term and steps down',
+      'A leader repairs logs, spreads its term and commit index, or discovers a higher term and steps down. Entries past the end of its log stay until a new entry conflicts with them',
     ],
     [
       'write x=1 at S1\nwrite x++ at S1',

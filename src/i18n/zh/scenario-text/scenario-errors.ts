@@ -448,6 +448,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   appendsText: (text, key) => `“${text}”是在末尾追加文字：5 接上 1 是 51。要加一，请写 ${key}++。`,
   storesText: (text, key) =>
     `“${text}”只会原样存下这几个字符，不做计算。请直接写出结果；如果只是给 ${key} 加一，可以写 ${key}++。`,
+  keyIsServer: (name) => `这一行读取的是名为 ${name} 的键。要向这个节点读取某个值，请写“从 ${name} 读取 x”。`,
   termAndCommand: (text) => `“${text}”被读作任期和命令。如果你指的是索引和任期，请只写任期，例如 1 1 2。`,
   termsCountUp: (text) => `数字 ${text} 被读作任期。如果它们是索引，请改写成每个条目的任期，例如 1:x=3 1:y=7。`,
   namedLeader: (text) => `“${text}”只是名字，这个节点一开始仍是跟随者。想让它当领导者，请在这一行末尾加上“，领导者”。`,
