@@ -1,8 +1,28 @@
 /** Retakes the screenshots in `docs/` from the existing build. */
 import { chromium } from '@playwright/test';
+import { editorAddress } from '../src/store/route.ts';
 import { beginDrag } from './drag.ts';
 import { findBrowser, thisMachine } from './find-browser.ts';
 import { serveBuiltSite } from './server.ts';
+
+const STORY = `# A write that reaches one follower
+servers 5
+
+> S1 wins term 1.
+S1 times out
+
+> S1 appends x←tea. No other server has it.
+write x←tea at S1, only to nobody
+
+> Only S2 gets a copy, so it isn’t committed.
+S1 sends heartbeats, only to S2
+
+> The leader, S1, crashes.
+crash S1
+
+> S3 wins term 2 with votes from S4 and S5.
+S3 times out, only to S4 S5
+`;
 
 const IMAGES = {
   'by-hand':
@@ -13,7 +33,8 @@ const IMAGES = {
   sandbox: '#run=AQBQaG3Bq4wAACAhvkT4GMAe&compare=noElectionRestriction',
   algorithm: '#run=AfonxVpQqUCCk-MBRSfLfgmJnO_jAR0tp3-MBLTkg_BbYw&t=1071.533&view=algorithm',
   lecture: '#lecture=45-minutes&cue=tour-commits',
-  editor: '#example',
+  editor: `${editorAddress(STORY)}&cue=3`,
+  embed: 'embed.html#scenario=split-vote&t=500&views=cluster',
 };
 
 export async function main(): Promise<number> {
@@ -23,7 +44,7 @@ export async function main(): Promise<number> {
   const browser = await chromium.launch({ executablePath: finding.browser.path, args: [...finding.browser.args] });
   try {
     for (const [name, hash] of Object.entries(IMAGES)) {
-      const viewport = { width: 1368, height: 770 };
+      const viewport = name === 'embed' ? { width: 640, height: 470 } : { width: 1368, height: 770 };
       const page = await browser.newPage({ viewport, reducedMotion: 'reduce', serviceWorkers: 'block' });
       await page.goto(server.url + hash, { waitUntil: 'networkidle' });
       await page.locator('[data-server]').first().waitFor();
