@@ -26,7 +26,7 @@ export const syntaxReferenceTexts = {
     ],
     [
       'S1 times out\nS3 times out 4 times',
-      'Play a whole election in the server’s next term. It may lose. A leader can’t time out, even a stale one',
+      'Play a whole election in the server’s next term. It may lose, and a winner goes on to send heartbeats. A leader can’t time out, even a stale one',
     ],
     ['S1 and S2 time out', 'Start two elections at once. One usually wins'],
     [
