@@ -250,6 +250,12 @@ test('a long run stops at a limit', () => {
   expect(converted).toMatchObject({ ok: true, warning: en.ends.tooLong });
 });
 
+test.each([en, zh])('without fsync, a crash keeps the writes that had reached the disk', (texts) => {
+  const { run, until } = actedRun('hand', 172);
+  expect(run.config.options.off).toEqual(['ackBeforeFsync']);
+  expect(convert(run, until, texts).scenes).toHaveLength(1);
+});
+
 test('several groups are refused', () => {
   const run = { ...LED, config: { ...LED.config, groups: 2 } };
   expect([scenarioOfRun(run, MS, en), captionAt(run, MS, en)]).toMatchObject([{ ok: false, reason: 'groups' }, null]);

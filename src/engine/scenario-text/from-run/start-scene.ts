@@ -18,7 +18,8 @@ export interface StartedScene {
 }
 
 export interface SceneSettings extends Omit<SceneSearch, 'comparer'> {
-  readonly siteLines: readonly string[];
+  /** The lines about sites and disks, which every scene repeats. */
+  readonly settingLines: readonly string[];
   /** Whether to turn on the run's options, such as PreVote. */
   readonly hasOptions: boolean;
 }
@@ -43,7 +44,7 @@ function leastIndexOf({ servers }: ClusterFacts): LogIndex {
 
 /** Null if no table can describe the state, as when a rule that's off has let the terms in a log decrease. */
 export function startScene(settings: SceneSettings, all: ClusterFacts): StartedScene | null {
-  const { spelling, names, hasNoop, hasOptions, siteLines } = settings;
+  const { spelling, names, hasNoop, hasOptions, settingLines } = settings;
   const facts = { ...all, servers: all.servers.slice(0, names.length) };
   const { servers, options, links } = facts;
   const firstIndex = firstIndexOf(facts, leastIndexOf(facts));
@@ -70,7 +71,7 @@ export function startScene(settings: SceneSettings, all: ClusterFacts): StartedS
   const rest = [
     ...Object.entries(SCENARIO_OPTIONS).flatMap(([name, option]) => (isOn(option) ? spelling.option(name) : [])),
     ...options.off.map((rule) => spelling.ruleOff(RULE_NAMES[rule])),
-    ...siteLines,
+    ...settingLines,
     // A table's candidate has just sent its requests, but the run's has had whatever answers it will get.
     ...ids.flatMap((id) => (rows[id - 1].candidate ? spelling.link('drop', names[id - 1], others(id)) : [])),
     ...linesOfActions([...actionsOfLinks(links), ...paused], settings),

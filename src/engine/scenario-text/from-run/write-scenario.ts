@@ -127,13 +127,27 @@ function firstMismatch(drafts: readonly Draft[], lesson: Lesson, outline: RunOut
 /** Null if the cluster's state at the first move can't be written as a table. */
 export function writeScenario(run: Run, until: Microseconds, spelling: Spelling): WrittenScenario | null {
   const outline = outlineOfRun(run, until);
+  const written = writeOutline(run, outline, spelling, []);
+  const hasMismatch = written?.scenes.some(({ reason }) => reason === 'noMatch');
+  if (!written || !hasMismatch || !run.config.options.off.includes('ackBeforeFsync')) return written;
+  // Without fsync, a scenario's crash loses the latest writes, which the run's disks may have had the time to finish.
+  const saved = writeOutline(run, outline, spelling, [spelling.instantDisks]);
+  return saved && saved.scenes.length < written.scenes.length ? saved : written;
+}
+
+function writeOutline(
+  run: Run,
+  outline: RunOutline,
+  spelling: Spelling,
+  diskLines: readonly string[],
+): WrittenScenario | null {
   const { config } = run;
   const names = Array.from({ length: config.voters || config.servers }, (_, i) => config.names?.[i] ?? `S${i + 1}`);
   const sites = config.sites
     ?.map((site) => ({ ...site, servers: site.servers.filter((id) => id <= names.length) }))
     .filter(({ servers }) => servers.length > 0);
   const wording = { spelling, names, sites };
-  const usual = { ...wording, outline, siteLines: siteLinesOf(run, wording), parsed: new Map() };
+  const usual = { ...wording, outline, settingLines: [...siteLinesOf(run, wording), ...diskLines], parsed: new Map() };
   const hasNoop =
     hasNoops(outline.steps) ||
     (outline.steps.every((step) => wins(step).length === 0) &&
