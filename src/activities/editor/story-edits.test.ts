@@ -74,6 +74,11 @@ describe('a move in the middle of a story', () => {
     expect(withStepAfter(selected, place, ['crash S3']).ok).toBe(false);
   });
 
+  it('extends a puzzle’s solution', () => {
+    const puzzle = 'servers 3\n> Break it.\ngoal anything\n> Like this.\nS1 times out, only to S2\n';
+    expect(add(puzzle, 'Like', 'S3 times out, only to S2')).toBe(`${puzzle}S3 times out, only to S2\n`);
+  });
+
   it('stays above the next scene and its heading', () => {
     const edited = add(`${STORY}\n# Later\nscene\nservers 3\n> Again.\nelect S2\n`, 'Three', 'restart S3');
     expect(edited.indexOf('restart S3')).toBeLessThan(edited.indexOf('# Later'));

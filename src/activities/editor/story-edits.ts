@@ -78,18 +78,23 @@ function withConsequences(
   return withChangedStepsMarked(lines, selected.preview, preview, { after, shift }, selected.texts).join('\n');
 }
 
-/** Adds a step after the selected one. Fails only if one of its own lines is refused. */
+/**
+ * Adds a step after the selected one, except that a puzzle's solution has to stay one step. Fails only if one of the
+ * added lines is refused.
+ */
 export function withStepAfter(
   selected: SelectedStep,
-  { last }: StepLines,
+  { last, step, previous }: StepLines,
   added: readonly string[],
 ): ScenarioResult<StoryEdit> {
   const before = linesOf(selected.text);
-  const line = last + 2;
-  const lines = before.toSpliced(last, 0, '', '>', ...added, ...(last === before.length ? [''] : []));
+  const solution = previous?.goal ? step : undefined;
+  const inserted = solution ? added : ['', '>', ...added];
+  const line = solution?.line ?? last + 2;
+  const lines = before.toSpliced(last, 0, ...inserted, ...(last === before.length ? [''] : []));
   const read = previewOf(lines.join('\n'));
-  if (read.error && read.error.line <= line + added.length) return { ok: false, error: read.error };
-  return { ok: true, value: { text: withConsequences(selected, lines, line, line, read), line } };
+  if (read.error && read.error.line <= last + inserted.length) return { ok: false, error: read.error };
+  return { ok: true, value: { text: withConsequences(selected, lines, line, solution ? null : line, read), line } };
 }
 
 export function withoutStep(selected: SelectedStep, { last }: StepLines, line: number): StoryEdit {
