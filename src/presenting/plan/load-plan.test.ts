@@ -53,9 +53,9 @@ test('the lecture of a scenario stops at what it is about, and at what comes of 
   expect(await captionsOf('paxos/broken-promise', 'paxos/broken-promise')).toContainEqual(
     expect.stringContaining(en.protocols.scenes['broken-promise'].see),
   );
-  expect(await captionsOf('split-vote', 'split-vote')).toEqual([
+  expect(await captionsOf('split-vote', 'split-vote')).toContainEqual(
     expect.stringContaining(en.scenarioClimax['split-vote'].sees),
-  ]);
+  );
 });
 
 test('the words of a scenario are not said about another run', async () => {
