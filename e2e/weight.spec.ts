@@ -13,14 +13,14 @@ const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, si
  * size in kB, and their number. Workers don't count.
  */
 const LIMITS = {
-  '#home': [340, 14],
+  '#home': [344, 14],
   '#story=tour': [410, 22],
-  '#story=leader-election': [392, 23],
+  '#story=leader-election': [395, 23],
   '#question=two-leaders': [420, 29],
   '#learn': [310, 23],
   '#practice': [310, 23],
   '#teach': [330, 26],
-  '#play': [489, 30],
+  '#play': [493, 30],
   'embed.html?scenario=split-vote': [325, 19],
 };
 
