@@ -164,7 +164,7 @@ export const toolPanelTexts: typeof en = {
     files: '保存为文件',
     figure: '用在网页、图片或幻灯片里',
     figureIntro: '插图把到此刻为止的运行分步讲出来，每步配有说明。它会在编辑器中打开，在那里就能分享。',
-    embed: '用 iframe 原样嵌入这次运行',
+    embed: '把这次运行原样嵌入网页',
     saveWithNotes: '保存运行记录（含备注）',
     filesIntro:
       '运行记录足以重现一切：随机种子、配置和操作；打开时停在哪一刻，写在文件名里。轨迹包含至今的每一次状态变化。',
