@@ -198,6 +198,6 @@ test('logs are judged in place of the cluster, and a possible one is watched', a
   await expect(page.locator('.judged')).toBeVisible();
   await page.goto('./#challenges');
   const score = page.getByRole('link', { name: en.challenges.titles['legal-logs'] }).locator('.contents__mark');
-  await expect(score).toHaveText(en.challenges.score(0, 1));
+  await expect(score).toHaveText(`${en.challenges.score(0, 1)} · ${en.practice.lastWrong}`);
   await expect(score.locator('svg')).toHaveCount(0);
 });
