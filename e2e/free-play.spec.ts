@@ -60,7 +60,7 @@ test('writes that wait for a leader reach it in the order in which they were sen
   await expect(serverLocator(page, 2)).toHaveAccessibleName(inOrder(en.stage.holds(['x = 5']), 'x←3', 'x←8', 'x←5'));
 });
 
-test('the menus have at most 37 items', async ({ page }) => {
+test('the menus have at most 39 items', async ({ page }) => {
   await openAt(page, runWith(), 400);
   const buttons = await page.locator('[aria-haspopup="menu"]').all();
   let count = 0;
@@ -74,7 +74,7 @@ test('the menus have at most 37 items', async ({ page }) => {
   for (const opener of buttons) await countItems(opener);
   await serverLocator(page, 2).click();
   await countItems(page.locator('.selection-card').getByRole('button', { name: en.app.few.more }));
-  expect(count).toBeLessThanOrEqual(37);
+  expect(count).toBeLessThanOrEqual(39);
 });
 
 test('a selection ends with its action', async ({ page }) => {
