@@ -27,7 +27,7 @@ test('Figure 16 grows, can be paused and resumed, and a point of it opens as a r
   await page.getByRole('link', { name: startingWith(en.pages.lab) }).click();
   await page.getByRole('link', { name: en.lab.experiments['figure-16'].title }).click();
   await expect(page.getByRole('heading', { level: 1 })).toContainText(en.lab.experiments['figure-16'].title);
-  await expect(page.locator('.plot__paper').first()).toBeVisible();
+  await expect(page.locator('.plot__paper').filter({ visible: true }).first()).toBeVisible();
   await expect.poll(() => doneOf(page)).toBeGreaterThan(0);
 
   // Enough trials to pause and cancel them.
