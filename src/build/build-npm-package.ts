@@ -8,7 +8,6 @@ import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { build, type InlineConfig } from 'vite';
 import { treeshakeOptions } from './build-options.ts';
-import { licenses } from './licenses.ts';
 
 const FOLDER = 'lib';
 
@@ -59,7 +58,7 @@ async function buildLibrary(entry: Record<string, string>, format: 'es' | 'cjs',
         external: peers,
         treeshake: TREESHAKE,
         output: {
-          ...(peers === undefined && READABLE),
+          ...(peers === undefined ? READABLE : { minify: true }),
           chunkFileNames,
           codeSplitting: { groups: [EMBED_GROUP, FIGURE_GROUP] },
         },
@@ -100,7 +99,6 @@ export async function main(): Promise<number> {
       },
     },
   });
-  writeFileSync(join(FOLDER, 'licences.txt'), licenses());
   writeTypes();
   return 0;
 }
