@@ -1,6 +1,6 @@
 /** Shows authors how their scenario was interpreted, by describing what happens in a step. */
 import './step-reading.css';
-import { useMemo } from 'react';
+import { useDeferredValue, useMemo } from 'react';
 import { STEP_IDS } from '../../content/step-ids';
 import { assumedTermsOf } from '../../engine/log-questions';
 import { stepEffectsOf } from '../../engine/log-questions/step-effects';
@@ -42,7 +42,9 @@ interface ReadingNotesProps {
 export function ReadingNotes({ lesson, step }: ReadingNotesProps) {
   const { assumedAtStart } = useTexts(EDITOR_TEXTS).reading;
   const { note } = useTexts(SCENARIO_ERROR_TEXTS);
-  const notes = useMemo(() => (lesson ? notesOfLesson(lesson, STEP_IDS) : []), [lesson]);
+  // Finding the notes replays every scene, which the picture shouldn't wait for.
+  const checked = useDeferredValue(lesson);
+  const notes = useMemo(() => (checked ? notesOfLesson(checked, STEP_IDS) : []), [checked]);
   // A scene that's only a table has its assumptions next to the answers about it.
   const scene = lesson && step && step.scene.end > step.scene.tableAt ? step.scene : null;
   const assumed = scene ? assumedTermsOf(scene.table, scene.run.config.options.off.length > 0) : [];
