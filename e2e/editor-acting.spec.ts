@@ -3,7 +3,7 @@ import type { Page } from '@playwright/test';
 import { editorAddress } from '../src/store/route.ts';
 import { ANY_TEXT, en, matching } from '../src/testing/wording';
 import { drag } from './drag.ts';
-import { chooseFromMenu, emulateReducedMotion, expect, openPage, test } from './helpers.ts';
+import { chooseFromMenu, emulateReducedMotion, expect, openPage, serversInState, test } from './helpers.ts';
 
 const { step, caption } = en.editor;
 const { labels } = en.stage.moves;
@@ -64,4 +64,12 @@ test('a change in the middle marks a later caption, and a later line that fails 
   await expect(page.getByText(matching(step.fails(ANY_TEXT)))).toBeVisible();
   await chooseFromMenu(page, step.menu, step.remove);
   await expect.poll(() => actionsIn(page)).toEqual(['servers 3', 'elect S1', 'write x=1 at S1', 'crash S1']);
+});
+
+test('a move in the middle is the step that plays', async ({ page }) => {
+  await openPage(page, editorAddress('servers 3\nelect S1\n> Calm.\n> Stored.\nwrite x=1 at S1'));
+  await page.locator('.cm-line', { hasText: 'Calm.' }).click();
+  await button(page, labels.crash(1)).click();
+  await expect(serversInState(page, 'crashed')).toHaveCount(1);
+  await expect(page.locator('.cm-markedLine').last()).toHaveText('crash S1');
 });

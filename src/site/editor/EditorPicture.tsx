@@ -88,7 +88,8 @@ export function EditorPicture({ cursor, onEdit, onStep, ...props }: EditorPictur
   useEffect(() => {
     const { index, turn } = placeOfLine(preview.steps, cursor.line);
     setDetour(null);
-    if (player !== null && played.current === preview && !tellsLine(player, cursor.line)) player.goTo(index, turn);
+    // A move changes the text and the cursor at once, and the old text's player would then bring back its run.
+    if (player?.written === preview.steps && !tellsLine(player, cursor.line)) player.goTo(index, turn);
   }, [cursor]);
   useEffect(() => {
     if (player === null || played.current !== preview) return;
