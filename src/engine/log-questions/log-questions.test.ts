@@ -173,7 +173,9 @@ test('the answer says whether a table is possible, and why', () => {
   expect(answerTo('first entry 21\n甲: 3:"a" 500:x←1 / 乙: 3 / 丙: 3 4 4')).toMatchInlineSnapshot(
     `"Yes. Starting from logs that end with entry 20, it takes 3 elections."`,
   );
-  expect(answerTo('servers 3')).toMatchInlineSnapshot(`"Yes, even before the first election."`);
+  expect(answerTo('servers 3')).toMatchInlineSnapshot(`"Yes, even before any server becomes the leader."`);
+  // An election is under way here, so the answer can't say that none has begun.
+  expect(answerTo('S1: term 1, voted for S1 / S2: term 1, voted for S1 / S3: term 0')).toBe(answerTo('servers 3'));
 });
 
 describe('assumed terms', () => {

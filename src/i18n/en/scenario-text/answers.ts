@@ -71,7 +71,7 @@ function possibility(found: Possibility): string {
   }
   const elections = found.story.steps.filter(({ fact }) => fact.type === 'elect').length;
   if (elections === 0)
-    return found.after === 0 ? 'Yes, even before the first election.' : 'Yes. All logs are the same.';
+    return found.after === 0 ? 'Yes, even before any server becomes the leader.' : 'Yes. All logs are the same.';
   const start = found.after === 0 ? 'empty logs' : `logs that end with entry ${found.after}`;
   return `Yes. Starting from ${start}, it takes ${elections === 1 ? 'one election' : `${elections} elections`}.`;
 }
