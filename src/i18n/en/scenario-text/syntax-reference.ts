@@ -14,7 +14,7 @@ export const syntaxReferenceTexts = {
     ['servers 5', 'Start with empty followers, S1 to S5'],
     [
       'S1: 1 1 | 2:x=3, leader\nS2: 1, term 5, voted for S3\nS3: 1, down',
-      'Or list three to nine logs. Each number is an entry’s term. Entries before the bar are committed. Nobody leads unless a row says so',
+      'Or list three to nine logs. Each number is an entry’s term. The server knows that entries before the bar are committed. Nobody leads unless a row says so',
     ],
     [
       'with no-op\nwith pre-vote\nwith check-quorum\nwithout election-restriction\nwithout own-term-rule',
@@ -26,7 +26,7 @@ export const syntaxReferenceTexts = {
     ],
     [
       'S1 times out\nS3 times out 4 times',
-      'Play a whole election in the server’s next term. It may lose, and a winner goes on to send heartbeats. A leader can’t time out, even a stale one',
+      'Play a whole election, one term above the server’s own, even if it has missed a term. It may lose, and a winner goes on to send heartbeats. A leader can’t time out, even a stale one',
     ],
     ['S1 and S2 time out', 'Start two elections at once. One usually wins'],
     [
@@ -44,11 +44,17 @@ export const syntaxReferenceTexts = {
     ['read x at S1', 'The leader answers only with a majority and a committed entry from its own term, so write first'],
     ['retry at S2', 'Resend the client’s unanswered request'],
     ['copy S1 to S2 up to entry 2', 'Replicate part of the leader’s log'],
-    ['crash S1 S2\nrestart S1', 'A server restarts as a follower, with its log, term, and vote'],
+    [
+      'crash S1 S2\nrestart S1',
+      'A server restarts as a follower, with its log, term, and vote. It has to relearn what’s committed',
+    ],
     ['cut S1 S2 | S3\ncut between S1 and S3\nheal', 'Partition the network, break one link, or restore everything'],
     ['isolate S1\nrejoin S1', 'Disconnect one server. A cut-off leader still thinks it leads'],
     ['hold S1 to S2\nrelease S1 to S2', 'Delay the messages in one direction, and deliver them later'],
-    ['wait 300 ms\nwait until somebody leads', 'Run every timer. Any eligible server may win'],
+    [
+      'wait 300 ms\nwait until somebody leads',
+      'Run every timer. Any number of elections can follow. If the winner matters, make that server time out instead',
+    ],
     ['add S4\nremove S3', 'Change the membership, after the leader commits a write'],
     ['snapshot S1', 'Compact the entries that S1 knows are committed'],
     ['transfer leadership to S2', 'The leader hands over'],
