@@ -31,6 +31,16 @@ test.each([
   [`${LED}; elect B by C; A sends heartbeats`, 'C tells A about a newer term'],
 ])('%s tells: %s', (lines, row) => expect(rowsOf(lines)).toContain(row));
 
+test('a leader that removes itself commits the change before it steps down', () => {
+  expect(rowsOf(`${LED}; remove A`).slice(-2)).toEqual(['A commits entry 2', 'A becomes a follower']);
+});
+
+test('a deposed leader that learns of a commit didn’t make it', () => {
+  const rows = rowsOf(`${LED}; isolate A; elect B; write x=1 at B; heal; B sends heartbeats`);
+  expect(rows).toContain('A becomes a follower');
+  expect(rows.filter((row) => row.includes('commits'))).toEqual(['B commits entry 2']);
+});
+
 test('what a snapshot replaces is not deleted', () => {
   expect(rowsOf('A: 1 1 1 |, leader; B: 1 1 1; C: 1; snapshot A; copy A to C').join()).not.toContain('deletes');
 });

@@ -107,9 +107,10 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
   if (before.status !== after.status) yield { what: after.status === 'paused' ? 'pauses' : 'resumes' };
   if (kind === 'electionTimeout') yield { what: 'timesOut' };
   if (after.role !== before.role && after.role === 'leader') yield { what: 'leads' };
+  // A leader that commits its own removal steps down in the same transition, without changing its term.
+  const isLeading = after.role === 'leader' || (before.role === 'leader' && before.currentTerm === after.currentTerm);
+  if (isLeading && after.commitIndex > before.commitIndex) yield { what: 'commits', index: after.commitIndex };
   if (after.role !== before.role && after.role === 'follower') yield { what: 'follows' };
-  if (after.role === 'leader' && after.commitIndex > before.commitIndex)
-    yield { what: 'commits', index: after.commitIndex };
   for (const event of events) {
     if (event.type === 'takeSnapshot') yield { what: 'takesSnapshot', index: event.snapshot.last.index };
     if (event.type === 'restore') yield { what: 'installsSnapshot', index: event.snapshot.last.index };
