@@ -39,7 +39,7 @@ export const syntaxReferenceTexts = {
     ],
     [
       'write x=1 at S1\nwrite x++ at S1',
-      'Replicate one command, and commit it if a majority stores it. Followers learn of the commit with the next heartbeat or write. A follower redirects the client to the leader',
+      'Replicate one command, and commit it if a majority stores it. Followers usually learn of the commit only with the next heartbeat or write. A follower redirects the client to the leader',
     ],
     ['read x at S1', 'The leader answers only with a majority and a committed entry from its own term, so write first'],
     ['retry at S2', 'Resend the client’s unanswered request'],
