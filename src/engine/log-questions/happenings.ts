@@ -14,6 +14,7 @@ import {
   type Run,
   type Transition,
 } from '../sim';
+import { actsAsLeader } from '../trace/explain/detect-server-changes';
 import type { EntryId } from './answer-types';
 
 export type Deed =
@@ -107,9 +108,8 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
   if (before.status !== after.status) yield { what: after.status === 'paused' ? 'pauses' : 'resumes' };
   if (kind === 'electionTimeout') yield { what: 'timesOut' };
   if (after.role !== before.role && after.role === 'leader') yield { what: 'leads' };
-  // A leader that commits its own removal steps down in the same transition, without changing its term.
-  const isLeading = after.role === 'leader' || (before.role === 'leader' && before.currentTerm === after.currentTerm);
-  if (isLeading && after.commitIndex > before.commitIndex) yield { what: 'commits', index: after.commitIndex };
+  if (actsAsLeader(transition) && after.commitIndex > before.commitIndex)
+    yield { what: 'commits', index: after.commitIndex };
   if (after.role !== before.role && after.role === 'follower') yield { what: 'follows' };
   for (const event of events) {
     if (event.type === 'takeSnapshot') yield { what: 'takesSnapshot', index: event.snapshot.last.index };

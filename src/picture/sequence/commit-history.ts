@@ -2,7 +2,7 @@
 import { type Entry, entriesBetween, entryAt, type Log, type LogIndex } from '../../engine/cluster-model';
 import { isSameCommand } from '../../engine/invariants/safety-property';
 import type { AnyCluster, AnyTransition } from '../../engine/sim';
-import { commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
+import { actsAsLeader, commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { AppliedState } from '../../engine/trace/missed-value';
 import type { ProtocolKit } from '../../engine/trace/protocol-kit';
@@ -51,14 +51,12 @@ export class CommitHistory {
 
   /** Returns what a leader commits in this transition, leaving out the entries that an earlier leader committed. */
   read(transition: AnyTransition): Commit | null {
-    const { server, before, after, at } = transition;
+    const { server, after, at } = transition;
     if (server === null || after?.log === undefined) return null;
     if (!transition.recorded && (after.lastApplied ?? 0) > this.newest.lastApplied)
       this.newest = this.kit.viewOf(this.cluster.hosts[server - 1], this.cluster, at);
     const advance = commitIndexAdvance(transition);
-    // A leader that removes itself steps down in the same transition that commits the change.
-    const isLeader = after.role === 'leader' || (before?.role === 'leader' && before.currentTerm === after.currentTerm);
-    if (advance === null || !isLeader) return null;
+    if (advance === null || !actsAsLeader(transition)) return null;
     const { log, currentTerm } = after;
     const { from, to } = advance;
     const all = entriesBetween(log, from + 1, Math.min(to, log.index));

@@ -195,7 +195,7 @@ function logNotes(transition: AnyTransition, commit: Commit | null, wording: Not
 
   // A recording doesn't say how its state machine treats a retry.
   if (commit !== null) notes.push(...commitNotes(transition.recorded ? { ...commit, retries: [] } : commit, wording));
-  const isLeader = after?.role === 'leader' || (before?.role === 'leader' && before.currentTerm === after?.currentTerm);
+  const isLeader = change.actsAsLeader(transition);
   if (isLeader && added === null && after?.log !== before?.log && after?.log?.command.type === 'configuration')
     notes.push({ kind: 'plain', text: texts.appends(entriesLabel([after.log], wording)) });
 

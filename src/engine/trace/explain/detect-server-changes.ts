@@ -36,6 +36,10 @@ export function leaderSteppedDown({ before, after }: Change): boolean {
   return leads(before) && after !== null && !leads(after) && after.status !== 'crashed';
 }
 
+/** Whether the server acted as the leader. One that commits its own removal steps down in the same transition. */
+export const actsAsLeader = ({ before, after }: Change): boolean =>
+  after?.role === 'leader' || (before?.role === 'leader' && before.currentTerm === after?.currentTerm);
+
 /** How far commitIndex advanced, or null. */
 export function commitIndexAdvance({ before, after }: Change): { from: LogIndex; to: LogIndex } | null {
   const from = before?.commitIndex ?? 0;
