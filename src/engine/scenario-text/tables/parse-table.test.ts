@@ -70,6 +70,7 @@ test.each([
   ['nodes 4\nS1: 1 2', 'S1: 1 2 / S2: / S3: / S4:'],
   ['servers 3\nA: 1\nB: 1\nC: 1\nD: 1', 'A: 1 / B: 1 / C: 1 / D: 1; moreRows 5'],
   ['A: Term 1\nB: 1\nC: 1', 'A: term 1 / B: 1 / C: 1; serverTerm 1'],
+  ['A: Term 0\nB: 1\nC: 1', 'A: term 0 / B: 1 / C: 1'],
   ['A: 1 1 2, commitIndex 2\nB: 1 1\nC: 1', 'A: 1 1 | 2 / B: 1 1 / C: 1'],
   ['A: (4,2) (5,2)\nB: (4,2)\nC:', 'first entry 4 / A: 2 2 / B: 2 / C:; indexFirst 1'],
   ['Server\t1\t2\n1\t3\t3\n2\t3\n3\t3\t4', '1: 3 3 / 2: 3 / 3: 3 4'],

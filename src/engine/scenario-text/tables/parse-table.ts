@@ -201,7 +201,9 @@ class TableReader {
         // `S1:1000: 5` is a valid row, so the name is blamed only if the row can't be read.
         if (!row.ok) return refuse(numberedName ? { type: 'badName', text: excerpt(numberedName) } : row.error);
         const [only, more] = tokens.filter(({ type }) => type !== 'colon');
-        if (only?.type === 'term' && !more && !context.inWords) this.note('serverTerm', { line, text: only.value });
+        // No entry can be from term 0, so that term can only be the server's.
+        if (only?.type === 'term' && !more && !context.inWords && Number(only.value) > 0)
+          this.note('serverTerm', { line, text: only.value });
         return row.value;
       }),
     );
