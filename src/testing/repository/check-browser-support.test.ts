@@ -1,7 +1,12 @@
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { OLDEST_SUPPORTED_BROWSERS } from '../../i18n/oldest-browser-versions.ts';
-import { findUnsupportedBrowserApis, indexCompatData, loadCompatData } from './check-browser-support.ts';
+import {
+  findDecorationShorthands,
+  findUnsupportedBrowserApis,
+  indexCompatData,
+  loadCompatData,
+} from './check-browser-support.ts';
 
 const known = indexCompatData(loadCompatData());
 const foundIn = (code: string, oldest = {}) =>
@@ -24,6 +29,17 @@ test('finds what Safari has on a Mac or an iPad, but not on an iPhone', () => {
 test('dates a feature from its first version, even if a later one completed it or added a constructor', () => {
   expect(foundIn('use(devicePixelRatio, view.HTMLIFrameElement)')).toEqual([]);
   expect(foundIn('use(devicePixelRatio)', { safari: 2 })).toEqual(['devicePixelRatio (a.js)']);
+});
+
+test('no style sets a line’s style, color, or thickness with the text-decoration shorthand', () => {
+  const wrong =
+    "a { text-decoration: underline wavy red; } b { text-decoration:underline 1px } { textDecoration: 'dotted' }";
+  expect(findDecorationShorthands(wrong)).toEqual(['underline wavy red', 'underline 1px', 'dotted']);
+  expect(findDecorationShorthands('a { text-decoration: underline; text-decoration-style: wavy }')).toEqual([]);
+  const files = globSync(['*.html', 'src/**/*.{css,html,ts,tsx}'], { exclude: ['src/testing/**'] });
+  expect(files.length).toBeGreaterThan(1000);
+  const found = files.flatMap((file) => findDecorationShorthands(readFileSync(file, 'utf8')).map((one) => [file, one]));
+  expect(found).toEqual([]);
 });
 
 test('the README lists the supported browsers', () => {

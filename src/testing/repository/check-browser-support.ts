@@ -289,6 +289,12 @@ function versionOf(added: string | false | null): number {
   return Number.isNaN(version) ? Number.POSITIVE_INFINITY : version;
 }
 
+/** Before version 26.2, Safari ignores a `text-decoration` that sets anything but the kind of line. */
+export const findDecorationShorthands = (code: string): string[] =>
+  [...code.matchAll(/\btext-decoration\s*:\s*([^;}"'`]+)|\btextDecoration\s*[:=]\s*["'`]([^"'`]+)/g)]
+    .map(([, inCss, inScript]) => (inCss ?? inScript).trim())
+    .filter((value) => !/^(?:(?:none|inherit|underline|overline|line-through|!important)\s*)+$/.test(value));
+
 export const loadCompatData = (): Data =>
   JSON.parse(readFileSync('node_modules/@mdn/browser-compat-data/data.json', 'utf8'));
 
