@@ -1,5 +1,6 @@
 /** What the reader made or chose is still there afterward, and if it can't be saved, they're told. */
 import { newVersionTexts } from '../src/i18n/en/site/new-version';
+import { editorAddress } from '../src/store/route.ts';
 import { en, startingWith, zh } from '../src/testing/wording';
 import { chooseFromMenu, expect, openPage, serverLocator, test, toggleTool } from './helpers.ts';
 
@@ -150,4 +151,23 @@ test('a double click on Edit a copy doesn’t press whatever the editor shows in
     expect(await page.evaluate('clicked')).toBe(clickCount === 1);
     await expect(name).toBeVisible();
   }
+});
+
+test('the browser is asked to keep the work only after the reader saves, with the reason on the page', async ({
+  page,
+}) => {
+  await page.addInitScript(() => {
+    const shown: string[] = [];
+    Object.assign(window, { shown });
+    navigator.storage.persisted = async () => false;
+    navigator.storage.persist = async () => shown.push(document.body.innerText) < 0;
+  });
+  const requests = () => page.evaluate<string[]>('window.shown');
+  await page.goto(`./${editorAddress('servers 3')}`);
+  await page.getByRole('button', { name: en.stage.moves.labels.crash(1), exact: true }).click();
+  await expect(page.getByText(en.editor.actions.storage)).toBeVisible();
+  expect(await requests()).toEqual([]);
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.save);
+  await expect.poll(requests).toEqual([expect.stringContaining(newVersionTexts.keepWork)]);
+  await expect(page.getByText(newVersionTexts.keepWork)).toBeHidden();
 });

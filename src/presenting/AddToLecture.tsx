@@ -6,6 +6,7 @@ import { LECTURE_EDITOR_TEXTS, useTexts } from '../i18n';
 import { useAppState, useAppStore } from '../store';
 import { currentHash } from '../store/address/url-writer';
 import { useIsViewingRecording } from '../store/commands/command-hooks';
+import { protectSavedWork } from '../store/lasting-storage';
 import { parseRoute } from '../store/route';
 import { Button, Dialog, FieldGroup, SelectField, useStoreSelector } from '../ui';
 import { listedNames } from './lecture-copies';
@@ -109,6 +110,7 @@ function AddToLectureForm({ offers, onClose }: ChoosingProps) {
     const steps = await loadSteps();
     const id = where === NEW ? shelf.add({ name: texts.unnamed(all.length + 1), steps: [] }) : where;
     const isDone = shelf.append(id, steps);
+    if (isDone) protectSavedWork();
     const lecture = shelf.getState().find((kept) => kept.id === id)?.lecture;
     setWhere(id);
     setAdded(isDone ? { id, label } : null);

@@ -14,6 +14,7 @@ import { rememberLastRun } from '../store/address/last-viewed-run';
 import { rememberPreviousPage } from '../store/address/previous-page';
 import { currentHash, hideNotes } from '../store/address/url-writer';
 import { failedSaves, needsSaveWarning } from '../store/failed-saves';
+import { persistence } from '../store/lasting-storage';
 import { bufferKeyPresses, KeyPressBuffer } from '../store/loading/KeyPressBuffer';
 import { type LazyComponent, lazyComponent, PageLoadingFallback } from '../store/loading/lazy-component';
 import { preloadForAddress } from '../store/loading/preload-for-address';
@@ -53,6 +54,11 @@ const NewVersionPrompt = lazyComponent<{ readonly isPageUnknown: boolean }>(
 
 const FailedSaveWarning = lazyComponent<object>(
   async () => (await import('./shell/FailedSaveWarning')).FailedSaveWarning,
+  () => null,
+);
+
+const StorageRequest = lazyComponent<object>(
+  async () => (await import('./shell/StorageRequest')).StorageRequest,
   () => null,
 );
 
@@ -220,6 +226,7 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
   // Students share the room's network, so their phones don't cache the whole site.
   const [isStudent] = useState(code !== null);
   const hasFailedSave = useStoreSelector(failedSaves, needsSaveWarning);
+  const storageRequest = useStoreSelector(persistence, ({ request }) => request);
   return (
     <TextsProvider value={texts}>
       <ThemeOverrideProvider value={themeFor(route)}>
@@ -237,6 +244,7 @@ function Page({ initial, route, isMissing, onResume }: PageProps) {
           </CurrentProtocolTextsProvider>
           {code !== null && route.page !== 'class' && <ClassReminder code={code} />}
           {hasFailedSave && <FailedSaveWarning />}
+          {storageRequest === 'pending' && <StorageRequest />}
           <DropZone isSandbox={route.page === 'play'} />
         </ErrorBoundary>
       </ThemeOverrideProvider>

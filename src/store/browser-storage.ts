@@ -1,7 +1,6 @@
 /** All access to the browser's storage goes through this file. Nothing here throws. */
 import { isRecord, parseJson } from '../engine/utils';
 import { reportSave } from './failed-saves';
-import { protectSavedWork } from './lasting-storage';
 
 /** One of the browser's storage areas, or a stand-in for one. Null means that there's no storage. */
 export type StorageArea =
@@ -37,7 +36,6 @@ export function storeText(key: string, text: string | null, area: StorageArea = 
     if (text === null) open(area)?.removeItem?.(key);
     else open(area)?.setItem(key, text);
     const isSaved = open(area) !== null;
-    if (isSaved && text !== null) protectSavedWork(key);
     return text === null ? isSaved : reportSave(key, isSaved);
   } catch {
     return reportSave(key, false);

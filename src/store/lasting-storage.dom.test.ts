@@ -1,20 +1,23 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { storeText } from './browser-storage';
-import { persistence } from './lasting-storage';
+import { checkStorage, persistence, protectSavedWork } from './lasting-storage';
 
 afterEach(() => {
   vi.unstubAllGlobals();
   localStorage.clear();
+  persistence.setState(persistence.getInitialState());
 });
 
-test.each([true, false])('the first save of the reader’s own work asks the browser to keep it: %s', async (answer) => {
+test.each([true, false])('the browser is asked once, and not for an autosave, if it answers %s', async (answer) => {
   persistence.setState(persistence.getInitialState());
   const persist = vi.fn(async () => answer);
   vi.stubGlobal('navigator', { storage: { persist } });
-  storeText('raftarium.settings', '{}');
-  expect(persist).not.toHaveBeenCalled();
   storeText('raftarium.example.17', 'servers 3');
-  storeText('raftarium.lectures', '[]');
-  expect(persist).toHaveBeenCalledOnce();
-  await vi.waitFor(() => expect(persistence.getState().isLasting).toBe(answer));
+  expect(persistence.getState().request).toBe('none');
+  protectSavedWork();
+  expect(persistence.getState().request).toBe('pending');
+  expect(persist).not.toHaveBeenCalled();
+  await checkStorage('persist');
+  protectSavedWork();
+  expect(persistence.getState()).toEqual({ request: 'answered', isLasting: answer });
 });

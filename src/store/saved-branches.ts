@@ -11,6 +11,7 @@ import type { AppStore } from './app-store';
 import { newBranchId } from './branch-list';
 import { onStorageChange, storedJson } from './browser-storage';
 import { repeatSaveWarning } from './failed-saves';
+import { protectSavedWork } from './lasting-storage';
 import { unsavedItems } from './unsaved-items';
 
 /** Its `name` is a number. */
@@ -88,6 +89,7 @@ export function putSavedBranch(branch: SavedBranch, isAskedFor = true): boolean 
   const isStored = changeBranches((branches) => [...branches.filter(({ id }) => id !== branch.id), branch]);
   // Saving after each action or keystroke mustn't bring back a warning that the reader has dismissed.
   if (!isStored && isAskedFor) repeatSaveWarning();
+  if (isStored && isAskedFor) protectSavedWork();
   return isStored;
 }
 

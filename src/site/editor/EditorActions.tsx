@@ -6,6 +6,7 @@ import { withFigureLine } from '../../engine/scenario-text/figure-line';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddScenarioToLecture, LazyClassDialog, LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import { navigate } from '../../store/address/url-writer';
+import { protectSavedWork } from '../../store/lasting-storage';
 import { hasLecture } from '../../store/stored-keys';
 import { Button, IconMenuButton, joinMenus, type MenuItem, menuItem } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
@@ -43,8 +44,10 @@ export function EditorActions({ text, whole, stepId, onText, items }: EditorActi
   usePageShortcuts({ lecture: go(lectureOf) });
   const item = (label: string, onSelect: () => void) => menuItem(label, onSelect, { disabled: whole === null });
   const read = go((run) => `#${isPuzzle ? 'puzzle' : 'story'}=own&${run}`, true);
-  const save = () =>
+  const save = () => {
     downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), whole?.title || 'example', 'raft');
+    protectSavedWork();
+  };
   const cue = stepId === null ? '' : `&cue=${encodeURIComponent(stepId)}`;
   const onOptions = (options: FigureOptions) => onText(withFigureLine(text, options));
   const others = () => [

@@ -4,6 +4,7 @@ import { RUN_LIMITS } from '../../engine/share/run-limits';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { namedCopyOf } from '../../presenting/lecture-copies';
 import { getSavedLectureStore, lectureAddress, type SavedLecture } from '../../presenting/saved-lectures';
+import { protectSavedWork } from '../../store/lasting-storage';
 import { downloadBlobWithSafeName } from '../../ui/download';
 
 export type LectureFileActions = ReturnType<typeof useLectureFileActions>;
@@ -29,12 +30,14 @@ export function useLectureFileActions() {
         () => say(texts.notCopied),
       );
     },
-    save: (lecture: Lecture) =>
+    save: (lecture: Lecture) => {
       downloadBlobWithSafeName(
         new Blob([lectureToJson(lecture)], { type: 'application/json' }),
         lecture.name,
         'lecture.json',
-      ),
+      );
+      protectSavedWork();
+    },
     /** Returns the id of the copy. */
     duplicate: (lecture: Lecture, origin: SavedLecture['origin']) =>
       shelf.add(namedCopyOf(lecture, shelf.refresh(), texts), origin),

@@ -1,6 +1,7 @@
 import { useState } from 'react';
 import { decodeFile } from '../../../engine/share/decode-text';
 import { PROGRESS_TEXTS, useTexts } from '../../../i18n';
+import { protectSavedWork } from '../../../store/lasting-storage';
 import { Button, FileButton } from '../../../ui';
 import { downloadBlob } from '../../../ui/download';
 import type { OpeningResult } from './backup';
@@ -19,6 +20,7 @@ export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) 
   const save = () =>
     loadBackup().then(({ backupText }) => {
       downloadBlob(new Blob([backupText()], { type: 'application/json' }), 'raftarium-backup.json');
+      protectSavedWork();
     }, fail);
   const open = async (file: File) => {
     const text = file.size > MAX_FILE_SIZE ? '' : await decodeFile(file).catch(() => '');
