@@ -1,13 +1,16 @@
 /** The page with a screen reader: announcements are whole sentences, and the focus is never lost. */
 import type { Page } from '@playwright/test';
+import { editorAddress } from '../src/store/route.ts';
 import { ANY, ANY_TEXT, en, exactly, facts, frozenTextsOf, matching } from '../src/testing/wording';
 import { guess } from './exercises.ts';
 import {
+  chooseFromMenu,
   displayedTime,
   expect,
   goTo,
   linkTo,
   openAt,
+  openPage,
   playAtRealSpeed,
   presetSettings,
   quietRun,
@@ -303,4 +306,38 @@ test('a busy, playing picture exposes only its servers and the leader’s +, und
   await expect.poll(() => displayedTime(page)).toBeGreaterThan(900);
   await expect(picture.locator('[data-message]').first()).toBeAttached();
   expect(await picture.ariaSnapshot()).toBe(exposed);
+});
+
+test('the editor speaks each step, and says where the reader is and that an export is ready', async ({ page }) => {
+  const { step, actions } = en.editor;
+  const button = (name: string) => page.getByRole('button', { name, exact: true });
+  const hear = async (number: number, count: number) => {
+    await expect(page.getByText(step.place(number, count))).toBeAttached();
+    const caption = await page.locator('.story-editor__sentence').innerText();
+    await heardUntil(page, matching(`${step.place(number, count)}. ${caption}`));
+  };
+  await recordAnnouncements(page);
+  await presetSettings(page, { motion: 'reduce' });
+  await openPage(page, editorAddress('servers 3\n> Calm.\nelect S1'));
+  await button(en.pages.story.next).press('Enter');
+  await hear(2, 2);
+  await button(en.stage.moves.labels.write()).press('Enter');
+  await hear(3, 3);
+  await button(en.pages.story.back).press('Enter');
+  await hear(2, 3);
+  await button(en.pages.story.next).press('Enter');
+  await hear(3, 3);
+  await button(en.editor.undo).press('Enter');
+  await expect(page.locator('.story-editor__sentence')).toHaveText('Calm.');
+  await hear(2, 2);
+
+  await chooseFromMenu(page, step.menu, 'S2');
+  await expect(page.getByRole('menuitem', { name: en.app.byHand.stand(1, 2) })).toBeFocused();
+  await page.keyboard.press('Tab');
+
+  await button(actions.share).press('Enter');
+  await expect(page.getByRole('dialog', { name: en.share.title, exact: true })).toBeFocused();
+  await page.getByRole('radio', { name: en.share.destinations.image }).check();
+  await button(en.download.formats.animation).press('Enter');
+  await heardUntil(page, matching(en.download.fileMade(ANY_TEXT)));
 });

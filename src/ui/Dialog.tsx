@@ -25,6 +25,8 @@ export function Dialog({ title, closeLabel, onClose, children, shape = 'usual', 
     const dialog = ref.current;
     const before = document.activeElement;
     dialog?.showModal();
+    // A screen reader would begin with "Close." Orca says nothing at all if the title gets the focus instead.
+    if (document.activeElement?.closest('.panel-head')) dialog?.focus();
     return () => {
       dialog?.close();
       // SVG elements, such as servers and messages, can have the focus too.
@@ -37,6 +39,7 @@ export function Dialog({ title, closeLabel, onClose, children, shape = 'usual', 
       ref={ref}
       className={`dialog dialog--${shape}`}
       aria-labelledby={id}
+      tabIndex={-1}
       onCancel={(event) => {
         event.preventDefault();
         onClose();

@@ -109,37 +109,13 @@ export function Menu({ label, titled = false, items, anchor, isPassive = false, 
           {label}
         </div>
       ) : null}
-      {inside === null ? null : (
-        <button
-          type="button"
-          role="menuitem"
-          className="menu__item menu__back"
-          tabIndex={-1}
-          onClick={() => setShown(null)}
-        >
-          <Icon name="previous" />
-          <span>{inside.label}</span>
-        </button>
-      )}
-      {(inside?.items ?? items).map((item, i) =>
+      {/* An open submenu's own item stays mounted, because Orca ignores a move of the focus from a removed element. */}
+      {(inside === null ? items : [inside, ...inside.items]).map((item, i) =>
         item.type === 'rule' ? (
           // biome-ignore lint/suspicious/noArrayIndexKey: rules are all alike.
           <hr key={`rule ${i}`} className="menu__rule" />
         ) : item.type === 'group' ? (
-          <button
-            key={item.id}
-            type="button"
-            role="menuitem"
-            aria-haspopup="menu"
-            aria-expanded="false"
-            data-group={item.id}
-            className="menu__item"
-            tabIndex={-1}
-            onClick={() => setShown(item.id)}
-          >
-            <span>{item.label}</span>
-            <Icon name="next" />
-          </button>
+          <GroupItem key={`group ${item.id}`} group={item} isOpen={item === inside} onToggle={setShown} />
         ) : (
           <Item key={item.id} item={item} onClose={onClose} />
         ),
@@ -154,6 +130,32 @@ const groupOf = (element: Element | null): string | null => element?.getAttribut
 function isGroupKey({ key }: KeyboardEvent, isInside: boolean): boolean {
   if (isInside) return key === 'ArrowLeft' || key === 'Escape';
   return key === 'ArrowRight' && groupOf(document.activeElement) !== null;
+}
+
+interface GroupItemProps {
+  readonly group: Extract<MenuItem, { type: 'group' }>;
+  readonly isOpen: boolean;
+  /** Takes the ID of the submenu to show, or null to go back. */
+  readonly onToggle: (id: string | null) => void;
+}
+
+function GroupItem({ group: { id, label }, isOpen, onToggle }: GroupItemProps) {
+  return (
+    <button
+      type="button"
+      role="menuitem"
+      aria-haspopup="menu"
+      aria-expanded={isOpen}
+      data-group={isOpen ? undefined : id}
+      className={isOpen ? 'menu__item menu__back' : 'menu__item'}
+      tabIndex={-1}
+      onClick={() => onToggle(isOpen ? null : id)}
+    >
+      {isOpen && <Icon name="previous" />}
+      <span>{label}</span>
+      {!isOpen && <Icon name="next" />}
+    </button>
+  );
 }
 
 function Item({ item, onClose }: { readonly item: Command; readonly onClose: () => void }) {

@@ -36,20 +36,21 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
   const [altText, setAltText] = useState('');
   /** The name of the last image that was downloaded. */
   const [imageName, setImageName] = useState('');
-  const [hasFailed, setFailed] = useState(false);
+  const [outcome, setOutcome] = useState('');
   const { running, start, cancel } = useExportJob<PostFormat>();
   const download = (format: PostFormat) => {
-    setFailed(false);
+    setOutcome('');
     if (running?.kind === format) return cancel();
     const make = async (progress: (part: number) => boolean) => {
       const post = format === 'picture' ? image : film;
       const file = await postFile(post, format, progress);
       if (file === null || !progress(1)) return;
       const name = downloadBlobWithSafeName(file.blob, part.title || 'raftarium', file.ending);
+      setOutcome(texts.fileMade(name));
       setAltText(altTextOf(post));
       setImageName(format === 'video' ? '' : name);
     };
-    return start(format, make, () => setFailed(true));
+    return start(format, make, () => setOutcome(texts.notMade));
   };
   return (
     <section className="download">
@@ -92,7 +93,8 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
         ))}
         {running && <progress aria-label={texts.formats[running.kind]} max={1} value={running.part} />}
       </div>
-      <p role="status">{hasFailed ? texts.notMade : texts.postAbout(seconds, film.isClip)}</p>
+      <p>{texts.postAbout(seconds, film.isClip)}</p>
+      <p role="status">{outcome}</p>
       {imageName !== '' && (
         <>
           <h3>{texts.markdown}</h3>

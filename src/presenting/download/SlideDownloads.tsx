@@ -50,6 +50,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
   const studio = useRef<HTMLDivElement>(null);
   const [shot, setShot] = useState<Shot | null>(null);
   const [said, say] = useState('');
+  const [count, setCount] = useState('');
   // Slides are often posted online, and an instructor's own notes may be private.
   const [withNotes, setWithNotes] = useState(hasOurNotes);
   const aboutNotes = withNotes ? texts.hasNotes : texts.hasNoNotes;
@@ -96,7 +97,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
     const chosen = deckStepsOf(steps, isWhole);
     const slides: DeckSlide[] = [];
     for (const { step, among, number } of chosen) {
-      say(texts.making(slides.length + 1, chosen.length));
+      setCount(texts.making(slides.length + 1, chosen.length));
       const still = stillOfSlide(step, among);
       const png =
         step.heading === undefined && !step.hasNoCluster ? await draw({ step, still, isBare: true }, BARE_SCALE) : null;
@@ -119,7 +120,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
     if (what === 'powerpoint') return powerPoint(plan);
     const pictures: Uint8Array[] = [];
     for (const [i, step] of plan.steps.entries()) {
-      say(texts.making(i + 1, plan.steps.length));
+      setCount(texts.making(i + 1, plan.steps.length));
       pictures.push(await draw({ step, still: stillOfSlide(step, plan.steps) }));
     }
     const deck =
@@ -131,6 +132,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
   const begin = (what: Download) => {
     if (isBusy) return;
     say('');
+    setCount('');
     const fail = () => say(texts.notMade);
     void start(what, (progress) => make(what, progress), fail);
   };
@@ -158,11 +160,13 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
         <Checkbox label={texts.speakerNotes} checked={withNotes} onChange={setWithNotes} />
         {hasMinorSteps && <Checkbox label={texts.allSteps} checked={isWhole} onChange={setWhole} />}
       </div>
-      <p role="status">
-        {running?.kind === 'film'
-          ? texts.filming(Math.round(running.part * 100))
-          : said || texts.slidesAbout(isWhole || !hasMinorSteps)}
-      </p>
+      {/* The count isn't announced, or a screen reader would still be reading it long after the file was ready. */}
+      {running === null ? (
+        said === '' && <p>{texts.slidesAbout(isWhole || !hasMinorSteps)}</p>
+      ) : (
+        <p>{running.kind === 'film' ? texts.filming(Math.round(running.part * 100)) : count}</p>
+      )}
+      <p role="status">{said}</p>
       {shot === null ? null : (
         <div aria-hidden="true" inert>
           <SlidePicture ref={studio} step={shot.step} still={shot.still} isBare={shot.isBare} onDrawn={shot.done} />

@@ -121,11 +121,13 @@ export function framesOfPost(post: Post, frameMs: number): PostStill[] {
 export function altTextOf(post: Post): string {
   const { part, steps } = post;
   const texts = labelsOf(post);
+  const { spoken } = texts.verdicts;
   const stills = stillsOfPost(post);
   const lines = stills.flatMap((still, i) => {
     const said = still.sentence || describeInLines(still, { texts, broken: still.broken }).join(' ');
     const warning = still.warning && rulesOffIn(steps[i]) !== rulesOffIn(steps[i - 1]) ? `(${still.warning}) ` : '';
-    return `${stills.length > 1 ? `${i + 1}. ` : ''}${warning}${said.replaceAll('\n', ' ')}`;
+    const line = `${warning}${said.replaceAll('\n', ' ')}`;
+    return stills.length > 1 ? spoken.step(i + 1, line) : line;
   });
-  return [part.title, openingOf(post), ...lines].filter(Boolean).join('\n');
+  return [part.title, openingOf(post), ...lines].filter(Boolean).map(spoken.sentence).join('\n');
 }

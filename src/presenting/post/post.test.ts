@@ -69,7 +69,7 @@ test('picture, GIF and alt text of Figure 8 show the harm, and say that a rule i
     expect(svg).toContain(`>${en.decisionCard.lost}<`);
     expect(svg.replace(/<desc>.*?<\/desc>|<[^>]*>/gs, '')).toMatch(matching(warning));
   }
-  expect(altTextOf(key)).toMatch(matching(`\n${ANY}. (${warning}`));
+  expect(altTextOf(key)).toMatch(matching(`\nStep ${ANY}: (${warning}`));
   expect(key.steps.filter(({ question }) => question?.turn)).toEqual([]);
 });
 

@@ -4,7 +4,6 @@ import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
 import { Button } from '../../ui';
-import { announceChangesRef } from '../../ui/announcer';
 import type { StoryEditing } from './useStoryEditing';
 
 interface EditableCaptionProps {
@@ -27,7 +26,7 @@ export function EditableCaption({ sentence, language, caption }: EditableCaption
   return (
     <>
       <div className={caption?.draft == null ? 'story-editor__caption' : 'story-editor__caption is-marked'}>
-        <p className="story-editor__sentence" ref={announceChangesRef} lang={language}>
+        <p className="story-editor__sentence" lang={language}>
           <SentenceText sentence={sentence} target="_blank" />
           {caption?.typed === '' && <span className="quiet">{words.empty}</span>}
         </p>

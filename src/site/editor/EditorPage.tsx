@@ -26,7 +26,7 @@ import {
   useMeasuredPageLayout,
   usePageLayout,
 } from '../../views/layout/layout-hooks';
-import { PageHeading } from '../../views/layout/PageHeading';
+import { HasNavigatedProvider, PageHeading, useHasNavigated } from '../../views/layout/PageHeading';
 import { HeaderFrame } from '../shell/PageHeader';
 import { EditorActions } from './EditorActions';
 import { EditorPicture } from './EditorPicture';
@@ -42,17 +42,20 @@ const BLANK_SIZES = [3, 5];
 export function EditorPage({ link }: { readonly link: EditorLink }) {
   const draft = useEditorText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
   const layout = useMeasuredPageLayout();
+  const hasNavigated = useHasNavigated();
   return (
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} story-editor`}>
-        <Editor key={draft.opened} draft={draft} />
+        <HasNavigatedProvider value={hasNavigated || draft.opened > 0}>
+          <Editor key={draft.opened} draft={draft} />
+        </HasNavigatedProvider>
       </div>
     </PageLayoutProvider>
   );
 }
 
 function Editor({ draft }: { readonly draft: EditorText }) {
-  const { keyName } = useTexts();
+  const { keyName, common } = useTexts();
   const words = useTexts(EDITOR_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const examples = useTexts(SCENARIO_EXAMPLES);
@@ -158,7 +161,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
         />
       </HeaderFrame>
       <main className="story-editor__main">
-        <PageHeading className="unseen">{words.title}</PageHeading>
+        <PageHeading className="unseen">{common.labeled(words.title, lesson.title || words.untitled)}</PageHeading>
         <div ref={textBox} className={`story-editor__text ${isPhone && !isTextOpen ? 'is-closed' : ''}`}>
           <Outline steps={steps} index={index} onStep={(step) => goTo(lineOfStep(step))} />
           <LazyScenarioEditor

@@ -21,6 +21,7 @@ import { navigate } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon, Menu } from '../../ui';
+import { announceChangesRef } from '../../ui/announcer';
 import { useEventListener } from '../../ui/useEventListener';
 import { useLatest } from '../../ui/useLatest';
 import { HandOverlay } from '../../views/by-hand/HandOverlay';
@@ -203,7 +204,7 @@ function Steps(props: StepsProps) {
     action();
   });
   const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
-  const box = useRef<HTMLDivElement>(null);
+  const box = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit or New may have removed the focused button.
   useEffect(() => {
     if (document.activeElement === document.body && navigator.userActivation?.isActive)
@@ -238,8 +239,9 @@ function Steps(props: StepsProps) {
   };
   const { sentence } = steps[narratedIndex];
   const isPlain = !isOutdated && !isAsking && detour === null;
-  const hint =
-    editsTable && longest > 0 ? words.table.hint : makeMove && steps.length < 3 ? texts.app.byHand.hint : null;
+  const hint = editsTable && longest > 0 ? words.table.hint : makeMove && steps.length < 3 ? words.step.hint : null;
+  const [number, count] = [countUpTo(narratedIndex + 1), countUpTo(steps.length)];
+  const place = steps[narratedIndex].isTable ? words.table.name : words.step.place(number, count);
   return (
     <div
       className="story-editor__picture column"
@@ -299,15 +301,18 @@ function Steps(props: StepsProps) {
           onClose={() => setMenu(null)}
         />
       )}
-      <div ref={box} className="story-editor__said stack" tabIndex={-1}>
-        <EditableCaption
-          key={current?.line}
-          sentence={sentence}
-          language={lesson.language ?? undefined}
-          caption={editing?.caption}
-        />
+      <section ref={box} className="story-editor__said stack" tabIndex={-1} aria-label={words.step.name}>
+        <div ref={announceChangesRef} className="story-editor__caption-and-mark stack">
+          <p className="unseen">{place}</p>
+          <EditableCaption
+            key={current?.line}
+            sentence={sentence}
+            language={lesson.language ?? undefined}
+            caption={editing?.caption}
+          />
+        </div>
         <StepQuestion player={player} />
-      </div>
+      </section>
       <div className="story-editor__notices" role="status">
         {isAsking ? null : <CurrentViolationBadge brief />}
         {error === undefined ? null : <p>{errors.problem(error)}</p>}
@@ -342,11 +347,7 @@ function Steps(props: StepsProps) {
             <Button variant="plain" icon={<Icon name="previous" />} disabled={narratedIndex === 0} onClick={back}>
               {story.back}
             </Button>
-            <span className="quiet">
-              {steps[narratedIndex].isTable
-                ? words.table.name
-                : story.step(countUpTo(narratedIndex + 1), countUpTo(steps.length))}
-            </span>
+            <span className="quiet">{steps[narratedIndex].isTable ? words.table.name : story.step(number, count)}</span>
           </>
         )}
         <Button

@@ -37,7 +37,7 @@ export function serverItemsOf(editing: StoryEditing | null, server: ServerId, te
     freshWrite(server, valuesWrittenIn(trace.run), texts),
   );
   const moves = SERVER_MOVES.map((kind) => serverMoveAt(trace, frame, server, kind));
-  return [...joinMenus(itemsOfMoves(editing, moves, texts), [...talks, write].flat())];
+  return [...joinMenus([...talks, write].flat(), itemsOfMoves(editing, moves, texts))];
 }
 
 interface StoryControlsProps {

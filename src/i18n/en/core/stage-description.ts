@@ -16,6 +16,8 @@ const quoted = (texts: readonly string[]): string => list(texts.map((text) => `�
 export const stageDescriptionTexts = {
   /** Turns a label into a sentence. */
   sentence: (text: string): string => (/[.?!。？！]”?$/.test(text) ? text : `${text}.`),
+  /** The word keeps a step's number apart from one that ends the step before. */
+  step: (number: number, text: string): string => `Step ${number}: ${text}`,
   join: (sentences: readonly string[]): string => sentences.filter(Boolean).join(' '),
 
   leaders: (count: number): string => (count === 0 ? 'There’s no leader.' : `There are ${number(count)} leaders.`),

@@ -19,6 +19,7 @@ export const downloadTexts = {
     'The slides are in your downloads, but with still images only. To get live clusters, download them from the website while you’re online.',
   hasNotes: 'Anyone who has the file can read the notes.',
   hasNoNotes: 'Notes aren’t included.',
+  fileMade: (name: string) => `${name} is in your downloads.`,
   picturesMade: 'The images are in your downloads.',
   filmMade: 'The video is in your downloads.',
   framesMade: (milliseconds: number) =>

@@ -12,6 +12,7 @@ const named = (entry: string): string => entry || '一个条目';
 
 export const stageDescriptionTexts: typeof en = {
   sentence: (text) => (/[.?!。？！]”?$/.test(text) ? text : `${text}。`),
+  step: (number, text) => `第 ${number} 步：${text}`,
   join: (sentences) => sentences.join(''),
 
   leaders: (count) => (count === 0 ? '现在没有领导者。' : `现在有${number(count)}个领导者。`),

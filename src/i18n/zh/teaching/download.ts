@@ -20,6 +20,7 @@ export const downloadTexts: typeof english = {
   slidesStill: '幻灯片已下载，但只有图片。想让里面的集群活起来，请联网打开网站再下载。',
   hasNotes: '拿到文件的人都能看到备注。',
   hasNoNotes: '其中不含备注。',
+  fileMade: (name) => `${name} 已下载。`,
   picturesMade: '图片已下载。',
   filmMade: '视频已下载。',
   framesMade: (milliseconds) => `这个浏览器在这里无法编码视频，所以下载的是逐帧图片，每张 ${milliseconds} ms。`,
