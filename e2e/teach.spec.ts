@@ -70,7 +70,7 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await button(page, en.editor.examples).click();
   await page.getByRole('menuitem').first().click();
   await page.locator('.cm-content').fill('# Third\nservers 5');
-  await chooseFromMenu(page, en.editor.actions.menu, en.editor.own, en.editor.manage);
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.own);
   const texts = page.locator('.lectures__row > a');
   await expect(texts).toHaveText(['Erster', titleOf('tour-2'), 'Third']);
   await chooseFromMenu(page, en.lectureEditor.more('Erster'), en.lectureEditor.remove);

@@ -67,8 +67,10 @@ export type SandboxOrigin =
   | { readonly question: string }
   | { readonly room: string };
 
-/** What the editor opens: a scenario or a run that contains one. With neither, it opens the last scenario edited. */
+/** What the editor opens: a saved scenario, a text, or a run that contains one. By default, it's the last one edited. */
 export interface EditorLink {
+  /** The ID of a scenario that's saved in this browser. */
+  readonly id?: string | undefined;
   readonly text: string | null;
   readonly run: string | null;
   /** The step to begin at. */
@@ -143,6 +145,7 @@ export function parseRoute(hash: string): Route | null {
   if (fields.get('example') === '')
     return {
       page: 'example',
+      id: fields.get('id') ?? undefined,
       text: fields.get('text'),
       run: fields.get('run'),
       stepId: fields.get('cue') ?? undefined,
@@ -286,6 +289,9 @@ export const summaryAddress = (place = ''): string =>
 
 export const editorAddress = (text: string, stepId: string | null = null): string =>
   `#example&${new URLSearchParams({ text, ...(stepId !== null && { cue: stepId }) })}`;
+
+/** Opens a scenario that's saved in this browser, so that edits change it instead of a copy. */
+export const savedScenarioAddress = (id: string): string => `#example&id=${encodeURIComponent(id)}`;
 
 /** The fields of a URL hash that can hold an instructor's notes. */
 export const NOTED_FIELDS = /([#&])(run|now|steps|text)=([^&]*)/g;

@@ -1,13 +1,14 @@
 /** What Make a figure leads to: the editor, or the reason why not. */
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { historyState, navigate } from '../../store/address/url-writer';
-import { editorAddress } from '../../store/route';
+import { savedScenarioAddress } from '../../store/route';
 import { availablePages } from '../../views/layout/site-sections';
 import { PrivateLink } from '../../views/PrivateLink';
+import { idOfKey, saveFigure } from './saved-texts';
 
-/** Opens a new scenario in its own history entry, so the saved one stays and Back returns to this page. */
+/** Saves a new scenario, and opens it in its own history entry, so that Back returns to this page. */
 export const openFigure = ({ text, warning }: { readonly text: string; readonly warning: string | null }): void =>
-  navigate(editorAddress(text), { state: { figureWarning: warning } });
+  navigate(savedScenarioAddress(idOfKey(saveFigure(text).key)), { state: { figureWarning: warning } });
 
 /** Why the scenario that was opened stops early, for as long as its text has the comment that says so. */
 export function warningOfFigure(text: string): string | null {

@@ -1,18 +1,44 @@
 /**
- * Lessons and examples written on this device. Each has its own storage key, so tabs don't overwrite each other's work.
+ * The scenarios written on this device. A scenario is its storage key, so two may have the same text, and tabs don't
+ * overwrite each other's work.
  * Whatever storage has no room for stays in memory, so it survives navigation and goes into a backup.
  */
-import { browserStorage, loadText, onStorageChange, storeText } from '../../store/browser-storage';
+import { isRecord } from '../../engine/utils';
+import { browserStorage, loadText, onStorageChange, storedJson, storeText } from '../../store/browser-storage';
 import { reportSave, saveInPart } from '../../store/failed-saves';
 
 /** The prefix of the storage keys. A new text's key adds a dot and an ID, but a text under the bare key is read too. */
 const FIRST_KEY = 'raftarium.example';
 const LATEST_KEY = 'raftarium.latest-example';
 
-export interface SavedText {
+/** What's known about a scenario besides its text. It has its own key, because the text is stored as plain text. */
+interface TextFacts {
+  /** When it was last changed, in milliseconds since 1970. The scenario without an ID may have no date. */
+  readonly changed?: number | undefined;
+  /** Set until a figure that Make a figure saved is edited. */
+  readonly isNewFigure?: true;
+  /** Set if a backup added it next to another version of the same scenario. */
+  readonly isFromBackup?: true;
+}
+
+export interface SavedText extends TextFacts {
   readonly key: string;
   readonly text: string;
 }
+
+/** The part of a key that goes into URLs and backups. It's the creation time, or empty for the bare key. */
+export const idOfKey = (key: string): string => key.slice(FIRST_KEY.length + 1);
+export const keyOfId = (id: string): string => (id === '' ? FIRST_KEY : `${FIRST_KEY}.${id}`);
+
+const factsOf = (key: string) =>
+  storedJson(`raftarium.example-facts${key.slice(FIRST_KEY.length)}`, (stored): TextFacts => {
+    const { changed, isNewFigure, isFromBackup }: Record<string, unknown> = isRecord(stored) ? stored : {};
+    return {
+      changed: typeof changed === 'number' ? changed : Number(idOfKey(key)) || undefined,
+      ...(isNewFigure === true && { isNewFigure }),
+      ...(isFromBackup === true && { isFromBackup }),
+    };
+  });
 
 const isTextKey = (key: string) => key === FIRST_KEY || key.startsWith(`${FIRST_KEY}.`);
 
@@ -21,7 +47,7 @@ export const followSavedTexts = (listener: (texts: readonly SavedText[]) => void
   onStorageChange(isTextKey, () => listener(savedTexts()));
 
 /** By key, each with the stored text that it's meant to replace. */
-const unsaved = new Map<string, { readonly text: string; readonly stored: string | null }>();
+const unsaved = new Map<string, { readonly saved: SavedText; readonly stored: string | null }>();
 let unsavedLatest: string | null = null;
 
 /** Forgets what's in memory, as closing the page does. */
@@ -32,22 +58,30 @@ export function forgetUnsavedTexts(): void {
 
 /** If another tab has changed a text that this one couldn't save, both versions stay. */
 function unsavedTexts(): typeof unsaved {
-  for (const [key, { text, stored }] of [...unsaved]) {
+  for (const [key, { saved, stored }] of [...unsaved]) {
     if (loadText(key) === stored) continue;
     unsaved.delete(key);
-    if (loadText(key) !== text) unsaved.set(freeKey(), { text, stored: null });
+    const free = freeKey();
+    if (loadText(key) !== saved.text) unsaved.set(free, { saved: { ...saved, key: free }, stored: null });
   }
   return unsaved;
 }
 
-const textAt = (key: string) => unsavedTexts().get(key)?.text ?? loadText(key);
+export function savedTextAt(key: string): SavedText | null {
+  const text = isTextKey(key) ? loadText(key) : null;
+  return unsavedTexts().get(key)?.saved ?? (text === null ? null : { ...factsOf(key).load(), key, text });
+}
 
 /** Stores these texts, and then any that didn't fit before. Returns whether all are saved now. */
 function store(texts: readonly SavedText[]): boolean {
   const keys = new Set([...texts.map(({ key }) => key), ...unsavedTexts().keys()]);
-  for (const { key, text } of texts) unsaved.set(key, { text, stored: loadText(key) });
+  for (const saved of texts) unsaved.set(saved.key, { saved, stored: loadText(saved.key) });
   saveInPart(() => {
-    for (const key of keys) if (storeText(key, unsaved.get(key)?.text ?? '')) unsaved.delete(key);
+    for (const { key, text, ...facts } of [...keys].flatMap((one) => unsaved.get(one)?.saved ?? [])) {
+      if (!storeText(key, text)) continue;
+      unsaved.delete(key);
+      factsOf(key).update(() => ({ isNewFigure: undefined, isFromBackup: undefined, ...facts }));
+    }
   });
   return reportSave(FIRST_KEY, unsaved.size === 0);
 }
@@ -56,17 +90,17 @@ function setLatest(key: string): void {
   unsavedLatest = storeText(LATEST_KEY, key) ? null : key;
 }
 
-/** Returns the saved lessons and examples, oldest first. */
+/** Returns the saved scenarios, in the order in which they were created. */
 export function savedTexts(): readonly SavedText[] {
   const storage = browserStorage('localStorage');
   const keys = Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '').filter(isTextKey);
   return [...new Set([...keys, ...unsavedTexts().keys()])]
     .sort()
-    .map((key) => ({ key, text: unsaved.get(key)?.text ?? loadText(key) ?? '' }))
+    .flatMap((key) => savedTextAt(key) ?? [])
     .filter(({ text }) => text.trim() !== '');
 }
 
-/** Returns the most recently edited lesson or example. */
+/** Returns the most recently edited scenario. */
 export function latestText(): SavedText | null {
   const [all, latest] = [savedTexts(), unsavedLatest ?? loadText(LATEST_KEY)];
   return all.find(({ key }) => key === latest) ?? all.at(-1) ?? null;
@@ -76,12 +110,20 @@ export function latestText(): SavedText | null {
  * Overwrites `before` with the text. If there's no `before`, or another tab has changed it, the text is saved
  * separately.
  */
-export function saveText(text: string, before: SavedText | null): SavedText {
-  const isUnchanged = before !== null && textAt(before.key) === before.text;
-  const key = isUnchanged ? before.key : (savedTexts().find((one) => one.text === text)?.key ?? freeKey());
-  store([{ key, text }]);
-  setLatest(key);
-  return { key, text };
+export function saveText(text: string, before: SavedText | null, facts?: Pick<TextFacts, 'isNewFigure'>): SavedText {
+  const stored = before && savedTextAt(before.key);
+  const own = stored?.text === before?.text ? stored : null;
+  const label = own?.isFromBackup && { isFromBackup: own.isFromBackup };
+  const saved = { ...label, ...facts, key: own?.key ?? freeKey(), text, changed: Date.now() };
+  store([saved]);
+  setLatest(saved.key);
+  return saved;
+}
+
+/** Saves what Make a figure wrote, unless the same figure is already there and nobody has edited it. */
+export function saveFigure(text: string): SavedText {
+  const same = savedTexts().find((one) => one.isNewFigure && one.text === text) ?? null;
+  return saveText(text, same, { isNewFigure: true });
 }
 
 /** Saves the texts that aren't here yet, without changing which one opens next. Returns whether all of them fit. */
@@ -104,10 +146,12 @@ function* freeKeys(): Generator<string, never> {
 const freeKey = () => freeKeys().next().value;
 
 /** Deletes a saved text. Returns what Undo should restore, which includes any changes made in another tab. */
-export function removeText({ key, text }: SavedText): SavedText {
-  const latest = { key, text: textAt(key) ?? text };
+export function removeText(saved: SavedText): SavedText {
+  const { key } = saved;
+  const latest = savedTextAt(key) ?? saved;
   unsaved.delete(key);
   storeText(key, null);
+  factsOf(key).update(() => null);
   store([]);
   return latest;
 }

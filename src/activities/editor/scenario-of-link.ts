@@ -15,7 +15,10 @@ import { parseRoute } from '../../store/route';
  *
  * @param fields the part of the link after the `#`
  */
-export async function scenarioOfLink(fields: string, texts: DraftTexts): Promise<ScenarioOfRun | null> {
+export async function scenarioOfLink(
+  fields: string,
+  texts: DraftTexts,
+): Promise<(ScenarioOfRun & { readonly isAsWritten?: true }) | null> {
   if (detectProtocol(`#${fields}`) !== null) return { ok: false, reason: 'protocol', message: texts.refusals.protocol };
   const link = new URLSearchParams(fields);
   if (!link.has('run')) {
@@ -26,6 +29,7 @@ export async function scenarioOfLink(fields: string, texts: DraftTexts): Promise
   if (!read.ok) return null;
   const { run, time } = read.value;
   const text = upgradedTextOf(run);
-  if (text !== undefined && parseRoute(fields)?.page !== 'play') return { ok: true, text, warning: null };
+  if (text !== undefined && parseRoute(fields)?.page !== 'play')
+    return { ok: true, text, warning: null, isAsWritten: true };
   return scenarioOfRun(run, time || (run.actions.at(-1)?.at ?? 0) + SECOND, texts);
 }

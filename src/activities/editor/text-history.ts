@@ -1,5 +1,7 @@
 /** The editor's one undo history, for typing and for edits made in the picture. */
 
+import type { SavedText } from './saved-texts';
+
 /** Keystrokes that are less than this far apart are undone together. */
 const TYPING_BURST_MS = 500;
 const MAX_VERSIONS = 500;
@@ -9,8 +11,8 @@ export interface Version {
   readonly text: string;
   /** The line that was selected in it. */
   readonly line: number;
-  /** Whether the edit that led away from it replaced everything, which makes it a separate scenario. */
-  readonly isSeparate: boolean;
+  /** Set if it belongs to another scenario, because an edit replaced everything. Null if that one wasn't saved. */
+  readonly scenario?: SavedText | null;
 }
 
 export interface TextHistory {
@@ -25,7 +27,8 @@ export const EMPTY_HISTORY: TextHistory = { undo: [], redo: [], typedAt: null };
 
 export function afterEdit(history: TextHistory, before: Version, typedAt: number | null): TextHistory {
   const isSameBurst = typedAt !== null && history.typedAt !== null && typedAt - history.typedAt < TYPING_BURST_MS;
-  const undo = isSameBurst && !before.isSeparate ? history.undo : [...history.undo, before].slice(-MAX_VERSIONS);
+  const undo =
+    isSameBurst && before.scenario === undefined ? history.undo : [...history.undo, before].slice(-MAX_VERSIONS);
   return { undo, redo: [], typedAt };
 }
 
@@ -35,3 +38,9 @@ export const afterTravel = (history: TextHistory, direction: 'undo' | 'redo', le
   redo: direction === 'redo' ? history.redo.slice(0, -1) : [...history.redo, left],
   typedAt: null,
 });
+
+/** The history after the current scenario has taken the place of the one that it was pasted over. */
+export function withLastSplitUndone({ undo, typedAt }: TextHistory): TextHistory {
+  const split = undo.findLastIndex(({ scenario }) => scenario);
+  return { undo: undo.map(({ scenario, ...one }, i) => (i < split ? { ...one, scenario } : one)), redo: [], typedAt };
+}

@@ -1,6 +1,6 @@
 /** Holds the editor's text, which is loaded from the URL or from this device and is then saved to both. */
 
-import { useEffect, useState } from 'react';
+import { useEffect, useLayoutEffect, useState } from 'react';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import type { Lesson } from '../../engine/scenario-text';
 import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
@@ -10,8 +10,8 @@ import { withoutNoteLines } from '../../engine/share/note-lines';
 import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { type EditorLink, editorAddress } from '../../store/route';
 import { useInCurrentLanguage } from '../code-editor/useInCurrentLanguage';
-import { latestText, type SavedText, savedTexts, saveText } from './saved-texts';
-import { afterEdit, afterTravel, EMPTY_HISTORY, type TextHistory } from './text-history';
+import { keyOfId, latestText, removeText, type SavedText, savedTextAt, saveText } from './saved-texts';
+import { afterEdit, afterTravel, EMPTY_HISTORY, withLastSplitUndone } from './text-history';
 
 /** The delay before updating the URL, because browsers won't allow an update on every keystroke. */
 const ADDRESS_DELAY_MS = 150;
@@ -21,15 +21,17 @@ export interface EditorText {
   /** Counts the texts that have been opened, so that the editor's undo history never crosses from one to another. */
   readonly opened: number;
   /** The step that the scenario was opened at. */
-  readonly stepId?: string;
+  readonly stepId?: string | undefined;
   /** The copy saved on this device, or null if there is none yet. A new text is first saved when it changes. */
   readonly saved: SavedText | null;
-  /** Whether the URL holds a run that's damaged or has no source text. */
-  readonly isUnreadable: boolean;
-  /** Opens another scenario, without overwriting the saved copy of the current one. */
-  open(text: string): void;
+  /** Why the URL's scenario isn't shown: its run is damaged or has no text, or it isn't saved in this browser. */
+  readonly missing: 'unreadable' | 'notHere' | null;
+  /** The saved scenario that this one was pasted over, until the reader has decided what becomes of it. */
+  readonly original: SavedText | null;
+  /** Gives this text to the original, or else keeps both. */
+  settleOriginal(replaces: boolean): void;
   /**
-   * An edit that replaces everything starts a new scenario, so the saved one stays.
+   * An edit that replaces everything starts a new scenario, so the saved one stays as `original`.
    *
    * @param line the line that was selected before the edit, which Undo returns to
    */
@@ -48,51 +50,70 @@ function textIn({ text, run }: EditorLink): string | null {
   return (decoded?.ok ? upgradedTextOf(decoded.value) : text) ?? null;
 }
 
-/** The saved text that the history entry points to. After a quick reload, it may be newer than the URL. */
-const textOfHistoryEntry = () => savedTexts().find(({ key }) => key === historyState().text)?.text;
+/** A saved scenario that the history entry names. After a quick reload, its text may be newer than the URL. */
+const inHistoryEntry = (field: 'text' | 'original') => savedTextAt(String(historyState()[field]));
 
-const nameInHistoryEntry = (saved: SavedText | null) => updateHistoryState({ text: saved?.key });
+function stateOf(link: EditorLink, first: string, opened: number) {
+  const given = textIn(link);
+  const isLatest = link.id === undefined && link.text === null && link.run === null;
+  const saved =
+    inHistoryEntry('text') ?? (isLatest ? latestText() : link.id === undefined ? null : savedTextAt(keyOfId(link.id)));
+  const isMissing = saved === null && given === null && !isLatest;
+  return {
+    link,
+    opened,
+    saved,
+    original: inHistoryEntry('original'),
+    missing: isMissing ? (link.id === undefined ? ('unreadable' as const) : ('notHere' as const)) : null,
+    shown: saved?.text ?? given ?? first,
+    history: EMPTY_HISTORY,
+  };
+}
 
 export function useEditorText(link: EditorLink, first: string): EditorText {
-  const stateOf = (text: string, opened: number, isUnreadable = false) => {
-    const saved = savedTexts().find((one) => one.text === text) ?? null;
-    return { link, opened, saved, isUnreadable, shown: text, history: EMPTY_HISTORY };
-  };
-  const linked = (opened: number) => {
-    const given = textOfHistoryEntry() ?? textIn(link);
-    return {
-      ...stateOf(given ?? latestText()?.text ?? first, opened, given === null && link.run !== null),
-      stepId: link.stepId,
-    };
-  };
-  const [state, setState] = useState(() => linked(0));
-  if (state.link !== link) setState(linked(state.opened + 1));
-  const { shown, history } = state;
+  const [state, setState] = useState(() => stateOf(link, first, 0));
+  if (state.link !== link) setState(stateOf(link, first, state.opened + 1));
+  const { shown, history, saved, original } = state;
+  useLayoutEffect(() => updateHistoryState({ text: saved?.key, original: original?.key }), [saved, original]);
   const translated = useInCurrentLanguage(shown, [first]);
-  const text = state.saved === null ? translated : shown;
-  const keep = (next: string, isSeparate: boolean, nextHistory: TextHistory) => {
-    const before = isSeparate ? null : state.saved;
-    const saved = before === null && next.trim() === '' ? null : saveText(next, before);
-    nameInHistoryEntry(saved);
-    setState({ ...state, shown: next, history: nextHistory, saved, isUnreadable: false });
+  const text = saved === null ? translated : shown;
+  const keep = (next: string, before: SavedText | null, changes: Partial<typeof state>) => {
+    const kept = before === null && next.trim() === '' ? null : saveText(next, before);
+    setState({ ...state, shown: next, saved: kept, missing: null, ...changes });
   };
   const edit = (next: string, isSeparate: boolean, line: number, typedAt: number | null) =>
-    keep(next, isSeparate, afterEdit(history, { text, line, isSeparate }, typedAt));
+    keep(next, isSeparate ? null : saved, {
+      history: afterEdit(history, { text, line, scenario: isSeparate ? saved : undefined }, typedAt),
+      original: (isSeparate && saved?.text.trim() && saved) || original,
+    });
   const travel = (direction: 'undo' | 'redo') => {
     const goal = history[direction].at(-1);
     if (goal === undefined) return null;
     return (line: number) => {
-      keep(goal.text, goal.isSeparate, afterTravel(history, direction, { text, line, isSeparate: goal.isSeparate }));
+      const { scenario } = goal;
+      const left = { text, line, scenario: scenario === undefined ? undefined : saved };
+      const traveled = afterTravel(history, direction, left);
+      if (scenario === undefined) keep(goal.text, saved, { history: traveled });
+      else {
+        const changes = { history: traveled, original: direction === 'redo' ? (saved ?? original) : null };
+        setState({ ...state, ...changes, shown: goal.text, saved: scenario });
+      }
       return goal.line;
     };
   };
   return {
     ...state,
     text,
-    open: (other) => {
-      const next = stateOf(other, state.opened + 1);
-      nameInHistoryEntry(next.saved);
-      setState({ ...next, stepId: undefined });
+    stepId: link.stepId,
+    settleOriginal: (replaces) => {
+      if (!replaces) return setState({ ...state, original: null });
+      if (saved !== null && savedTextAt(saved.key)?.text === saved.text) removeText(saved);
+      const hasSplit = history.undo.some(({ scenario }) => scenario);
+      // A reload has emptied the history, but Undo must still bring the original's text back.
+      const undone = hasSplit
+        ? withLastSplitUndone(history)
+        : afterEdit(history, { text: original?.text ?? text, line: 1 }, null);
+      keep(text, original, { original: null, history: undone });
     },
     type: (typed, replacesAll, line = 0) => edit(typed, replacesAll, line, Date.now()),
     replace: (next, line) => {

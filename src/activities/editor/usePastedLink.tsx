@@ -2,9 +2,9 @@
 import { type ReactNode, useState } from 'react';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
 import { DRAFT_TEXTS, EDITOR_TEXTS, useTexts } from '../../i18n';
-import { currentHash } from '../../store/address/url-writer';
+import { currentHash, navigate } from '../../store/address/url-writer';
 import { LoadErrorFallback } from '../../store/loading/LoadBoundary';
-import { parseRoute } from '../../store/route';
+import { editorAddress, parseRoute } from '../../store/route';
 import { FigureRefusal, openFigure, warningOfFigure } from './figure-outcome';
 
 const NAMES_A_RUN = /^(?:\S*&)?(?:run|scenario|protocol)=/;
@@ -20,7 +20,7 @@ export function usePastedLink(source: string): { paste(pasted: string): boolean;
     const made = await scenarioOfLink(fields, texts);
     // The reader may have left while the converter was loading.
     if (parseRoute(currentHash())?.page !== 'example') return;
-    if (made?.ok) return openFigure(made);
+    if (made?.ok) return made.isAsWritten ? navigate(editorAddress(made.text)) : openFigure(made);
     const hasIframe = made !== null && !/(?:^|&)protocol=own\b/.test(fields);
     fail(<FigureRefusal message={made?.message ?? unreadable} fields={hasIframe ? fields : null} />);
   };

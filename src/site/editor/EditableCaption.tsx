@@ -1,9 +1,10 @@
 /** A step's caption below the picture, where it can be edited. */
-import { useState } from 'react';
+import { useLayoutEffect, useRef, useState } from 'react';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
 import { Button } from '../../ui';
+import { useBeforeLeaving } from './useBeforeLeaving';
 import type { StoryEditing } from './useStoryEditing';
 
 interface EditableCaptionProps {
@@ -11,8 +12,6 @@ interface EditableCaptionProps {
   readonly language: string | undefined;
   readonly caption: StoryEditing['caption'];
 }
-
-const takeFocus = (field: HTMLTextAreaElement | null) => field?.select();
 
 export function EditableCaption({ sentence, language, caption }: EditableCaptionProps) {
   const words = useTexts(EDITOR_TEXTS).caption;
@@ -23,6 +22,9 @@ export function EditableCaption({ sentence, language, caption }: EditableCaption
     setState(next);
     if (typed !== caption?.typed) caption?.set(typed);
   };
+  const field = useRef<HTMLTextAreaElement>(null);
+  useLayoutEffect(() => void (isEditing && field.current?.select()), [isEditing]);
+  useBeforeLeaving(() => field.current && finish(field.current.value, state));
   return (
     <>
       <div className={caption?.draft == null ? 'story-editor__caption' : 'story-editor__caption is-marked'}>
@@ -32,7 +34,7 @@ export function EditableCaption({ sentence, language, caption }: EditableCaption
         </p>
         {isEditing ? (
           <textarea
-            ref={takeFocus}
+            ref={field}
             aria-label={words.label}
             lang={language}
             defaultValue={caption.typed}

@@ -1,22 +1,27 @@
 /** The editor: a scenario's text beside its picture. */
 import '../../activities/code-editor/code-editor.css';
 import './editor.css';
-import { useDeferredValue, useMemo, useRef, useState } from 'react';
+import { useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
 import { LazyScenarioEditor } from '../../activities/editor/LazyScenarioEditor';
-import { isOnlyTable, lineOfStep, linesOfStep, stepIndexOfLine } from '../../activities/editor/preview';
+import {
+  isOnlyTable,
+  lineOfStep,
+  linesOfStep,
+  type PreviewStep,
+  stepIndexOfLine,
+} from '../../activities/editor/preview';
 import { ReadingNotes } from '../../activities/editor/StepReading';
-import { savedTexts, withTitles } from '../../activities/editor/saved-texts';
 import type { StoryEdit } from '../../activities/editor/story-edits';
 import { type EditorText, useEditorAddress, useEditorText } from '../../activities/editor/useEditorText';
 import { usePreview } from '../../activities/editor/usePreview';
-import { eachError, hasPuzzle, isImpossibleRow, withTable } from '../../engine/scenario-text';
+import { eachError, hasPuzzle, isImpossibleRow, linesOf, withTable } from '../../engine/scenario-text';
 import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
-import { navigate } from '../../store/address/url-writer';
+import { historyState, navigate, updateHistoryState } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
-import type { EditorLink } from '../../store/route';
+import { type EditorLink, editorAddress } from '../../store/route';
 import { useMayLoseWork } from '../../store/useMayLoseWork';
-import { Button, joinMenus, MenuButton, type MenuItem, menuItem, useFocusableScroll } from '../../ui';
+import { Button, MenuButton, type MenuItem, menuItem, useFocusableScroll } from '../../ui';
 import { useEventListener } from '../../ui/useEventListener';
 import { useSettled } from '../../ui/useSettled';
 import { usePageTitle } from '../../views/layout/document-hooks';
@@ -26,13 +31,15 @@ import {
   useMeasuredPageLayout,
   usePageLayout,
 } from '../../views/layout/layout-hooks';
-import { HasNavigatedProvider, PageHeading, useHasNavigated } from '../../views/layout/PageHeading';
+import { PageHeading } from '../../views/layout/PageHeading';
 import { HeaderFrame } from '../shell/PageHeader';
 import { EditorActions } from './EditorActions';
 import { EditorPicture } from './EditorPicture';
+import { OriginalNotice } from './OriginalNotice';
 import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
 import { SyntaxReference } from './SyntaxReference';
+import { TitleField } from './TitleField';
 
 /** A text longer than this many characters is too slow to run again after every keystroke. */
 const LONG_TEXT = 4000;
@@ -42,16 +49,22 @@ const BLANK_SIZES = [3, 5];
 export function EditorPage({ link }: { readonly link: EditorLink }) {
   const draft = useEditorText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
   const layout = useMeasuredPageLayout();
-  const hasNavigated = useHasNavigated();
   return (
     <PageLayoutProvider value={layout}>
       <div className={`${layoutClassNames(layout, 'learn')} story-editor`}>
-        <HasNavigatedProvider value={hasNavigated || draft.opened > 0}>
-          <Editor key={draft.opened} draft={draft} />
-        </HasNavigatedProvider>
+        <Editor key={draft.opened} draft={draft} />
       </div>
     </PageLayoutProvider>
   );
+}
+
+/** The line to select at first. A reload keeps the step, and a saved story skips its empty servers. */
+function firstLineIn(steps: readonly PreviewStep[], { stepId, saved }: EditorText): number {
+  const { line } = historyState();
+  if (typeof line === 'number') return line;
+  const isEmpty = saved !== null && steps[0].scene.table.rows.every(({ log }) => log.length === 0);
+  const first = steps.find((step) => (stepId === undefined ? isEmpty && step.line !== null : step.id === stepId));
+  return first === undefined ? 0 : lineOfStep(first);
 }
 
 function Editor({ draft }: { readonly draft: EditorText }) {
@@ -66,23 +79,22 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   // Typing shows in the text at once, but a move has nothing to show until its picture is ready.
   const text = draft.isTyped ? deferred : draft.text;
   const { preview, isCurrent, error, faults } = usePreview(text);
-  const messages = draft.isUnreadable ? [words.unreadable] : error ? eachError(error).map(errors.error) : [];
+  const messages = draft.missing ? [words[draft.missing]] : error ? eachError(error).map(errors.error) : [];
   const errorScroll = useFocusableScroll<HTMLDivElement>(words.errors);
   const { steps, lesson } = preview;
   // `cursor` is the line that the picture should show, and `goal` is the line that the editor should jump to.
-  const [cursor, setCursor] = useState(() => {
-    const first = steps.find(({ id }) => id === draft.stepId);
-    return { line: first === undefined ? 0 : lineOfStep(first) };
-  });
+  const [cursor, setCursor] = useState(() => ({ line: firstLineIn(steps, draft) }));
+  const index = stepIndexOfLine(steps, cursor.line);
+  const selectedLine = lineOfStep(steps[index]);
+  useEffect(() => updateHistoryState({ line: selectedLine }), [selectedLine]);
   const [goal, setGoal] = useState(cursor);
   const goTo = (line: number) => {
     setCursor({ line });
     setGoal({ line });
   };
-  const index = stepIndexOfLine(steps, cursor.line);
   const marked = useMemo(() => (preview.steps.length > 1 ? linesOfStep(preview, index) : null), [preview, index]);
   const whole = error === null ? lesson : null;
-  useEditorAddress(draft.isUnreadable ? null : text, whole);
+  useEditorAddress(draft.missing ? null : text, whole);
   usePageTitle(`${lesson.title || words.title} · Raftarium`);
 
   const replace = (next: string) => draft.replace(next, cursor.line);
@@ -90,6 +102,8 @@ function Editor({ draft }: { readonly draft: EditorText }) {
     replace(edited.text);
     goTo(edited.line);
   };
+  const retitle = (next: string) =>
+    edit({ text: next, line: selectedLine + linesOf(next).length - linesOf(draft.text).length });
   const [undo, redo] = [draft.undo, draft.redo].map((travel) => travel && (() => goTo(travel(cursor.line))));
   useEventListener('document', 'keydown', (event) => {
     const travel = { 'Ctrl+z': undo, 'Ctrl+Shift+z': redo, 'Ctrl+y': redo }[unclaimedShortcutKey(event) ?? ''];
@@ -120,20 +134,18 @@ function Editor({ draft }: { readonly draft: EditorText }) {
 
   const starts = () =>
     Object.values(examples).map((start) =>
-      menuItem(start.slice('# '.length, start.indexOf('\n')), () => draft.open(start)),
+      menuItem(start.slice('# '.length, start.indexOf('\n')), () => navigate(editorAddress(start))),
     );
   const items = (): MenuItem[] => {
-    const own = withTitles(savedTexts()).map(({ key, title, text: other }) =>
-      menuItem(title, () => draft.open(other), { id: key, checked: key === draft.saved?.key }),
-    );
-    const manage = menuItem(words.manage, () => navigate('#teach'));
     const forPhone: MenuItem[] = [
       { type: 'group', id: 'examples', label: words.examples, items: starts() },
       menuItem(words.ask, toggleQuestions, { checked: areQuestionsOpen, isToggle: true }),
     ];
     return [
-      ...BLANK_SIZES.map((size) => menuItem(words.blank.label(size), () => draft.open(`${words.blank.line(size)}\n`))),
-      { type: 'group', id: 'own', label: words.own, items: joinMenus(own, [manage]) },
+      ...BLANK_SIZES.map((size) =>
+        menuItem(words.blank.label(size), () => navigate(editorAddress(`${words.blank.line(size)}\n`))),
+      ),
+      menuItem(words.own, () => navigate('#scenarios')),
       ...(isPhone ? forPhone : []),
       { type: 'rule' },
       menuItem(words.undo, () => undo?.(), { disabled: undo === null, keyName: keyName('Ctrl+z') }),
@@ -143,10 +155,12 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   return (
     <>
       <HeaderFrame page="example">
-        <span className="head__title story-editor__title">
-          {!isPhone && (lesson.title ? `${words.title} / ` : words.title)}
-          {!isPhone && <b>{lesson.title}</b>}
-        </span>
+        {!isPhone && (
+          <a className="story-editor__list" href="#scenarios">
+            {words.own}
+          </a>
+        )}
+        <TitleField text={draft.text} onText={retitle} />
         {isPhone && (
           <Button variant="plain" aria-expanded={isTextOpen} onClick={toggleText}>
             {words.text}
@@ -163,6 +177,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
       <main className="story-editor__main">
         <PageHeading className="unseen">{common.labeled(words.title, lesson.title || words.untitled)}</PageHeading>
         <div ref={textBox} className={`story-editor__text ${isPhone && !isTextOpen ? 'is-closed' : ''}`}>
+          <OriginalNotice draft={draft} />
           <Outline steps={steps} index={index} onStep={(step) => goTo(lineOfStep(step))} />
           <LazyScenarioEditor
             label={words.editor}

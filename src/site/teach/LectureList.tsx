@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import {
   followSavedTexts,
+  idOfKey,
   removeText,
   restoreText,
   savedTexts,
@@ -14,7 +15,7 @@ import { latestFirst, listedNames } from '../../presenting/lecture-copies';
 import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '../../presenting/saved-lectures';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { editorAddress } from '../../store/route';
+import { savedScenarioAddress } from '../../store/route';
 import { hasClass } from '../../store/stored-keys';
 import {
   Button,
@@ -65,8 +66,7 @@ export function LectureList() {
     const [first] = found.steps;
     // Lecture files contain a name. Treat an unnamed scenario as a lesson, and open it in the scenario editor.
     if (found.name === null && first?.type === 'scenario') {
-      saveText(first.text, null);
-      navigate(editorAddress(first.text));
+      navigate(savedScenarioAddress(idOfKey(saveText(first.text, null).key)));
     } else openEditor(shelf.add({ name: found.name || nameOfFile(chosen.name), steps: found.steps }));
   };
   return (

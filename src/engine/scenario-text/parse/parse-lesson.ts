@@ -13,7 +13,14 @@ import {
 } from '../scenario-errors';
 import type { Lesson, NumberedInstruction, ParsedScenario, ParsedStep } from '../scenario-types';
 import { LESSON_LABELS, type LessonLabel } from '../syntax/lesson-words';
-import { SCENE_LINE, SECOND_CASE_LINE, TRICKS_LINE, withoutTrailingNote, withUsualMarks } from '../syntax/line-kinds';
+import {
+  HEADING,
+  SCENE_LINE,
+  SECOND_CASE_LINE,
+  TRICKS_LINE,
+  withoutTrailingNote,
+  withUsualMarks,
+} from '../syntax/line-kinds';
 import { sequenceErrorIn } from '../syntax/sequence-syntax';
 import { normalize } from '../syntax/typography';
 import { refuseLine } from '../syntax/unknown-lines';
@@ -37,7 +44,6 @@ export const linesOfScene = ({ timing, setup, steps }: ParsedScenario): Numbered
   ...linesOfSteps(steps.flatMap((step) => [step, ...(step.turn?.detours ?? [])])),
 ];
 
-const HEADING = /^(?![#＃](?:\t| 1 2 3[ \d]*$))([#＃]+)(.*)$/;
 const SETTING = /^(?:(language|label|word) |(语言|标签|读者的词) ?)(?![\s:,\d])(.+)$/i;
 const LABEL = new RegExp(`^(\\S+?) ?(${QUOTED})$`);
 

@@ -34,6 +34,9 @@ export function withUsualMarks(typed: string): string {
 /** Whether a line starts a new step. Apply `withUsualMarks` to it first. */
 export const beginsStep = (line: string): boolean => /^[>?]/.test(line);
 
+/** Matches a heading's signs and its words. A table's header row may begin with `#` too. */
+export const HEADING = /^(?![#＃](?:\t| 1 2 3[ \d]*$))([#＃]+)(.*)$/;
+
 export const SCENE_LINE = /^(?:scene|场景)$/i;
 export const SECOND_CASE_LINE = /^(?:scene,? after a miss|场景[,，]? ?答错之后)$/i;
 

@@ -24,7 +24,12 @@ export const editorTexts = {
   },
   untitled: 'Untitled scenario',
   own: 'My scenarios',
-  manage: 'See all on the Teach page',
+  titleField: 'Title',
+  original: {
+    isKept: (title: string) => `You replaced the whole text, so this is a new scenario. “${title}” hasn’t changed.`,
+    replace: 'Replace the original',
+    keepBoth: 'Keep both',
+  },
   outline: 'Parts',
   skip: { label: 'Skip this step', line: 'skip' },
   step: {
@@ -53,6 +58,7 @@ export const editorTexts = {
   undo: 'Undo',
   redo: 'Redo',
   unreadable: 'This link is broken or doesn’t contain a scenario. Check that you copied all of it.',
+  notHere: 'That scenario isn’t saved in this browser. To send one to somebody else, use Share.',
   backToExample: 'Back to your scenario',
   reading: stepReadingTexts,
   actions: {

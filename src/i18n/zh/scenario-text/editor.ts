@@ -20,7 +20,12 @@ export const editorTexts: typeof english = {
   blank: { label: (servers) => `新建 ${servers} 个节点的场景`, line: (servers) => `${servers} 个节点` },
   untitled: '未命名场景',
   own: '我的场景',
-  manage: '到教学页查看全部',
+  titleField: '标题',
+  original: {
+    isKept: (title) => `你替换了全部文本，所以这是一个新场景，原来的“${title}”没有改动。`,
+    replace: '替换原场景',
+    keepBoth: '两个都保留',
+  },
   outline: '小节',
   skip: { label: '跳过这一步', line: '跳过' },
   step: {
@@ -48,6 +53,7 @@ export const editorTexts: typeof english = {
   undo: '撤销',
   redo: '重做',
   unreadable: '链接已损坏，或者其中的运行不是用文本写的。',
+  notHere: '这个浏览器里没有保存那个场景。要把场景发给别人，请用“分享”。',
   backToExample: '回到你的场景',
   reading: stepReadingTexts,
   actions: {

@@ -1,0 +1,21 @@
+import { savedTexts, withTitles } from '../../activities/editor/saved-texts';
+import type { EditorText } from '../../activities/editor/useEditorText';
+import { EDITOR_TEXTS, useTexts } from '../../i18n';
+import { Button } from '../../ui';
+import { announceRef } from '../../ui/announcer';
+
+/** Says that replacing the whole text has started a second scenario, and offers to change the first one instead. */
+export function OriginalNotice({ draft: { original, saved, settleOriginal } }: { readonly draft: EditorText }) {
+  const words = useTexts(EDITOR_TEXTS).original;
+  const title = original && saved && withTitles(savedTexts()).find(({ key }) => key === original.key)?.title;
+  if (!title) return null;
+  return (
+    <div className="story-editor__original stack">
+      <p ref={announceRef}>{words.isKept(title)}</p>
+      <div className="wrap">
+        <Button onClick={() => settleOriginal(true)}>{words.replace}</Button>
+        <Button onClick={() => settleOriginal(false)}>{words.keepBoth}</Button>
+      </div>
+    </div>
+  );
+}

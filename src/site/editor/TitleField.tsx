@@ -1,0 +1,31 @@
+import { useState } from 'react';
+import { typedTitleOf, withTitle } from '../../activities/editor/scenario-title';
+import { EDITOR_TEXTS, useTexts } from '../../i18n';
+import { useBeforeLeaving } from './useBeforeLeaving';
+
+/** The scenario's title in the editor's header. */
+export function TitleField({ text, onText }: { readonly text: string; readonly onText: (text: string) => void }) {
+  const words = useTexts(EDITOR_TEXTS);
+  const title = typedTitleOf(text);
+  const [typed, setTyped] = useState<string | null>(null);
+  const finish = () => {
+    setTyped(null);
+    if (typed !== null && typed.trim() !== title) onText(withTitle(text, typed));
+  };
+  useBeforeLeaving(finish);
+  return (
+    <input
+      className="story-editor__title"
+      aria-label={words.titleField}
+      placeholder={words.untitled}
+      enterKeyHint="done"
+      value={typed ?? title}
+      onChange={({ target }) => setTyped(target.value)}
+      onBlur={finish}
+      onKeyDown={({ key, nativeEvent }) => {
+        if (key === 'Escape') setTyped(null);
+        else if (key === 'Enter' && !nativeEvent.isComposing) finish();
+      }}
+    />
+  );
+}
