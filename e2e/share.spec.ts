@@ -2,7 +2,9 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
+import { draftTexts } from '../src/i18n/en/scenario-text/drafts.ts';
 import { editorAddress } from '../src/store/route.ts';
+import { SECRET, withLinksOpened } from '../src/testing/teaching/marked-notes.ts';
 import { en, titleOf } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import {
@@ -141,4 +143,34 @@ test('a strip for phones is one narrow column', async ({ page }) => {
   const usual = await widthOfStrip();
   await page.getByRole('checkbox', { name: en.download.narrow }).check();
   expect(await widthOfStrip()).toBeLessThan(usual / 2);
+});
+
+test('a link’s comments stay in the editor, but not in what it shares', async ({ page }) => {
+  await openPage(page, editorAddress(`servers 3 // ${SECRET}\n> One.\n// ⚠ ${draftTexts.mark}\ncrash S1`));
+  await expect(page).toHaveURL(/run=/);
+  await page.reload();
+  await expect(page.getByRole('textbox', { name: en.editor.editor })).toContainText(SECRET);
+  await button(page, en.editor.actions.share).click();
+  await expect(page.getByText(en.share.markedCaptions(1))).toBeVisible();
+  const links = withLinksOpened(`${page.url()} ${await code(page).textContent()}`);
+  expect([links.includes('crash S1'), links.includes(SECRET)]).toEqual([true, false]);
+  await page.getByRole('radio', { name: en.share.destinations.page }).check();
+  await expect(code(page)).toHaveText(new RegExp(`^(?!.*${SECRET}).*${en.share.page.notice}.*crash S1`, 's'));
+});
+
+test('a mistyped note survives a reload, but reaches neither the address bar nor a link', async ({ page }) => {
+  await openPage(page, editorAddress(`servers 3\n> One.\nnotes: ${SECRET}`));
+  const editor = page.getByRole('textbox', { name: en.editor.editor });
+  await expect(page).toHaveURL(/#example&text=$/);
+  await page.reload();
+  await expect(editor).toContainText(`notes: ${SECRET}`);
+  await editor.fill('servers 3\n> One.');
+  await expect(page).toHaveURL(/run=/);
+  await editor.fill(`servers 3\n> One.\nnots ${SECRET}`);
+  await expect(page).toHaveURL(/#example&text=$/);
+  await page.reload();
+  await expect(editor).toContainText(`nots ${SECRET}`);
+  await button(page, en.editor.actions.share).click();
+  await expect(page.getByText(en.share.fixFirst)).toBeVisible();
+  await expect(code(page)).toHaveCount(0);
 });

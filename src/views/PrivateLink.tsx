@@ -6,8 +6,8 @@ export function PrivateLink({ href, onClick, ...rest }: ComponentProps<'a'> & { 
   const [, redraw] = useReducer((count) => count + 1, 0);
   const isWaiting = needsNoteFilter(href);
   useEffect(() => {
-    if (isWaiting) loadNoteFilter().then(redraw, () => undefined);
-  }, [isWaiting]);
+    if (isWaiting) loadNoteFilter(href).then(redraw, () => undefined);
+  }, [isWaiting, href]);
   const bare = publicHash(href);
   const follow: typeof onClick = (event) => {
     onClick?.(event);

@@ -2,7 +2,7 @@
 
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import type { Lesson } from '../../engine/scenario-text';
+import { type Lesson, parseLesson } from '../../engine/scenario-text';
 import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
@@ -131,7 +131,7 @@ export const runFieldOf = ({ scenes: [{ run }] }: Lesson, isForAudience = false)
 
 /** The URL hash for a scenario. A valid text gets the link to its run, which the command-line tools also accept. */
 export function addressOfScenario(text: string, whole: Lesson | null, isForAudience = false): string {
-  if (whole === null) return editorAddress(isForAudience ? withoutNoteLines(text, true) : text);
+  if (whole === null) return editorAddress(!isForAudience ? text : parseLesson(text).ok ? withoutNoteLines(text) : '');
   return `#example&${runFieldOf(whole, isForAudience)}&t=${formatLinkTime(whole.scenes[0].end)}`;
 }
 

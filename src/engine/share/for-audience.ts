@@ -7,7 +7,7 @@ interface Annotated {
   readonly bookmarks?: unknown;
 }
 
-/** Removes speaker notes and marking guides. Bookmarks keep their names and captions. */
+/** Removes speaker notes, marking guides, and comments. Bookmarks keep their names and captions. */
 export function forAudience<Value extends Annotated>(value: Value): Value {
   const { text, bookmarks } = value;
   return {

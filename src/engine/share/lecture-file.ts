@@ -209,13 +209,19 @@ export function decodeLecture(link: string): LectureReading {
   return lectureFromJson(JSON.stringify({ format: LECTURE_FORMAT, version: bytes[0], name, steps }));
 }
 
-/** Removes the speaker notes, so that the lecture can be shared with students. */
-export function withoutSpeakerNotes({ name, steps }: Lecture): Lecture {
+/**
+ * Removes the speaker notes, so that the lecture can be shared with students.
+ *
+ * @param isReadable whether a scenario parses. One that doesn't has no slides, and may hold a mistyped note, so it's
+ * left empty.
+ */
+export function withoutSpeakerNotes({ name, steps }: Lecture, isReadable = (_text: string) => true): Lecture {
   return {
     name,
     steps: steps.map(({ notes: _, ...step }) => {
       if (step.type === 'run') return { ...step, run: linkWithoutSpeakerNotes(step.run) };
-      return step.type === 'scenario' ? forAudience(step) : step;
+      if (step.type !== 'scenario') return step;
+      return isReadable(step.text) ? forAudience(step) : { ...step, text: '' };
     }),
   };
 }

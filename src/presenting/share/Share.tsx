@@ -1,6 +1,7 @@
 /** Asks where a story is going, and shows what that takes. The Embed page shows the same without a dialog. */
 import './share.css';
 import { type ReactNode, useState } from 'react';
+import { parseLesson } from '../../engine/scenario-text';
 import { DOWNLOAD_TEXTS, SHARE_TEXTS, useTexts } from '../../i18n';
 import { shareableUrl } from '../../store/address/url-writer';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -30,17 +31,23 @@ interface ShareProps {
   readonly hasOurNotes?: boolean;
   /** Shown above the images and slides. */
   readonly downloadNote?: ReactNode;
+  /** How many captions are still marked because their step has changed. */
+  readonly markedCaptions?: number;
   readonly first?: Destination;
 }
 
-export function Share({ link, page, lecture, stepId, hasOurNotes, downloadNote, first = 'link' }: ShareProps) {
+export function Share(props: ShareProps) {
+  const { link, page, lecture, stepId, hasOurNotes, downloadNote, markedCaptions = 0, first = 'link' } = props;
   const texts = useTexts(SHARE_TEXTS);
   const { header } = useTexts().app;
   const [where, setWhere] = useState(first);
   const canEmbed = availablePages().some(({ id }) => id === 'embed');
   const isOffered = { link: link !== undefined, page: page !== undefined && canEmbed, image: true, slides: true };
+  // A line that doesn't parse may be a mistyped note. One that only fails to play can be shared, to ask for help.
+  const isUnreadable = lecture === null && page?.figure !== undefined && !parseLesson(page.figure.text).ok;
   return (
     <div className="share">
+      {markedCaptions > 0 && <p className="share__warning">{texts.markedCaptions(markedCaptions)}</p>}
       <h2 className="share__question">{texts.where}</h2>
       <SegmentedControl
         label={texts.where}
@@ -48,12 +55,12 @@ export function Share({ link, page, lecture, stepId, hasOurNotes, downloadNote, 
         choices={DESTINATIONS.flatMap((value) => (isOffered[value] ? { value, label: texts.destinations[value] } : []))}
         onChange={setWhere}
       />
-      {where === 'link' ? (
+      {where === 'link' && !isUnreadable ? (
         <>
           <p className="share__hint">{texts.aboutLink}</p>
           <CodeToCopy text={shareableUrl(link ?? '')} labels={header} />
         </>
-      ) : lecture === null ? (
+      ) : where === 'link' || lecture === null ? (
         <p className="share__warning">{texts.fixFirst}</p>
       ) : where === 'page' ? (
         page && <PageDestination {...page} stepId={stepId} />

@@ -43,6 +43,8 @@ test('the scenario starts with the notice, once, and keeps its title', () => {
   const pasted = scenarioIn('# A\nservers 3');
   expect([pasted, scenarioIn(pasted)]).toEqual(Array(2).fill('// No script.\n# A\nservers 3'));
   expect(parseScenario(pasted)).toMatchObject({ value: { title: 'A' } });
+  const marked = scenarioIn('// raft\n// Mine.\nservers 3');
+  expect([marked, scenarioIn(marked)]).toEqual(Array(2).fill('// raft\n// No script.\nservers 3'));
 });
 
 test.each(FIGURE_CODE_KINDS)('the code for %s has no notes', (kind) => {

@@ -2,6 +2,7 @@
 
 import { compileLesson } from '../../engine/scenario-text';
 import { forAudience } from '../../engine/share/for-audience';
+import { BLOCK_MARKER } from '../../engine/share/note-lines';
 import { escapeSymbols } from '../../engine/share/text-encoding';
 import { stageHeightOfSteps, stepsOfFigure, wordsOf } from '../../figure/figure-content';
 import { BLOG_TOOLS, type BlogTool, type BlogToolName } from './blog-tools';
@@ -32,8 +33,16 @@ export function figureCode(kind: FigureCodeKind, parts: FigureCodeParts): string
     return `import { Figure } from 'raftarium/react';\n\n<Figure${props}>${templateLiteralOf(text)}</Figure>\n`;
   }
   const tool = BLOG_TOOLS[kind];
-  const block = blockOf(notice && !text.includes(notice) ? `// ${notice}\n${text}` : text, tool, lang, height);
+  const block = blockOf(notice ? withNotice(text, notice) : text, tool, lang, height);
   return tool.loader ? `${tool.loader(base || (tool.base ?? ''))}\n\n${block}\n` : `${block}\n`;
+}
+
+/** Puts the notice first, or below `// raft`, which works only as the first line. */
+function withNotice(text: string, notice: string): string {
+  const [first] = text.split(/[\r\n]/);
+  return BLOCK_MARKER.test(first)
+    ? `${first}\n${withNotice(text.slice(first.length).trim(), notice)}`
+    : `// ${notice}\n${text}`;
 }
 
 /**

@@ -1,7 +1,8 @@
 /** The end of the editor's header: Present, Share, and one menu for everything else. */
 import { useState } from 'react';
+import { isMarkLine } from '../../activities/editor/changed-steps';
 import { addressOfScenario, runFieldOf } from '../../activities/editor/useEditorText';
-import { type FigureOptions, hasPuzzle, type Lesson } from '../../engine/scenario-text';
+import { type FigureOptions, hasPuzzle, type Lesson, linesOf } from '../../engine/scenario-text';
 import { withFigureLine } from '../../engine/scenario-text/figure-line';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddScenarioToLecture, LazyClassDialog, LazyShareDialog } from '../../presenting/lazy-lecture-components';
@@ -75,6 +76,7 @@ export function EditorActions({ text, whole, stepId, onText, items }: EditorActi
           page={{ figure: { text, onOptions }, iframe: `#embed&${whole && runFieldOf(whole, true)}` }}
           lecture={whole && lectureOf(runFieldOf(whole))}
           stepId={stepId}
+          markedCaptions={linesOf(text).filter(isMarkLine).length}
           onClose={() => setSharing(false)}
         />
       )}

@@ -4,16 +4,30 @@ import { decodeLecture, encodeLecture, withoutSpeakerNotes } from '../../engine/
 import { withoutNoteLines } from '../../engine/share/note-lines';
 import { NOTED_FIELDS } from '../route';
 
+let parse: typeof import('../../engine/scenario-text/parse/parse-lesson').parseLesson | undefined;
+
+/** A line that doesn't parse may be a mistyped note, so its whole text is left out, as is any until the parser loads. */
+const isReadable = (text: string): boolean => parse?.(text).ok === true;
+
+/** The parser is large, so it loads only for a page whose address can hold a text as it was typed. */
+export const needsParser = (hash: string): boolean =>
+  parse === undefined && /[#&](?:text=|steps=|example|lecture=saved)/.test(hash);
+
+export async function loadParser(): Promise<void> {
+  ({ parseLesson: parse } = await import('../../engine/scenario-text/parse/parse-lesson'));
+  FIELDS.steps = rememberingLast(lectureWithoutNotes);
+}
+
 function lectureWithoutNotes(link: string): string {
   const read = decodeLecture(link);
   if (!read.ok) return link;
-  const bare = withoutSpeakerNotes(read.value);
+  const bare = withoutSpeakerNotes(read.value, isReadable);
   return JSON.stringify(bare) === JSON.stringify(read.value) ? link : encodeLecture(bare);
 }
 
 function textWithoutNotes(field: string): string {
   const text = new URLSearchParams(`text=${field}`).get('text') ?? '';
-  const bare = withoutNoteLines(text, true);
+  const bare = isReadable(text) ? withoutNoteLines(text) : '';
   return bare === text ? field : String(new URLSearchParams({ text: bare })).slice('text='.length);
 }
 
@@ -26,7 +40,7 @@ function rememberingLast(strip: (value: string) => string): (value: string) => s
   };
 }
 
-const FIELDS: Readonly<Record<string, (value: string) => string>> = {
+const FIELDS: Record<string, (value: string) => string> = {
   run: rememberingLast(linkWithoutSpeakerNotes),
   now: rememberingLast(linkWithoutSpeakerNotes),
   steps: rememberingLast(lectureWithoutNotes),

@@ -25,20 +25,23 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 /** The time at which a whole burst is allowed again. */
 let restedAt = 0;
 
-let stripNotes: ((hash: string) => string) | null = null;
+let noteFilter: typeof import('./hash-without-notes') | null = null;
 
 /** The codecs that find the notes are large, so they load only when an address needs them. */
-export async function loadNoteFilter(): Promise<void> {
-  stripNotes ??= (await import('./hash-without-notes')).hashWithoutNotes;
+export async function loadNoteFilter(hash = ''): Promise<void> {
+  noteFilter ??= await import('./hash-without-notes');
+  if (noteFilter.needsParser(hash)) await noteFilter.loadParser();
 }
 
 /** `preloadForAddress` has loaded the filter if the page's own URL can have notes. */
-export const withoutNotes = (hash: string): string => stripNotes?.(hash) ?? hash;
+export const withoutNotes = (hash: string): string => noteFilter?.hashWithoutNotes(hash) ?? hash;
 
 /** Another page's hash without notes. Until the filter has loaded, every field that could have some is left empty. */
-export const publicHash = (hash: string): string => stripNotes?.(hash) ?? hash.replace(NOTED_FIELDS, '$1$2=');
+export const publicHash = (hash: string): string =>
+  noteFilter?.hashWithoutNotes(hash) ?? hash.replace(NOTED_FIELDS, '$1$2=');
 
-export const needsNoteFilter = (hash: string): boolean => stripNotes === null && publicHash(hash) !== hash;
+export const needsNoteFilter = (hash: string): boolean =>
+  (noteFilter?.needsParser(hash) ?? true) && publicHash(hash) !== hash;
 
 /** The URL of this page with another hash, for sharing. */
 export const shareableUrl = (hash: string): string => `${window.location.href.split('#')[0]}${withoutNotes(hash)}`;
@@ -94,7 +97,7 @@ interface NavigateOptions {
 /** Goes to another page. */
 export function navigate(address: string, options: NavigateOptions = {}): void {
   const go = () => enter(address, options);
-  if (address.startsWith('#') && needsNoteFilter(address)) loadNoteFilter().then(go, go);
+  if (address.startsWith('#') && needsNoteFilter(address)) loadNoteFilter(address).then(go, go);
   else go();
 }
 

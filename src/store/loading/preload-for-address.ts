@@ -36,7 +36,8 @@ export async function preloadForAddress(hash: string): Promise<boolean> {
   try {
     const scenario = /[#&]run=/.test(hash) ? scenarioOfHistoryEntry() : null;
     await Promise.all([loadNamedScenarios(scenario ? `${hash}&scenario=${scenario}` : hash), loadNamedProtocol(hash)]);
-    if (/[#&](run=|steps=|example|lecture=saved)/.test(hash)) links ??= await loadPageLinks();
+    if (/[#&](run=|steps=|example|lecture=saved)/.test(hash))
+      [links] = await Promise.all([links ?? loadPageLinks(), loadNoteFilter(hash)]);
     return true;
   } catch {
     return false;

@@ -1,4 +1,4 @@
-/** Speaker notes and grading guides must never appear in anything that's exported for an audience. */
+/** Speaker notes, grading guides, and comments must never appear in anything that's exported for an audience. */
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { addressOfScenario } from '../../activities/editor/useEditorText';
@@ -88,20 +88,31 @@ test('a secret in any spelling reaches no outlet', async () => {
   );
 });
 
-test.each(['// note', '//备注', '、、 marking:', '  /// - Note'])(
-  '%j, which is disabled, reaches no outlet',
+test.each(['//', '// note', '//备注', '、、', '／／', '  /// - Note', '#'])(
+  'a comment that starts with %j reaches no outlet',
   async (start) => {
-    const lesson = compileLesson(`${start} ${SECRET}\nservers 3\n> One.\n${start} ${SECRET}\n// A comment.`);
+    const lesson = compileLesson(
+      `# Title\n${start} ${SECRET}\nservers 3 // ${SECRET}\n> One.\n${start} ${SECRET}\ncrash S1 # ${SECRET}`,
+    );
     assert(lesson.ok, 'it is a lesson');
-    const outlets = JSON.stringify(await outletsOf(lesson.value));
-    expect([outlets.includes(SECRET), outlets.includes('A comment.')]).toEqual([false, true]);
+    expect(JSON.stringify(await outletsOf(lesson.value))).not.toContain(SECRET);
   },
 );
 
-test('the link of a text with an error loses a note above the first step, too', () => {
-  expect(opened(addressOfScenario(`servers 3\n- note: ${SECRET}\n> One.`, null, true))).not.toContain(SECRET);
+const MISTYPED = `servers 3\n> One.\nnotes: ${SECRET}`;
+
+test.each([`servers 3\n- note: ${SECRET}\n> One.`, MISTYPED, `servers 3\n> One.\n${SECRET}`])(
+  'the link of %j, which doesn’t parse, is empty',
+  (text) => expect(addressOfScenario(text, null, true)).toBe(editorAddress('')),
+);
+
+test('a text that only fails to play has a link, without its notes', () => {
+  const text = 'servers 3\n> One.\nwrite x=1\n';
+  expect(compileLesson(text).ok).toBe(false);
+  expect(addressOfScenario(`${text}note ${SECRET}`, null, true)).toBe(editorAddress(text));
 });
 
+const commented = compileLesson(`servers 3 // ${SECRET}`);
 const lesson = compileLesson(NOTED_LESSON);
 const [bookmarked, written] = [BOOKMARKED_RUN, lesson.ok ? lesson.value.scenes[0].run : BOOKMARKED_RUN].map(
   encodeAnyRun,
@@ -112,6 +123,12 @@ test.each([
   ['the embed builder', `#embed&run=${bookmarked}`],
   ['a lesson', `#example&run=${written}`],
   ['a lesson with an error', editorAddress(`${NOTED_LESSON}oops`)],
+  ['a lesson with a mistyped note', editorAddress(MISTYPED)],
+  ['a lesson with a comment', `#example&run=${commented.ok && encodeAnyRun(commented.value.scenes[0].run)}`],
+  [
+    'a lecture with a mistyped note',
+    `#lecture=named&steps=${encodeLecture(createLecture('', [{ type: 'scenario', text: MISTYPED }]))}`,
+  ],
   ['a changed slide', `#lecture=own&run=${written}&cue=1&now=${written}`],
   ['a handout', `#handout=named&steps=${encodeLecture(NOTED_LECTURE)}`],
   ['an exercise sheet', `#sheet=none&lecture=own&run=${written}`],

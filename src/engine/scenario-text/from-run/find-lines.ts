@@ -9,8 +9,9 @@ import { parseInstruction } from '../parse/parse-instruction';
 import { attempt } from '../scenario-errors';
 import type { Instruction } from '../scenario-types';
 import type { Suffixes } from '../syntax/line-spelling';
+import { quote } from '../syntax/quotes';
 import { normalize } from '../syntax/typography';
-import { printCommand, quote, withSites } from '../syntax/words';
+import { printCommand, withSites } from '../syntax/words';
 import { linesOfActions, namesOf, type Wording } from './action-lines';
 import { type Distance, type FactComparer, operationOf } from './compare-facts';
 

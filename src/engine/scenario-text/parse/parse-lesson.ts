@@ -21,10 +21,11 @@ import {
   withoutTrailingNote,
   withUsualMarks,
 } from '../syntax/line-kinds';
+import { QUOTED } from '../syntax/quotes';
 import { sequenceErrorIn } from '../syntax/sequence-syntax';
 import { normalize } from '../syntax/typography';
 import { refuseLine } from '../syntax/unknown-lines';
-import { commandText, QUOTED, unquote } from '../syntax/words';
+import { commandText, unquote } from '../syntax/words';
 import { wrappedSentenceAt } from '../syntax/wrapped-sentences';
 import { layoutErrorIn } from './layout-errors';
 import { SceneReader, withoutComment } from './parse-scenario';

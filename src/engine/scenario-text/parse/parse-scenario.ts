@@ -15,12 +15,13 @@ import type {
 } from '../scenario-types';
 import { inEnglish } from '../syntax/chinese-lines';
 import { WORD_PLACEHOLDER } from '../syntax/lesson-words';
-import { BULLETS, beginsStep, LIST_MARK, type StepLine, stepLineOf } from '../syntax/line-kinds';
+import { BULLETS, beginsStep, isLabelAsTyped, LIST_MARK, type StepLine, stepLineOf } from '../syntax/line-kinds';
+import { QUOTED } from '../syntax/quotes';
 import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
 import { normalize, optionOf } from '../syntax/typography';
 import { beginsWithVerb, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
-import { mapOutsideQuotes, QUOTED, type ServerNames, splitOutsideQuotes, unquote, withSites } from '../syntax/words';
+import { mapOutsideQuotes, type ServerNames, splitOutsideQuotes, unquote, withSites } from '../syntax/words';
 import { leadersInNameOnly, withNamedLeader } from '../tables/named-leader';
 import { nameWithRoleIn } from '../tables/parse-row';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
@@ -392,8 +393,7 @@ function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceL
   if (teaching !== null) step.teaching = teaching;
   else if (keyword === 'note') step.note = step.note === undefined ? rest : `${step.note}\n${rest}`;
   else if (keyword === 'hint') step.hints = [...(step.hints ?? []), rest];
-  // An unquoted button label is taken as typed, so that its punctuation is not normalized.
-  else if (keyword === 'next' && !/^\p{Quotation_Mark}|\/\/| # /u.test(rest)) step.next = rest;
+  else if (isLabelAsTyped({ keyword, rest })) step.next = rest;
   else if (keyword !== 'predict' && keyword !== 'turn') step.details.push(source);
   else if (step.options || step.prediction) refuse({ type: 'twoQuestions' });
   else {

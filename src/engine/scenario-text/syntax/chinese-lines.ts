@@ -1,7 +1,8 @@
 /** Rewrites Chinese instructions and settings to their English form, so that there's only one grammar to parse. */
 import type { Site } from '../../sim';
 import { inUsualSpelling } from './other-spellings';
-import { QUOTED, type ServerNames } from './words';
+import { QUOTED } from './quotes';
+import type { ServerNames } from './words';
 
 type Rewrite = readonly [pattern: RegExp, english: string];
 

@@ -84,6 +84,10 @@ export function stepLineOf(typed: string): StepLine | null {
   return keyword === undefined || /^[\d\s|,]*$/.test(rest) ? null : { keyword, rest };
 }
 
+/** A button's label without quotes or a comment is taken as typed, so that its punctuation isn't normalized. */
+export const isLabelAsTyped = ({ keyword, rest }: StepLine): boolean =>
+  keyword === 'next' && !/^\p{Quotation_Mark}|\/\/| # /u.test(rest);
+
 const NOTE_COMMENT = String.raw`(?:(?<!https?:)//|／／|、、|(?<=\S\s)#(?=\s))[/\s]{0,20}(?:(?:notes?|marking)\b(?![./]\w)|备注|评分)`;
 const IN_CAPTION = new RegExp(`\`[^\`]*\`|(${NOTE_COMMENT})`, 'gi');
 /**

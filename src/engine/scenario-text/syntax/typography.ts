@@ -1,6 +1,6 @@
 /** Converts punctuation from other keyboards and word processors to the ASCII characters that the grammar expects. */
 import { INVISIBLE, LIST_MARK } from './line-kinds';
-import { QUOTED, quote } from './words';
+import { ANY_QUOTES, QUOTED, quote } from './quotes';
 
 const CHECKBOX = /^(?:\\?[[［【〔(（]\s*([xｘ✓✔√×✗✘]?)\s*\\?[\]］】〕)）]|[☐□]|([☑☒✅]))\ufe0f?(.*)$/i;
 
@@ -9,21 +9,6 @@ export function optionOf(line: string): { readonly mark: string; readonly text: 
   const found = CHECKBOX.exec(line) ?? CHECKBOX.exec(line.replace(LIST_MARK, ''));
   return found && { mark: found[1] ?? found[2] ?? '', text: found[3] };
 }
-
-const ANY_QUOTES = new RegExp(
-  `(${[
-    QUOTED,
-    '[“”„＂][^“”„＂"]*[“”＂"]',
-    '"[^“”"]*”',
-    '「[^「」]*」',
-    '『[^『』]*』',
-    '«[^«»]*»',
-    '»[^«»]*«',
-    // Single quotes, unless they are apostrophes inside words.
-    String.raw`(?<![\p{sc=Latin}\d])(?:[‘‚][^‘’]*[‘’]|(?<= )'[^']*')(?![\p{sc=Latin}\d])`,
-  ].join('|')})`,
-  'u',
-);
 
 const inStraightQuotes = (text: string): string =>
   new RegExp(`^${QUOTED}$`).test(text) ? text : quote(text[0] === '«' ? text.slice(1, -1).trim() : text.slice(1, -1));

@@ -4,12 +4,9 @@ import type { Site } from '../../sim';
 import { formatOperation, readOperation } from '../../sim/operation-text';
 import { excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { ServerRef } from '../scenario-types';
+import { QUOTED, quote } from './quotes';
 import { ALL_SERVERS, siteNamed } from './site-names';
 
-/** Matches quoted text, in which a backslash escapes the next character. */
-export const QUOTED = String.raw`(?<!\\)"(?:[^"\\]|\\.)*"`;
-
-export const quote = (text: string): string => `"${text.replace(/["\\]/g, '\\$&')}"`;
 export const unquote = (text: string): string =>
   text.startsWith('"') ? text.slice(1, -1).replace(/\\(["\\])/g, '$1') : text;
 

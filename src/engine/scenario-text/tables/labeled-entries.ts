@@ -1,6 +1,7 @@
 /** Reads entries that give both an index and a labeled term, such as `[2:T1]` or `(term=1, index=2)`. */
 import { atLine, excerpt, refuse } from '../scenario-errors';
-import { COMMAND, QUOTED } from '../syntax/words';
+import { QUOTED } from '../syntax/quotes';
+import { COMMAND } from '../syntax/words';
 import type { Layout, SourceLine } from './table-layout';
 
 const TERM = String.raw`(?:term|t|任期) ?[:=]? ?(\d+)`;

@@ -7,7 +7,11 @@ export const shareTexts = {
   copy: 'Copy',
   copied: 'Copied',
   notCopied: 'The browser didn’t allow copying. Select the text and copy it yourself.',
-  aboutLink: 'The link holds everything that it shows, but not your notes.',
+  aboutLink: 'The link holds everything that it shows, but not your notes or comments.',
+  markedCaptions: (count: number) =>
+    count === 1
+      ? 'A step has changed, so its caption may be wrong. Check the caption marked ⚠ before you share, because your audience won’t see the mark.'
+      : `${count} steps have changed, so their captions may be wrong. Check the captions marked ⚠ before you share, because your audience won’t see the marks.`,
   page: {
     part: 'Part',
     needsIframe: 'This can’t be a single-file figure, but an iframe can show it in your page.',

@@ -8,7 +8,9 @@ export const shareTexts: typeof english = {
   copy: '复制',
   copied: '已复制',
   notCopied: '浏览器不允许复制，请选中文字后手动复制。',
-  aboutLink: '要展示的内容都在链接里，但不含你的备注。',
+  aboutLink: '要展示的内容都在链接里，但不含你的备注和注释。',
+  markedCaptions: (count) =>
+    `有 ${count} 步变了，说明文字可能已经不对。观众看不到 ⚠ 标记，请在分享前检查带标记的步骤。`,
   page: {
     part: '小节',
     needsIframe: '这些内容做不成单文件的插图，但可以用 iframe 放进你的页面。',
