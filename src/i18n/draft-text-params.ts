@@ -1,5 +1,6 @@
 /** The facts that a draft caption can state about a whole step, besides the sandbox's situations. */
 import type { LogIndex, ServerId, Term } from '../engine/cluster-model';
+import type { SituationOf } from './situation-text-params';
 
 interface StepFacts {
   statusChange: {
@@ -57,3 +58,29 @@ interface StepFacts {
 export type StepFact = { [Type in keyof StepFacts]: { readonly type: Type } & StepFacts[Type] }[keyof StepFacts];
 
 export type StepFactTexts = { readonly [Type in keyof StepFacts]: (facts: StepFacts[Type]) => string };
+
+/** The facts that a draft title can state about a whole story. */
+export type TitleFact =
+  | SituationOf<'lostCommit' | 'sharedTerm' | 'staleRead' | 'splitVote' | 'cutOff' | 'brokenLink'>
+  | Extract<StepFact, { type: 'overwritten' | 'won' | 'running' }>
+  | {
+      readonly type: 'stopped';
+      readonly change: 'crash' | 'pause' | 'wipe';
+      readonly servers: readonly ServerId[];
+      readonly site?: string | undefined;
+      /** Whether one of them is a leader that hasn't committed its latest write. */
+      readonly isDuringWrite: boolean;
+    }
+  | { readonly type: 'restarted'; readonly servers: readonly ServerId[] }
+  | { readonly type: 'committed'; readonly leader: ServerId; readonly write: string }
+  | { readonly type: 'appended'; readonly leader: ServerId; readonly write: string };
+
+/** A subject and what it does. They're separate, so that a title doesn't have to name the same subject twice. */
+export type Clause = readonly [subject: string, deed: string];
+
+export interface TitleTexts {
+  readonly clauses: { readonly [Fact in TitleFact as Fact['type']]: (fact: Fact) => Clause };
+  /** Takes one clause or two. */
+  join(clauses: readonly Clause[]): string;
+  idle(servers: number): string;
+}

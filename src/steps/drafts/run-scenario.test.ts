@@ -1,6 +1,7 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
+import { withoutNoteLines } from '../../engine/share/note-lines';
 import {
   type Action,
   createRaftRun,
@@ -76,6 +77,7 @@ const withMoves = (run: Run, ...moves: [ms: number, action: Action][]) =>
   moves.reduce((longer, [ms, action]) => withMove(longer, ms * MS, [action]), run);
 
 const LED = withMoves(createRaftRun(1), [10, { type: 'expireTimer', server: 1 }]);
+const crash = (server: number): Action => ({ type: 'crash', server });
 const write = (value: string, to = 1): Action => ({
   type: 'clientRequest',
   client: 1,
@@ -111,7 +113,6 @@ test('Figure 8 by hand takes about a dozen steps', () => {
     server,
     operation: { type: 'put', key: 'x', value },
   });
-  const crash = (server: number): Action => ({ type: 'crash', server });
   const restart = (server: number): Action => ({ type: 'restart', server });
   const story = [
     ...[talk(1, 2, 3), append(1, 'tea'), talk(1, 2), crash(1), talk(5, 4, 3, 3, 4), append(5, 'milk'), crash(5)],
@@ -119,7 +120,8 @@ test('Figure 8 by hand takes about a dozen steps', () => {
   ];
   for (const action of story.flat()) store.act(action);
   expect(convert(store.getState().session.run as Run, store.time()).text).toMatchInlineSnapshot(`
-    "servers 5
+    "# S1 crashes during a write, and S5 overwrites x←tea
+    servers 5
 
     > S1 wins term 1 with votes from S2 and S3.
     S1 times out, only to S2 S3
@@ -163,7 +165,8 @@ test('Figure 8 by hand takes about a dozen steps', () => {
 test('a partition with Play reads as a teacher would tell it, in both languages', () => {
   const run = runOf('Af3jVNHQiG7bA4IyYV_jAUTqdf_jAR5NLLy06w');
   expect([en, zh].map((texts) => convert(run, 1160 * MS, texts).text).join('\n')).toMatchInlineSnapshot(`
-    "servers 5
+    "# S2 and S3 are cut off, and S5 overwrites x←8
+    servers 5
     with no-op
     S2 times out
     S2 sends heartbeats
@@ -182,6 +185,7 @@ test('a partition with Play reads as a teacher would tell it, in both languages'
     heal
     S5 sends heartbeats
 
+    # S2 和 S3 被隔离，S5 覆盖 x←8
     5 个节点
     启用 no-op
     S2 超时
@@ -218,6 +222,44 @@ test('bookmarks set the steps, and their captions and notes stay text', () => {
   const { scenes, captions } = convert(withBookmarks(withMoves(LED, [200, write('1')]), bookmarks), 300 * MS);
   expect(captions).toEqual(['Who *asks*? crash S2', 'Elected', expect.stringContaining('S1 appends x←1')]);
   expect([scenes.length, scenes[0].steps[0].note]).toEqual([1, 'First.\ncrash S3']);
+});
+
+test.each([en, zh])('a note stays a private note, whatever it says', (texts) => {
+  const notes = ['3', '1, 2 | 3', ':', '// note 4', '# note 5', 'S1: 1 2', '> Six.'];
+  const bookmarks = [{ at: 100 * MS, name: 'Elected', caption: '', notes: notes.join('\n') }];
+  const { text, scenes } = convert(withBookmarks(LED, bookmarks), 100 * MS, texts);
+  expect(scenes[0].steps[0].note?.replace(/[“”]/g, '').split('\n')).toEqual(notes);
+  expect(withoutNoteLines(text)).not.toMatch(/note|备注/);
+});
+
+test('bookmarks that don’t fit in a scenario are refused', () => {
+  const bookmarks = range(1, 41).map((i) => ({ at: i * 10 * MS, name: '', caption: '', notes: 'x'.repeat(2000) }));
+  expect(scenarioOfRun(withBookmarks(LED, bookmarks), 400 * MS, en)).toMatchObject({ reason: 'longBookmarks' });
+});
+
+test.each<[string, string, number, ...[number, Action][]]>([
+  ['A cluster of five servers', '五个节点的集群', 5],
+  ['S1 wins term 1', 'S1 在任期 1 当选', 150],
+  ['S1 wins term 1 and commits x←1', 'S1 在任期 1 当选，并提交 x←1', 400, [200, write('1')]],
+  ['S1 crashes during a write', 'S1 在写入途中宕机', 226, [200, write('1')], [225, crash(1)]],
+  ['S1 commits x←1 and crashes', 'S1 提交 x←1，并宕机', 401, [200, write('1')], [400, crash(1)]],
+  ['S2 crashes, and S1 commits x←1', 'S2 宕机，S1 提交 x←1', 400, [200, write('1')], [225, crash(2)]],
+  [
+    'S1 crashes, and S2 wins term 2',
+    'S1 宕机，S2 在任期 2 当选',
+    300,
+    [200, crash(1)],
+    [220, { type: 'expireTimer', server: 2 }],
+  ],
+])('the title is “%s”', (english, chinese, until, ...moves) => {
+  const titleIn = (texts: typeof en) => lessonOrThrow(convert(withMoves(LED, ...moves), until * MS, texts).text).title;
+  expect([en, zh].map(titleIn)).toEqual([english, chinese]);
+});
+
+test('a title keeps the story’s order within a bookmark’s step', () => {
+  const bookmarks = [100, 500].map((ms) => ({ at: ms * MS, name: 'Look.', caption: '', notes: '' }));
+  const run = withBookmarks(withMoves(LED, [200, write('1')], [400, crash(1)]), bookmarks);
+  expect(lessonOrThrow(convert(run, 500 * MS).text).title).toBe('S1 appends x←1 and crashes');
 });
 
 test('automatic writes get no steps', () => {

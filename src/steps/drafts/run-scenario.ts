@@ -1,11 +1,14 @@
-/** Turns a run into the text of a scenario, with draft captions. */
+/** Turns a run into the text of a scenario, with a draft title and draft captions. */
+import { compileLesson } from '../../engine/scenario-text/compile/compile-scenario';
 import { writeScenario } from '../../engine/scenario-text/from-run/write-scenario';
-import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
+import { stepLineOf, withoutTrailingNote } from '../../engine/scenario-text/syntax/line-kinds';
+import { type Spelling, spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import type { AnyRun, Microseconds, Run } from '../../engine/sim';
 import type { DraftTexts } from '../../i18n';
 import { plainSentence } from '../step';
 import { captionOfStep, whyNoSteps } from './run-steps';
+import { draftTitle } from './run-title';
 
 export type ScenarioOfRun =
   /** `warning` says why the scenario ends before the time that was asked for. */
@@ -16,12 +19,20 @@ export type ScenarioOfRun =
 export const captionLine = (caption: string): string =>
   `> ${markdownOf(plainSentence(caption.replace(/\s+/g, ' ').trim()))}`.trimEnd();
 
+/** A note's lines. One that wouldn't be read as a note, such as `note 3`, which is a server's row, is put in quotes. */
+const noteLines = (notes: string, { note }: Spelling): string[] =>
+  notes.split(/[\n\r\u2028\u2029]/).flatMap((typed) => {
+    const line = typed.trim();
+    return line === '' ? [] : note(stepLineOf(withoutTrailingNote(note(line))) ? line : `“${line}”`);
+  });
+
 export function scenarioOfRun(run: AnyRun, until: Microseconds, texts: DraftTexts): ScenarioOfRun {
   const spelling = spellingOf(texts.language);
   const refusal = whyNoSteps(run);
   const written = refusal === null ? writeScenario(run as Run, until, spelling) : null;
-  if (written === null)
-    return { ok: false, reason: refusal ?? 'noTable', message: texts.refusals[refusal ?? 'noTable'] };
+  const refuse = (reason: keyof DraftTexts['refusals']) =>
+    ({ ok: false, reason, message: texts.refusals[reason] }) as const;
+  if (written === null) return refuse(refusal ?? 'noTable');
   const paragraphs = written.scenes.flatMap(({ reason, header, steps }, i) => {
     const compiled = written.lesson.scenes[i];
     const start = [
@@ -33,11 +44,17 @@ export function scenarioOfRun(run: AnyRun, until: Microseconds, texts: DraftText
     const captioned = steps.map(({ step, lines }, k) => [
       captionLine(captionOfStep(step, { run: compiled.run, ...compiled.steps[k] }, texts)),
       ...lines,
-      ...(step.bookmark?.notes.split(/[\n\r\u2028\u2029]/) ?? []).filter((note) => note.trim()).map(spelling.note),
+      ...noteLines(step.bookmark?.notes ?? '', spelling),
     ]);
     return [start, ...captioned];
   });
   const warning = written.end && texts.ends[written.end.reason];
   if (warning) paragraphs.push([`// ${warning}`]);
-  return { ok: true, text: `${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`, warning };
+  const { scenes } = written.lesson;
+  const stretches = scenes.flatMap(({ run, steps }) => steps.map(({ from, at }) => ({ run, from, at })));
+  const title = draftTitle(stretches, scenes[0].table.rows.length, texts).replace(/\s+/g, ' ');
+  const text = `# ${title}\n${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
+  const compiled = compileLesson(text);
+  if (compiled.ok) return { ok: true, text, warning };
+  return refuse('limit' in compiled.error && run.bookmarks ? 'longBookmarks' : 'unreadable');
 }

@@ -1,5 +1,5 @@
 /** The draft captions and comments of a scenario that's made from a run. */
-import type { StepFactTexts } from '../../draft-text-params';
+import type { StepFactTexts, TitleTexts } from '../../draft-text-params';
 import { commonPhrases } from '../core/common-phrases';
 import { situationSentences } from '../explanations/situations';
 
@@ -68,10 +68,48 @@ const facts: StepFactTexts = {
   },
 };
 
+const title: TitleTexts = {
+  clauses: {
+    stopped: ({ change, servers: ids, site, isDuringWrite }) => {
+      const when = isDuringWrite ? ' during a write' : '';
+      return site && change === 'crash'
+        ? [site, `goes down${when}`]
+        : [servers(ids), STATUS_CHANGES[change][Number(ids.length > 1)] + when];
+    },
+    restarted: ({ servers: ids }) => [servers(ids), STATUS_CHANGES.restart[Number(ids.length > 1)]],
+    cutOff: ({ servers: ids, sides, site }) =>
+      sides > 2 && !site
+        ? ['the network', `splits into ${number(sides)} groups`]
+        : [site ?? servers(ids), site || ids.length === 1 ? 'is cut off' : 'are cut off'],
+    brokenLink: ({ from, to, isOneWay, sites }) => {
+      const [one, other] = sites ?? [server(from), server(to)];
+      return [`the link ${isOneWay ? `from ${one} to` : `between ${one} and`} ${other}`, 'breaks'];
+    },
+    won: ({ server: id, term }) => [server(id), `wins term ${term}`],
+    running: ({ server: id, term }) => [server(id), `asks for votes in term ${term}`],
+    splitVote: ({ term }) => ['the vote', `splits in term ${term}`],
+    appended: ({ leader, write }) => [server(leader), `appends ${write}`],
+    committed: ({ leader, write }) => [server(leader), `commits ${write}`],
+    overwritten: ({ leader, writes }) => [
+      server(leader),
+      `overwrites ${writes.length > 1 ? `${number(writes.length)} entries` : (writes[0] ?? 'an entry')}`,
+    ],
+    staleRead: ({ server: id, key }) => [server(id), `returns a stale value of ${key}`],
+    lostCommit: ({ leader }) => [server(leader), 'is missing a committed entry'],
+    sharedTerm: ({ servers: ids, term }) => [servers(ids), `are leaders in the same term (${term})`],
+  },
+  join: ([[who, deed], next]) => {
+    const rest = next === undefined ? '' : next[0] === who ? ` and ${next[1]}` : `, and ${next.join(' ')}`;
+    return `${who.replace(/^the /, 'The ')} ${deed}${rest}`;
+  },
+  idle: (count) => (count === 1 ? 'A single server' : `A cluster of ${number(count)} servers`),
+};
+
 export const draftTexts = {
   /** The tag that picks the spelling of the scenario's lines. */
   language: 'en',
   facts,
+  title,
   situations: situationSentences,
   together: (sentences: readonly string[]): string => sentences.join(' '),
   /** The comment in a step that an edit above it has changed. */
@@ -93,5 +131,8 @@ export const draftTexts = {
     protocol: 'Only a Raft run can become a figure.',
     groups: 'A figure shows one Raft group, and this run has several.',
     noTable: 'A table can’t describe this run’s logs at its first move, so it can’t become a figure.',
+    longBookmarks:
+      'The bookmarks’ captions and notes are too long for a figure. Shorten them, or delete some bookmarks.',
+    unreadable: 'This run can’t become a figure, because the scenario that we wrote for it has an error.',
   },
 };

@@ -1,4 +1,4 @@
-import type { StepFactTexts } from '../../draft-text-params';
+import type { StepFactTexts, TitleTexts } from '../../draft-text-params';
 import type { draftTexts as en } from '../../en/scenario-text/drafts';
 import { commonPhrases } from '../core/common-phrases';
 import { situationSentences } from '../explanations/situations';
@@ -58,9 +58,43 @@ const facts: StepFactTexts = {
   },
 };
 
+const title: TitleTexts = {
+  clauses: {
+    stopped: ({ change, servers: ids, site, isDuringWrite }) => [
+      site && change === 'crash' ? `${site}机房` : `${servers(ids)} `,
+      `${isDuringWrite ? '在写入途中' : ''}${change === 'wipe' ? '丢失磁盘数据' : STATUS_CHANGES[change]}`,
+    ],
+    restarted: ({ servers: ids }) => [`${servers(ids)} `, '重启'],
+    cutOff: ({ servers: ids, sides, site }) =>
+      sides > 2 && !site
+        ? ['网络', `分成${number(sides)}个分区`]
+        : [site ? `${site}机房` : `${servers(ids)} `, '被隔离'],
+    brokenLink: ({ from, to, isOneWay, sites }) => [
+      `${(sites ?? [`${server(from)} `, ` ${server(to)} `]).join(isOneWay ? '到' : '和')}${isOneWay ? '' : '之间'}的链路`,
+      '中断',
+    ],
+    won: ({ server: id, term }) => [`${server(id)} `, `在任期 ${term} 当选`],
+    running: ({ server: id, term }) => [`${server(id)} `, `在任期 ${term} 参选`],
+    splitVote: ({ term }) => [`任期 ${term} 的选票`, '被瓜分'],
+    appended: ({ leader, write }) => [`${server(leader)} `, `追加 ${write}`],
+    committed: ({ leader, write }) => [`${server(leader)} `, `提交 ${write}`],
+    overwritten: ({ leader, writes }) => [
+      `${server(leader)} `,
+      writes.length === 1 && writes[0] !== null ? `覆盖 ${writes[0]}` : `覆盖${number(writes.length)}个条目`,
+    ],
+    staleRead: ({ server: id, key }) => [`${server(id)} `, `返回了 ${key} 的旧值`],
+    lostCommit: ({ leader }) => [`${server(leader)} `, '缺少已提交的条目'],
+    sharedTerm: ({ servers: ids, term }) => [`${servers(ids)} `, `都是任期 ${term} 的领导者`],
+  },
+  join: ([first, next]) =>
+    first.join('') + (next === undefined ? '' : `，${next[0] === first[0] ? '并' : next[0]}${next[1]}`),
+  idle: (count) => `${number(count)}个节点的集群`,
+};
+
 export const draftTexts: typeof en = {
   language: 'zh',
   facts,
+  title,
   situations: situationSentences,
   together: (sentences) => sentences.join(''),
   mark: '这一步变了，请检查它的说明文字。',
@@ -80,5 +114,7 @@ export const draftTexts: typeof en = {
     protocol: '只有 Raft 的运行才能做成插图。',
     groups: '插图只能展示一个 Raft 组，而这次运行有多个。',
     noTable: '第一次操作时的日志无法用表格描述，所以这次运行不能做成插图。',
+    longBookmarks: '书签的说明文字和备注太长，插图放不下。请缩短它们，或者删掉一些书签。',
+    unreadable: '为这次运行生成的文本有错误，所以不能做成插图。',
   },
 };
