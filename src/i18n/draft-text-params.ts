@@ -80,7 +80,11 @@ export type Clause = readonly [subject: string, deed: string];
 
 export interface TitleTexts {
   readonly clauses: { readonly [Fact in TitleFact as Fact['type']]: (fact: Fact) => Clause };
-  /** Takes one clause or two. */
-  join(clauses: readonly Clause[]): string;
+  /**
+   * Takes one clause or two.
+   *
+   * @param isComeback whether a server that the first clause stops or cuts off acts in the second, some steps later
+   */
+  join(clauses: readonly Clause[], isComeback: boolean): string;
   idle(servers: number): string;
 }

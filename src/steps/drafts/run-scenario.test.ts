@@ -251,6 +251,14 @@ test.each<[string, string, number, ...[number, Action][]]>([
     [200, crash(1)],
     [220, { type: 'expireTimer', server: 2 }],
   ],
+  [
+    'S1 crashes but later wins term 2',
+    'S1 宕机，后来在任期 2 当选',
+    330,
+    [200, crash(1)],
+    [210, { type: 'restart', server: 1 }],
+    [220, { type: 'expireTimer', server: 1 }],
+  ],
 ])('the title is “%s”', (english, chinese, until, ...moves) => {
   const titleIn = (texts: typeof en) => lessonOrThrow(convert(withMoves(LED, ...moves), until * MS, texts).text).title;
   expect([en, zh].map(titleIn)).toEqual([english, chinese]);

@@ -28,6 +28,8 @@ const RANKS: readonly TitleFact['type'][] = [
   'running',
 ];
 
+const actorOf = (fact: TitleFact) => ('leader' in fact ? fact.leader : 'server' in fact ? fact.server : null);
+
 const isFault = ({ type }: TitleFact) => type === 'stopped' || type === 'cutOff' || type === 'brokenLink';
 
 /** Whether the server was a leader with an uncommitted write when it last crashed in this step. */
@@ -75,14 +77,13 @@ function factOf(part: SummaryPart, stretch: Stretch): TitleFact | null {
 /** A summary starts with the step's moves, but a server that ends up stopped did everything else before that. */
 function factsOfStep(step: Stretch): TitleFact[] {
   const facts = summaryOfStretch(step).flatMap((part) => factOf(part, step) ?? []);
-  const actors = facts.flatMap((fact) => ('leader' in fact ? fact.leader : 'server' in fact ? fact.server : []));
+  const actors = facts.map(actorOf);
   const isLate = (fact: TitleFact) => fact.type === 'stopped' && fact.servers.some((id) => actors.includes(id));
   return [...facts.filter((fact) => !isLate(fact)), ...facts.filter(isLate)];
 }
 
 /** One or two facts, in the story's order. Empty if nothing happens that a title could name. */
-function titleFactsOf(steps: readonly Stretch[]): TitleFact[] {
-  const facts = steps.flatMap(factsOfStep);
+function mostTellingOf(facts: readonly TitleFact[]): TitleFact[] {
   const rankOf = ({ type }: TitleFact) => RANKS.indexOf(type);
   // Of two that are equally telling, the later is closer to how the story ends.
   const bestOf = (some: readonly TitleFact[]) => some.toReversed().toSorted((a, b) => rankOf(a) - rankOf(b))[0];
@@ -102,9 +103,16 @@ function titleFactsOf(steps: readonly Stretch[]): TitleFact[] {
 /** @param count how many servers there are, which is all that there is to say if nothing happens */
 export function draftTitle(steps: readonly Stretch[], count: number, texts: DraftTexts): string {
   const { clauses, join, idle } = texts.title;
-  const facts = titleFactsOf(steps);
+  const bySteps = steps.map(factsOfStep);
+  const facts = mostTellingOf(bySteps.flat());
   if (facts.length === 0) return idle(count);
-  return withServerNames(steps[0].run.config.names ?? [], () =>
-    join(facts.map((fact) => clauses[fact.type](fact as never))),
-  );
+  const [start, end = start] = facts;
+  const isComeback =
+    (start.type === 'stopped' || start.type === 'cutOff') &&
+    start.servers.some((id) => id === actorOf(end)) &&
+    !bySteps.some((ofStep) => ofStep.includes(start) && ofStep.includes(end));
+  return withServerNames(steps[0].run.config.names ?? [], () => {
+    const said = facts.map((fact) => clauses[fact.type](fact as never));
+    return join(said, isComeback);
+  });
 }

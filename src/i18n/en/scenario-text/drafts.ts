@@ -98,9 +98,11 @@ const title: TitleTexts = {
     lostCommit: ({ leader }) => [server(leader), 'is missing a committed entry'],
     sharedTerm: ({ servers: ids, term }) => [servers(ids), `are leaders in the same term (${term})`],
   },
-  join: ([[who, deed], next]) => {
-    const rest = next === undefined ? '' : next[0] === who ? ` and ${next[1]}` : `, and ${next.join(' ')}`;
-    return `${who.replace(/^the /, 'The ')} ${deed}${rest}`;
+  join: ([[who, deed], next], isComeback) => {
+    const first = `${who.replace(/^the /, 'The ')} ${deed}`;
+    if (next === undefined) return first;
+    const [joint, rest] = isComeback ? ['but', `later ${next[1]}`] : ['and', next[1]];
+    return next[0] === who ? `${first} ${joint} ${rest}` : `${first}, ${joint} ${next[0]} ${rest}`;
   },
   idle: (count) => (count === 1 ? 'A single server' : `A cluster of ${number(count)} servers`),
 };

@@ -86,8 +86,11 @@ const title: TitleTexts = {
     lostCommit: ({ leader }) => [`${server(leader)} `, '缺少已提交的条目'],
     sharedTerm: ({ servers: ids, term }) => [`${servers(ids)} `, `都是任期 ${term} 的领导者`],
   },
-  join: ([first, next]) =>
-    first.join('') + (next === undefined ? '' : `，${next[0] === first[0] ? '并' : next[0]}${next[1]}`),
+  join: ([[who, deed], next], isComeback) => {
+    if (next === undefined) return who + deed;
+    const isSame = next[0] === who;
+    return `${who}${deed}，${isSame ? '' : next[0]}${isComeback ? '后来' : isSame ? '并' : ''}${next[1]}`;
+  },
   idle: (count) => `${number(count)}个节点的集群`,
 };
 
