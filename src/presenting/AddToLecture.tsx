@@ -9,7 +9,7 @@ import { useIsViewingRecording } from '../store/commands/command-hooks';
 import { protectSavedWork } from '../store/lasting-storage';
 import { parseRoute } from '../store/route';
 import { Button, Dialog, FieldGroup, SelectField, useStoreSelector } from '../ui';
-import { listedNames } from './lecture-copies';
+import { listedNames, nameOfLecture } from './lecture-copies';
 import { lectureStepOfRun, lectureStepsOfBookmarks, lectureStepsOfChapter } from './plan/create-lecture-steps';
 import { getSavedLectureStore } from './saved-lectures';
 
@@ -111,11 +111,11 @@ function AddToLectureForm({ offers, onClose }: ChoosingProps) {
     const id = where === NEW ? shelf.add({ name: texts.unnamed(all.length + 1), steps: [] }) : where;
     const isDone = shelf.append(id, steps);
     if (isDone) protectSavedWork();
-    const lecture = shelf.getState().find((kept) => kept.id === id)?.lecture;
+    const name = nameOfLecture(id, shelf.getState(), texts);
     setWhere(id);
     setAdded(isDone ? { id, label } : null);
-    if (!isDone || lecture === undefined) say(texts.faults.full(LECTURE_LIMITS.steps));
-    else say(shelf.isSaved(id) ? texts.added(lecture.name) : texts.notKept);
+    if (!isDone || name === undefined) say(texts.faults.full(LECTURE_LIMITS.steps));
+    else say(shelf.isSaved(id) ? texts.added(name) : texts.notKept);
   };
   return (
     <form

@@ -1,5 +1,6 @@
 /** The lectures saved on this device, in localStorage if available. Never throws. */
 import { createStore } from 'zustand/vanilla';
+import { readyLectureOf } from '../content/tours/catalog';
 import {
   contentsOfLecture,
   encodeLecture,
@@ -10,6 +11,7 @@ import {
   lectureToJson,
 } from '../engine/share/lecture-file';
 import { isRecord } from '../engine/utils';
+import { isTime, labelsAmong, resemblesAny } from '../store/backup-copies';
 import { browserStorage, onStorageChange, type StorageArea, storedJson } from '../store/browser-storage';
 import { reportSave } from '../store/failed-saves';
 import { LECTURES_KEY as KEY } from '../store/stored-keys';
@@ -25,14 +27,25 @@ export interface SavedLecture {
   readonly changed?: number;
   /** The edition of a ready-made lecture that this is a copy of, or null. */
   readonly origin: string | null;
-  /** Set if a backup added it next to another lecture of the same name. */
+  /** Set if a backup added it next to another version of it, a namesake, or a copy of the same ready-made lecture. */
   readonly isFromBackup?: true;
+  /** The ID that it had in a backup, if another version had that ID here. Renaming the lecture clears this. */
+  readonly versionOf?: string;
 }
+
+function traitsOf({ id, versionOf, lecture, origin }: SavedLecture): readonly string[] {
+  const ready = readyLectureOf(origin);
+  return [`id ${versionOf ?? id}`, `name ${lecture.name}`, ...(ready ? [`copy ${ready}`] : [])];
+}
+
+/** Returns a function that tells whether a lecture's name needs the label that says it came from a backup. */
+export const backupLabelsAmong = (all: readonly SavedLecture[]) => labelsAmong(all, traitsOf);
 
 type SavedLectureStore = ReturnType<typeof createSavedLectureStore>;
 
-const changedNow = (kept: Omit<SavedLecture, 'lecture'>, lecture: Lecture): SavedLecture => ({
+const changedNow = ({ versionOf, ...kept }: SavedLecture, lecture: Lecture): SavedLecture => ({
   ...kept,
+  ...(versionOf !== undefined && lecture.name === kept.lecture.name && { versionOf }),
   lecture,
   changed: Date.now(),
 });
@@ -78,22 +91,26 @@ export function createSavedLectureStore(storage: StorageArea) {
     /** Puts a new lecture first, and returns its id. */
     add: (lecture: Lecture, origin: SavedLecture['origin'] = null) => {
       const id = randomWindowId();
-      set((all) => [changedNow({ id, origin }, lecture), ...all]);
+      set((all) => [{ id, origin, lecture, changed: Date.now() }, ...all]);
       return id;
     },
     /** Adds the lectures that differ from every saved one, each under its own ID if that's free. Returns `isSaved()`. */
     addMissing: (lectures: readonly SavedLecture[]) => {
       set((all) => {
         const known = new Set(all.map(({ lecture }) => contentsOfLecture(lecture)));
-        const [ids, names] = [new Set(all.map(({ id }) => id)), new Set(all.map(({ lecture }) => lecture.name))];
+        const ids = new Set(all.map(({ id }) => id));
+        const [resemblesOwn, isLabeled] = [resemblesAny(all, traitsOf), backupLabelsAmong(all)];
         const added = lectures
           .filter(({ lecture }) => !known.has(contentsOfLecture(lecture)))
           .map((one) => ({
             ...one,
-            id: ids.has(one.id) ? randomWindowId() : one.id,
-            ...(names.has(one.lecture.name) && { isFromBackup: true as const }),
+            ...(ids.has(one.id) && { id: randomWindowId(), versionOf: one.versionOf ?? one.id }),
+            ...(resemblesOwn(one) && { isFromBackup: true as const }),
           }));
-        return [...all, ...added];
+        if (added.length === 0) return all;
+        // One that has outlasted the other version is this browser's own by now.
+        const adopted = ({ isFromBackup: _, ...one }: SavedLecture) => one;
+        return [...all.map((one) => (one.isFromBackup && !isLabeled(one) ? adopted(one) : one)), ...added];
       });
       return isSaved();
     },
@@ -138,7 +155,14 @@ interface StoredLectures {
 }
 
 const writeShelf = ({ lectures, others }: StoredLectures): unknown[] => [
-  ...lectures.map(({ id, lecture, ...facts }) => ({ id, file: lectureToJson(lecture), ...facts })),
+  ...lectures.map(({ id, lecture, changed, origin, versionOf, isFromBackup }) => ({
+    id,
+    file: lectureToJson(lecture),
+    changed,
+    origin,
+    versionOf,
+    isFromBackup,
+  })),
   ...others,
 ];
 
@@ -160,13 +184,14 @@ function readKept(item: unknown): SavedLecture | null {
   if (!isRecord(item) || typeof item.id !== 'string' || typeof item.file !== 'string') return null;
   const found = lectureFromJson(item.file);
   if (!found.ok) return null;
-  const changed = typeof item.changed === 'number' ? item.changed : undefined;
+  const changed = isTime(item.changed) ? item.changed : undefined;
   const origin = typeof item.origin === 'string' || item.origin === null ? item.origin : guessOrigin(found.value);
   return {
     id: item.id,
     lecture: found.value,
     changed,
     origin,
+    ...(typeof item.versionOf === 'string' && { versionOf: item.versionOf }),
     ...(item.isFromBackup === true && { isFromBackup: true }),
   };
 }

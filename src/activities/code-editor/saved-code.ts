@@ -59,7 +59,7 @@ const tryToMark = (source: string) => !unmarked.has(source) || setUnapproved(sou
 const isReplacedDraft = (value: unknown): value is ReplacedDraft =>
   isRecord(value) && typeof value.source === 'string' && typeof value.at === 'number';
 
-const replacedDraftsOf = (saved: unknown) => [saved].flat().filter(isReplacedDraft);
+export const replacedDraftsOf = (saved: unknown) => [saved].flat().filter(isReplacedDraft);
 
 export const loadReplaced = (id: string): readonly ReplacedDraft[] =>
   unsavedReplaced.get(id) ?? replacedDraftsOf(replaced.load()[id]);

@@ -4,11 +4,13 @@
  * Whatever storage has no room for stays in memory, so it survives navigation and goes into a backup.
  */
 import { isRecord } from '../../engine/utils';
+import { isTime, labelsAmong, resemblesAny } from '../../store/backup-copies';
 import { browserStorage, loadText, onStorageChange, storedJson, storeText } from '../../store/browser-storage';
 import { reportSave, saveInPart } from '../../store/failed-saves';
 
 /** The prefix of the storage keys. A new text's key adds a dot and an ID, but a text under the bare key is read too. */
 const FIRST_KEY = 'raftarium.example';
+const FACTS_KEY = 'raftarium.example-facts';
 const LATEST_KEY = 'raftarium.latest-example';
 
 /** What's known about a scenario besides its text. It has its own key, because the text is stored as plain text. */
@@ -16,9 +18,11 @@ interface TextFacts {
   /** When it was last changed, in milliseconds since 1970. The scenario without an ID may have no date. */
   readonly changed?: number | undefined;
   /** Set until a figure that Make a figure saved is edited. */
-  readonly isNewFigure?: true;
-  /** Set if a backup added it next to another version of the same scenario. */
-  readonly isFromBackup?: true;
+  readonly isNewFigure?: true | undefined;
+  /** Set if a backup added it next to another version of it, or to a scenario with the same title. */
+  readonly isFromBackup?: true | undefined;
+  /** The ID that it has in other browsers, if that one was taken when a backup added it. */
+  readonly versionOf?: string | undefined;
 }
 
 export interface SavedText extends TextFacts {
@@ -30,21 +34,37 @@ export interface SavedText extends TextFacts {
 export const idOfKey = (key: string): string => key.slice(FIRST_KEY.length + 1);
 export const keyOfId = (id: string): string => (id === '' ? FIRST_KEY : `${FIRST_KEY}.${id}`);
 
+const isId = (value: unknown): value is string => typeof value === 'string' && /^\d{0,15}$/.test(value);
+
+/** Clears every fact, because `storedJson` keeps the fields that a change leaves out. */
+const NO_FACTS: Record<keyof TextFacts, undefined> = {
+  changed: undefined,
+  isNewFigure: undefined,
+  isFromBackup: undefined,
+  versionOf: undefined,
+};
+
+function readFacts(stored: unknown, id: string): TextFacts {
+  const { changed, isNewFigure, isFromBackup, versionOf }: Record<string, unknown> = isRecord(stored) ? stored : {};
+  return {
+    changed: isTime(changed) ? changed : Number(id) || undefined,
+    ...(isNewFigure === true && { isNewFigure }),
+    ...(isFromBackup === true && { isFromBackup }),
+    ...(isId(versionOf) && { versionOf }),
+  };
+}
+
 const factsOf = (key: string) =>
-  storedJson(`raftarium.example-facts${key.slice(FIRST_KEY.length)}`, (stored): TextFacts => {
-    const { changed, isNewFigure, isFromBackup }: Record<string, unknown> = isRecord(stored) ? stored : {};
-    return {
-      changed: typeof changed === 'number' ? changed : Number(idOfKey(key)) || undefined,
-      ...(isNewFigure === true && { isNewFigure }),
-      ...(isFromBackup === true && { isFromBackup }),
-    };
-  });
+  storedJson(`${FACTS_KEY}${key.slice(FIRST_KEY.length)}`, (stored) => readFacts(stored, idOfKey(key)));
 
 const isTextKey = (key: string) => key === FIRST_KEY || key.startsWith(`${FIRST_KEY}.`);
 
 /** Reports the texts whenever another tab changes them. Returns a function that stops it. */
 export const followSavedTexts = (listener: (texts: readonly SavedText[]) => void) =>
-  onStorageChange(isTextKey, () => listener(savedTexts()));
+  onStorageChange(
+    (key) => isTextKey(key) || key.startsWith(FACTS_KEY),
+    () => listener(savedTexts()),
+  );
 
 /** By key, each with the stored text that it's meant to replace. */
 const unsaved = new Map<string, { readonly saved: SavedText; readonly stored: string | null }>();
@@ -79,8 +99,8 @@ function store(texts: readonly SavedText[]): boolean {
   saveInPart(() => {
     for (const { key, text, ...facts } of [...keys].flatMap((one) => unsaved.get(one)?.saved ?? [])) {
       if (!storeText(key, text)) continue;
-      unsaved.delete(key);
-      factsOf(key).update(() => ({ isNewFigure: undefined, isFromBackup: undefined, ...facts }));
+      if (factsOf(key).update(() => ({ ...NO_FACTS, ...facts }))) unsaved.delete(key);
+      else unsaved.set(key, { saved: { ...facts, key, text }, stored: text });
     }
   });
   return reportSave(FIRST_KEY, unsaved.size === 0);
@@ -108,13 +128,14 @@ export function latestText(): SavedText | null {
 
 /**
  * Overwrites `before` with the text. If there's no `before`, or another tab has changed it, the text is saved
- * separately.
+ * separately. A new title ends the label from a backup.
  */
 export function saveText(text: string, before: SavedText | null, facts?: Pick<TextFacts, 'isNewFigure'>): SavedText {
   const stored = before && savedTextAt(before.key);
   const own = stored?.text === before?.text ? stored : null;
-  const label = own?.isFromBackup && { isFromBackup: own.isFromBackup };
-  const saved = { ...label, ...facts, key: own?.key ?? freeKey(), text, changed: Date.now() };
+  const label = own?.isFromBackup && headingOf(own.text) === headingOf(text) && { isFromBackup: own.isFromBackup };
+  const identity = own?.versionOf !== undefined && { versionOf: own.versionOf };
+  const saved = { ...label, ...identity, ...facts, key: own?.key ?? freeKey(), text, changed: Date.now() };
   store([saved]);
   setLatest(saved.key);
   return saved;
@@ -126,20 +147,70 @@ export function saveFigure(text: string): SavedText {
   return saveText(text, same, { isNewFigure: true });
 }
 
-/** Saves the texts that aren't here yet, without changing which one opens next. Returns whether all of them fit. */
-export function addTexts(texts: readonly string[]): boolean {
-  const known = new Set(savedTexts().map(({ text }) => text));
-  const missing = [...new Set(texts)].filter((text) => !known.has(text));
-  const latest = latestText();
-  if (latest !== null && missing.length > 0) setLatest(latest.key);
-  const keys = freeKeys();
-  return store(missing.map((text) => ({ key: keys.next().value, text })));
+/** What a backup holds about a scenario besides its text. */
+export const backupFactsOf = ({ key, text: _, ...facts }: SavedText) => ({ id: idOfKey(key), ...facts });
+
+/** A scenario in a backup. It has no key if the backup is from before scenarios had identities. */
+type BackedUpText = Omit<SavedText, 'key'> & { readonly key?: string };
+
+/** Reads a text with the record that `backupFactsOf` wrote for it. The text survives a record that's damaged. */
+export const backedUpText = (text: string, facts: unknown): BackedUpText =>
+  isRecord(facts) && isId(facts.id) ? { ...readFacts(facts, facts.id), key: keyOfId(facts.id), text } : { text };
+
+/** The ID that all versions of a scenario share, in every browser. */
+const identityOf = ({ key, versionOf }: BackedUpText) => versionOf ?? (key && idOfKey(key));
+
+const traitsOf = (one: BackedUpText) => [
+  `title ${titleOf(one.text)}`,
+  ...(one.key === undefined ? [] : [`id ${identityOf(one)}`]),
+];
+
+/** Each saved scenario accounts for at most one in the backup, so two with the same text both arrive. */
+function missingFrom(own: readonly SavedText[], texts: readonly BackedUpText[]): readonly BackedUpText[] {
+  const unmatched = [...own];
+  // Those without an identity match any equal text, so they choose last.
+  return texts
+    .toSorted((a, b) => Number(a.key === undefined) - Number(b.key === undefined))
+    .filter((one) => {
+      const at = unmatched.findIndex(
+        (saved) => saved.text === one.text && (one.key === undefined || identityOf(saved) === identityOf(one)),
+      );
+      if (at >= 0) unmatched.splice(at, 1);
+      return at < 0 && one.text.trim() !== '';
+    });
 }
 
-function* freeKeys(): Generator<string, never> {
+/**
+ * Adds the versions in a backup that aren't here yet, each under its own key if that's free. It doesn't change which
+ * scenario opens next. Returns whether all of them fit.
+ */
+export function addMissingTexts(texts: readonly BackedUpText[]): boolean {
+  const own = savedTexts();
+  const missing = missingFrom(own, texts);
+  if (missing.length === 0) return store([]);
+  const latest = latestText();
+  if (latest !== null) setLatest(latest.key);
+  const wanted = new Set(missing.flatMap(({ key }) => (key !== undefined && isFree(key) ? key : [])));
+  const keys = freeKeys(new Set(wanted));
+  const [resemblesOwn, isLabeled] = [resemblesAny<BackedUpText>(own, traitsOf), labelsAmong(own, traitsOf)];
+  const added = missing.map((one): SavedText => {
+    const place =
+      one.key !== undefined && wanted.delete(one.key)
+        ? { key: one.key }
+        : { key: keys.next().value, versionOf: identityOf(one) };
+    return { ...one, ...place, ...(resemblesOwn(one) && { isFromBackup: true, isNewFigure: undefined }) };
+  });
+  // One that has outlasted the other version is this browser's own by now.
+  const adopted = own.filter((one) => one.isFromBackup && !isLabeled(one));
+  return store([...adopted.map((one) => ({ ...one, isFromBackup: undefined })), ...added]);
+}
+
+const isFree = (key: string) => !unsaved.has(key) && loadText(key) === null;
+
+function* freeKeys(reserved?: ReadonlySet<string>): Generator<string, never> {
   for (let id = Date.now(); ; id++) {
     const key = `${FIRST_KEY}.${id}`;
-    if (!unsaved.has(key) && loadText(key) === null) yield key;
+    if (isFree(key) && !reserved?.has(key)) yield key;
   }
 }
 
@@ -158,10 +229,12 @@ export function removeText(saved: SavedText): SavedText {
 
 export const restoreText = (saved: SavedText): void => void store([saved]);
 
+const headingOf = (text: string) => /^\s*[#＃]+(.*\S)/m.exec(text)?.[1];
+
 /** The text's heading, or its first few lines if it has none. */
 const titleOf = (text: string): string =>
   (
-    /^\s*[#＃]+(.*\S)/m.exec(text)?.[1] ??
+    headingOf(text) ??
     /^\s*[>＞](.*\S)/m.exec(text)?.[1] ??
     text
       .trim()
@@ -171,9 +244,23 @@ const titleOf = (text: string): string =>
     .trim()
     .slice(0, 60);
 
-/** Texts with the same title are numbered. */
-export function withTitles(texts: readonly SavedText[]): readonly (SavedText & { readonly title: string })[] {
-  const titles = numbered(texts.map(({ text }) => titleOf(text)));
+/** Whether the scenario's name needs the label that says it came from a backup. */
+export const hasBackupLabel = (saved: SavedText): boolean =>
+  saved.isFromBackup === true && labelsAmong(savedTexts(), traitsOf)(saved);
+
+/**
+ * Names all the saved scenarios. One from a backup is labeled, and those that still have the same title are numbered.
+ *
+ * @param words the editor's texts
+ */
+export function withTitles(
+  texts: readonly SavedText[],
+  words?: { fromBackup(title: string): string },
+): readonly (SavedText & { readonly title: string })[] {
+  const isLabeled = labelsAmong(texts, traitsOf);
+  const titles = numbered(
+    texts.map((one) => (words && isLabeled(one) ? words.fromBackup(titleOf(one.text)) : titleOf(one.text))),
+  );
   return texts.map((saved, i) => ({ ...saved, title: titles[i] }));
 }
 

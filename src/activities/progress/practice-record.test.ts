@@ -60,7 +60,7 @@ test('a file takes all progress to another device, and loses nothing of what is 
   changeChallengeProgress((before) => progressWithAnswer(before, 'long-log.1', true, 'fair'));
   const [file, before] = [backupText(), getProgress()];
   changeDevice();
-  expect(openBackup(file)).toBe('opened');
+  expect(openBackup(file)).toEqual(['opened']);
   expect(getProgress()).toEqual(before);
 
   changeDevice();
@@ -92,8 +92,8 @@ test('looking up a part counts as reading it, but leaves the saved place alone',
 
 test('a file with only challenges opens, and any other file is refused', () => {
   const answers = { 'long-log.1': { right: false, confidence: 'certain', times: 1 } };
-  expect(openBackup(JSON.stringify({ version: 1, answers, tasks: {} }))).toBe('opened');
+  expect(openBackup(JSON.stringify({ version: 1, answers, tasks: {} }))).toEqual(['opened']);
   expect(due()).toEqual(['last-term']);
-  for (const text of ['', '[]', '{"version":5,"seed":1}']) expect(openBackup(text)).toBe('notBackup');
-  expect(openBackup('{"version":1,"answers":{},"practice":{"version":2}}')).toBe('newer');
+  for (const text of ['', '[]', '{"version":5,"seed":1}']) expect(openBackup(text)).toEqual(['notBackup']);
+  expect(openBackup('{"version":1,"answers":{},"practice":{"version":2}}')).toEqual(['newer']);
 });

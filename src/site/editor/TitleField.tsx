@@ -1,10 +1,18 @@
 import { useState } from 'react';
+import { hasBackupLabel, type SavedText } from '../../activities/editor/saved-texts';
 import { typedTitleOf, withTitle } from '../../activities/editor/scenario-title';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { useBeforeLeaving } from './useBeforeLeaving';
 
+interface TitleFieldProps {
+  readonly text: string;
+  /** The scenario as it's saved, which tells whether it came from a backup. */
+  readonly saved?: SavedText | null;
+  readonly onText: (text: string) => void;
+}
+
 /** The scenario's title in the editor's header. */
-export function TitleField({ text, onText }: { readonly text: string; readonly onText: (text: string) => void }) {
+export function TitleField({ text, saved, onText }: TitleFieldProps) {
   const words = useTexts(EDITOR_TEXTS);
   const title = typedTitleOf(text);
   const [typed, setTyped] = useState<string | null>(null);
@@ -14,18 +22,21 @@ export function TitleField({ text, onText }: { readonly text: string; readonly o
   };
   useBeforeLeaving(finish);
   return (
-    <input
-      className="story-editor__title"
-      aria-label={words.titleField}
-      placeholder={words.untitled}
-      enterKeyHint="done"
-      value={typed ?? title}
-      onChange={({ target }) => setTyped(target.value)}
-      onBlur={finish}
-      onKeyDown={({ key, nativeEvent }) => {
-        if (key === 'Escape') setTyped(null);
-        else if (key === 'Enter' && !nativeEvent.isComposing) finish();
-      }}
-    />
+    <>
+      <input
+        className="story-editor__title"
+        aria-label={words.titleField}
+        placeholder={words.untitled}
+        enterKeyHint="done"
+        value={typed ?? title}
+        onChange={({ target }) => setTyped(target.value)}
+        onBlur={finish}
+        onKeyDown={({ key, nativeEvent }) => {
+          if (key === 'Escape') setTyped(null);
+          else if (key === 'Enter' && !nativeEvent.isComposing) finish();
+        }}
+      />
+      {saved && hasBackupLabel(saved) && <small className="quiet">{words.backupLabel}</small>}
+    </>
   );
 }

@@ -3,7 +3,7 @@ import { readyLectureOf } from '../../content/tours/catalog';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import { LECTURE_LIMITS, type Lecture, type LectureStep } from '../../engine/share/lecture-file';
 import { type Language, LECTURE_EDITOR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { latestCopyOf, namedCopyOf } from '../../presenting/lecture-copies';
+import { latestCopyOf, namedCopyOf, nameOfLecture } from '../../presenting/lecture-copies';
 import {
   restoreLectureStep,
   withEditedLectureStep,
@@ -40,14 +40,13 @@ async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep,
       id: copy?.id,
       original,
       origin: ready ? source.id : null,
-      name: (copy?.lecture ?? original).name,
       isolated: await isolateStorySlide(original, id, language),
     };
   }
   if (!plan.custom) throw new Error('Only a story or a custom lecture has slides to edit.');
   const { lecture } = plan.custom;
   const isolated = await isolateSlide(lecture, plan.steps, id, language);
-  return { id: plan.custom.id, original: lecture, origin: null, name: lecture.name, isolated };
+  return { id: plan.custom.id, original: lecture, origin: null, isolated };
 }
 
 const scrollIntoView = (button: HTMLElement | null) => button?.scrollIntoView({ block: 'nearest' });
@@ -102,8 +101,9 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
     field?.setSelectionRange(field.value.length, field.value.length);
   }, [data]);
   if (data === undefined && !failed) return null;
-  const { original, origin, isolated, name = '' } = data ?? {};
+  const { original, origin, isolated } = data ?? {};
   const id = session.plan.custom?.id ?? data?.id;
+  const name = nameOfLecture(id, getSavedLectureStore().getState(), editor) ?? original?.name ?? '';
   const shownNotes = isolated ? editableNotesOf(isolated.lecture.steps[isolated.at], slide) : '';
   const notes = typedNotes ?? shownNotes;
   const isRenoted = notes !== shownNotes;

@@ -23,7 +23,7 @@ import { BROWSER_SERVICES, type LectureEnvironment, LectureSession } from '../..
 import { exitLectureInClass, usePhoneMirroring } from '../../presenting/phone-mirroring';
 import type { LecturePlan, SlideStep } from '../../presenting/plan/lecture-plan';
 import { addressAfterEdits, loadLecturePlan } from '../../presenting/plan/load-plan';
-import { getSavedLectureStore } from '../../presenting/saved-lectures';
+import { backupLabelsAmong, getSavedLectureStore } from '../../presenting/saved-lectures';
 import { useLecturerState } from '../../presenting/sync/lecturer-client';
 import { type AppStore, importLinkCodec, SINGLE_CLUSTER_ONLY_COMMAND_IDS, useAppState, useAppStore } from '../../store';
 import { sandboxBeforeLecture } from '../../store/address/open-as-lecture';
@@ -236,7 +236,10 @@ function Lecture({ address, isEditing }: LectureProps) {
       </LoadBoundary>
     );
   useWakeLock();
-  usePageTitle(isPresenter ? words.presenterTitle(title) : words.title(title));
+  // Only the window's title says that the lecture is from a backup, because the slides are for the class.
+  const all = useStoreSelector(getSavedLectureStore());
+  const name = all.filter(backupLabelsAmong(all)).some(({ id }) => id === custom?.id) ? words.fromBackup(title) : title;
+  usePageTitle(isPresenter ? words.presenterTitle(name) : words.title(name));
   return (
     <LecturePermissionsProvider value={allows}>
       {isPresenter ? (

@@ -20,6 +20,7 @@ import {
   useTexts,
 } from '../../i18n';
 import { LazyClassDialog, LazyShareDialog } from '../../presenting/lazy-lecture-components';
+import { latestCopyOf, nameOfLecture } from '../../presenting/lecture-copies';
 import {
   isSame,
   type LectureStepEdit,
@@ -34,7 +35,7 @@ import {
 } from '../../presenting/lecture-edits';
 import { createLectureStepLoader, splitLecturePart } from '../../presenting/plan/custom-lecture-plan';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
-import { getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
+import { backupLabelsAmong, getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
 import { importLinkCodec } from '../../store';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { editorAddress } from '../../store/route';
@@ -60,8 +61,10 @@ import { useEventListener } from '../../ui/useEventListener';
 
 export function LectureEditor({ id }: { readonly id: string }) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
-  const lecture = useStoreSelector(getSavedLectureStore()).find((kept) => kept.id === id)?.lecture;
-  usePageTitle(lecture === undefined ? null : texts.pageTitle(lecture.name));
+  const all = useStoreSelector(getSavedLectureStore());
+  const lecture = all.find((kept) => kept.id === id)?.lecture;
+  const name = nameOfLecture(id, all, texts);
+  usePageTitle(name === undefined ? null : texts.pageTitle(name));
   return (
     <main className="teach editor page-body">
       <BackToListLink href="#teach">{texts.back}</BackToListLink>
@@ -182,7 +185,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   });
   return (
     <>
-      <Name lecture={lecture} onChange={(name) => change((one) => ({ ...one, name }))} />
+      <Name id={id} lecture={lecture} onChange={(name) => change((one) => ({ ...one, name }))} />
       {lecture.steps.length === 0 ? null : <ToTakeAway lecture={lecture} address={address} tools={tools} />}
       <div className="lectures__said" role="status">
         {tools.statusMessage}
@@ -289,15 +292,20 @@ function MakeItYours({ tour, stepId }: { readonly tour: string; readonly stepId:
 }
 
 interface NameProps {
+  readonly id: string;
   readonly lecture: Lecture;
   readonly onChange: (name: string) => void;
 }
 
-function Name({ lecture, onChange }: NameProps) {
+function Name({ id, lecture, onChange }: NameProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
+  const all = useStoreSelector(getSavedLectureStore());
+  const labeled = all.filter(backupLabelsAmong(all)).find((kept) => kept.id === id);
+  const ready = labeled && readyLectureOf(labeled.origin);
+  const isPassedOver = ready && [false, true].every((isFull) => latestCopyOf(ready, all, isFull)?.id !== id);
   return (
     <header className="editor__head">
-      <PageHeading className="unseen">{lecture.name}</PageHeading>
+      <PageHeading className="unseen">{nameOfLecture(id, all, texts)}</PageHeading>
       <input
         className="editor__name"
         aria-label={texts.name}
@@ -307,8 +315,10 @@ function Name({ lecture, onChange }: NameProps) {
         onChange={({ target }) => onChange(target.value)}
       />
       <p>
+        {labeled && `${texts.backupLabel} · `}
         <LectureSize lecture={lecture} />
       </p>
+      {isPassedOver && <p>{texts.notPresented}</p>}
     </header>
   );
 }

@@ -1,9 +1,9 @@
 import { LECTURE_OUTLINES, slideIdsOf } from '../../content/ready-lectures';
 import { defaultEditionOf, type ReadyLectureId } from '../../content/tours/catalog';
 import { createLecture, lectureToJson } from '../../engine/share/lecture-file';
-import { CHAPTER_LIST_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
+import { CHAPTER_LIST_TEXTS, LECTURE_EDITOR_TEXTS, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { lectureFieldsOfStory } from '../../presenting/lecture-address';
-import { latestCopyOf } from '../../presenting/lecture-copies';
+import { latestCopyOf, nameOfLecture } from '../../presenting/lecture-copies';
 import { getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
 import { useStoreSelector } from '../../ui';
 import { LastChanged } from './LectureFacts';
@@ -19,10 +19,12 @@ interface ReadyLectureProps {
 /** A ready-made lecture. Once the instructor has edited it, the buttons act on their latest copy. */
 export function ReadyLecture({ id, hasOptional, isMain }: ReadyLectureProps) {
   const texts = useTexts(TEACH_PAGE_TEXTS);
+  const editor = useTexts(LECTURE_EDITOR_TEXTS);
   const { title, about } = useTexts(CHAPTER_LIST_TEXTS)[id];
   const { duplicate } = useLectureFileActions();
   const edition = hasOptional ? id : defaultEditionOf(id);
-  const copy = latestCopyOf(id, useStoreSelector(getSavedLectureStore()), hasOptional);
+  const all = useStoreSelector(getSavedLectureStore());
+  const copy = latestCopyOf(id, all, hasOptional);
   const original = createLecture(
     title,
     LECTURE_OUTLINES[edition].map(
@@ -48,7 +50,7 @@ export function ReadyLecture({ id, hasOptional, isMain }: ReadyLectureProps) {
       />
       {copy && (
         <p className="quiet flow">
-          <span>{copy.lecture.name}</span>
+          <span>{nameOfLecture(copy.id, all, editor)}</span>
           <LastChanged changed={copy.changed} />
           <a href={address}>{texts.presentOriginal}</a>
         </p>

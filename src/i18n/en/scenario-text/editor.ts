@@ -25,6 +25,8 @@ export const editorTexts = {
   untitled: 'Untitled scenario',
   own: 'My scenarios',
   titleField: 'Title',
+  fromBackup: (title: string) => `${title} (from a backup)`,
+  backupLabel: 'From a backup',
   original: {
     isKept: (title: string) => `You replaced the whole text, so this is a new scenario. “${title}” hasn’t changed.`,
     replace: 'Replace the original',

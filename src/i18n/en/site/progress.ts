@@ -158,7 +158,16 @@ export const progressTexts = {
     save: 'Save backup',
     open: 'Open backup',
     opened: 'Everything in this backup is here now. If a lecture or scenario differed, you now have both versions.',
-    partly: 'Some lectures or branches in this backup are damaged or need a newer version. The rest has been added.',
+    partly: (kinds: readonly string[]) =>
+      `Some ${new Intl.ListFormat('en-US').format(kinds)} in this backup are damaged or need a newer version, so keep the file. The rest has been added.`,
+    kinds: {
+      scenarios: 'scenarios',
+      lectures: 'lectures',
+      branches: 'branches',
+      code: 'code drafts',
+      progress: 'progress records',
+      breakpoints: 'breakpoints',
+    },
     tooManyBreakpoints:
       'The breakpoint list is full, so some of this backup’s breakpoints were left out. The rest has been added.',
     notBackup: 'This isn’t a Raftarium backup. If it’s a lecture, choose “Open a file” on the Teach page.',

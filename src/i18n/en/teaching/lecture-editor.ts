@@ -20,6 +20,8 @@ export const lectureEditorTexts = {
   unnamed: (number: number) => `Lecture ${number}`,
   copyOf: (name: string, number = 1) => `${name} (copy${number === 1 ? '' : ` ${number}`})`,
   fromBackup: (name: string) => `${name} (from a backup)`,
+  backupLabel: 'From a backup',
+  notPresented: '“Present your copy” opens your other copy. To use this one there, delete the other.',
   list: 'Lectures on this device',
   size: (count: number, planned: number) =>
     `${count} ${count === 1 ? 'slide' : 'slides'}${planned === 0 ? '' : `, ${minutes(planned)} planned`}`,

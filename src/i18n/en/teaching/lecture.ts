@@ -2,6 +2,7 @@ import { whatIfTexts } from './what-if';
 
 export const lectureTexts = {
   title: (name: string): string => `${name} · Lecture · Raftarium`,
+  fromBackup: (name: string): string => `${name} (from a backup)`,
   presenterTitle: (name: string): string => `${name} · Presenter · Raftarium`,
   own: 'Your lecture',
   /** The title of a slide that can't be shown. */

@@ -21,6 +21,8 @@ export const editorTexts: typeof english = {
   untitled: '未命名场景',
   own: '我的场景',
   titleField: '标题',
+  fromBackup: (title) => `${title}（来自备份）`,
+  backupLabel: '来自备份',
   original: {
     isKept: (title) => `你替换了全部文本，所以这是一个新场景，原来的“${title}”没有改动。`,
     replace: '替换原场景',

@@ -131,7 +131,16 @@ export const progressTexts: typeof en = {
     save: '保存备份',
     open: '打开备份',
     opened: '备份里的内容现在都在这里了。同一堂课或同一个场景如果内容不同，两个版本都会保留。',
-    partly: '备份里有些课或分支已损坏，或者需要新版才能打开。其余内容已经添加进来。',
+    partly: (kinds) =>
+      `备份里有些内容（${kinds.join('、')}）已损坏，或者需要新版才能打开，请保留这个文件。其余内容已经添加进来。`,
+    kinds: {
+      scenarios: '场景',
+      lectures: '课',
+      branches: '分支',
+      code: '代码草稿',
+      progress: '学习进度',
+      breakpoints: '断点',
+    },
     tooManyBreakpoints: '断点列表已满，备份里有些断点没能加进来。其余内容已经添加。',
     notBackup: '这个文件不是 Raftarium 的备份。如果它是一堂课，请在教学页面选择“打开文件”。',
     newer: '这个文件是新版 Raftarium 存的，请刷新页面后再试。',

@@ -21,6 +21,8 @@ export const lectureEditorTexts: typeof english = {
   unnamed: (number: number) => `第 ${number} 堂课`,
   copyOf: (name, number = 1) => `${name}（副本${number === 1 ? '' : ` ${number}`}）`,
   fromBackup: (name) => `${name}（来自备份）`,
+  backupLabel: '来自备份',
+  notPresented: '“演示我的副本”打开的是你的另一份副本。想改用这一份，请删除另一份。',
   list: '这台设备上的课',
   size: (count: number, planned: number) => `${count} 页${planned === 0 ? '' : `，计划 ${minutes(planned)}`}`,
   changed: (when) => `修改于 ${when}`,

@@ -3,6 +3,7 @@ import { whatIfTexts } from './what-if';
 
 export const lectureTexts: typeof en = {
   title: (name) => `${name} · 讲课 · Raftarium`,
+  fromBackup: (name) => `${name}（来自备份）`,
   presenterTitle: (name) => `${name} · 讲者 · Raftarium`,
   own: '你的讲稿',
   missing: {

@@ -4,7 +4,7 @@ import { PROGRESS_TEXTS, useTexts } from '../../../i18n';
 import { protectSavedWork } from '../../../store/lasting-storage';
 import { Button, FileButton } from '../../../ui';
 import { downloadBlob } from '../../../ui/download';
-import type { OpeningResult } from './backup';
+import type { OpeningNote } from './backup';
 
 const loadBackup = () => import('./backup');
 
@@ -15,8 +15,9 @@ export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) 
   const texts = useTexts(PROGRESS_TEXTS).file;
 
   const { missing, notText } = useTexts().app;
-  const [result, setResult] = useState<OpeningResult | 'missing' | 'notText' | null>(null);
-  const fail = () => setResult('missing');
+  const [notes, setNotes] = useState<readonly (OpeningNote | 'missing' | 'notText')[]>([]);
+  const messages = { ...texts, missing: missing.text, notText };
+  const fail = () => setNotes(['missing']);
   const save = () =>
     loadBackup().then(({ backupText }) => {
       downloadBlob(new Blob([backupText()], { type: 'application/json' }), 'raftarium-backup.json');
@@ -24,8 +25,8 @@ export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) 
     }, fail);
   const open = async (file: File) => {
     const text = file.size > MAX_FILE_SIZE ? '' : await decodeFile(file).catch(() => '');
-    if (text === null) return setResult('notText');
-    await loadBackup().then(({ openBackup }) => setResult(openBackup(text)), fail);
+    if (text === null) return setNotes(['notText']);
+    await loadBackup().then(({ openBackup }) => setNotes(openBackup(text)), fail);
     onOpened?.();
   };
   return (
@@ -35,7 +36,11 @@ export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) 
         {texts.open}
       </FileButton>
       <span aria-live="polite">
-        {result === 'missing' ? missing.text : result === 'notText' ? notText : result && texts[result]}
+        {notes
+          .map((note) =>
+            typeof note === 'string' ? messages[note] : texts.partly(note.unreadable.map((kind) => texts.kinds[kind])),
+          )
+          .join(' ')}
       </span>
     </>
   );

@@ -150,7 +150,7 @@ function exchangeBackups(below: (count: number) => number): void {
   const open = (which: number, place: number) => {
     const theirs = backups[place];
     const own = inBrowser(which, snapshot);
-    expect(inBrowser(which, () => openBackup(theirs.text))).toBe('opened');
+    expect(inBrowser(which, () => openBackup(theirs.text))).toEqual(['opened']);
     inBrowser(which, () => {
       expect(versions()).toEqual([...new Set([...own.versions, ...theirs.versions])].sort());
       for (const [number, sheet] of testSheets().entries()) {

@@ -8,7 +8,14 @@ import {
   saveDraft,
   saveReplaced,
 } from '../../../activities/code-editor/saved-code';
-import { latestText, savedTexts, saveText } from '../../../activities/editor/saved-texts';
+import {
+  hasBackupLabel,
+  latestText,
+  removeText,
+  savedTexts,
+  saveText,
+  withTitles,
+} from '../../../activities/editor/saved-texts';
 import { changeChallengeProgress } from '../../../activities/progress/challenge-record';
 import { nextStepOf } from '../../../activities/progress/next-step';
 import { getPractice, saveAttempt, saveExplanation, saveTourStep } from '../../../activities/progress/practice-record';
@@ -21,7 +28,7 @@ import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-co
 import { progressWithAnswer } from '../../../content/challenges';
 import { COURSE } from '../../../content/course';
 import { MAX_BREAKPOINTS } from '../../../engine/trace/breakpoints';
-import { listedNames } from '../../../presenting/lecture-copies';
+import { latestCopyOf, listedNames, nameOfLecture } from '../../../presenting/lecture-copies';
 import { getSavedLectureStore } from '../../../presenting/saved-lectures';
 import { dismissSaveWarning, failedSaves, needsSaveWarning } from '../../../store/failed-saves';
 import { putSavedBranch, removeSavedBranch, savedBranches } from '../../../store/saved-branches';
@@ -49,7 +56,7 @@ function backupOf(draft: typeof SOLVED): string {
 }
 
 test('a backup restores a solved exercise, whose code waits for consent to run', () => {
-  expect(openBackup(backupOf(SOLVED))).toBe('opened');
+  expect(openBackup(backupOf(SOLVED))).toEqual(['opened']);
   expect(loadCodeDrafts()).toEqual({ grantVote: SOLVED });
   expect(isUnapproved(SOLVED.source)).toBe(true);
 });
@@ -75,7 +82,7 @@ test.each(['raftarium.unapproved-code', 'raftarium.replaced-code', 'raftarium.wr
       if (key === fullKey) throw new Error('full');
       stored.set(key, text);
     });
-    expect(openBackup(file)).toBe('notSaved');
+    expect(openBackup(file)).toEqual(['notSaved']);
     expect(JSON.parse(backupText())).toMatchObject({
       code: { grantVote: SOLVED },
       replaced: { grantVote: [{ source: BEGUN.source }] },
@@ -90,29 +97,145 @@ test('a backup restores the reader’s protocol, or sets it aside if the device 
   saveDraft(PROTOCOL_STORAGE, 'in the file');
   const file = backupText();
   changeDevice();
-  expect(openBackup(file)).toBe('opened');
+  expect(openBackup(file)).toEqual(['opened']);
   expect([loadDraft(PROTOCOL_STORAGE), isUnapproved('in the file')]).toEqual(['in the file', true]);
   saveDraft(PROTOCOL_STORAGE, 'on the device');
-  expect(openBackup(file)).toBe('opened');
+  expect(openBackup(file)).toEqual(['opened']);
   expect([loadDraft(PROTOCOL_STORAGE), loadReplaced('own')]).toMatchObject([
     'on the device',
     [{ source: 'in the file' }],
   ]);
 });
 
-test('a backup adds the reader’s examples once, and the device’s own still opens first', () => {
+const titles = () => withTitles(savedTexts(), en.editor).map(({ title }) => title);
+const labeled = en.editor.fromBackup;
+
+/** Opens a backup twice, and checks that the second time changes nothing. */
+function openTwice(file: string) {
+  const notes = openBackup(file);
+  const before = new Map(stored);
+  expect(openBackup(file)).toEqual(notes);
+  expect(stored).toEqual(before);
+  return notes;
+}
+
+test('scenarios keep their identities and dates, even if they have the same text', () => {
+  stored.set('raftarium.example', 'servers 3');
+  const first = saveText('servers 5', null);
+  goToDay(2);
+  saveText('servers 3', first);
   saveText('servers 3', null);
-  saveText('servers 5', null);
+  const [file, before] = [backupText(), savedTexts()];
+  expect(JSON.parse(file).examples).toEqual(['servers 3', 'servers 3', 'servers 3']);
+  changeDevice();
+  goToDay(3);
+  expect(openTwice(file)).toEqual(['opened']);
+  expect(savedTexts()).toEqual(before);
+});
+
+test('a different scenario with the same text is added, and the device’s own still opens first', () => {
+  goToDay(3);
+  saveText('# A', null);
   const file = backupText();
   changeDevice();
-  saveText('servers 5', null);
-  for (const _ of [1, 2]) expect(openBackup(file)).toBe('opened');
-  expect([
-    savedTexts()
-      .map(({ text }) => text)
-      .sort(),
-    latestText()?.text,
-  ]).toEqual([['servers 3', 'servers 5'], 'servers 5']);
+  goToDay(2);
+  const own = saveText('# A', null);
+  openTwice(file);
+  expect([titles(), latestText()]).toEqual([['A', labeled('A')], own]);
+});
+
+test('a backup without identities adds the texts that are missing', () => {
+  const file = JSON.stringify({
+    ...JSON.parse(backupText()),
+    examples: ['# A', '# B', '# B', '# A\nservers 3'],
+    exampleFacts: undefined,
+  });
+  saveText('# A', null);
+  expect(openTwice(file)).toEqual(['opened']);
+  expect(titles()).toEqual(['A', 'B', 'B (2)', labeled('A')]);
+});
+
+/** Both sides change one scenario, and this one opens the other's backup. */
+function bothVersions() {
+  const shared = saveText('# A', null);
+  const there = saveText('# There', shared);
+  const file = backupText();
+  goToDay(2);
+  const here = saveText('# Here', there);
+  openTwice(file);
+  reload();
+  return { file, here, there, copy: savedTexts()[1] };
+}
+
+test('if both sides changed a scenario, the imported one is labeled until it’s renamed', () => {
+  const { here, there, copy } = bothVersions();
+  expect(savedTexts()).toMatchObject([here, { text: there.text, changed: there.changed }]);
+  expect(savedTexts().map(hasBackupLabel)).toEqual([false, true]);
+  const edited = saveText('# There\nservers 3', copy);
+  expect(titles()).toEqual(['Here', labeled('There')]);
+  saveText('# Mine\nservers 3', edited);
+  expect(titles()).toEqual(['Here', 'Mine']);
+});
+
+test('a version that comes back to the browser that wrote it isn’t added again', () => {
+  const { file } = bothVersions();
+  const back = backupText();
+  changeDevice();
+  openBackup(file);
+  openTwice(back);
+  expect(titles()).toEqual(['There', labeled('Here')]);
+});
+
+test('an imported scenario becomes the device’s own once the other version is deleted', () => {
+  const { here } = bothVersions();
+  const file = backupText();
+  removeText(here);
+  expect(titles()).toEqual(['There']);
+  openTwice(file);
+  expect(titles()).toEqual([labeled('Here'), 'There']);
+});
+
+test('a scenario whose identity couldn’t be stored is reported, and the next backup has it', () => {
+  const saved = saveText('# A', null);
+  const file = backupText();
+  saveText('# B', saved);
+  vi.spyOn(window.localStorage, 'setItem').mockImplementation((key, text) => {
+    if (key.startsWith('raftarium.example-facts')) throw new Error('full');
+    stored.set(key, text);
+  });
+  expect(openTwice(file)).toEqual(['notSaved']);
+  expect(JSON.parse(backupText()).exampleFacts).toMatchObject([{}, { isFromBackup: true }]);
+  failedSaves.setState(failedSaves.getInitialState());
+});
+
+test.each([
+  ['scenarios', { examples: ['servers 3', 7] }],
+  ['scenarios', { exampleFacts: [{ id: '../1' }] }],
+  ['scenarios', { exampleFacts: [] }],
+  ['scenarios', { exampleFacts: 'none' }],
+  ['lectures', { lectures: [{}] }],
+  ['branches', { branches: [{}] }],
+  ['code', { code: { grantVote: {} } }],
+  ['code', { protocol: 7 }],
+  ['code', { replaced: { own: [{}] } }],
+  ['code', { replaced: { unknown: [{ source: '', at: 1 }] } }],
+  ['progress', { answers: { 'long-log.1': {} } }],
+  ['progress', { tasks: { task: 7 } }],
+  ['progress', { reading: { last: 'tour', places: { tour: {} } } }],
+  ['progress', { puzzles: 7 }],
+  ['progress', { games: { 'two-votes': 7 } }],
+  ['progress', { practice: { explanations: { 'tour/server': { text: 'Mine' } } } }],
+  ['breakpoints', { breakpoints: [{}] }],
+])('unreadable %s are reported, and the rest is added: %j', (kind, damage) => {
+  expect(openTwice(JSON.stringify({ ...JSON.parse(released(3)), ...damage }))).toEqual([{ unreadable: [kind] }]);
+  expect(savedTexts()).toMatchObject([{ text: 'servers 3' }]);
+});
+
+test('a date that no calendar has is ignored', () => {
+  const file = JSON.parse(released(3));
+  const lectures = [{ ...file.lectures[0], changed: 1e99 }];
+  openBackup(JSON.stringify({ ...file, lectures, exampleFacts: [{ id: '5', changed: 1e99 }] }));
+  expect([savedTexts()[0].changed, getSavedLectureStore().getState()[0].changed]).toEqual([5, undefined]);
 });
 
 test.each([
@@ -148,10 +271,10 @@ test('a written answer is kept even if a later one happens to contain its words'
   expect(getPractice().explanations['tour/server'].text).toBe('Nobody wins.\n\nNo');
 });
 
-const released = (version: number) => readFileSync(`src/testing/released/backup-${version}.txt`, 'utf8');
+const released = (version: number | string) => readFileSync(`src/testing/released/backup-${version}.txt`, 'utf8');
 
-test.each([1, 2, 3])('a backup of version %i opens whole', (version) => {
-  expect(openBackup(released(version))).toBe('opened');
+test.each([1, 2, 3, '3-identities'])('a backup of version %s opens whole', (version) => {
+  expect(openBackup(released(version))).toEqual(['opened']);
   const { lectures = [], ...rest } = JSON.parse(released(version));
   expect(JSON.parse(backupText())).toMatchObject({ ...rest, version: 3 });
   expect(getSavedLectureStore().getState()).toMatchObject(
@@ -192,7 +315,7 @@ test('breakpoints that the list has no room for are reported', () => {
   changeDevice();
   const own = Array.from({ length: MAX_BREAKPOINTS }, (_, term) => ({ type: 'termAbove', term }) as const);
   addBreakpoints(own);
-  expect([openBackup(file), savedBreakpoints()]).toEqual(['tooManyBreakpoints', own]);
+  expect([openBackup(file), savedBreakpoints()]).toEqual([['tooManyBreakpoints'], own]);
 });
 
 test.each([
@@ -253,6 +376,50 @@ test('a lecture from a backup is labeled, and the current one keeps its name', (
   ]);
 });
 
+test.each([
+  ['another version of it', true, 'Week 3'],
+  ['a renamed version of it', true, 'Renamed'],
+  ['a copy that was made separately', false, 'Renamed'],
+])('Present your copy keeps opening the device’s own if a backup adds %s', (_, isSameLecture, name) => {
+  const open = getSavedLectureStore;
+  const slide = (title: string) => [{ type: 'text', title }] as const;
+  const first = open().add({ name: 'Week 3', steps: [] }, '45-minutes');
+  const [before, state] = [new Map(stored), () => open().refresh()];
+  goToDay(3);
+  open().change(first, (lecture) => ({ ...lecture, name }));
+  open().append(first, slide('There'));
+  const file = backupText();
+  changeDevice();
+  goToDay(2);
+  if (isSameLecture) for (const [key, text] of before) stored.set(key, text);
+  const own = isSameLecture ? first : open().add({ name: 'Week 3', steps: [] }, '45-minutes');
+  openTwice(file);
+  const restored = state()[1].id;
+  const presented = () => latestCopyOf('45-minutes', state())?.id;
+  expect([presented(), nameOfLecture(restored, state(), en.lectureEditor)]).toEqual([own, labeled(name)]);
+  goToDay(4);
+  open().append(restored, slide('Edited'));
+  open().change(restored, (lecture) => ({ ...lecture, name: 'Mine' }));
+  reload();
+  expect([presented(), nameOfLecture(restored, state(), en.lectureEditor)]).toEqual([own, labeled('Mine')]);
+  const both = backupText();
+  open().remove(own);
+  expect([presented(), nameOfLecture(restored, state(), en.lectureEditor)]).toEqual([restored, 'Mine']);
+  openTwice(both);
+  expect([presented(), listedNames(state(), en.lectureEditor)]).toEqual([restored, ['Mine', labeled('Week 3')]]);
+});
+
+test('another version of a lecture is labeled even if its name differs, until it’s renamed', () => {
+  const shelf = getSavedLectureStore();
+  const id = shelf.add({ name: 'There', steps: [] });
+  const file = backupText();
+  shelf.change(id, () => ({ name: 'Here', steps: [] }));
+  openTwice(file);
+  expect(listedNames(shelf.refresh(), en.lectureEditor)).toEqual(['Here', labeled('There')]);
+  shelf.change(shelf.refresh()[1].id, () => ({ name: 'Mine', steps: [] }));
+  expect(listedNames(shelf.refresh(), en.lectureEditor)).toEqual(['Here', 'Mine']);
+});
+
 test('work that fits is still saved after an import that doesn’t, and the next backup has both', () => {
   const large = 'x'.repeat(1500);
   const branch = { name: '1', title: null, scenario: null, group: 0, leftAt: 0, queue: [] };
@@ -272,7 +439,7 @@ test('work that fits is still saved after an import that doesn’t, and the next
     if (text.length > 1000) throw new Error('full');
     stored.set(key, text);
   });
-  expect(openBackup(file)).toBe('notSaved');
+  expect(openBackup(file)).toEqual(['notSaved']);
   dismissSaveWarning();
   shelf.change(id, (lecture) => ({ ...lecture, name: 'Edited' }));
   expect(putSavedBranch({ ...branch, id: 3, link: 'small' })).toBe(true);
@@ -300,8 +467,8 @@ test('work that fits is still saved after an import that doesn’t, and the next
 
 test('a newer or incomplete backup is refused before anything is added', () => {
   const file = JSON.parse(backupOf(SOLVED));
-  expect(openBackup(JSON.stringify({ ...file, version: 4 }))).toBe('newer');
-  expect(openBackup(JSON.stringify({ ...file, lectures: undefined }))).toBe('notBackup');
+  expect(openBackup(JSON.stringify({ ...file, version: 4 }))).toEqual(['newer']);
+  expect(openBackup(JSON.stringify({ ...file, lectures: undefined }))).toEqual(['notBackup']);
   expect(stored.size).toBe(0);
 });
 
@@ -312,7 +479,7 @@ test('a lecture that can’t be read stays in the backup, and opening it says so
   expect(JSON.parse(file).lectures).toContainEqual({ id: 'damaged' });
   changeDevice();
   goToDay(2);
-  expect(openBackup(file)).toBe('partly');
+  expect(openBackup(file)).toEqual([{ unreadable: ['lectures'] }]);
   expect(getSavedLectureStore().getState()).toEqual(lectures);
 });
 

@@ -1,8 +1,14 @@
 /** One file with everything that a person made in this browser. Opening it only adds. */
 
 import { codeDraftsOf, loadCodeDrafts, mergeCodeDrafts, storageOf } from '../../../activities/code-editor/code-drafts';
-import { addReplaced, loadDraft, loadReplaced, mergeCode } from '../../../activities/code-editor/saved-code';
-import { addTexts, savedTexts } from '../../../activities/editor/saved-texts';
+import {
+  addReplaced,
+  loadDraft,
+  loadReplaced,
+  mergeCode,
+  replacedDraftsOf,
+} from '../../../activities/code-editor/saved-code';
+import { addMissingTexts, backedUpText, backupFactsOf, savedTexts } from '../../../activities/editor/saved-texts';
 import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
 import { mergedChallenges, mergedPractice, mergedReading } from '../../../activities/progress/merge-progress';
 import {
@@ -52,46 +58,102 @@ export const backupText = (): string =>
     protocol: loadDraft(PROTOCOL_STORAGE),
     replaced: Object.fromEntries(EDITORS.map(({ id }) => [id, loadReplaced(id)])),
     examples: savedTexts().map(({ text }) => text),
+    exampleFacts: savedTexts().map(backupFactsOf),
     lectures: getSavedLectureStore().records(),
     branches: savedBranches.get().branches,
     breakpoints: savedBreakpoints(),
   });
 
-export type OpeningResult = 'opened' | 'notBackup' | 'newer' | 'notSaved' | 'partly' | 'tooManyBreakpoints';
+export type RecordKind = 'scenarios' | 'lectures' | 'branches' | 'code' | 'progress' | 'breakpoints';
 
-export function openBackup(text: string): OpeningResult {
+/** One thing to tell the reader about opening a backup. */
+export type OpeningNote =
+  'opened' | 'notBackup' | 'newer' | 'notSaved' | 'tooManyBreakpoints' | { readonly unreadable: readonly RecordKind[] };
+
+type BackupFile = Readonly<Record<string, unknown>>;
+
+/** Returns everything that didn't go as expected, or else just `opened`. */
+export function openBackup(text: string): readonly OpeningNote[] {
   const saved = parseJson(text);
-  if (!isRecord(saved) || typeof saved.version !== 'number' || !isRecord(saved.answers)) return 'notBackup';
+  if (!isRecord(saved) || typeof saved.version !== 'number' || !isRecord(saved.answers)) return ['notBackup'];
   const file = upgradeBackup(saved);
   const { practice, replaced, examples, branches } = file;
-  if (saved.version > VERSION || (isRecord(practice) && Number(practice.version) > PRACTICE_VERSION)) return 'newer';
+  if (saved.version > VERSION || (isRecord(practice) && Number(practice.version) > PRACTICE_VERSION)) return ['newer'];
   const shelf = readShelf(file.lectures);
   if (!shelf || !isRecord(practice) || !isRecord(replaced) || !Array.isArray(examples) || !Array.isArray(branches))
-    return 'notBackup';
-  if (file.breakpoints !== null && !Array.isArray(file.breakpoints)) return 'notBackup';
-  changePractice((own) => mergedPractice(own, practiceOf(practice)));
-  addProgress(file);
-  const breakpoints = file.breakpoints && addBreakpoints(parseBreakpoints(file.breakpoints));
+    return ['notBackup'];
+  if (file.breakpoints !== null && !Array.isArray(file.breakpoints)) return ['notBackup'];
+  const scenarios = scenariosOf(examples, file.exampleFacts);
+  const code = codeDraftsOf(file.code);
+  const progress = progressOf(file, practice);
+  const rules = file.breakpoints && parseBreakpoints(file.breakpoints);
+  addProgress(progress);
+  const breakpoints = rules && addBreakpoints(rules);
   const wereSaved = [
     isProgressSaved(),
     breakpoints?.isSaved,
-    mergeCodeDrafts(codeDraftsOf(file.code)),
+    mergeCodeDrafts(code),
     typeof file.protocol !== 'string' || mergeCode(PROTOCOL_STORAGE, file.protocol),
     ...EDITORS.map((editor) => addReplaced(editor, replaced[editor.id])),
-    addTexts(examples.filter((text) => typeof text === 'string')),
+    addMissingTexts(scenarios.texts),
     getSavedLectureStore().addMissing(shelf.lectures),
     addSavedBranches(branches.filter(isSavedBranch)),
   ];
-  if (wereSaved.includes(false)) return 'notSaved';
-  if (shelf.others.length > 0 || !branches.every(isSavedBranch)) return 'partly';
-  return breakpoints?.isWhole === false ? 'tooManyBreakpoints' : 'opened';
+  const wereRead: Record<RecordKind, boolean> = {
+    scenarios: scenarios.isWhole,
+    lectures: shelf.others.length === 0,
+    branches: branches.every(isSavedBranch),
+    code:
+      hasAll(code, file.code) &&
+      typeof (file.protocol ?? '') === 'string' &&
+      Object.entries(replaced).every(([id, drafts]) =>
+        hasAll(EDITORS.some((editor) => editor.id === id) ? replacedDraftsOf(drafts) : [], drafts),
+      ),
+    progress: progress.isWhole,
+    breakpoints: hasAll(rules ?? [], file.breakpoints),
+  };
+  const unreadable = (Object.keys(wereRead) as RecordKind[]).filter((kind) => !wereRead[kind]);
+  const notes: OpeningNote[] = [];
+  if (wereSaved.includes(false)) notes.push('notSaved');
+  if (unreadable.length > 0) notes.push({ unreadable });
+  if (breakpoints?.isWhole === false) notes.push('tooManyBreakpoints');
+  return notes.length > 0 ? notes : ['opened'];
 }
 
-function addProgress(file: Readonly<Record<string, unknown>>): void {
-  changeReadingProgress((own) => mergedReading(own, readingProgressOf(file.reading)));
-  for (const [id, moves] of Object.entries(solvedPuzzlesOf(file.puzzles))) saveSolvedPuzzle(id, moves);
-  for (const [id, moves] of Object.entries(wonGamesOf(file.games))) if (!wonGames()[id]) saveWonGame(id, moves);
-  changeChallengeProgress((own) => mergedChallenges(own, challengeProgressOf(file)));
+/** Whether every record in a field of the file was read. A field that's missing has none to lose. */
+const hasAll = (read: object, field: unknown): boolean =>
+  typeof (field ?? {}) === 'object' && Object.keys(read).length === Object.keys(field ?? {}).length;
+
+/** @param facts one record for each text, in the same order. Older backups don't have them. */
+function scenariosOf(examples: readonly unknown[], facts: unknown) {
+  const records: readonly unknown[] = Array.isArray(facts) && facts.length === examples.length ? facts : [];
+  const texts = examples.flatMap((text, i) => (typeof text === 'string' ? backedUpText(text, records[i]) : []));
+  const hasIdentities = texts.every(({ key }) => key !== undefined);
+  return { texts, isWhole: hasAll(texts, examples) && (facts === undefined || hasIdentities) };
+}
+
+function progressOf(file: BackupFile, savedPractice: BackupFile) {
+  const [practice, challenges] = [practiceOf(savedPractice), challengeProgressOf(file)];
+  const [reading, puzzles, games] = [
+    readingProgressOf(file.reading),
+    solvedPuzzlesOf(file.puzzles),
+    wonGamesOf(file.games),
+  ];
+  const isWhole =
+    (['read', 'attempts', 'explanations'] as const).every((field) => hasAll(practice[field], savedPractice[field])) &&
+    (['answers', 'tasks'] as const).every((field) => hasAll(challenges[field], file[field])) &&
+    hasAll(reading.places, isRecord(file.reading) ? file.reading.places : file.reading) &&
+    hasAll(puzzles, file.puzzles) &&
+    hasAll(games, file.games);
+  return { practice, challenges, reading, puzzles, games, isWhole };
+}
+
+function addProgress({ practice, challenges, reading, puzzles, games }: ReturnType<typeof progressOf>): void {
+  changePractice((own) => mergedPractice(own, practice));
+  changeReadingProgress((own) => mergedReading(own, reading));
+  for (const [id, moves] of Object.entries(puzzles)) saveSolvedPuzzle(id, moves);
+  for (const [id, moves] of Object.entries(games)) if (!wonGames()[id]) saveWonGame(id, moves);
+  changeChallengeProgress((own) => mergedChallenges(own, challenges));
   // A test that this tab has begun would mix its own results into the merged ones. The saved answers resume it.
   forgetPlaythroughs(QUIZ_PREFIX);
 }
