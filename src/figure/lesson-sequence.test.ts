@@ -149,3 +149,12 @@ test('an impossible start is mentioned once, and not before a question, until sa
   expect(notesIn('> One.\ncrash S1\n> Two.\nS3 times out')).toEqual([quiet, loud]);
   expect(notesIn('? Can this happen?\n- [ ] Yes\n- [x] No')).toBeNull();
 });
+
+test('messages that a line says were not sent are left out, and lost ones are drawn', () => {
+  const losses = (lines: string) =>
+    described(`servers 3 / elect S1 / ${lines}`, { from: 1 }).filter((one) => /lost/.test(one));
+  expect(losses('> Go. / write x=1 at S1, only to S2')).toHaveLength(1);
+  expect(losses('> Go. / write x=1 at S1, sent only to S2')).toEqual([]);
+  expect(losses('> Go. / write x=1 at S1, not sent')).toEqual([]);
+  expect(losses('isolate S3 / > Go. / S1 sends heartbeats, sent only to S2')).toEqual([]);
+});

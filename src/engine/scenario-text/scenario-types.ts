@@ -114,6 +114,8 @@ export type Until =
 export interface Reach {
   /** The servers that receive the messages, or null for all of them. */
   readonly only: readonly ServerRef[] | null;
+  /** If set, the story is that nothing was sent to the other servers, so their messages aren't drawn. */
+  readonly sentTo?: readonly ServerRef[];
   readonly until: Until | null;
   /** Which messages to drop: `replies` between servers, or the `answer` to the client. */
   readonly lost: readonly ('replies' | 'answer')[];
@@ -389,7 +391,10 @@ export interface CompiledScenario
    * Whether the scenario gives exact times or has a `wait until` line, so that the clock and the timers' values matter.
    */
   readonly isTimed: boolean;
-  /** The keys of the messages that `elect` and `copy` drop to stop at their goal, without the author asking for it. */
+  /**
+   * The keys of the messages that the run drops but the story leaves out: those that a line says were not sent, and
+   * those that `elect` and `copy` drop to stop at their goal.
+   */
   readonly unaskedLosses: readonly number[];
   /** The view at the start. */
   readonly view: ScenarioView;

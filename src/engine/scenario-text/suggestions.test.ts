@@ -73,6 +73,8 @@ const CASES: readonly (readonly [meant: string, typed: readonly string[], before
   ['S2 times out', ['election S2', 'vote for S2', 'S2 requests votes']],
   ['elect S2', ['leader S2', 'leader: S2']],
   ['S1 sends heartbeats', ['S1 heartbeat']],
+  ['write x=1 at S1, sent only to S2', ['write x=1 at S1, sent to S2', 'write x=1 at S1, only sent to S2']],
+  ['write x=1 at S1, not sent', ['write x=1 at S1, unsent', 'write x=1 at S1, not sent yet', '向 S1 写入 x=1，不发送']],
   ['S1 sends heartbeats, only to S2', ['heartbeat S1 -> S2']],
   ['copy S1 to S2', ['copy S1 S2']],
   ['transfer leadership to S2', ['transfer S1 S2', 'S1 transfers leadership to S2']],

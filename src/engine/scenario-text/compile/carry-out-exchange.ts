@@ -56,8 +56,9 @@ export class ExchangeRunner {
     const place = 'site' in line && { site: line.site };
     while (recorder.cluster.hosts.length < Math.max(...added)) recorder.act({ type: 'addServer', ...place });
     const before = line.type === 'goOn' ? this.loses : undefined;
+    const unsent = line.sentTo && this.lossesOf(senders, { ...line, only: line.sentTo, lost: [] });
     const own = this.lossesOf(senders, line);
-    this.loses = before && own ? (packet) => before(packet) || own(packet) : (before ?? own);
+    this.loses = own ? (packet) => (unsent?.(packet) ? 'unsent' : before?.(packet) || own(packet)) : before;
     const subject = line.type === 'goOn' ? null : senders[0];
     const last = recorder.isLegacy ? line : this.prepare(line, senders);
     const watch = { loses: this.loses, ...(line.until && { ends: this.ends.endOf(subject, line.until) }) };

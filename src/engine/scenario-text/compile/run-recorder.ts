@@ -36,7 +36,8 @@ const OPEN_END = RUN_LIMITS.time;
  */
 export const TIE = 400;
 
-type Loss = (packet: Packet) => boolean;
+/** Whether to drop a message. `unsent` drops it too, but leaves it out of the story. */
+type Loss = (packet: Packet) => boolean | 'unsent';
 
 /** Tests that decide which of a line's messages are dropped and when the line ends. */
 export interface Watch {
@@ -49,7 +50,7 @@ export interface Watch {
    * Whether to drop a message only so that the line can stop where it should, although the author didn't ask for a
    * loss.
    */
-  readonly losesUnasked?: Loss;
+  readonly losesUnasked?: (packet: Packet) => boolean;
   /** Whether the line ends with this transition. */
   readonly ends?: (transition: Transition) => boolean;
 }
@@ -68,7 +69,7 @@ export class RunRecorder {
   /** The requests whose answers must be dropped, whenever they're sent. */
   unanswered: { readonly client: number; readonly serial: number }[] = [];
   now: Microseconds;
-  /** The keys of the flights that were lost through `Watch.losesUnasked`. */
+  /** The keys of the flights that count as unsent, or that were lost through `Watch.losesUnasked`. */
   readonly unaskedLosses: number[] = [];
   /** Who the lines come from, or undefined if they're the reader's. */
   by: 'script' | undefined = 'script';
@@ -258,7 +259,10 @@ export class RunRecorder {
       for (const event of transition.events) {
         if (event.type !== 'send') continue;
         const { key, packet, sentAt, arrivesAt, dropReason } = event.flight;
-        const isAsked = this.isLostAnswer(packet) || [...losses].some((isLost) => isLost(packet));
+        const fates = [...losses].map((fateOf) => fateOf(packet));
+        const isAsked = this.isLostAnswer(packet) || fates.some(Boolean);
+        // An unsent message stays out of the story even if a partition drops it first.
+        if (fates.includes('unsent')) this.unaskedLosses.push(key);
         if (lasts && !isAsked && dropReason === null) this.lossesEnd = Math.max(this.lossesEnd, arrivesAt + TIE);
         if (dropReason !== null || !(isAsked || losesUnasked?.(packet))) continue;
         if (!isAsked) this.unaskedLosses.push(key);

@@ -35,7 +35,9 @@ export const isInstruction = (text: string): boolean =>
   isTimingLine(text) ||
   isDecisionLine(text);
 
-const CLAUSE_START = /(?:, ?| )(?=only to |until |from client \d|(?:replies|reply|answers?) (?:are |is )?lost)/i;
+/** “sent only to” and “not sent” need their comma, because “until sent only to S2” is two other clauses. */
+const CLAUSE_START =
+  /(?:, ?|(?<!, ?sent) )(?=only to |until |from client \d|(?:replies|reply|answers?) (?:are |is )?lost)|, ?(?=sent only to |not sent\b)/i;
 
 const plain = (line: string, names: ServerNames): string =>
   splitOutsideQuotes(inEnglish(line, names), /\t+/)
@@ -214,7 +216,7 @@ function exchangeOf(text: string, names: readonly string[]): Exchange | null {
   const heartbeats = /^(.+) sends? (?:a )?heartbeats?$/i.exec(head);
   if (heartbeats) return { type: 'heartbeats', server: at(heartbeats[1]), ...reach() };
   const vote = /^(.+) asks (.+) for (?:its|a|the) vote$/i.exec(head);
-  if (vote) return { type: 'askVote', server: at(vote[1]), ...reach(), only: [at(vote[2])] };
+  if (vote) return { type: 'askVote', server: at(vote[1]), ...reach(), only: [at(vote[2])], sentTo: [at(vote[2])] };
   const transfer = /^transfer leadership to (.+)$/i.exec(head);
   if (transfer) return { type: 'transfer', server: at(transfer[1]), ...reach() };
   if (/^go on$/i.test(head)) return { type: 'goOn', ...reach() };
@@ -246,18 +248,22 @@ const readsOf = (key: string): Operation[] | null =>
 
 function reachOf(clauses: readonly string[], names: readonly string[]): Reach {
   let only: Reach['only'] = null;
+  let sentTo: Reach['sentTo'];
   let until: Until | null = null;
   const lost: Reach['lost'][number][] = [];
   let client: number | undefined;
   for (const clause of clauses) {
     const sender = /^from client ([1-9]\d*)$/i.exec(clause)?.[1];
-    const list = /^only to (.*)$/i.exec(clause)?.[1];
-    if (list !== undefined) only = /^(?:nobody|no one)$/i.test(list) ? [] : serverRefs(names, list);
+    const [, isSent, list] = /^(sent )?only to (.*)$/i.exec(clause) ?? [];
+    const listed = () => (/^(?:nobody|no one)$/i.test(list) ? [] : serverRefs(names, list));
+    if (isSent) sentTo = listed();
+    else if (list !== undefined) only = listed();
+    else if (/^not sent$/i.test(clause)) sentTo = [];
     else if (/^\w+ (?:are |is )?lost$/i.test(clause)) lost.push(/^r/i.test(clause) ? 'replies' : 'answer');
     else if (sender !== undefined) client = withinLimit('clients', Number(sender));
     else until = untilOf(clause, names);
   }
-  return { only, until, lost, ...(client && { client }) };
+  return { only: only ?? sentTo ?? null, ...(sentTo && { sentTo }), until, lost, ...(client && { client }) };
 }
 
 function untilOf(clause: string, names: readonly string[]): Until {

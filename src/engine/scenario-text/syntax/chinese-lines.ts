@@ -60,10 +60,12 @@ const CONDITIONS = rewrites({
 });
 
 const CLAUSE_START =
-  /,? ?(?=来自客户端|只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)|, ?(?=only to |until |from client |\w+ lost)/i;
+  /,? ?(?=来自客户端|(?<!, ?先)只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)|, ?(?=先只发给|暂不发送|(?:sent )?only to |not sent|until |from client |\w+ lost)/i;
 
 const CLAUSES = rewrites({
   '只发给 (.+)': 'only to $1',
+  '先只发给 (.+)': 'sent only to $1',
+  暂不发送: 'not sent',
   '来自客户端 (\\d+)': 'from client $1',
   谁也收不到: 'only to nobody',
   给客户端的回复丢失: 'answer lost',

@@ -123,6 +123,8 @@ export const CLAUSE_EXAMPLES = {
   line: examples([
     ['only to S1', '只发给 S1'],
     ['only to nobody', '谁也收不到'],
+    ['sent only to S1', '先只发给 S1'],
+    ['not sent', '暂不发送'],
     ['until S1 answers', '直到 S1 回复'],
     ['until S1 hears', '直到 S1 收到'],
     ['until S1 leads', '直到 S1 当选'],

@@ -1,7 +1,10 @@
 /** How the lines that we write for an author are spelled, in English and in Chinese. */
 
-/** The suffixes of a line that sends messages. With `only` left out, they go to every server. */
+/** The suffixes of a line that sends messages. Without `sentTo` or `only`, they go to every server. */
 export interface Suffixes {
+  /** The servers that the messages are sent to. Nothing is drawn for the others. */
+  readonly sentTo?: readonly string[] | undefined;
+  /** The servers that the messages reach. Those that are sent to the others are drawn as lost. */
   readonly only?: readonly string[] | undefined;
   readonly losesReplies?: boolean;
   readonly losesAnswer?: boolean;
@@ -18,9 +21,10 @@ const joined = (separator: string, parts: readonly (string | false | undefined)[
 const ENGLISH = {
   /** The values that a puzzle's writes store. */
   words: ['tea', 'jam', 'cake', 'honey', 'rice', 'plum', 'salt', 'egg', 'fig', 'nut'],
-  with: (line: string, { only, losesReplies, losesAnswer, stopsWhenSent, stopsAt }: Suffixes) =>
+  with: (line: string, { sentTo, only, losesReplies, losesAnswer, stopsWhenSent, stopsAt }: Suffixes) =>
     joined(', ', [
       line,
+      sentTo && (sentTo.length > 0 ? `sent only to ${sentTo.join(' ')}` : 'not sent'),
       only && `only to ${only.join(' ') || 'nobody'}`,
       losesReplies && 'replies lost',
       losesAnswer && 'answer lost',
@@ -77,9 +81,10 @@ const LINK_CHANGES = { cut: '切断', repair: '修复', hold: '扣住', release:
 
 const CHINESE: Spelling = {
   words: ['茶', '果酱', '蛋糕', '蜂蜜', '米饭', '李子', '盐', '鸡蛋', '红枣', '花生'],
-  with: (line, { only, losesReplies, losesAnswer, stopsWhenSent, stopsAt }) =>
+  with: (line, { sentTo, only, losesReplies, losesAnswer, stopsWhenSent, stopsAt }) =>
     joined('，', [
       line,
+      sentTo && (sentTo.length > 0 ? `先只发给 ${sentTo.join(' ')}` : '暂不发送'),
       only && (only.length > 0 ? `只发给 ${only.join(' ')}` : '谁也收不到'),
       losesReplies && '回复丢失',
       losesAnswer && '给客户端的回复丢失',

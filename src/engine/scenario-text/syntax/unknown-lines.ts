@@ -77,6 +77,8 @@ export const REWORDINGS = Object.entries({
   '(?:write|put|set) ([a-z]) (\\d+)( at \\w+)?': 'write $1=$2$3',
   '(?:(?:read|get) (?:(?:from|at) )?([a-z]+\\d):?|ONE reads?) (\\w+)': 'read $3 at $1$2',
   'retry .+ (?:at|to|on) ONE': 'retry at $1',
+  '(.+?)(?<!until),? (?:only sent|sent(?: only)?) to MANY(?: only)?': '$1, sent only to $2',
+  '(.+?),? (?:unsent|(?:not|never) sent(?: yet)?|not yet sent|sent to (?:nobody|no one))': '$1, not sent',
   '(.+), (?:only|to) MANY': '$1, only to $2',
   '(.+ until .+) (?:replies|responds)': '$1 answers',
   'wait (?:for|until) (?:an? |the )?(?:new )?(?:leader|election)': 'wait until somebody leads',
@@ -115,6 +117,7 @@ export const REWORDINGS = Object.entries({
   '等待?,? ?直到 ?(.+(?:当选|超时|回复|收到|提交))': '等到 $1',
   '(?:写入 ?ONE ?|ONE ?写入 ?)WRITE': '向 $1$2 写入 $3',
   '(?:投票 ?MANY ONE|MANY ?投票?给 ?ONE)': '$2$4 超时，只发给 $1$3',
+  '(.+?),? ?(?:暂不|先不|不|未|尚未|还没)发[送出]': '$1，暂不发送',
   '设置 ?WRITE': '写入 $1',
 }).map(
   ([words, line]) =>
