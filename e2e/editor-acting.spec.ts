@@ -1,5 +1,6 @@
 /** The editor's picture: acting out a story, captioning it, and changing a move in its middle. */
 import type { Page } from '@playwright/test';
+import { spellingOf } from '../src/engine/scenario-text/syntax/line-spelling.ts';
 import { editorAddress } from '../src/store/route.ts';
 import { ANY_TEXT, en, matching } from '../src/testing/wording';
 import { drag } from './drag.ts';
@@ -72,4 +73,45 @@ test('a move in the middle is the step that plays', async ({ page }) => {
   await button(page, labels.crash(1)).click();
   await expect(serversInState(page, 'crashed')).toHaveCount(1);
   await expect(page.locator('.cm-markedLine').last()).toHaveText('crash S1');
+});
+
+test('typing redrafts and marks later captions when the cursor leaves the line, in one Undo', async ({ page }) => {
+  await emulateReducedMotion(page);
+  const story =
+    'servers 3\nelect S1\n> Stored.\nwrite x=1 at S1, only to S2\n> Down.\ncrash S1\n> S3 can’t win.\nS3 times out';
+  await openPage(page, editorAddress(story));
+  await page.locator('.cm-line', { hasText: 'only to S2' }).click();
+  await page.keyboard.press('End');
+  await page.keyboard.press('Shift+ArrowLeft');
+  await page.keyboard.type('3');
+  expect(await linesIn(page)).not.toContain(spellingOf('en').mark);
+  await page.keyboard.press('ArrowDown');
+  await expect.poll(async () => (await linesIn(page)).at(-2)).toBe(spellingOf('en').mark);
+  await expect(page.locator('.cm-markedLine').first()).toHaveText('> Down.');
+  await page.keyboard.press('ControlOrMeta+z');
+  await expect.poll(() => linesIn(page)).toEqual(story.split('\n'));
+});
+
+test('a reload keeps the step, the title, and a half-typed caption, and a paste can replace the original', async ({
+  page,
+}) => {
+  const saved = () =>
+    page.evaluate(() => Object.entries(localStorage).flatMap(([key, text]) => (/\.example\./.test(key) ? text : [])));
+  await emulateReducedMotion(page);
+  await openPage(page, editorAddress('servers 3\n> One.\nelect S1\n> Two.\ncrash S2'));
+  await page.locator('.cm-line', { hasText: 'Two.' }).click();
+  await page.getByRole('textbox', { name: en.editor.titleField }).fill('Mine');
+  await button(page, caption.edit).click();
+  await page.keyboard.type('Half a');
+  await page.reload();
+  await expect(page.locator('.story-editor__sentence')).toHaveText('Half a');
+  expect(await saved()).toEqual(['# Mine\nservers 3\n> One.\nelect S1\n> Half a\ncrash S2']);
+
+  await page.locator('.cm-content').fill('servers 5');
+  await expect(page.getByText(en.editor.original.isKept('Mine'))).toBeVisible();
+  expect(await saved()).toHaveLength(2);
+  await button(page, en.editor.original.replace).click();
+  expect(await saved()).toEqual(['servers 5']);
+  await button(page, en.editor.undo).click();
+  await expect.poll(saved).toEqual([expect.stringContaining('Half a')]);
 });

@@ -21,7 +21,7 @@ const { label } = en.commands.makeFigure;
 const MINE = '# Mine\nservers 3\n> See ';
 const editorOf = (page: Page) => page.getByRole('textbox', { name: en.editor.editor });
 const savedTexts = (page: Page) =>
-  page.evaluate(() => Object.entries(localStorage).flatMap(([key, text]) => (/\.example\b/.test(key) ? text : [])));
+  page.evaluate(() => Object.entries(localStorage).flatMap(([key, text]) => (/\.example(\.|$)/.test(key) ? text : [])));
 
 async function paste(page: Page, text: string): Promise<void> {
   await editorOf(page).evaluate((editor, pasted) => {

@@ -47,7 +47,7 @@ test('a copy of a tour’s text follows the preview, and a step can be skipped o
   await button(page, en.pages.story.next).click();
   await expect(page.locator('.cm-activeLine')).toBeInViewport();
   await expect(page.locator('.cm-activeLine')).toContainText(lineOf('tour-2/uncopied', '>'));
-  await chooseFromMenu(page, en.editor.step.menu, en.editor.skip.label);
+  await chooseFromMenu(page, en.editor.step.menu, en.editor.step.skip);
   await expect(page.locator('.story-editor__sentence')).toContainText(captionOf('tour-2/rival'));
   await page.locator('.cm-activeLine').click();
   await page.keyboard.press('End');

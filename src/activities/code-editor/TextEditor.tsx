@@ -8,7 +8,7 @@ import { tags } from '@lezer/highlight';
 import { basicSetup } from 'codemirror';
 import { useEffect, useId, useRef } from 'react';
 import { useLatest } from '../../ui/useLatest';
-import { changedRange, coversAll } from './changed-range';
+import { changedRanges, coversAll } from './changed-range';
 import { type LineRange, MARKED_LINES, markLines } from './marked-lines';
 
 export interface TextEditorProps {
@@ -121,7 +121,7 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
   useEffect(() => {
     const editor = view.current;
     if (editor === null || editor.state.doc.toString() === source) return;
-    const changes = editor.state.changes(changedRange(editor.state.doc.toString(), source));
+    const changes = editor.state.changes(changedRanges(editor.state.doc.toString(), source));
     editor.dispatch({ changes, selection: editor.state.selection.map(changes, 1), annotations: GIVEN });
   }, [source]);
   useEffect(() => {

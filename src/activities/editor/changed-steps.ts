@@ -1,16 +1,34 @@
-/** Finds the steps that an edit above them has changed, and marks their captions with a comment. */
+/** Keeps captions true after an edit. It redrafts those that are still ours, and marks the author's with a comment. */
 import { type Entry, entriesBetween } from '../../engine/cluster-model';
 import { type ClusterFacts, clusterFactsOf } from '../../engine/outline/cluster-facts';
-import type { CompiledScenario } from '../../engine/scenario-text';
+import { type CompiledScenario, linesOf, type ScenarioStep } from '../../engine/scenario-text';
 import { operationOf } from '../../engine/scenario-text/from-run/compare-facts';
+import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
+import { subjectOf } from '../../engine/scenario-text/syntax/sentences';
 import { advanceCluster, createRaftCluster } from '../../engine/sim';
 import { deletedEntries } from '../../engine/trace/harm';
 import type { DraftTexts } from '../../i18n';
+import { captionLine } from '../../steps/drafts/run-scenario';
 import { draftCaption } from '../../steps/drafts/run-steps';
-import type { ScenarioPreview } from './preview';
+import { matchLines } from '../code-editor/match-lines';
+import { previewOf } from './preview';
+import { captionLineOf, isMarkLine, printCaptionLine, typedCaptionAt } from './step-lines';
 
-/** A mark is recognized by its sign, so that it outlasts a change of language. */
-export const isMarkLine = (line: string): boolean => /^\s*\/\/ ⚠/.test(line);
+/** What a caption was written for. */
+interface Basis {
+  /** What its step did then. It's null for a caption that was already marked when the scenario was opened. */
+  readonly effect: string | null;
+  readonly isDraft: boolean;
+}
+
+/** A text whose captions have been checked against its steps. */
+export interface CheckedText {
+  readonly text: string;
+  /** The bases that the text itself no longer shows, by line: those of marked steps, and of steps below an error. */
+  readonly bases: ReadonlyMap<number, Basis>;
+}
+
+export const asChecked = (text: string): CheckedText => ({ text, bases: new Map() });
 
 const commandsOf = (entries: readonly Entry[]) => entries.map(operationOf);
 
@@ -33,41 +51,133 @@ function effectOf(before: ClusterFacts, after: ClusterFacts, answers: unknown, d
   return JSON.stringify([servers, was !== is && is, answers, draft]);
 }
 
-/** The effect of each of a scene's steps, by its line. */
-function effectsIn(scene: CompiledScenario | undefined, texts: DraftTexts): Map<number, string> {
-  const effects = new Map<number, string>();
-  if (scene === undefined) return effects;
-  const cluster = createRaftCluster(scene.run);
-  advanceCluster(cluster, scene.run, scene.start);
-  let before = clusterFactsOf(cluster);
-  for (const { line, from, at } of scene.steps) {
-    advanceCluster(cluster, scene.run, at);
-    const after = clusterFactsOf(cluster);
-    const answers = cluster.clients.flatMap(({ recent }) =>
-      recent.flatMap(({ finishedAt, status, value }) => (finishedAt > from ? [status, value] : [])),
-    );
-    effects.set(line, effectOf(before, after, answers, draftCaption({ run: scene.run, from, at }, texts)));
-    before = after;
+export const draftOf = ({ run }: CompiledScenario, { from, at }: ScenarioStep, texts: DraftTexts): string =>
+  captionLine(draftCaption({ run, from, at }, texts)).slice('> '.length);
+
+/** The entries at the indexes that a sentence names. */
+const entriesNamedIn = (sentence: string, { servers }: ClusterFacts) =>
+  subjectOf(sentence, []).cells?.map(({ from, to }) =>
+    servers.map(({ log }) =>
+      entriesBetween(log, from, Math.min(to, log.index)).map((one) => [one.term, operationOf(one)]),
+    ),
+  );
+
+/** The effect and the draft caption of each step in these scenes, by its line. */
+function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts) {
+  const effects = new Map<number, { readonly effect: string; readonly draft: string }>();
+  for (const scene of scenes) {
+    const cluster = createRaftCluster(scene.run);
+    advanceCluster(cluster, scene.run, scene.start);
+    let before = clusterFactsOf(cluster);
+    const played = scene.steps.map((step) => {
+      advanceCluster(cluster, scene.run, step.at);
+      const after = clusterFactsOf(cluster);
+      const answers = cluster.clients.flatMap(({ recent }) =>
+        recent.flatMap(({ finishedAt, status, value }) => (finishedAt > step.from ? [status, value] : [])),
+      );
+      const draft = draftOf(scene, step, texts);
+      const effect = effectOf(before, after, answers, draft);
+      const named = [before, after].map((facts) => entriesNamedIn(step.sentence.text, facts));
+      before = after;
+      return { effect, draft, named };
+    });
+    for (const [i, { line, options, prediction }] of scene.steps.entries()) {
+      const { effect, draft, named } = played[i];
+      // The step after a question is its answer.
+      const answer = (options || prediction) && played[i + 1]?.effect;
+      effects.set(line, { effect: JSON.stringify([effect, named, answer]), draft });
+    }
   }
   return effects;
 }
 
-/**
- * Marks the steps below the line `after` whose effect differs, or that an error had kept from playing. They have moved
- * down by `shift` lines. Only the edited scene can have changed.
- */
-export function withChangedStepsMarked(
-  lines: readonly string[],
-  old: ScenarioPreview,
-  edited: ScenarioPreview | null,
-  { after, shift }: { readonly after: number; readonly shift: number },
-  texts: DraftTexts,
-): string[] {
-  const index = edited?.lesson.scenes.findLastIndex(({ line }) => line <= Math.max(1, after)) ?? -1;
-  if (!edited?.lesson.scenes[index]?.steps.some(({ line }) => line > after)) return [...lines];
-  const [was, is] = [old, edited].map((one) => effectsIn(one?.lesson.scenes[index], texts));
-  return lines.flatMap((line, i) => {
-    const isChanged = i + 1 > after && is.has(i + 1) && is.get(i + 1) !== was.get(i + 1 - shift);
-    return isChanged && !isMarkLine(lines[i + 1] ?? '') ? [line, `// ⚠ ${texts.mark}`] : line;
-  });
+/** The scenes that play and that have a line from `first` to `last`. Other scenes can't have changed. */
+function scenesWithin(text: string, first: number, last: number): readonly CompiledScenario[] {
+  const scenes = previewOf(text).preview?.lesson.scenes ?? [];
+  return scenes.filter(({ line }, i) => line <= last && (scenes[i + 1]?.line ?? Number.POSITIVE_INFINITY) > first);
+}
+
+/** The line of the step that an error interrupts. Its preview shows only a part of it. */
+function interruptedLineIn(text: string): number | undefined {
+  const { preview, error } = previewOf(text);
+  if (error === null) return undefined;
+  return preview?.lesson.scenes.at(-1)?.steps.at(-1)?.line;
+}
+
+export interface Revision {
+  readonly text: string;
+  /** The line of a step that gets a new draft for a caption. */
+  readonly drafted?: number | undefined;
+  /** Someone who types a caption and then its actions hasn't changed the step, and retyping a caption removes its mark. */
+  readonly isTyped?: boolean;
+}
+
+/** A checked text, and where each line of the revision has gone in it. */
+export type CheckedRevision = CheckedText & { readonly lineOf: (line: number) => number };
+
+/** Every edit goes through here. A text that can't be parsed has no steps to check, so it gives null. */
+export function checkCaptions(old: CheckedText, revision: Revision, texts: DraftTexts): CheckedRevision | null {
+  const { text, drafted, isTyped = false } = revision;
+  if (previewOf(text).preview === null) return null;
+  const [before, lines] = [old.text, text].map(linesOf);
+  const matches = matchLines(before, lines);
+  const shift = lines.length - before.length;
+  const first = matches.findIndex((was, i) => was !== i) + 1 || lines.length;
+  const last = Math.max(first, matches.findLastIndex((was, i) => was !== i - shift) + 2);
+  // A deleted line may have been the last one of the scene above.
+  const was = effectsIn(scenesWithin(old.text, first - 1, last - shift), texts);
+  const is = effectsIn(scenesWithin(text, first - 1, last), texts);
+  const [wasInterrupted, isInterrupted] = [old.text, text].map(interruptedLineIn);
+
+  const basisAt = (line: number): Basis | undefined => {
+    const played = was.get(line);
+    if (old.bases.has(line) || played === undefined) return old.bases.get(line);
+    const isKnown = !isMarkLine(before[line] ?? '') && line !== wasInterrupted;
+    return { effect: isKnown ? played.effect : null, isDraft: typedCaptionAt(before, line) === played.draft };
+  };
+  const steps = (previewOf(text).preview?.lesson.scenes ?? []).flatMap((scene) => scene.steps.map(({ line }) => line));
+  /** Whether lines were added to a step, and none was changed or removed. */
+  const hasGrown = (line: number) => {
+    const end = steps.find((one) => one > line) ?? lines.length + 1;
+    const typed = (all: readonly string[], from: number, to: number) => all.slice(from, to).filter((one) => one.trim());
+    const oldEnd = matches.slice(end - 1).find((one) => one >= 0) ?? before.length;
+    const [had, has] = [typed(before, matches[line - 1], oldEnd), typed(lines, line - 1, end - 1)];
+    return has.length > had.length && had.every((one) => has.includes(one));
+  };
+
+  const checked: string[] = [];
+  const bases = new Map<number, Basis>();
+  const places: number[] = [];
+  let dropsMark = false;
+  for (const [i, source] of lines.entries()) {
+    const line = i + 1;
+    places.push(checked.length + 1);
+    if (dropsMark && isMarkLine(source)) continue;
+    dropsMark = false;
+    const [parts, played] = [captionLineOf(source), is.get(line)];
+    const isMarked = isMarkLine(lines[line] ?? '');
+    const hadMark = matches[i] >= 0 && isMarkLine(before[matches[i] + 1] ?? '');
+    // Deleting a mark accepts the caption.
+    const basis = parts && matches[i] >= 0 && (isMarked || !hadMark) ? basisAt(matches[i] + 1) : undefined;
+    const isWhole = played !== undefined && line !== isInterrupted;
+    if (parts && played && (line === drafted || (isWhole && basis?.isDraft))) {
+      checked.push(parts.caption === played.draft ? source : printCaptionLine({ ...parts, caption: played.draft }));
+      dropsMark = true;
+      continue;
+    }
+    checked.push(source);
+    if (!parts?.caption) continue;
+    if (basis === undefined) {
+      dropsMark = isTyped && matches[i] < 0 && isMarked && matches[line] >= 0;
+    } else if (played === undefined || (!isWhole && (isTyped || basis.isDraft))) {
+      bases.set(checked.length, basis);
+    } else if (played.effect === basis.effect) {
+      dropsMark = true;
+    } else if (isMarked || !(isTyped && hasGrown(line))) {
+      bases.set(checked.length, basis);
+      if (!isMarked) checked.push(spellingOf(texts.language).mark);
+    }
+  }
+  const isSame = checked.length === lines.length && checked.every((one, i) => one === lines[i]);
+  return { text: isSame ? text : checked.join('\n'), bases, lineOf: (line) => places[line - 1] ?? line };
 }

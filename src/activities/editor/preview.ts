@@ -33,15 +33,34 @@ export interface ReadText {
   readonly error: ScenarioError | null;
 }
 
+/** An edit reads its text before and after, and the page then reads the result. */
+const RECENT_TEXTS = 4;
+const recent = new Map<string, ReadText>();
+
 export function previewOf(text: string): ReadText {
+  const read = recent.get(text) ?? readText(text);
+  recent.delete(text);
+  recent.set(text, read);
+  for (const old of [...recent.keys()].slice(0, -RECENT_TEXTS)) recent.delete(old);
+  return read;
+}
+
+function readText(text: string): ReadText {
   const whole = compileLesson(text);
   if (whole.ok) return { preview: withSteps(whole.value), error: null };
   const { error } = whole;
-  const beginning = linesOf(text)
-    .slice(0, error.line - 1)
-    .join('\n');
-  const before = parseLesson(text).ok ? compileLesson(beginning) : null;
-  return { preview: before?.ok ? withSteps(before.value) : null, error };
+  return { preview: parseLesson(text).ok ? previewBefore(text, error.line) : null, error };
+}
+
+/** A cut may leave an invitation or a question without the step that it needs, so the preview then ends sooner. */
+function previewBefore(text: string, line: number): ScenarioPreview | null {
+  const before = compileLesson(
+    linesOf(text)
+      .slice(0, line - 1)
+      .join('\n'),
+  );
+  if (before.ok) return withSteps(before.value);
+  return before.error.line < line ? previewBefore(text, before.error.line) : null;
 }
 
 function withSteps(lesson: Lesson): ScenarioPreview {

@@ -1,40 +1,47 @@
 import { describe, expect, it } from 'vitest';
 import { draftTexts } from '../../i18n/en/scenario-text/drafts';
+import { asChecked, checkCaptions, type Revision } from './changed-steps';
 import { previewOf } from './preview';
-import {
-  type SelectedStep,
-  stepInText,
-  withCaption,
-  withoutStep,
-  withStepAfter,
-  withStepCutShort,
-  withStepJoined,
-} from './story-edits';
+import { editingOf, type StoryEditing } from './step-editing';
+import { stepInText } from './step-lines';
+import { withStepAfter } from './story-edits';
 
 const MARK = '// ⚠ This step has changed. Check its caption.';
 
-/** Selects the step whose caption begins with these words. */
-function select(text: string, words: string) {
-  const line = text.split('\n').findIndex((one) => one.startsWith(`> ${words}`)) + 1;
-  const { preview } = previewOf(text);
-  if (preview === null) throw new Error('The story has no preview.');
-  const selected: SelectedStep = { text, preview, sceneLine: 1, line, texts: draftTexts };
-  const place = stepInText(selected);
-  if (!place?.step) throw new Error(`No step begins with “${words}”.`);
-  return { selected, place, line, step: place.step };
+const lineOf = (text: string, words: string) => text.split('\n').findIndex((one) => one.includes(`> ${words}`)) + 1;
+const checked = (text: string, revision: Revision) => checkCaptions(asChecked(text), revision, draftTexts)?.text ?? '';
+
+/** Selects the step whose caption begins with these words, and returns the text after an edit of it. */
+function edit(text: string, words: string, change: (editing: StoryEditing) => void): string {
+  const { preview, error: fault } = previewOf(text);
+  const step = preview?.steps.find(({ line }) => line === lineOf(text, words));
+  if (!preview || !step) throw new Error(`No step begins with “${words}”.`);
+  let result = text;
+  const editing = editingOf(
+    { text, preview, step, fault, texts: draftTexts },
+    {
+      onEdit: (revision) => {
+        result = checked(text, revision);
+      },
+      onRefused: ({ type }) => expect.unreachable(type),
+    },
+  );
+  change(editing as StoryEditing);
+  return result;
 }
 
 function add(text: string, after: string, ...lines: string[]): string {
-  const { selected, place } = select(text, after);
-  const edited = withStepAfter(selected, place, lines);
-  if (!edited.ok) throw new Error(edited.error.type);
-  return edited.value.text;
+  const place = stepInText(text, 1, lineOf(text, after));
+  const edited = place && withStepAfter(text, place, lines);
+  if (!edited?.ok) throw new Error(edited?.error.type);
+  return checked(text, edited.value);
 }
 
-function remove(text: string, words: string): string {
-  const { selected, place, line } = select(text, words);
-  return withoutStep(selected, place, line).text;
-}
+const remove = (text: string, words: string) => edit(text, words, (step) => step.remove?.());
+const join = (text: string, words: string) => edit(text, words, (step) => step.join?.());
+const loseReplies = (text: string, words: string) => edit(text, words, (step) => step.loseReplies?.());
+const recaption = (text: string, words: string, caption?: string) =>
+  edit(text, words, (step) => step.caption?.set(caption));
 
 const STORY = `servers 5
 
@@ -70,13 +77,29 @@ describe('a move in the middle of a story', () => {
   });
 
   it('is refused if its own line can’t run', () => {
-    const { selected, place } = select(STORY, 'Three');
-    expect(withStepAfter(selected, place, ['crash S3']).ok).toBe(false);
+    expect(() => add(STORY, 'Three', 'crash S3')).toThrow('down');
+  });
+
+  it('can go above a step that adds a server', () => {
+    const story = 'servers 3\nwith no-op\n> One wins.\nS1 times out\n> Four joins.\nadd S4\n';
+    expect(add(story, 'One wins', 'write x←1')).toContain('write x←1\n> Four joins.');
+  });
+
+  it('stays above the next step’s comment and the scene’s buttons', () => {
+    const story = 'servers 3\n> One.\nelect S1\n// About two.\n> Two.\ncrash S2\nbutton "Heal": heal\n';
+    expect(add(story, 'One', 'crash S3')).toContain('crash S3\n// About two.\n> Two.');
+    expect(add(story, 'Two', 'crash S3')).toContain('crash S3\nbutton');
+  });
+
+  it('isn’t offered between an invitation and its action', () => {
+    edit('servers 3\n> Crash it.\ninvite crash\n> Down.\ncrash S1', 'Crash it', (step) =>
+      expect(step.makeMove).toBeUndefined(),
+    );
   });
 
   it('extends a puzzle’s solution', () => {
     const puzzle = 'servers 3\n> Break it.\ngoal anything\n> Like this.\nS1 times out, only to S2\n';
-    expect(add(puzzle, 'Like', 'S3 times out, only to S2')).toBe(`${puzzle}S3 times out, only to S2\n`);
+    expect(add(puzzle, 'Like', 'S3 times out, only to S2')).toBe(`${puzzle.replace('this.', `this.\n${MARK}`)}S3 times out, only to S2\n`);
   });
 
   it('stays above the next scene and its heading', () => {
@@ -99,9 +122,24 @@ write x←1 at S1
   it('marks a write that now commits, until its caption is edited or accepted', () => {
     const edited = remove(SPLIT, 'One is cut');
     expect(edited).toBe(`servers 3\n> One wins.\nelect S1\n> The write is stuck.\n${MARK}\nwrite x←1 at S1\n`);
-    const { place, line } = select(edited, 'The write');
-    expect(withCaption(edited, place, line).text).toBe(edited.replace(`${MARK}\n`, ''));
-    expect(withCaption(edited, place, line, 'It\ncommits.').text).toContain('> It commits.\nwrite x←1');
+    expect(recaption(edited, 'The write')).toBe(edited.replace(`${MARK}\n`, ''));
+    expect(recaption(edited, 'The write', 'It\ncommits.')).toContain('> It commits.\nwrite x←1');
+  });
+
+  it('leaves the scene’s lines and the next step’s comment', () => {
+    const kept = ['button "Heal": heal', 'figure ring', '// About three.'];
+    const story = [
+      'servers 3',
+      '> One.',
+      'elect S1',
+      '> Two.',
+      'crash S2',
+      'note Gone.',
+      ...kept,
+      '> Three.',
+      'crash S3',
+    ];
+    expect(remove(story.join('\n'), 'Two').replace(`${MARK}\n`, '')).toBe(story.toSpliced(3, 3).join('\n'));
   });
 
   it('undoes a move exactly', () => {
@@ -111,28 +149,36 @@ write x←1 at S1
 
 describe('joining two steps', () => {
   it('keeps the author’s words from both', () => {
-    const { selected, line } = select(STORY.replace(' // Mine.', ''), 'Three');
-    expect(withStepJoined(selected, line, 6).text).toContain('> A write. Three fails.\nwrite x←1\ncrash S3\n');
+    expect(join(STORY.replace(' // Mine.', ''), 'Three')).toContain('> A write. Three fails.\nwrite x←1\ncrash S3\n');
+  });
+
+  it('keeps list numbers and notes out of the caption', () => {
+    const story = 'servers 3\n1. > One. // note First.\nelect S1\n2. > Two. // note Second.\ncrash S2';
+    expect(join(story, 'Two')).toBe('servers 3\n1. > One. Two. // note First.\nelect S1\n// note Second.\ncrash S2');
   });
 
   it('drafts one caption for two drafts', () => {
     const story = add(add('servers 5\n> One wins.\nelect S1\n', 'One', 'crash S2'), 'S2 crashes', 'crash S3');
-    const { selected, line } = select(story, 'S3 crashes');
-    expect(withStepJoined(selected, line, 5).text).toContain('> S2 and S3 crash.\ncrash S2\ncrash S3\n');
+    expect(join(story, 'S3 crashes')).toContain('> S2 and S3 crash.\ncrash S2\ncrash S3\n');
   });
 });
 
 describe('cutting a step short', () => {
   it('adds the suffix before a comment, and marks the author’s own caption', () => {
-    const { selected, step } = select(STORY.replace('x←1', 'x←1 // why'), 'A write');
-    const { text } = withStepCutShort(selected, step, { losesReplies: true });
+    const text = loseReplies(STORY.replace('x←1', 'x←1 // why'), 'A write');
     expect(text).toContain(`> A write. // Mine.\n${MARK}\nwrite x←1, replies lost // why\n`);
     expect(previewOf(text).error).toBeNull();
   });
 
+  it('writes the suffix once, in the line’s language', () => {
+    const story = '甲: 1, leader\n乙: 1\n丙: 1\n> Hand over.\ntransfer leadership to 乙\n> Again.\n丙 超时\n';
+    expect(loseReplies(loseReplies(story, 'Hand over'), 'Hand over')).toContain('to 乙, replies lost\n');
+    expect(loseReplies(story, 'Again')).toContain('丙 超时，回复丢失\n');
+  });
+
   it('redrafts a draft, and a retry then gets its answer', () => {
-    const { selected, step } = select(add('servers 3\n> One wins.\nelect S1\n', 'One wins', 'write x←1'), 'S1');
-    const { text } = withStepCutShort(selected, step, { losesAnswer: true });
+    const story = add('servers 3\n> One wins.\nelect S1\n', 'One wins', 'write x←1');
+    const text = edit(story, 'S1', (step) => step.loseAnswer?.());
     expect(text).toMatch(/> .*answer never reaches the client\.\nwrite x←1, answer lost\n$/);
     expect(add(text, 'S1', 'retry at S1')).toMatch(/> The client retries at S1\. .* x←1 twice, but .* only once\./);
   });
@@ -142,8 +188,50 @@ it('a candidate that never hears back has fewer votes, and a later caption about
   const story =
     'servers 5\n> One.\nS1 times out, only to S2\n> Two.\ncut S1 S2\n> Three.\nS3 times out, only to S4 S5\n';
   const elected = add(story, 'One', 'S1 asks S3 for its vote');
-  const { selected, step } = select(elected, 'S1 wins');
-  const { text } = withStepCutShort(selected, step, { losesReplies: true });
+  const text = loseReplies(elected, 'S1 wins');
   expect(text).toContain('> S1 is a candidate in term 1, with two of five votes. S1 doesn’t hear back.');
   expect(text).toContain(`> Three.\n${MARK}`);
+});
+
+it('editing a caption keeps the author’s own comments', () => {
+  const story = 'servers 3\n> One. // note Slowly.\n// ⚠ Ask the class first.\nelect S1';
+  expect(recaption(story, 'One', 'Two.')).toBe(story.replace('One.', 'Two.'));
+});
+
+describe('typing', () => {
+  const type = (old: ReturnType<typeof asChecked>, from: string, to: string) =>
+    checkCaptions(old, { text: old.text.replace(from, to), isTyped: true }, draftTexts) ?? old;
+  const START = 'servers 3\n> One.\nelect S1\n> Stored.\nwrite x←1 at S1, only to S2\n> Down.\ncrash S1\n';
+
+  it('redrafts our captions', () => {
+    const story = asChecked(add(START, 'Down', 'S3 times out'));
+    expect(story.text).not.toContain('S3 wins');
+    expect(type(story, 'only to S2', 'only to S3').text).toContain('> S3 wins term 2');
+  });
+
+  it('marks the author’s, until the step is back to what it was', () => {
+    const story = asChecked(`${START}> S3 can’t win.\nS3 times out\n`);
+    const changed = type(story, 'only to S2', 'only to S3');
+    expect(changed.text).toContain(`> S3 can’t win.\n${MARK}`);
+    expect(type(changed, 'only to S3', 'only to S2').text).toBe(story.text);
+  });
+
+  it('compares with the last text that compiled', () => {
+    const story = asChecked(`${START}> S3 can’t win.\nS3 times out\n`);
+    const broken = type(story, 'elect S1', 'elect S1\nrestart S2');
+    expect(previewOf(broken.text).error).not.toBeNull();
+    expect(type(broken, '\nrestart S2', '').text).toBe(story.text);
+  });
+
+  it('doesn’t mark a caption whose actions are still being typed', () => {
+    const story = type(type(asChecked(START), 'crash S1\n', 'crash S1\n> Back.\n'), 'Back.\n', 'Back.\nrestart S1\n');
+    expect(story.text).toBe(`${START}> Back.\nrestart S1\n`);
+  });
+
+  it('marks a caption that names an index that has moved, and a question whose answer has changed', () => {
+    const story =
+      'servers 3\n> One.\nelect S1\n> Entry 1 commits.\nwrite x←1\n? Who wins?\n- [x] S2\n- [ ] S3\n> See.\nS2 times out\n';
+    expect(add(story, 'One', 'write y←2')).toContain(`> Entry 1 commits.\n${MARK}`);
+    expect(type(asChecked(story), 'S2 times', 'S3 times').text).toContain(`? Who wins?\n${MARK}`);
+  });
 });

@@ -1,81 +1,26 @@
 /** Edits a story's text on behalf of its picture: adds, deletes, joins, cuts short, and recaptions steps. */
-import { linesOf, type ParsedStep, parseLesson, type ScenarioResult } from '../../engine/scenario-text';
+import { linesOf, type ParsedStep, type ScenarioResult } from '../../engine/scenario-text';
+import { inEnglish } from '../../engine/scenario-text/syntax/chinese-lines';
 import { type Suffixes, spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
+import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { splitOutsideQuotes } from '../../engine/scenario-text/syntax/words';
 import type { DraftTexts } from '../../i18n';
-import { captionLine } from '../../steps/drafts/run-scenario';
-import { draftCaption } from '../../steps/drafts/run-steps';
-import { isMarkLine, withChangedStepsMarked } from './changed-steps';
-import { previewOf, type ScenarioPreview } from './preview';
+import { draftOf, type Revision } from './changed-steps';
+import { previewOf } from './preview';
+import { captionLineOf, isMarkLine, printCaptionLine, type StepLines, typedCaptionAt } from './step-lines';
 
 /** A new text, and a line of the step to select in it. */
-export interface StoryEdit {
-  readonly text: string;
+export interface StoryEdit extends Revision {
   readonly line: number;
 }
 
-/** A step of the text, or the opening of a scene if `line` is null. */
-export interface SelectedStep {
-  readonly text: string;
-  readonly preview: ScenarioPreview;
-  /** The line at which the step's scene begins. */
-  readonly sceneLine: number;
-  readonly line: number | null;
-  readonly texts: DraftTexts;
-}
-
-export interface StepLines {
-  /** The step's last line, or the last one above the scene's first step. */
-  readonly last: number;
-  readonly step: ParsedStep | undefined;
-  readonly previous: ParsedStep | undefined;
-}
-
-/** Where a step is in the whole text, which may go on after the error that ends its preview. */
-export function stepInText({ text, sceneLine, line }: SelectedStep): StepLines | null {
-  const parsed = parseLesson(text);
-  if (!parsed.ok) return null;
-  const [scene, nextScene] = parsed.value.scenes.filter((one) => one.line >= sceneLine);
-  const index = scene.steps.findIndex((one) => one.line === line);
-  if (line !== null && index < 0) return null;
-  const lines = linesOf(text);
-  let last = (scene.steps[index + 1]?.line ?? nextScene?.line ?? lines.length + 1) - 1;
-  // A heading belongs to the step below it.
-  while (last > (line ?? 1) && /^\s*(?:[#＃].*)?$/.test(lines[last - 1])) last--;
-  return { last, step: scene.steps[index], previous: scene.steps[index - 1] };
-}
-
-/** The caption of the step that begins at this line, as it's typed. */
-export const typedCaptionAt = (text: string, line: number): string =>
-  linesOf(text)[line - 1].replace(/^\s*\\?\S\s*/u, '');
-
-/** The draft caption for the step that begins at this line, or null if the preview doesn't get that far. */
-export function draftAt(preview: ScenarioPreview | null, line: number, texts: DraftTexts): string | null {
-  for (const { run, steps } of preview?.lesson.scenes ?? []) {
-    const step = steps.find((one) => one.line === line);
-    if (step) return captionLine(draftCaption({ run, from: step.from, at: step.at }, texts)).slice('> '.length);
+/** The draft caption for the step that begins at this line, or null if the text doesn't play that far. */
+export function draftAt(text: string, line: number, texts: DraftTexts): string | null {
+  for (const scene of previewOf(text).preview?.lesson.scenes ?? []) {
+    const step = scene.steps.find((one) => one.line === line);
+    if (step) return draftOf(scene, step, texts);
   }
   return null;
-}
-
-const isDraft = ({ text, preview, texts }: SelectedStep, line: number) =>
-  typedCaptionAt(text, line) === draftAt(preview, line, texts);
-
-/**
- * Finishes an edit that changes what happens. It drafts the caption at `drafted`, if any, and marks the steps below
- * `after` that now do something else. Both line numbers are in the new text.
- */
-function withConsequences(
-  selected: SelectedStep,
-  lines: string[],
-  after: number,
-  drafted: number | null,
-  { preview } = previewOf(lines.join('\n')),
-): string {
-  const draft = drafted === null ? null : draftAt(preview, drafted, selected.texts);
-  if (drafted !== null && draft !== null) lines[drafted - 1] = `> ${draft}`;
-  const shift = lines.length - linesOf(selected.text).length;
-  return withChangedStepsMarked(lines, selected.preview, preview, { after, shift }, selected.texts).join('\n');
 }
 
 /**
@@ -83,58 +28,84 @@ function withConsequences(
  * added lines is refused.
  */
 export function withStepAfter(
-  selected: SelectedStep,
+  text: string,
   { last, step, previous }: StepLines,
   added: readonly string[],
 ): ScenarioResult<StoryEdit> {
-  const before = linesOf(selected.text);
+  const before = linesOf(text);
   const solution = previous?.goal ? step : undefined;
   const inserted = solution ? added : ['', '>', ...added];
   const line = solution?.line ?? last + 2;
-  const lines = before.toSpliced(last, 0, ...inserted, ...(last === before.length ? [''] : []));
-  const read = previewOf(lines.join('\n'));
-  if (read.error && read.error.line <= last + inserted.length) return { ok: false, error: read.error };
-  return { ok: true, value: { text: withConsequences(selected, lines, line, solution ? null : line, read), line } };
+  const edited = before.toSpliced(last, 0, ...inserted, ...(last === before.length ? [''] : [])).join('\n');
+  const { error } = previewOf(edited);
+  if (error && error.line <= last + inserted.length) return { ok: false, error };
+  return { ok: true, value: { text: edited, line, drafted: solution ? undefined : line } };
 }
 
-export function withoutStep(selected: SelectedStep, { last }: StepLines, line: number): StoryEdit {
-  const before = linesOf(selected.text);
-  const first = line > 1 && before[line - 2].trim() === '' ? line - 1 : line;
-  const lines = before.toSpliced(first - 1, last - first + 1);
-  return { text: withConsequences(selected, lines, first - 1, null), line: Math.max(1, first - 1) };
+/** Removes these lines, and the blank one above the first of them. */
+function without(lines: readonly string[], gone: readonly number[]): string[] {
+  const blank = lines[gone[0] - 2]?.trim() === '' ? gone[0] - 1 : 0;
+  return lines.filter((_, i) => i + 1 !== blank && !gone.includes(i + 1));
 }
 
-/** Two drafts become a draft of the whole step. The author's own words are never dropped. */
-export function withStepJoined(selected: SelectedStep, line: number, previous: number): StoryEdit {
-  const { text, texts } = selected;
+export function withoutStep(text: string, { own, previous }: StepLines): StoryEdit {
+  return { text: without(linesOf(text), own).join('\n'), line: previous?.line ?? Math.max(1, own[0] - 2) };
+}
+
+/** Two drafts become a draft of the whole step. The author's own words are never dropped, and neither is a mark. */
+export function withStepJoined(text: string, line: number, previous: number, texts: DraftTexts): StoryEdit {
   const before = linesOf(text);
-  const first = before[line - 2].trim() === '' ? line - 1 : line;
-  const captions = [previous, line].map((one) => typedCaptionAt(text, one)).filter(Boolean);
-  const lines = before.toSpliced(first - 1, line - first + 1).with(previous - 1, `> ${texts.together(captions)}`);
-  const areDrafts = isDraft(selected, previous) && isDraft(selected, line);
-  return { text: withConsequences(selected, lines, previous, areDrafts ? previous : null), line: previous };
+  const [first, second] = [previous, line].map((one) => captionLineOf(before[one - 1]));
+  const areDrafts = [previous, line].every((one) => typedCaptionAt(before, one) === draftAt(text, one, texts));
+  const marks = [previous + 1, line + 1].filter((one) => isMarkLine(before[one - 1] ?? ''));
+  const caption = texts.together([first?.caption ?? '', second?.caption ?? ''].filter(Boolean));
+  const joined = [
+    printCaptionLine({ start: '>', note: '', ...first, caption }),
+    ...marks.slice(0, 1).map((one) => before[one - 1]),
+    ...(first ? [] : [before[previous - 1]]),
+  ];
+  const note = second?.note.trim();
+  const lines = without(note ? before.toSpliced(line, 0, note) : before, [
+    line,
+    ...marks.map((one) => (one > line && note ? one + 1 : one)),
+  ]);
+  return {
+    text: lines.toSpliced(previous - 1, 1, ...joined).join('\n'),
+    line: previous,
+    drafted: areDrafts ? previous : undefined,
+  };
 }
 
-/** Adds a suffix to the step's lines that send messages. A caption of the author's own is marked instead of redrafted. */
-export function withStepCutShort(selected: SelectedStep, step: ParsedStep, suffixes: Suffixes): StoryEdit {
-  const lines = linesOf(selected.text);
-  for (const { line, instruction } of step.instructions) {
-    if (!('lost' in instruction)) continue;
-    const [typed, ...comments] = splitOutsideQuotes(lines[line - 1], /(?=\s*\/\/)/);
-    const spelling = spellingOf(/\p{sc=Han}/u.test(typed.replace(/←.*/, '')) ? 'zh' : 'en');
-    lines[line - 1] = spelling.with(typed.replace(/[.。]?\s*$/, ''), suffixes) + comments.join('');
-  }
-  const isOwn = !isDraft(selected, step.line);
-  const text = withConsequences(selected, lines, step.line - Number(isOwn), isOwn ? null : step.line);
-  return { text, line: step.line };
+/** The step's lines that send messages and don't lose these yet. */
+export const linesThatCanLose = ({ instructions }: ParsedStep, what: 'replies' | 'answer'): number[] => [
+  ...new Set(
+    instructions.flatMap(({ line, instruction }) =>
+      'lost' in instruction && !instruction.lost.includes(what) ? line : [],
+    ),
+  ),
+];
+
+/** Adds suffixes to these lines, each in its own language and before any comment. */
+export function withSuffixes(text: string, at: readonly number[], suffixes: Suffixes): string {
+  const withSuffix = (source: string) => {
+    const [typed, ...comments] = splitOutsideQuotes(source, /(?=\s*(?:\/\/|／／)| # )/);
+    const line = normalize(typed);
+    const spelling = spellingOf(inEnglish(line) === line ? 'en' : 'zh');
+    return spelling.with(typed.replace(/[.。]?\s*$/, ''), suffixes) + comments.join('');
+  };
+  return linesOf(text)
+    .map((source, i) => (at.includes(i + 1) ? withSuffix(source) : source))
+    .join('\n');
 }
 
 /** Sets a step's caption, or accepts the one that it has. Either removes its mark. */
-export function withCaption(text: string, { last }: StepLines, line: number, caption?: string): StoryEdit {
-  const lines = linesOf(text);
-  if (caption !== undefined) lines[line - 1] = `> ${caption.replace(/\s+/g, ' ').trim()}`.trimEnd();
-  return { text: lines.filter((one, i) => !(i >= line && i < last && isMarkLine(one))).join('\n'), line };
+export function withCaption(text: string, { own }: StepLines, line: number, typed?: string): StoryEdit {
+  const lines = linesOf(text).filter((one, i) => !(own.includes(i + 1) && isMarkLine(one)));
+  const parts = captionLineOf(lines[line - 1]);
+  if (typed === undefined) return { text: lines.join('\n'), line };
+  const caption = printCaptionLine({ start: '>', note: '', ...parts, caption: typed.replace(/\s+/g, ' ').trim() });
+  return { text: lines.toSpliced(line - 1, parts ? 1 : 0, caption).join('\n'), line };
 }
 
-export const isMarked = (text: string, { last }: StepLines, line: number): boolean =>
-  linesOf(text).slice(line, last).some(isMarkLine);
+export const isMarked = (text: string, { own }: StepLines): boolean =>
+  linesOf(text).some((one, i) => own.includes(i + 1) && isMarkLine(one));

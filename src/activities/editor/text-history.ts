@@ -1,5 +1,6 @@
 /** The editor's one undo history, for typing and for edits made in the picture. */
 
+import type { CheckedText } from './changed-steps';
 import type { SavedText } from './saved-texts';
 
 /** Keystrokes that are less than this far apart are undone together. */
@@ -9,6 +10,8 @@ const MAX_VERSIONS = 500;
 /** A text that Undo or Redo returns to. */
 export interface Version {
   readonly text: string;
+  /** The last version before it whose captions were checked. */
+  readonly checked: CheckedText;
   /** The line that was selected in it. */
   readonly line: number;
   /** Set if it belongs to another scenario, because an edit replaced everything. Null if that one wasn't saved. */

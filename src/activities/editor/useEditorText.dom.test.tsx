@@ -2,6 +2,7 @@ import { EditorView, runScopeHandlers } from '@codemirror/view';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { draftTexts } from '../../i18n/en/scenario-text/drafts';
 import { enableReactAct } from '../../testing/react-act';
 import { TextEditor } from '../code-editor/TextEditor';
 import { savedTexts } from './saved-texts';
@@ -14,7 +15,7 @@ const LINK = { text: null, run: null };
 let draft: EditorText;
 
 function Editor() {
-  draft = useEditorText(LINK, '');
+  draft = useEditorText(LINK, '', draftTexts);
   const [undo, redo] = [draft.undo, draft.redo].map((travel) => travel && (() => travel(0)));
   const { text, type } = draft;
   return <TextEditor label="" source={text} onChange={type} faults={[]} history={{ undo, redo }} language={() => []} />;
@@ -68,7 +69,7 @@ test('typing and edits in the picture are undone in order, from the text or from
   const type = (text: string) => paste(text, view.state.doc.length);
   const shown = () => view.state.doc.toString();
   type('servers 3');
-  act(() => draft.replace('servers 3\ncrash S1', 1));
+  act(() => void draft.replace({ text: 'servers 3\ncrash S1' }, 1));
   type('\n> A');
   type('h');
   vi.advanceTimersByTime(1000);

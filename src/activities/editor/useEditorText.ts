@@ -7,9 +7,11 @@ import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { withoutNoteLines } from '../../engine/share/note-lines';
+import type { DraftTexts } from '../../i18n';
 import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { type EditorLink, editorAddress } from '../../store/route';
 import { useInCurrentLanguage } from '../code-editor/useInCurrentLanguage';
+import { asChecked, type CheckedRevision, checkCaptions, type Revision } from './changed-steps';
 import { keyOfId, latestText, removeText, type SavedText, savedTextAt, saveText } from './saved-texts';
 import { afterEdit, afterTravel, EMPTY_HISTORY, withLastSplitUndone } from './text-history';
 
@@ -36,8 +38,10 @@ export interface EditorText {
    * @param line the line that was selected before the edit, which Undo returns to
    */
   type(text: string, replacesAll: boolean, line?: number): void;
-  /** Replaces the text after a click. Unlike a keystroke, each click is undone separately. */
-  replace(text: string, line: number): void;
+  /** Changes the text after a click, and checks its captions. Unlike a keystroke, each click is undone separately. */
+  replace(revision: Revision, line: number): Pick<CheckedRevision, 'text' | 'lineOf'>;
+  /** Checks the captions after typing, as part of the same Undo. Returns where a line has gone. */
+  settle(line: number): number;
   /** Whether the latest change was typed. */
   readonly isTyped: boolean;
   /** Takes the selected line, and returns the line to select. Null if there's nothing to undo. */
@@ -58,6 +62,7 @@ function stateOf(link: EditorLink, first: string, opened: number) {
   const isLatest = link.id === undefined && link.text === null && link.run === null;
   const saved =
     inHistoryEntry('text') ?? (isLatest ? latestText() : link.id === undefined ? null : savedTextAt(keyOfId(link.id)));
+  const shown = saved?.text ?? given ?? first;
   const isMissing = saved === null && given === null && !isLatest;
   return {
     link,
@@ -65,25 +70,28 @@ function stateOf(link: EditorLink, first: string, opened: number) {
     saved,
     original: inHistoryEntry('original'),
     missing: isMissing ? (link.id === undefined ? ('unreadable' as const) : ('notHere' as const)) : null,
-    shown: saved?.text ?? given ?? first,
+    shown,
+    checked: asChecked(shown),
     history: EMPTY_HISTORY,
   };
 }
 
-export function useEditorText(link: EditorLink, first: string): EditorText {
+export function useEditorText(link: EditorLink, first: string, texts: DraftTexts): EditorText {
   const [state, setState] = useState(() => stateOf(link, first, 0));
   if (state.link !== link) setState(stateOf(link, first, state.opened + 1));
   const { shown, history, saved, original } = state;
   useLayoutEffect(() => updateHistoryState({ text: saved?.key, original: original?.key }), [saved, original]);
   const translated = useInCurrentLanguage(shown, [first]);
   const text = saved === null ? translated : shown;
+  const checked = text === shown ? state.checked : asChecked(text);
   const keep = (next: string, before: SavedText | null, changes: Partial<typeof state>) => {
     const kept = before === null && next.trim() === '' ? null : saveText(next, before);
     setState({ ...state, shown: next, saved: kept, missing: null, ...changes });
   };
-  const edit = (next: string, isSeparate: boolean, line: number, typedAt: number | null) =>
-    keep(next, isSeparate ? null : saved, {
-      history: afterEdit(history, { text, line, scenario: isSeparate ? saved : undefined }, typedAt),
+  const type = (typed: string, isSeparate: boolean, line = 0) =>
+    keep(typed, isSeparate ? null : saved, {
+      checked: isSeparate ? asChecked(typed) : checked,
+      history: afterEdit(history, { text, checked, line, scenario: isSeparate ? saved : undefined }, Date.now()),
       original: (isSeparate && saved?.text.trim() && saved) || original,
     });
   const travel = (direction: 'undo' | 'redo') => {
@@ -91,12 +99,12 @@ export function useEditorText(link: EditorLink, first: string): EditorText {
     if (goal === undefined) return null;
     return (line: number) => {
       const { scenario } = goal;
-      const left = { text, line, scenario: scenario === undefined ? undefined : saved };
+      const left = { text, checked, line, scenario: scenario === undefined ? undefined : saved };
       const traveled = afterTravel(history, direction, left);
-      if (scenario === undefined) keep(goal.text, saved, { history: traveled });
+      if (scenario === undefined) keep(goal.text, saved, { history: traveled, checked: goal.checked });
       else {
         const changes = { history: traveled, original: direction === 'redo' ? (saved ?? original) : null };
-        setState({ ...state, ...changes, shown: goal.text, saved: scenario });
+        setState({ ...state, ...changes, shown: goal.text, checked: goal.checked, saved: scenario });
       }
       return goal.line;
     };
@@ -108,16 +116,27 @@ export function useEditorText(link: EditorLink, first: string): EditorText {
     settleOriginal: (replaces) => {
       if (!replaces) return setState({ ...state, original: null });
       if (saved !== null && savedTextAt(saved.key)?.text === saved.text) removeText(saved);
+      const replaced = original?.text ?? text;
       const hasSplit = history.undo.some(({ scenario }) => scenario);
       // A reload has emptied the history, but Undo must still bring the original's text back.
       const undone = hasSplit
         ? withLastSplitUndone(history)
-        : afterEdit(history, { text: original?.text ?? text, line: 1 }, null);
+        : afterEdit(history, { text: replaced, checked: asChecked(replaced), line: 1 }, null);
       keep(text, original, { original: null, history: undone });
     },
-    type: (typed, replacesAll, line = 0) => edit(typed, replacesAll, line, Date.now()),
-    replace: (next, line) => {
-      if (next !== text) edit(next, false, line, null);
+    type,
+    replace: (revision, line) => {
+      const next = checkCaptions(checked, revision, texts);
+      const result = next ?? { text: revision.text, lineOf: (one: number) => one };
+      const edited = afterEdit(history, { text, checked, line }, null);
+      if (result.text !== text) keep(result.text, saved, { checked: next ?? checked, history: edited });
+      return result;
+    },
+    settle: (line) => {
+      const next = text === checked.text ? null : checkCaptions(checked, { text, isTyped: true }, texts);
+      if (next?.text === text) setState({ ...state, checked: next });
+      else if (next) keep(next.text, saved, { checked: next });
+      return next?.lineOf(line) ?? line;
     },
     isTyped: history.typedAt !== null,
     undo: travel('undo'),

@@ -347,6 +347,8 @@ export interface ParsedScenario {
   readonly notes: readonly ReadingNote[];
   /** The 1-based line numbers of the table. */
   readonly tableLines: readonly number[];
+  /** The numbers of the lines that belong to steps. A button or a setting between two steps belongs to the scene. */
+  readonly stepLines: readonly number[];
   /** The names of the table's servers, followed by those of servers that instructions add. */
   readonly names: readonly string[];
   readonly sites?: readonly Site[];

@@ -25,7 +25,7 @@ test('a lecture loses the notes in the text of a run, too', () => {
     const scene = compileScenario(`servers 3\n> One\n${note}`);
     return createLecture('', [{ type: 'run', at: 0, run: scene.ok ? encodeAnyRun(scene.value.run) : note } as const]);
   });
-  expect(withoutSpeakerNotes(noted)).toEqual(bare);
+  expect(withoutSpeakerNotes(noted, () => true)).toEqual(bare);
 });
 
 test('a bookmark loses its notes but keeps its name and caption', () => {

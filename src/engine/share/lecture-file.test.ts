@@ -80,7 +80,7 @@ const PUBLISHED =
   'AVWOzQrCMBCEXyXsuYr4c8lNT54K9eKh9LBttzYSk5JuK0X67m5UCoYQJrPLfJPDBRtWJTU-kLKDq1pI8hfw1BFoqFrsmAIki9JgCWsKK7JUsfEuzoa4O3qmXn4P44ao9D4B9_E0XNGwEoRCJ7d_UljDnCyYMMSY-Go4ZufsmJ7uYiCD3h42coQh-EjTkPrS15OKNXo1Ef8lSU1ryd3oW_mnNTjCsGIT7RGDQSfRu7ko3rmd';
 
 test('a link without notes has none, and is otherwise the same', () => {
-  const given = withoutSpeakerNotes(mine);
+  const given = withoutSpeakerNotes(mine, () => true);
   expect(JSON.stringify(given)).not.toContain('Wait for an answer.');
   expect(given.steps.map(({ type, minutes }) => [type, minutes])).toEqual(
     mine.steps.map(({ type, minutes }) => [type, minutes]),

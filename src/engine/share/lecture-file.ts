@@ -215,7 +215,7 @@ export function decodeLecture(link: string): LectureReading {
  * @param isReadable whether a scenario parses. One that doesn't has no slides, and may hold a mistyped note, so it's
  * left empty.
  */
-export function withoutSpeakerNotes({ name, steps }: Lecture, isReadable = (_text: string) => true): Lecture {
+export function withoutSpeakerNotes({ name, steps }: Lecture, isReadable: (text: string) => boolean): Lecture {
   return {
     name,
     steps: steps.map(({ notes: _, ...step }) => {

@@ -1,11 +1,11 @@
 /** A step's caption below the picture, where it can be edited. */
 import { useLayoutEffect, useRef, useState } from 'react';
+import type { StoryEditing } from '../../activities/editor/step-editing';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { SentenceText } from '../../steps/SentenceText';
 import type { Step } from '../../steps/step';
 import { Button } from '../../ui';
 import { useBeforeLeaving } from './useBeforeLeaving';
-import type { StoryEditing } from './useStoryEditing';
 
 interface EditableCaptionProps {
   readonly sentence: Step['sentence'];
@@ -62,7 +62,7 @@ export function EditableCaption({ sentence, language, caption }: EditableCaption
         <div className="story-editor__mark wrap">
           <span>{words.changed(caption.draft === caption.typed ? '' : caption.draft)}</span>
           <Button onClick={() => caption.set()}>{words.accept}</Button>
-          {caption.draft !== caption.typed && (
+          {caption.draft !== '' && caption.draft !== caption.typed && (
             <Button onClick={() => caption.set(caption.draft ?? undefined)}>{words.redraft}</Button>
           )}
         </div>

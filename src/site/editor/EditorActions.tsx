@@ -1,6 +1,6 @@
 /** The end of the editor's header: Present, Share, and one menu for everything else. */
 import { useState } from 'react';
-import { isMarkLine } from '../../activities/editor/changed-steps';
+import { isMarkLine } from '../../activities/editor/step-lines';
 import { addressOfScenario, runFieldOf } from '../../activities/editor/useEditorText';
 import { type FigureOptions, hasPuzzle, type Lesson, linesOf } from '../../engine/scenario-text';
 import { withFigureLine } from '../../engine/scenario-text/figure-line';

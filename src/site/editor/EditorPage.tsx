@@ -3,6 +3,7 @@ import '../../activities/code-editor/code-editor.css';
 import './editor.css';
 import { useDeferredValue, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { matchLines } from '../../activities/code-editor/match-lines';
 import { LazyScenarioEditor } from '../../activities/editor/LazyScenarioEditor';
 import {
   isOnlyTable,
@@ -16,12 +17,13 @@ import type { StoryEdit } from '../../activities/editor/story-edits';
 import { type EditorText, useEditorAddress, useEditorText } from '../../activities/editor/useEditorText';
 import { usePreview } from '../../activities/editor/usePreview';
 import { eachError, hasPuzzle, isImpossibleRow, linesOf, withTable } from '../../engine/scenario-text';
-import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
+import { DRAFT_TEXTS, EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { historyState, navigate, updateHistoryState } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { type EditorLink, editorAddress } from '../../store/route';
 import { useMayLoseWork } from '../../store/useMayLoseWork';
 import { Button, MenuButton, type MenuItem, menuItem, useFocusableScroll } from '../../ui';
+import { announce } from '../../ui/announcer';
 import { useEventListener } from '../../ui/useEventListener';
 import { useSettled } from '../../ui/useSettled';
 import { usePageTitle } from '../../views/layout/document-hooks';
@@ -40,6 +42,7 @@ import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
 import { SyntaxReference } from './SyntaxReference';
 import { TitleField } from './TitleField';
+import { useBeforeLeaving } from './useBeforeLeaving';
 
 /** A text longer than this many characters is too slow to run again after every keystroke. */
 const LONG_TEXT = 4000;
@@ -47,7 +50,7 @@ const TYPING_PAUSE_MS = 300;
 const BLANK_SIZES = [3, 5];
 
 export function EditorPage({ link }: { readonly link: EditorLink }) {
-  const draft = useEditorText(link, useTexts(SCENARIO_EXAMPLES).threeLogs);
+  const draft = useEditorText(link, useTexts(SCENARIO_EXAMPLES).threeLogs, useTexts(DRAFT_TEXTS));
   const layout = useMeasuredPageLayout();
   return (
     <PageLayoutProvider value={layout}>
@@ -77,7 +80,8 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   const settled = useSettled(draft.text, TYPING_PAUSE_MS);
   const deferred = useDeferredValue(draft.text.length > LONG_TEXT ? settled : draft.text);
   // Typing shows in the text at once, but a move has nothing to show until its picture is ready.
-  const text = draft.isTyped ? deferred : draft.text;
+  const [isTyping, setTyping] = useState(false);
+  const text = draft.isTyped && isTyping ? deferred : draft.text;
   const { preview, isCurrent, error, faults } = usePreview(text);
   const messages = draft.missing ? [words[draft.missing]] : error ? eachError(error).map(errors.error) : [];
   const errorScroll = useFocusableScroll<HTMLDivElement>(words.errors);
@@ -97,14 +101,30 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   useEditorAddress(draft.missing ? null : text, whole);
   usePageTitle(`${lesson.title || words.title} · Raftarium`);
 
-  const replace = (next: string) => draft.replace(next, cursor.line);
   const edit = (edited: StoryEdit) => {
-    replace(edited.text);
-    goTo(edited.line);
+    const { text: result, lineOf } = draft.replace(edited, cursor.line);
+    goTo(lineOf(edited.line));
+    return result;
   };
-  const retitle = (next: string) =>
-    edit({ text: next, line: selectedLine + linesOf(next).length - linesOf(draft.text).length });
+  /** Changes lines above the selected step, or its table, and keeps the step selected. */
+  const replace = (next: string) => {
+    const line = matchLines(linesOf(next), linesOf(draft.text))[selectedLine - 1] + 1;
+    edit({ text: next, line: line || selectedLine });
+  };
+  const settle = () => {
+    const line = draft.settle(cursor.line);
+    if (line !== cursor.line) setCursor({ line });
+  };
+  // biome-ignore lint/correctness/useExhaustiveDependencies: a line that's still being typed doesn't count yet.
+  useEffect(() => void (draft.isTyped && settle()), [cursor.line]);
+  useBeforeLeaving(settle);
   const [undo, redo] = [draft.undo, draft.redo].map((travel) => travel && (() => goTo(travel(cursor.line))));
+  const undoAloud =
+    undo &&
+    (() => {
+      announce(words.undone);
+      undo();
+    });
   useEventListener('document', 'keydown', (event) => {
     const travel = { 'Ctrl+z': undo, 'Ctrl+Shift+z': redo, 'Ctrl+y': redo }[unclaimedShortcutKey(event) ?? ''];
     if (travel === undefined || document.querySelector('dialog[open]') !== null) return;
@@ -119,7 +139,12 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   const toggleQuestions = () => setWantsQuestions(!areQuestionsOpen);
   const type = (typed: string, replacesAll: boolean) => {
     draft.type(typed, replacesAll, cursor.line);
+    setTyping(true);
     if (replacesAll) setWantsQuestions(null);
+  };
+  const stopTyping = () => {
+    setTyping(false);
+    settle();
   };
   const [isTextOpen, setTextOpen] = useState(false);
   const textBox = useRef<HTMLDivElement>(null);
@@ -160,7 +185,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
             {words.own}
           </a>
         )}
-        <TitleField text={draft.text} onText={retitle} />
+        <TitleField text={draft.text} onText={replace} />
         {isPhone && (
           <Button variant="plain" aria-expanded={isTextOpen} onClick={toggleText}>
             {words.text}
@@ -176,7 +201,12 @@ function Editor({ draft }: { readonly draft: EditorText }) {
       </HeaderFrame>
       <main className="story-editor__main">
         <PageHeading className="unseen">{common.labeled(words.title, lesson.title || words.untitled)}</PageHeading>
-        <div ref={textBox} className={`story-editor__text ${isPhone && !isTextOpen ? 'is-closed' : ''}`}>
+        {/* biome-ignore lint/a11y/noStaticElementInteractions: it only notices that the focus has left the text. */}
+        <div
+          ref={textBox}
+          onBlur={stopTyping}
+          className={`story-editor__text ${isPhone && !isTextOpen ? 'is-closed' : ''}`}
+        >
           <OriginalNotice draft={draft} />
           <Outline steps={steps} index={index} onStep={(step) => goTo(lineOfStep(step))} />
           <LazyScenarioEditor
@@ -217,7 +247,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
             preview={preview}
             cursor={cursor}
             fault={error}
-            onUndo={undo}
+            onUndo={undoAloud}
             onStep={(step) => goTo(lineOfStep(step))}
             text={text}
             onEdit={isCurrent && text === draft.text ? edit : null}

@@ -42,8 +42,8 @@ interface EditorPictureProps {
   /** Called when the reader edits the log table. Null while the scenario text can't be parsed. */
   readonly onTable: ((table: LogTable, scene: number) => void) | null;
   readonly text: string;
-  /** Called when the reader edits the story in the picture. Null while the preview is behind the text. */
-  readonly onEdit: ((edit: StoryEdit) => void) | null;
+  /** Takes an edit made in the picture, and returns the text that results. Null while the preview is behind the text. */
+  readonly onEdit: ((edit: StoryEdit) => string) | null;
   /** Whether the questions about the logs are shown below the picture. */
   readonly areQuestionsOpen: boolean;
   /** Called when the reader moves to another step. */
@@ -105,8 +105,8 @@ export function EditorPicture({ cursor, onEdit, onStep, ...props }: EditorPictur
       player={player}
       detour={detour}
       onEdit={(edit, isMove) => {
-        if (isMove) moved.current = edit.text;
-        onEdit?.(edit);
+        const text = onEdit?.(edit);
+        if (isMove) moved.current = text ?? null;
       }}
       onDetour={(next) => setDetour(next && { ...next, from: preview })}
     />
@@ -239,7 +239,8 @@ function Steps(props: StepsProps) {
   };
   const { sentence } = steps[narratedIndex];
   const isPlain = !isOutdated && !isAsking && detour === null;
-  const hint = editsTable && longest > 0 ? words.table.hint : makeMove && steps.length < 3 ? words.step.hint : null;
+  const moveHint = editing?.isTiedToNext ? words.step.tied : makeMove && steps.length < 3 ? words.step.hint : null;
+  const hint = editsTable && longest > 0 ? words.table.hint : moveHint;
   const [number, count] = [countUpTo(narratedIndex + 1), countUpTo(steps.length)];
   const place = steps[narratedIndex].isTable ? words.table.name : words.step.place(number, count);
   return (
@@ -304,8 +305,9 @@ function Steps(props: StepsProps) {
       <section ref={box} className="story-editor__said stack" tabIndex={-1} aria-label={words.step.name}>
         <div ref={announceChangesRef} className="story-editor__caption-and-mark stack">
           <p className="unseen">{place}</p>
+          {sentence.text === '' && narratedIndex === 0 && <p className="unseen">{words.step.start}</p>}
           <EditableCaption
-            key={current?.line}
+            key={narratedIndex}
             sentence={sentence}
             language={lesson.language ?? undefined}
             caption={editing?.caption}

@@ -1,4 +1,6 @@
 /** The editor's buttons and menus for moves, which come from the same list as the sandbox's. */
+
+import type { StoryEditing } from '../../activities/editor/step-editing';
 import type { ServerId } from '../../engine/cluster-model';
 import type { Action } from '../../engine/sim';
 import { isUp, leadersOf } from '../../engine/trace/reach';
@@ -15,7 +17,6 @@ import { unusedValue, valuesWrittenIn } from '../../steps/requests-by-hand';
 import { Button, Icon, joinMenus, MenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { freshWrite, labelOfTalk, refusalAt } from '../../views/by-hand/moves-by-hand';
 import { MoveButton } from '../../views/MoveButton';
-import type { StoryEditing } from './useStoryEditing';
 
 const itemsOfMoves = ({ makeMove, hasLine }: StoryEditing, moves: readonly ClusterMove[], { stage }: Texts) =>
   moves
@@ -69,7 +70,7 @@ export function StoryControls({ editing, selected, hasCluster }: StoryControlsPr
     const ofStep: typeof shortcuts = [
       [words.step.remove, editing.remove],
       [words.step.join, editing.join],
-      [words.skip.label, editing.skip],
+      [words.step.skip, editing.skip],
       [words.step.retry, canRetry && !retry ? retryAt : undefined],
     ];
     const groups = [
@@ -79,10 +80,10 @@ export function StoryControls({ editing, selected, hasCluster }: StoryControlsPr
       ),
     ];
     return joinMenus(
-      ofStep.flatMap(([label, select]) => (select ? menuItem(label, select) : [])),
       groups.flatMap(([label, items]) =>
         items.length > 0 ? ({ type: 'group', id: label, label, items } as const) : [],
       ),
+      ofStep.flatMap(([label, select]) => (select ? menuItem(label, select) : [])),
     );
   };
   return (

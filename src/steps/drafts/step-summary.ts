@@ -1,6 +1,7 @@
 /** Chooses what to say about a step of a Raft run: the moves in it, and the most important thing that they led to. */
 import { type Entry, entriesBetween, type ServerId } from '../../engine/cluster-model';
 import { isFaultOrRepair } from '../../engine/outline/run-changes';
+import { EMPTY_LOG } from '../../engine/raft/log';
 import type { Microseconds, Transition } from '../../engine/sim';
 import { NOOP_TEXT } from '../../engine/sim/raft-cluster';
 import { becameLeader, leaderSteppedDown } from '../../engine/trace/explain/detect-server-changes';
@@ -33,7 +34,9 @@ interface Step {
 }
 
 const idsOf = (servers: readonly ServerView[]) => servers.map(({ id }) => id);
-const wasIn = ({ before }: Step, { id }: ServerView) => before.servers[id - 1];
+/** A server that joins during the step had nothing before it. */
+const wasIn = ({ before }: Step, { id }: ServerView): Pick<ServerView, 'log' | 'commitIndex'> =>
+  before.servers[id - 1] ?? { log: EMPTY_LOG, commitIndex: 0 };
 
 const nameOf = (entry: Entry): string | null => {
   const write = entry.command.type === 'opaque' ? entry.command.text : writeOf(entry);

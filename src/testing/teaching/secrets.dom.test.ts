@@ -55,7 +55,7 @@ async function outletsOf(lesson: Lesson): Promise<Record<string, unknown>> {
   remarkRaftarium()(tree);
   const md = { renderer: { rules: { fence: (..._: unknown[]): unknown => '' } } };
   markdownItRaftarium(md);
-  const [saved] = withoutSpeakerNotes(createLecture('', [{ type: 'run', at: 0, run }])).steps;
+  const [saved] = withoutSpeakerNotes(createLecture('', [{ type: 'run', at: 0, run }]), () => true).steps;
   return {
     link: opened(addressOfScenario(text, lesson, true)),
     lecture: saved.type === 'run' && decodeAnyRun(saved.run),

@@ -103,6 +103,7 @@ export class SceneReader {
   private readonly longNames: { readonly name: string; readonly words: string }[] = [];
   private readonly notes: ReadingNote[] = [];
   private readonly tableLines: number[] = [];
+  private readonly stepLines = new Set<number>();
   private readonly siteLines: SourceLine[] = [];
   private readonly timing: SourceLine[] = [];
   private readonly views: SourceLine[] = [];
@@ -133,6 +134,7 @@ export class SceneReader {
     const { turn, prediction } = this.steps.at(-1) ?? {};
     const detour = turn && prediction && detourLineOf(typed, prediction.options);
     const detail = stepLineOf(source);
+    this.stepLines.add(line);
     if (beginsStep(typed)) {
       this.beginStep(line, typed.slice(1), typed.startsWith('?') ? [] : null);
     } else if (detour) {
@@ -155,6 +157,7 @@ export class SceneReader {
       const text = this.withBareNames(withoutComment(normalize(typed)));
       addDetail(step ?? refuse({ type: 'strayDetail' }), detail, { line, text });
     } else {
+      this.stepLines.delete(line);
       const text = normalize(word === null ? typed : typed.replaceAll(WORD_PLACEHOLDER, word));
       this.addStatement({ line, text: this.withBareNames(withoutCsvMarks(withoutComment(text).replace(BULLET, ''))) });
     }
@@ -200,8 +203,10 @@ export class SceneReader {
       if (last?.options || last?.details.some((one) => stepLineOf(one.text)?.keyword === 'goal'))
         this.beginStep(line, '', null);
       (this.step?.lines ?? this.setup).push({ line, text: typed });
+      if (this.step) this.stepLines.add(line);
     } else if (VIEW_LINE.test(lettered)) {
       (this.step?.views ?? this.views).push({ line, text });
+      if (this.step) this.stepLines.add(line);
     } else if (text !== '') {
       const [above] = this.tableLines.length === 0 ? this.setup : [];
       this.addSetting({ line, text });
@@ -362,6 +367,7 @@ export class SceneReader {
       table: withLeader,
       notes,
       tableLines,
+      stepLines: [...this.stepLines],
       names: ofRun,
       ...(sites && { sites, siteLine: this.siteLines[sites.length - 1].line }),
       options,

@@ -56,6 +56,7 @@ const ENGLISH = {
   link: (change: 'cut' | 'repair' | 'hold' | 'release' | 'drop', from: string, to: string, isBothWays = false) =>
     isBothWays ? `${change} between ${from} and ${to}` : `${change} ${from} to ${to}`,
   scene: 'scene',
+  skip: 'skip',
   count: (servers: number) => `servers ${servers}`,
   firstEntry: (index: number) => `first entry ${index}`,
   row: {
@@ -72,6 +73,8 @@ const ENGLISH = {
   site: (name: string, servers: Names) => `site ${name}: ${servers.join(' ')}`,
   roundTrip: (one: string, other: string, ms: number) => `round trip ${one} ${other} ${ms} ms`,
   client: (isShown: boolean): string => (isShown ? 'show client' : 'hide client'),
+  /** The comment that the editor puts below the caption of a step that has changed. */
+  mark: '// ⚠ This step has changed. Check its caption.',
   note: (text: string) => `note ${text}`,
 };
 
@@ -116,6 +119,7 @@ const CHINESE: Spelling = {
   link: (change, from, to, isBothWays) =>
     isBothWays ? `${LINK_CHANGES[change]} ${from} 和 ${to} 之间` : `${LINK_CHANGES[change]} ${from} 到 ${to}`,
   scene: '场景',
+  skip: '跳过',
   count: (servers) => `${servers} 个节点`,
   firstEntry: (index) => `起始索引 ${index}`,
   row: {
@@ -132,6 +136,7 @@ const CHINESE: Spelling = {
   site: (name, servers) => `机房 ${name}：${servers.join(' ')}`,
   roundTrip: (one, other, ms) => `往返 ${one} ${other} ${ms} 毫秒`,
   client: (isShown) => (isShown ? '显示 客户端' : '隐藏 客户端'),
+  mark: '// ⚠ 这一步变了，请检查它的说明文字。',
   note: (text) => `备注 ${text}`,
 };
 

@@ -73,7 +73,7 @@ export const stageDescriptionTexts = {
     abridged: 'The logs are abridged, so the table leaves out some older entries.',
     states: {
       open: 'not committed',
-      unaware: 'committed, but this server doesn’t know yet',
+      unaware: 'committed, but this server doesn’t know it',
       committed: 'committed',
       snapshot: 'snapshot',
       aborted: 'aborted',

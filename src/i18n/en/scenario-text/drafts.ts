@@ -114,8 +114,6 @@ export const draftTexts = {
   title,
   situations: situationSentences,
   together: (sentences: readonly string[]): string => sentences.join(' '),
-  /** The comment in a step that an edit above it has changed. */
-  mark: 'This step has changed. Check its caption.',
   /** The comment above a scene that starts from a table. */
   tables: {
     rules: 'A rule was switched here, so this scene starts from a table of the run’s logs.',

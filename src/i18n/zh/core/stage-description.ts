@@ -60,7 +60,7 @@ export const stageDescriptionTexts: typeof en = {
     abridged: '日志有删节，表中略去了一些较早的条目。',
     states: {
       open: '未提交',
-      unaware: '已提交，但它还不知道',
+      unaware: '已提交，但它并不知道',
       committed: '已提交',
       snapshot: '快照',
       aborted: '已回滚',

@@ -100,7 +100,6 @@ export const draftTexts: typeof en = {
   title,
   situations: situationSentences,
   together: (sentences) => sentences.join(''),
-  mark: '这一步变了，请检查它的说明文字。',
   tables: {
     rules: '这里切换了一条规则，所以这个场景从当时的日志表格开始。',
     noMatch: '没有哪几行能准确重现这一步，所以这个场景从当时的日志表格开始。',

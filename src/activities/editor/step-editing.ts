@@ -1,0 +1,113 @@
+/** What the picture can do to the selected step of a story. Every edit is a new text. */
+import { linesOf, type ParsedStep, parseLesson, type ScenarioError } from '../../engine/scenario-text';
+import { isAnswer } from '../../engine/scenario-text/compile/line-ends';
+import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
+import type { Action } from '../../engine/sim';
+import { frameAt } from '../../engine/trace/frame-at';
+import { transitionsBetween } from '../../engine/trace/trace-operations';
+import type { RaftTrace } from '../../engine/trace/trace-types';
+import type { DraftTexts } from '../../i18n';
+import { traceOfStep } from '../../steps/step-stage';
+import { linesOfMoveAt } from './move-lines';
+import type { PreviewStep, ScenarioPreview } from './preview';
+import { stepInText, typedCaptionAt } from './step-lines';
+import {
+  draftAt,
+  isMarked,
+  linesThatCanLose,
+  type StoryEdit,
+  withCaption,
+  withoutStep,
+  withStepAfter,
+  withStepJoined,
+  withSuffixes,
+} from './story-edits';
+
+export interface SelectedStep {
+  readonly text: string;
+  readonly preview: ScenarioPreview;
+  readonly step: PreviewStep;
+  readonly fault: ScenarioError | null;
+  readonly texts: DraftTexts;
+}
+
+export interface EditHandlers {
+  /** @param isMove whether the edit adds a move, which is then played */
+  readonly onEdit: (edit: StoryEdit, isMove?: boolean) => void;
+  readonly onRefused: (error: ScenarioError) => void;
+}
+
+export type StoryEditing = NonNullable<ReturnType<typeof editingOf>>;
+
+const isQuestion = (step: ParsedStep | undefined) => Boolean(step?.options || step?.prediction);
+
+/** Whether a step relies on the one that follows it: a question's answer, an invitation's action, or a solution. */
+const needsNext = (step: ParsedStep | undefined) => isQuestion(step) || Boolean(step?.invites || step?.goal);
+
+/** Null if the step can't be edited in the picture. Each operation is undefined where it doesn't apply. */
+export function editingOf({ text, preview, step, fault, texts }: SelectedStep, { onEdit, onRefused }: EditHandlers) {
+  const { line } = step;
+  const place = stepInText(text, step.scene.line, line);
+  if (place === null) return null;
+  const trace = traceOfStep(step);
+  const frame = frameAt(trace, step.time);
+  const from = step.scene.steps.find((one) => one.line === line)?.from ?? step.time;
+  const replies = transitionsBetween(trace as RaftTrace, from, step.time).flatMap(({ kind, flight }) =>
+    kind === 'deliver' && flight && isAnswer(flight.packet) ? flight.packet.type : [],
+  );
+  const { step: parsed, previous, next } = place;
+  const spelling = spellingOf(texts.language);
+  const hasFault = fault !== null && fault.line <= place.last;
+  const linesFor = (actions: readonly Action[]) => linesOfMoveAt(trace, frame, actions, spelling);
+  const makeMove = (actions: readonly Action[]) => {
+    const edited = withStepAfter(text, place, linesFor(actions));
+    if (edited.ok) onEdit(edited.value, true);
+    else onRefused(edited.error);
+  };
+  const isTiedToNext = isQuestion(parsed) || (needsNext(parsed) && next !== undefined);
+  /** A text that can't be parsed has no picture, so an edit that leads to one is refused. */
+  const edit = (edited: StoryEdit, isMove?: boolean) => {
+    const read = parseLesson(edited.text);
+    if (read.ok) onEdit(edited, isMove);
+    else onRefused(read.error);
+  };
+  const lose = (what: 'replies' | 'answer') => {
+    const hasArrived = replies.some((type) => (type === 'ClientResponse') === (what === 'answer'));
+    const lines = parsed && hasArrived && !hasFault ? linesThatCanLose(parsed, what) : [];
+    const suffixes = what === 'answer' ? { losesAnswer: true } : { losesReplies: true };
+    return ofStep((at) => () => edit({ text: withSuffixes(text, lines, suffixes), line: at }, true), lines.length > 0);
+  };
+  const ofStep = <Value>(make: (line: number) => Value, isPossible = true) =>
+    line !== null && isPossible ? make(line) : undefined;
+  const isNeeded = Boolean(previous?.invites || previous?.turn || (previous?.prediction && next === undefined));
+  return {
+    trace,
+    frame,
+    hasFault,
+    /** Whether a move here would come between this step and the one that it leads to. */
+    isTiedToNext,
+    hasLine: (actions: readonly Action[]) => linesFor(actions).length > 0,
+    makeMove: hasFault || isTiedToNext || step.isTable || step.hasNoCluster ? undefined : makeMove,
+    loseReplies: lose('replies'),
+    loseAnswer: lose('answer'),
+    remove: ofStep(() => () => edit(withoutStep(text, place)), !isNeeded),
+    join: ofStep(
+      (at) => () => edit(withStepJoined(text, at, previous?.line ?? at, texts)),
+      previous !== undefined && !needsNext(previous) && !isQuestion(parsed) && !previous.isSkipped,
+    ),
+    skip: ofStep(
+      (at) => () => {
+        const following = preview.steps.find((one) => (one.line ?? 0) > at)?.line;
+        const lines = linesOf(text).toSpliced(place.own.at(-1) ?? at, 0, spelling.skip);
+        edit({ text: lines.join('\n'), line: following ? following + 1 : at });
+      },
+      preview.steps.filter(({ isTable }) => !isTable).length > 1 && !parsed?.turn,
+    ),
+    caption: ofStep((at) => ({
+      typed: typedCaptionAt(linesOf(text), at),
+      /** Set if the caption is marked. A question has no draft. */
+      draft: isMarked(text, place) ? ((parsed?.options ? null : draftAt(text, at, texts)) ?? '') : null,
+      set: (caption?: string) => edit(withCaption(text, place, at, caption)),
+    })),
+  };
+}
