@@ -1,8 +1,13 @@
 /**
- * Merges the progress of two browsers. What either side has done stays done, a test stays whole, and the later attempt
- * decides what's due.
+ * Merges the progress of two browsers. What either side has done stays done, this browser's answers and tests stand,
+ * and the later attempt decides what's due.
  */
-import type { ChallengeProgress, SavedAnswers } from '../../content/challenges/challenge-progress';
+import {
+  type ChallengeProgress,
+  challengeOfAnswer,
+  type SavedAnswers,
+  solvedChallenges,
+} from '../../content/challenges/challenge-progress';
 import { SELF_TESTS } from '../../content/challenges/variant-numbers';
 import { isTour } from '../../content/tours/catalog';
 import type { PracticeRecord } from './practice-record';
@@ -31,33 +36,51 @@ export const mergedReading = (own: ReadingProgress, other: ReadingProgress): Rea
 
 const scoreOf = ({ inQuiz, right }: SavedAnswers[string]) => inQuiz ?? right;
 
-/** Each self-test is scored as on the side that got further in it, or else did better. */
-function testScores(own: SavedAnswers, other: SavedAnswers): ReadonlyMap<string, boolean> {
+/**
+ * The names of the other side's answers that don't count here. Those are the ones that differ from this browser's, and
+ * the rest of any test that the two sides took differently, since a mix would have a score that nobody got.
+ */
+export function overruledAnswers(own: SavedAnswers, other: SavedAnswers): ReadonlySet<string> {
+  const differs = (name: string) =>
+    name in own &&
+    name in other &&
+    (own[name].right !== other[name].right || scoreOf(own[name]) !== scoreOf(other[name]));
   const all = { ...other, ...own };
-  return new Map(
-    Array.from({ length: Math.min(finishedSelfTests(all) + 1, SELF_TESTS) }, (_, number) => {
-      const names = selfTest(number, all).map(({ id, variant }) => `${id}.${variant}`);
-      const [ours, theirs] = [own, other].map((answers) =>
-        names.filter((name) => name in answers).map((name) => [name, scoreOf(answers[name])] as const),
-      );
-      const points = (scores: typeof ours) => scores.filter(([, isRight]) => isRight).length;
-      return (theirs.length - ours.length || points(theirs) - points(ours)) > 0 ? theirs : ours;
-    }).flat(),
-  );
+  const inTests = Array.from({ length: Math.min(finishedSelfTests(all) + 1, SELF_TESTS) }, (_, number) => {
+    const [ours, theirs, mixed] = [own, other, all].map((answers) =>
+      selfTest(number, answers).map(({ id, variant }) => `${id}.${variant}`),
+    );
+    // The other side may have taken another version of the test, which would replace this one.
+    const isKept = ours.every((name) => !differs(name) && (mixed.includes(name) || !(name in own)));
+    return isKept ? [] : [...ours, ...theirs].filter((name) => name in other && !(name in own));
+  });
+  return new Set([...Object.keys(other).filter(differs), ...inTests.flat()]);
 }
 
 export function mergedChallenges(own: ChallengeProgress, other: ChallengeProgress): ChallengeProgress {
-  const scores = testScores(own.answers, other.answers);
-  return {
-    answers: joined(other.answers, own.answers, (theirs, ours, name) => {
-      const { right, confidence } = theirs.right && !ours.right ? theirs : ours;
-      const score = scores.get(name) ?? ours.inQuiz ?? theirs.inQuiz ?? right;
-      // The count tells whether a mistake has been reviewed, which may have happened on either side.
-      const times = Math.max(ours.times, theirs.times);
-      return { right, confidence, times, ...((score !== right || ours.inQuiz !== undefined) && { inQuiz: score }) };
-    }),
-    tasks: { ...other.tasks, ...own.tasks },
+  const overruled = overruledAnswers(own.answers, other.answers);
+  const counted = Object.entries(other.answers).filter(([name]) => !overruled.has(name));
+  const answers = {
+    // The newest answer comes last, and that stays this browser's.
+    ...Object.fromEntries(counted.filter(([name]) => !(name in own.answers))),
+    // The count tells whether a mistake has been reviewed, which may have happened on either side.
+    ...joined(own.answers, Object.fromEntries(counted), (ours, { times }) => ({
+      ...ours,
+      times: Math.max(ours.times, times),
+    })),
   };
+  const evident = solvedChallenges({ answers });
+  const solved = [...new Set([...solvedChallenges(own), ...solvedChallenges(other)])].filter((id) => !evident.has(id));
+  return { answers, tasks: { ...other.tasks, ...own.tasks }, ...(solved.length > 0 && { solved }) };
+}
+
+/**
+ * Leaves out the attempts at challenges where this browser's answers overrule the other side's. Otherwise, a challenge
+ * could be “Wrong last time” although every answer here is right. The attempts at its rule still decide what's due.
+ */
+export function withoutOverruledAttempts(other: PracticeRecord, overruled: ReadonlySet<string>): PracticeRecord {
+  const keys = new Set([...overruled].map((name) => `challenge/${challengeOfAnswer(name)}`));
+  return { ...other, attempts: Object.fromEntries(Object.entries(other.attempts).filter(([key]) => !keys.has(key))) };
 }
 
 const paragraphsOf = (text: string) => text.split('\n\n').map((paragraph) => paragraph.trim());

@@ -12,6 +12,8 @@ export interface ChallengeProgress {
   readonly answers: SavedAnswers;
   /** The completed tasks and passed levels by ID, each with the URL hash of the user's run, starting with `#run=`. */
   readonly tasks: Readonly<Record<string, string>>;
+  /** The IDs of challenges that are done because of a right answer in a backup, where this browser's answer was kept. */
+  readonly solved?: readonly string[];
 }
 
 export type SavedAnswers = Readonly<Record<string, SavedAnswer>>;
@@ -88,9 +90,22 @@ export function challengeScoreOf({ answers }: ChallengeProgress, id: string | nu
   return { answered: own.length, right: right(own), certain: certain.length, certainRight: right(certain) };
 }
 
+/** The challenge's ID in the name of an answer. */
+export const challengeOfAnswer = (name: string): string => name.split('.')[0];
+
+/** The IDs of the challenges that are done, which takes one right answer in any browser. */
+export const solvedChallenges = ({ answers, solved = [] }: Omit<ChallengeProgress, 'tasks'>): ReadonlySet<string> =>
+  new Set([...solved, ...Object.keys(answers).flatMap((name) => (answers[name].right ? challengeOfAnswer(name) : []))]);
+
 export const challengeProgressOf = (saved: unknown): ChallengeProgress =>
   isRecord(saved)
-    ? { answers: validEntries(saved.answers, isAnswer), tasks: validEntries(saved.tasks, isLink) }
+    ? {
+        answers: validEntries(saved.answers, isAnswer),
+        tasks: validEntries(saved.tasks, isLink),
+        ...(Array.isArray(saved.solved) && {
+          solved: saved.solved.filter((id) => typeof id === 'string' && NAME.test(id)),
+        }),
+      }
     : EMPTY_CHALLENGE_PROGRESS;
 
 const isAnswer = (value: unknown, name: string): value is SavedAnswer =>

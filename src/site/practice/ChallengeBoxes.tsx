@@ -68,7 +68,7 @@ export function ProgressBox() {
   const clear = () => {
     forgetAttempts('challenge');
     forgetPlaythroughs(QUIZ_PREFIX);
-    changeChallengeProgress(({ tasks }) => ({ answers: {}, tasks }));
+    changeChallengeProgress(({ tasks }) => ({ answers: {}, tasks, solved: [] }));
     setAsks(false);
   };
   return (

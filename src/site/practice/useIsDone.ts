@@ -1,7 +1,7 @@
 import { isSolved, loadCodeDrafts } from '../../activities/code-editor/code-drafts';
 import { useChallengeProgress } from '../../activities/progress/challenge-record';
 import { useProgress } from '../../activities/progress/progress';
-import { challengeScoreOf } from '../../content/challenges/challenge-progress';
+import { solvedChallenges } from '../../content/challenges/challenge-progress';
 import { passedLevels } from '../../content/levels/passed-levels';
 
 /** Returns a function that tells from an exercise's key whether the reader has finished it. */
@@ -11,11 +11,9 @@ export function useIsDone(): (key: string) => boolean {
   const done = [
     ...Object.keys(practice.read),
     ...Object.keys(puzzles).map((id) => `puzzle/${id}`),
+    ...[...solvedChallenges(challenges)].map((id) => `challenge/${id}`),
     ...[...passedLevels(challenges)].map((id) => `level/${id}`),
     ...Object.entries(loadCodeDrafts()).flatMap(([id, draft]) => (isSolved(draft) ? `code/${id}` : [])),
   ];
-  return (key) => {
-    const [kind, id] = key.split('/');
-    return kind === 'challenge' ? challengeScoreOf(challenges, id).right > 0 : done.includes(key);
-  };
+  return (key) => done.includes(key);
 }

@@ -168,6 +168,8 @@ export const progressTexts = {
       progress: 'progress records',
       breakpoints: 'breakpoints',
     },
+    keptAnswers:
+      'Some answers in this backup differ from the ones here, so this browser kept its own answers and tests. A challenge that you got right in either place counts as done. The rest has been added.',
     tooManyBreakpoints:
       'The breakpoint list is full, so some of this backup’s breakpoints were left out. The rest has been added.',
     notBackup: 'This isn’t a Raftarium backup. If it’s a lecture, choose “Open a file” on the Teach page.',

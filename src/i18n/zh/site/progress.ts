@@ -141,6 +141,8 @@ export const progressTexts: typeof en = {
       progress: '学习进度',
       breakpoints: '断点',
     },
+    keptAnswers:
+      '备份里有些答案和这里的不同，这些题目和所在的自测以当前浏览器为准。只要在任何一边答对过，这道题就算完成。其余内容已经添加。',
     tooManyBreakpoints: '断点列表已满，备份里有些断点没能加进来。其余内容已经添加。',
     notBackup: '这个文件不是 Raftarium 的备份。如果它是一堂课，请在教学页面选择“打开文件”。',
     newer: '这个文件是新版 Raftarium 存的，请刷新页面后再试。',

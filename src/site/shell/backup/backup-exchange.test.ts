@@ -12,7 +12,7 @@ import { answerTo, currentSelfTest, selfTest } from '../../../activities/progres
 import { saveSolvedPuzzle, solvedPuzzles } from '../../../activities/progress/solved-puzzles';
 import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
 import { progressWithAnswer, progressWithCompletedTask } from '../../../content/challenges';
-import { progressWithQuizResult } from '../../../content/challenges/challenge-progress';
+import { progressWithQuizResult, solvedChallenges } from '../../../content/challenges/challenge-progress';
 import { COURSE } from '../../../content/course';
 import { createLecture } from '../../../engine/share/lecture-file';
 import { getSavedLectureStore } from '../../../presenting/saved-lectures';
@@ -33,7 +33,9 @@ const keysWhere = <Value>(all: Readonly<Record<string, Value>>, is: (value: Valu
 /** Every version of everything in this browser, read from the stores and not from a backup. */
 function versions(): string[] {
   const { read, attempts, explanations } = getPractice();
-  const { answers, tasks } = getChallengeProgress();
+  const { tasks } = getChallengeProgress();
+  // Answers and the attempts at challenges can be overruled, so they're checked separately.
+  const others = Object.fromEntries(Object.entries(attempts).filter(([key]) => !key.startsWith('challenge/')));
   return Object.entries({
     lecture: lectures().map(({ lecture }) => JSON.stringify(lecture)),
     branch: branches().map(({ title, link }) => `${title} ${link}`),
@@ -46,10 +48,10 @@ function versions(): string[] {
     written: Object.entries(explanations).flatMap(([part, { text }]) =>
       text.split('\n\n').map((paragraph) => `${part} ${paragraph.trim()}`),
     ),
-    done: [read, attempts, answers, tasks, solvedPuzzles()].flatMap(Object.keys),
+    done: [read, others, tasks, solvedPuzzles()].flatMap(Object.keys),
     right: [
-      ...keysWhere(answers, ({ right }) => right),
-      ...keysWhere(attempts, hasBeenRight),
+      ...solvedChallenges(getChallengeProgress()),
+      ...keysWhere(others, hasBeenRight),
       ...keysWhere(loadCodeDrafts(), isSolved),
     ],
     breakpoint: (savedBreakpoints() ?? []).map((rule) => JSON.stringify(rule)),
@@ -58,18 +60,16 @@ function versions(): string[] {
     .sort();
 }
 
-/** The first two tests, each with a 1 or a 0 for every question answered so far. */
+/** The first few tests, each with a 1 or a 0 for every question answered so far. */
 function testSheets(): string[] {
   const { answers } = getChallengeProgress();
-  return [0, 1].map((number) =>
+  return range(8).map((number) =>
     selfTest(number, answers)
       .flatMap((item) => answerTo(item, answers) ?? [])
       .map(({ inQuiz, right }) => Number(inQuiz ?? right))
       .join(''),
   );
 }
-
-const pointsOf = (sheet: string) => sheet.replaceAll('0', '').length;
 
 function answerInTest(isRight: boolean): void {
   const { answers } = getChallengeProgress();
@@ -81,7 +81,12 @@ function answerInTest(isRight: boolean): void {
   );
 }
 
-const snapshot = () => ({ versions: versions(), sheets: testSheets(), attempts: getPractice().attempts });
+const snapshot = () => ({
+  versions: versions(),
+  sheets: testSheets(),
+  answers: getChallengeProgress().answers,
+  attempts: getPractice().attempts,
+});
 
 /** @param words text that nothing else has */
 function work(below: (count: number) => number, words: string): void {
@@ -150,16 +155,32 @@ function exchangeBackups(below: (count: number) => number): void {
   const open = (which: number, place: number) => {
     const theirs = backups[place];
     const own = inBrowser(which, snapshot);
-    expect(inBrowser(which, () => openBackup(theirs.text))).toEqual(['opened']);
+    const marks = (answer?: (typeof own.answers)[string]) => answer && [answer.right, answer.inQuiz ?? answer.right];
+    const differing = Object.keys(own.answers).filter(
+      (name) => name in theirs.answers && `${marks(own.answers[name])}` !== `${marks(theirs.answers[name])}`,
+    );
+    expect(inBrowser(which, () => openBackup(theirs.text))).toEqual([differing.length > 0 ? 'keptAnswers' : 'opened']);
     inBrowser(which, () => {
       expect(versions()).toEqual([...new Set([...own.versions, ...theirs.versions])].sort());
+      const overruled = [...differing];
       for (const [number, sheet] of testSheets().entries()) {
-        const taken = [own.sheets[number], theirs.sheets[number]];
-        const furthest = taken.filter(({ length }) => taken.every((other) => other.length <= length));
-        expect(furthest).toContain(sheet);
-        expect(pointsOf(sheet)).toBe(Math.max(...furthest.map(pointsOf)));
+        const [ours, other] = [own.sheets[number], theirs.sheets[number]];
+        const names = selfTest(number, {}).map(({ id, variant }) => `${id}.${variant}`);
+        const isRetaken = names.some((name) => differing.includes(name));
+        expect(sheet).toBe(isRetaken || ours.length >= other.length ? ours : other);
+        if (isRetaken) overruled.push(...names.slice(ours.length, other.length));
       }
-      for (const [key, { at, due, result }] of Object.entries(getPractice().attempts)) {
+      const { answers } = getChallengeProgress();
+      for (const name of Object.keys({ ...answers, ...own.answers, ...theirs.answers }))
+        expect(marks(answers[name])).toEqual(
+          marks(own.answers[name] ?? (overruled.includes(name) ? undefined : theirs.answers[name])),
+        );
+      for (const key of Object.keys({ ...getPractice().attempts, ...own.attempts, ...theirs.attempts })) {
+        if (overruled.some((name) => `challenge/${name}`.startsWith(`${key}.`))) {
+          expect(getPractice().attempts[key]).toEqual(own.attempts[key]);
+          continue;
+        }
+        const { at, due, result } = getPractice().attempts[key];
         const both = [own.attempts[key] ?? [], theirs.attempts[key] ?? []].flat();
         expect(at).toBe(Math.max(...both.map((one) => one.at)));
         expect(both).toContainEqual(expect.objectContaining({ at, due, result }));

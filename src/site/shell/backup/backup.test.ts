@@ -16,7 +16,7 @@ import {
   saveText,
   withTitles,
 } from '../../../activities/editor/saved-texts';
-import { changeChallengeProgress } from '../../../activities/progress/challenge-record';
+import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
 import { nextStepOf } from '../../../activities/progress/next-step';
 import { getPractice, saveAttempt, saveExplanation, saveTourStep } from '../../../activities/progress/practice-record';
 import { getProgress } from '../../../activities/progress/progress';
@@ -25,7 +25,8 @@ import { openPlaythrough } from '../../../activities/progress/saved-playthroughs
 import { hasBeenRight } from '../../../activities/progress/schedule';
 import { answerTo, selfTest } from '../../../activities/progress/self-test';
 import { PROTOCOL_STORAGE } from '../../../activities/user-protocol/draft-and-consent';
-import { progressWithAnswer } from '../../../content/challenges';
+import { MAX_CHALLENGE_VARIANTS, progressWithAnswer } from '../../../content/challenges';
+import { challengeOfAnswer, challengeScoreOf, solvedChallenges } from '../../../content/challenges/challenge-progress';
 import { COURSE } from '../../../content/course';
 import { MAX_BREAKPOINTS } from '../../../engine/trace/breakpoints';
 import { latestCopyOf, listedNames, nameOfLecture } from '../../../presenting/lecture-copies';
@@ -220,6 +221,7 @@ test.each([
   ['code', { replaced: { own: [{}] } }],
   ['code', { replaced: { unknown: [{ source: '', at: 1 }] } }],
   ['progress', { answers: { 'long-log.1': {} } }],
+  ['progress', { solved: [7] }],
   ['progress', { tasks: { task: 7 } }],
   ['progress', { reading: { last: 'tour', places: { tour: {} } } }],
   ['progress', { puzzles: 7 }],
@@ -318,25 +320,87 @@ test('breakpoints that the list has no room for are reported', () => {
   expect([openBackup(file), savedBreakpoints()]).toEqual([['tooManyBreakpoints'], own]);
 });
 
+function answer(name: string, isRight: boolean): void {
+  saveAttempt(`challenge/${challengeOfAnswer(name)}`, isRight ? 'right' : 'wrong');
+  changeChallengeProgress((before) => progressWithAnswer(before, name, isRight, 'fair'));
+}
+
 test.each([
-  ['0', '1111111000', '1111111000'],
-  ['1111111000', '0', '1111111000'],
-  ['0000011111', '1111111000', '1111111000'],
-  ['0111111000', '1', '0111111000'],
-])('a test answered %s here and %s in the backup is scored %s, and no check mark is lost', (own, other, expected) => {
-  const questions = selfTest(0, {});
-  const take = (sheet: string) => {
-    for (const [i, { id, variant }] of questions.slice(0, sheet.length).entries())
-      changeChallengeProgress((before) => progressWithAnswer(before, `${id}.${variant}`, sheet[i] === '1', 'fair'));
-  };
-  take(other);
+  ['0', '1111111000', '0', 'keptAnswers'],
+  ['1111111000', '0', '1111111000', 'keptAnswers'],
+  ['0000011111', '1111111000', '0000011111', 'keptAnswers'],
+  ['1', '0111111000', '1', 'keptAnswers'],
+  ['11', '1111111000', '1111111000', 'opened'],
+  ['1111111000', '11', '1111111000', 'opened'],
+  ['', '1111111000', '1111111000', 'opened'],
+])(
+  'a test answered %j here and %j in the backup is scored %j, and no check mark is lost',
+  (own, other, expected, note) => {
+    const questions = selfTest(0, {});
+    const take = (sheet: string) => {
+      for (const [i, { id, variant }] of questions.slice(0, sheet.length).entries())
+        answer(`${id}.${variant}`, sheet[i] === '1');
+    };
+    take(other);
+    const file = backupText();
+    changeDevice();
+    take(own);
+    expect(openTwice(file)).toEqual([note]);
+    const answers = questions.flatMap((item) => answerTo(item, getProgress().answers) ?? []);
+    expect(answers.map(({ inQuiz, right }) => Number(inQuiz ?? right)).join('')).toBe(expected);
+    expect(answers.map(({ right }) => Number(right)).join('')).toBe(expected);
+    const next = backupText();
+    changeDevice();
+    openBackup(next);
+    const solved = solvedChallenges(getChallengeProgress());
+    expect(questions.map(({ id }) => solved.has(id))).toEqual(
+      questions.map((_, i) => own[i] === '1' || other[i] === '1'),
+    );
+  },
+);
+
+test.each([
+  ['10', '01', 1, 'wrong'],
+  ['01', '10', 1, 'right'],
+  ['11', '10', 2, 'right'],
+  ['00', '11', 0, 'wrong'],
+])(
+  'a challenge answered %s here and later %s in the backup has %i correct and was last %s',
+  (own, other, right, last) => {
+    const take = (sheet: string) => [...sheet].map((mark, i) => answer(`long-log.${i + 1}`, mark === '1'));
+    goToDay(2);
+    take(other);
+    const file = backupText();
+    changeDevice();
+    goToDay(1);
+    take(own);
+    const { answers } = getChallengeProgress();
+    expect(openTwice(file)).toEqual(['keptAnswers']);
+    const progress = getChallengeProgress();
+    expect(Object.entries(progress.answers)).toEqual(Object.entries(answers));
+    expect(challengeScoreOf(progress, 'long-log')).toMatchObject({ right, answered: 2 });
+    expect([getPractice().attempts['challenge/long-log'].result, [...solvedChallenges(progress)]]).toEqual([
+      last,
+      ['long-log'],
+    ]);
+  },
+);
+
+test('an earlier version of a test in the backup doesn’t replace the one that was taken here', () => {
+  for (const id of ['forgotten-vote', 'whose-answer', 'legal-logs', 'short-log', 'healing'])
+    answer(`${id}.${MAX_CHALLENGE_VARIANTS}`, true);
   const file = backupText();
   changeDevice();
-  take(own);
-  openBackup(file);
-  const answers = questions.map((item) => answerTo(item, getProgress().answers)!);
-  expect(answers.map(({ inQuiz, right }) => Number(inQuiz ?? right)).join('')).toBe(expected);
-  expect(answers.map(({ right }) => right)).toEqual(questions.map((_, i) => own[i] === '1' || other[i] === '1'));
+  const questions = selfTest(0, {});
+  for (const { id, variant } of questions.slice(0, 2)) answer(`${id}.${variant}`, false);
+  expect(openTwice(file)).toEqual(['keptAnswers']);
+  expect(selfTest(0, getProgress().answers)).toEqual(questions);
+});
+
+test('a backup with several things to report reports them all', () => {
+  answer('long-log.1', false);
+  const file = JSON.stringify({ ...JSON.parse(released(3)), lectures: [{}], branches: [{}] });
+  expect(openBackup(file)).toEqual([{ unreadable: ['lectures', 'branches'] }, 'keptAnswers']);
 });
 
 test.each(['skipped', 'wrong'] as const)('a question that was right stays done when it’s later %s', (result) => {

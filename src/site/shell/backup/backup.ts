@@ -10,7 +10,13 @@ import {
 } from '../../../activities/code-editor/saved-code';
 import { addMissingTexts, backedUpText, backupFactsOf, savedTexts } from '../../../activities/editor/saved-texts';
 import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
-import { mergedChallenges, mergedPractice, mergedReading } from '../../../activities/progress/merge-progress';
+import {
+  mergedChallenges,
+  mergedPractice,
+  mergedReading,
+  overruledAnswers,
+  withoutOverruledAttempts,
+} from '../../../activities/progress/merge-progress';
 import {
   changePractice,
   getPractice,
@@ -68,7 +74,13 @@ export type RecordKind = 'scenarios' | 'lectures' | 'branches' | 'code' | 'progr
 
 /** One thing to tell the reader about opening a backup. */
 export type OpeningNote =
-  'opened' | 'notBackup' | 'newer' | 'notSaved' | 'tooManyBreakpoints' | { readonly unreadable: readonly RecordKind[] };
+  | 'opened'
+  | 'notBackup'
+  | 'newer'
+  | 'notSaved'
+  | 'keptAnswers'
+  | 'tooManyBreakpoints'
+  | { readonly unreadable: readonly RecordKind[] };
 
 type BackupFile = Readonly<Record<string, unknown>>;
 
@@ -87,7 +99,8 @@ export function openBackup(text: string): readonly OpeningNote[] {
   const code = codeDraftsOf(file.code);
   const progress = progressOf(file, practice);
   const rules = file.breakpoints && parseBreakpoints(file.breakpoints);
-  addProgress(progress);
+  const overruled = overruledAnswers(getChallengeProgress().answers, progress.challenges.answers);
+  addProgress({ ...progress, practice: withoutOverruledAttempts(progress.practice, overruled) });
   const breakpoints = rules && addBreakpoints(rules);
   const wereSaved = [
     isProgressSaved(),
@@ -117,6 +130,7 @@ export function openBackup(text: string): readonly OpeningNote[] {
   if (wereSaved.includes(false)) notes.push('notSaved');
   if (unreadable.length > 0) notes.push({ unreadable });
   if (breakpoints?.isWhole === false) notes.push('tooManyBreakpoints');
+  if (overruled.size > 0) notes.push('keptAnswers');
   return notes.length > 0 ? notes : ['opened'];
 }
 
@@ -142,6 +156,7 @@ function progressOf(file: BackupFile, savedPractice: BackupFile) {
   const isWhole =
     (['read', 'attempts', 'explanations'] as const).every((field) => hasAll(practice[field], savedPractice[field])) &&
     (['answers', 'tasks'] as const).every((field) => hasAll(challenges[field], file[field])) &&
+    hasAll(challenges.solved ?? [], file.solved) &&
     hasAll(reading.places, isRecord(file.reading) ? file.reading.places : file.reading) &&
     hasAll(puzzles, file.puzzles) &&
     hasAll(games, file.games);
