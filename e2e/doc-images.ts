@@ -12,16 +12,16 @@ servers 5
 S1 times out
 
 > S1 appends x←tea. No other server has it.
-write x←tea at S1, only to nobody
+write x←tea at S1, not sent
 
 > Only S2 gets a copy, so it isn’t committed.
-S1 sends heartbeats, only to S2
+S1 sends heartbeats, sent only to S2
 
 > The leader, S1, crashes.
 crash S1
 
 > S3 wins term 2 with votes from S4 and S5.
-S3 times out, only to S4 S5
+S3 times out, sent only to S4 S5
 `;
 
 const IMAGES = {

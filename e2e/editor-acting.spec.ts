@@ -25,10 +25,10 @@ test('a leader commits and crashes before it answers, and the client retries', a
     .poll(() => actionsIn(page))
     .toEqual([
       'servers 3',
-      'S1 times out, only to S2',
+      'S1 times out, sent only to S2',
       'write x←tea at S1, answer lost',
       'crash S1',
-      'S2 times out, only to S3',
+      'S2 times out, sent only to S3',
       'retry at S2',
     ]);
 
@@ -39,7 +39,7 @@ test('a leader commits and crashes before it answers, and the client retries', a
   await expect(button(page, caption.edit)).toBeFocused();
   await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('ControlOrMeta+z');
-  await expect.poll(async () => (await linesIn(page)).at(-1)).toBe('S2 times out, only to S3');
+  await expect.poll(async () => (await linesIn(page)).at(-1)).toBe('S2 times out, sent only to S3');
 });
 
 test('a change in the middle marks a later caption, and a later line that fails is kept', async ({ page }) => {

@@ -118,6 +118,13 @@ test("the reader's action plays on until the cluster rests, and can be undone", 
   expect([leaders(), player.state().refusal, player.state().step.id]).toEqual([[1], null, '3']);
 });
 
+test("a button's unsent messages aren't drawn", () => {
+  const { player, run } = figureOf('servers 3\nelect S1');
+  player.act('write x=1, not sent');
+  run();
+  expect(player.state().step.about?.untold).toHaveLength(2);
+});
+
 test('"speed 2" plays a step in half the time', () => {
   const framesOf = (options: string) => {
     const { player, run, isIdle } = figureOf(`${options}\n${STEPS}`);

@@ -184,7 +184,7 @@ export class FigurePlayer {
   act(line: string): void {
     const time = this.playback.time();
     const continued = continueRun(this.currentState.step.run, time, line);
-    if (continued.ok) this.playMove(continued.value.run, time, continued.value.end);
+    if (continued.ok) this.playMove(continued.value.run, time, continued.value.end, continued.value.unaskedLosses);
     else this.update({ refusal: continued.error });
   }
 
@@ -194,15 +194,16 @@ export class FigurePlayer {
     this.playMove(run, this.isLive ? lastActionTime(run) : this.playback.time(), lastActionTime(run));
   }
 
-  private playMove(run: Run, time: Microseconds, end: Microseconds): void {
+  private playMove(run: Run, time: Microseconds, end: Microseconds, untold: readonly number[] = []): void {
     const step = { ...this.currentState.step, run, time };
     if (this.isLive) {
-      this.continueLive(step, time, end);
+      const about = { ...step.about, untold: [...(step.about?.untold ?? []), ...untold] };
+      this.continueLive({ ...step, about }, time, end);
       return;
     }
     this.setLooping(false, false);
     this.update({ refusal: null });
-    this.change([step, stepAfterMove(step, run, end)], 0);
+    this.change([step, stepAfterMove(step, run, end, untold)], 0);
     this.player.next();
   }
 

@@ -17,7 +17,13 @@ export function restOf(run: Run, from: Microseconds): Microseconds {
   return last;
 }
 
-/** Creates a step without a caption that continues another one in `run`. It ends when the cluster settles after `end`. */
-export function stepAfterMove({ picture, scene, voice, number }: TextStep, run: Run, end: Microseconds): TextStep {
-  return { sentence: SILENCE, line: null, scene, voice, number, id: 'reader', run, time: restOf(run, end), picture };
+/**
+ * Creates a step without a caption that continues another one in `run`. It ends when the cluster settles after `end`.
+ *
+ * @param untold the keys of the move's messages that aren't drawn
+ */
+export function stepAfterMove(from: TextStep, run: Run, end: Microseconds, untold: readonly number[]): TextStep {
+  const { picture, scene, voice, number } = from;
+  const time = restOf(run, end);
+  return { sentence: SILENCE, line: null, scene, voice, number, id: 'reader', run, time, picture, about: { untold } };
 }

@@ -22,7 +22,7 @@ export function linesOfMoveAt(trace: Trace, frame: Frame, actions: readonly Acti
         : linesOfMove({ type: 'talk', from: action.server, to: action.to }, trace.run as Run, hosts, spelling);
     }
     case 'submit':
-      return [spelling.with(spelling.write(printCommand(action.operation), names[action.server - 1]), { only: [] })];
+      return [spelling.with(spelling.write(printCommand(action.operation), names[action.server - 1]), { sentTo: [] })];
     case 'clientRequest': {
       const to = action.to ?? leadersOf(frame).at(0)?.id;
       return to === undefined ? [] : [spelling.write(printCommand(action.operation), names[to - 1])];

@@ -45,12 +45,12 @@ export function linesOfMove(move: BoardMove, run: Run, hosts: readonly ServerHos
   if (move.type === 'talk') {
     const [from, to, kind] = [name(move.from), name(move.to), talkKindOf(hosts[move.from - 1], move.to)];
     if (kind === 'ask') return [spelling.ask(from, to)];
-    return [spelling.with((kind === 'send' ? spelling.heartbeats : spelling.timeout)(from), { only: [to] })];
+    return [spelling.with((kind === 'send' ? spelling.heartbeats : spelling.timeout)(from), { sentTo: [to] })];
   }
   const server = name(move.server);
   if (move.type === 'write')
-    return [spelling.with(spelling.write(`x←${freshWord(run, spelling)}`, server), { only: [] })];
-  if (move.type === 'read') return [spelling.with(spelling.read('x', server), { only: [] }) + spelling.secondClient];
+    return [spelling.with(spelling.write(`x←${freshWord(run, spelling)}`, server), { sentTo: [] })];
+  if (move.type === 'read') return [spelling.with(spelling.read('x', server), { sentTo: [] }) + spelling.secondClient];
   const mustCrash = move.type === 'restart' && hosts[move.server - 1].status !== 'crashed';
   return [...(mustCrash ? [spelling.servers.crash(server)] : []), spelling.servers[move.type](server)];
 }

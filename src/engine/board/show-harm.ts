@@ -88,7 +88,7 @@ function showLoss(
   }
   const name = (id: ServerId) => serverNameIn(end.run, id);
   const sent = playLines(position, [
-    spelling.with(spelling.heartbeats(name(leader)), { only: holders.map(({ id }) => name(id)) }),
+    spelling.with(spelling.heartbeats(name(leader)), { sentTo: holders.map(({ id }) => name(id)) }),
   ]);
   const overwriting = sent.ok && sent.value.transitions.findLast(({ rules }) => rules.includes('truncateConflict'));
   if (!sent.ok || !overwriting) return { harm: harmIn(end) };

@@ -1,5 +1,6 @@
 /** Turns a search's result into the lines of a scenario. */
 import { type LogTable, printTable, termsOf } from '../scenario-text';
+import { spellingOf } from '../scenario-text/syntax/line-spelling';
 import { printCommand } from '../scenario-text/syntax/words';
 import { groupBy } from '../utils';
 import type { Future, ProofStory, StoryFact, StoryStep } from './answer-types';
@@ -13,7 +14,8 @@ export const storyText = ({ table, steps }: ProofStory, sentenceOf: (fact: Story
 /** A leader has no election timer, so it must crash and restart before it can be a candidate again. */
 const stepDown = (name: string) => [`crash ${name}`, `restart ${name}`];
 
-const onlyTo = (names: readonly string[]) => `only to ${names.join(' ') || 'nobody'}`;
+const writeLine = (what: string, at: string, sentTo: readonly string[]) =>
+  spellingOf('en').with(`write ${what} at ${at}`, { sentTo });
 
 /** The story that leads from empty logs to the table. */
 export function historyStory(
@@ -38,9 +40,7 @@ export function historyStory(
     const writes = from <= log.index;
     const reached = namesOf(all.filter((i) => writes && copies[i] === log));
     const rest = all.filter((i) => copies[i] !== null && !reached.includes(rows[i].name));
-    const lines = entriesToWrite(table, tree, log, from).map(
-      (what) => `write ${what} at ${server}, ${onlyTo(reached)}`,
-    );
+    const lines = entriesToWrite(table, tree, log, from).map((what) => writeLine(what, server, reached));
     return [
       { fact: { type: 'elect', server, term }, lines: election },
       ...(writes ? [{ fact: { type: 'write', server, from, to: log.index, reached } as const, lines }] : []),
@@ -107,7 +107,7 @@ export function futureStory(table: LogTable, moves: readonly FutureMove[], winne
     const { name } = rows[leader];
     if (isElected) elect(leader);
     const fact = { type: 'write', server: name, from: log.index, to: log.index, reached: [] } as const;
-    if (server === leader) steps.push({ fact, lines: [`write 1 entry at ${name}, ${onlyTo([])}`] });
+    if (server === leader) steps.push({ fact, lines: [writeLine('1 entry', name, [])] });
     else steps.push(copyStep(name, [rows[server].name], log, null));
   }
   elect(winner);

@@ -5,8 +5,8 @@ const EXAMPLES = [
   `# A split vote
 servers 4
 > S1 and S3 each get two votes in term 1. Neither wins.
-S1 times out, only to S2
-S3 times out, only to S4
+S1 times out, sent only to S2
+S3 times out, sent only to S4
 > S1 wins term 2.
 S1 times out`,
   `# A leader in the minority

@@ -344,6 +344,8 @@ export interface ContinuedRun {
   readonly run: Run;
   /** The time at which the line ends. Timers run from then on. */
   readonly end: Microseconds;
+  /** Like `CompiledScenario.unaskedLosses`, but for this line alone. */
+  readonly unaskedLosses: readonly number[];
 }
 
 /**
@@ -379,7 +381,7 @@ export function continueRun(
     if (handsOver) recorder.awaitHeartbeats();
     const end = recorder.now;
     const { config, ...rest } = recorder.finish();
-    return { run: { ...rest, config: { ...config, ...ownNames(names) } }, end };
+    return { run: { ...rest, config: { ...config, ...ownNames(names) } }, end, unaskedLosses: recorder.unaskedLosses };
   });
 }
 

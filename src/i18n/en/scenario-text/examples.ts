@@ -71,11 +71,11 @@ S4: 1 |
 S5: 1 |
 
 > In term 2, S1 replicates entry 2 to S2 only.
-write x←2 at S1, only to S2
+write x←2 at S1, sent only to S2
 > S1 crashes. S3 and S4 elect S5, which appends a different entry 2.
 crash S1
 elect S5 by S3 S4
-write x←3 at S5, only to nobody
+write x←3 at S5, not sent
 > S5 crashes. S1 comes back, wins term 4, and replicates its entry 2 to S3.
 crash S5
 restart S1
@@ -148,7 +148,7 @@ servers 3
 S1: leader
 
 > S1 appends entry 1 but crashes before replicating it.
-write x←1 at S1, only to nobody
+write x←1 at S1, not sent
 crash S1
 > S2 wins, and the client retries. The write becomes a new entry in term 2.
 elect S2

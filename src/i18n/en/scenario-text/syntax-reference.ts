@@ -62,9 +62,10 @@ export const syntaxReferenceTexts = {
   suffixesTitle: 'Suffixes for a timeout, heartbeat, write, or read',
   suffixes: [
     [
-      ', only to S2 S3\n, only to nobody',
-      'Other servers get nothing from this action, but catch up with the leader’s next heartbeat or write. Use this before a crash to leave an entry half replicated',
+      ', sent only to S2 S3\n, not sent',
+      'Nothing is sent to the other servers, which catch up with the leader’s next heartbeat or write. Use this before a crash to leave an entry half replicated',
     ],
+    [', only to S2 S3\n, only to nobody', 'The same, but the messages to the other servers are drawn as lost'],
     [', replies lost', 'The servers’ replies are lost'],
     [', answer lost', 'The reply to the client is lost'],
     [', from client 2', 'A second client asks'],
