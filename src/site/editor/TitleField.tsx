@@ -3,6 +3,7 @@ import { hasBackupLabel, type SavedText } from '../../activities/editor/saved-te
 import { typedTitleOf, withTitle } from '../../activities/editor/scenario-title';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { useBeforeLeaving } from './useBeforeLeaving';
+import './title-field.css';
 
 interface TitleFieldProps {
   readonly text: string;
@@ -22,7 +23,7 @@ export function TitleField({ text, saved, onText }: TitleFieldProps) {
   };
   useBeforeLeaving(finish);
   return (
-    <>
+    <div className="title-field">
       <input
         className="story-editor__title"
         aria-label={words.titleField}
@@ -37,6 +38,6 @@ export function TitleField({ text, saved, onText }: TitleFieldProps) {
         }}
       />
       {saved && hasBackupLabel(saved) && <small className="quiet">{words.backupLabel}</small>}
-    </>
+    </div>
   );
 }
