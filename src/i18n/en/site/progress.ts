@@ -158,8 +158,8 @@ export const progressTexts = {
     save: 'Save backup',
     open: 'Open backup',
     opened: 'Everything in this backup is here now. If a lecture or scenario differed, you now have both versions.',
-    partly: (kinds: readonly string[]) =>
-      `Some ${new Intl.ListFormat('en-US').format(kinds)} in this backup are damaged or need a newer version, so keep the file. The rest has been added.`,
+    partly: (kinds: string) =>
+      `Some ${kinds} in this backup are damaged or need a newer version, so keep the file. The rest has been added.`,
     kinds: {
       scenarios: 'scenarios',
       lectures: 'lectures',

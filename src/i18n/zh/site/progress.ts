@@ -131,8 +131,7 @@ export const progressTexts: typeof en = {
     save: '保存备份',
     open: '打开备份',
     opened: '备份里的内容现在都在这里了。同一堂课或同一个场景如果内容不同，两个版本都会保留。',
-    partly: (kinds) =>
-      `备份里有些内容（${kinds.join('、')}）已损坏，或者需要新版才能打开，请保留这个文件。其余内容已经添加进来。`,
+    partly: (kinds) => `备份里有些内容（${kinds}）已损坏，或者需要新版才能打开，请保留这个文件。其余内容已经添加进来。`,
     kinds: {
       scenarios: '场景',
       lectures: '课',

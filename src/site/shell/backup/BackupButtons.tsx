@@ -15,6 +15,7 @@ export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) 
   const texts = useTexts(PROGRESS_TEXTS).file;
 
   const { missing, notText } = useTexts().app;
+  const { list } = useTexts().common;
   const [notes, setNotes] = useState<readonly (OpeningNote | 'missing' | 'notText')[]>([]);
   const messages = { ...texts, missing: missing.text, notText };
   const fail = () => setNotes(['missing']);
@@ -38,7 +39,9 @@ export function BackupButtons({ onOpened }: { readonly onOpened?: () => void }) 
       <span aria-live="polite">
         {notes
           .map((note) =>
-            typeof note === 'string' ? messages[note] : texts.partly(note.unreadable.map((kind) => texts.kinds[kind])),
+            typeof note === 'string'
+              ? messages[note]
+              : texts.partly(list(note.unreadable.map((kind) => texts.kinds[kind]))),
           )
           .join(' ')}
       </span>
