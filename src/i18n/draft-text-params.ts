@@ -80,11 +80,7 @@ export type Clause = readonly [subject: string, deed: string];
 
 export interface TitleTexts {
   readonly clauses: { readonly [Fact in TitleFact as Fact['type']]: (fact: Fact) => Clause };
-  /**
-   * Takes one clause or two.
-   *
-   * @param isComeback whether a server that the first clause stops or cuts off acts in the second, some steps later
-   */
-  join(clauses: readonly Clause[], isComeback: boolean): string;
+  /** @param isComeback whether a server that the first clause stops or cuts off acts in the second, some steps later */
+  join(first: Clause, second: Clause | undefined, isComeback: boolean): string;
   idle(servers: number): string;
 }

@@ -112,7 +112,7 @@ export function draftTitle(steps: readonly Stretch[], count: number, texts: Draf
     start.servers.some((id) => id === actorOf(end)) &&
     !bySteps.some((ofStep) => ofStep.includes(start) && ofStep.includes(end));
   return withServerNames(steps[0].run.config.names ?? [], () => {
-    const said = facts.map((fact) => clauses[fact.type](fact as never));
-    return join(said, isComeback);
+    const [first, second] = facts.map((fact) => clauses[fact.type](fact as never));
+    return join(first, second, isComeback);
   });
 }

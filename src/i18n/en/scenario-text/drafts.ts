@@ -98,7 +98,7 @@ const title: TitleTexts = {
     lostCommit: ({ leader }) => [server(leader), 'is missing a committed entry'],
     sharedTerm: ({ servers: ids, term }) => [servers(ids), `are leaders in the same term (${term})`],
   },
-  join: ([[who, deed], next], isComeback) => {
+  join: ([who, deed], next, isComeback) => {
     const first = `${who.replace(/^the /, 'The ')} ${deed}`;
     if (next === undefined) return first;
     const [joint, rest] = isComeback ? ['but', `later ${next[1]}`] : ['and', next[1]];

@@ -86,7 +86,7 @@ const title: TitleTexts = {
     lostCommit: ({ leader }) => [`${server(leader)} `, '缺少已提交的条目'],
     sharedTerm: ({ servers: ids, term }) => [`${servers(ids)} `, `都是任期 ${term} 的领导者`],
   },
-  join: ([[who, deed], next], isComeback) => {
+  join: ([who, deed], next, isComeback) => {
     if (next === undefined) return who + deed;
     const isSame = next[0] === who;
     return `${who}${deed}，${isSame ? '' : next[0]}${isComeback ? '后来' : isSame ? '并' : ''}${next[1]}`;
