@@ -12,10 +12,10 @@ const STAGE = '[data-server="1"]';
  */
 export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: string, selector: string])[]>> = {
   home: [['#home', `.hero ${STAGE}`]],
-  learn: [['#learn', '.contents__picture .stage-svg']],
+  learn: [['#learn', '.thumbnail .stage-svg']],
   notFound: [['#no-such-page', 'main h1']],
   practice: [
-    ['#practice', '.contents__picture .stage-svg'],
+    ['#practice', '.thumbnail .stage-svg'],
     ['#practice&rule=one-vote', 'a[href^="#story=failure-"]'],
     ['#practice&kind=challenge', 'a[href^="#challenge="]'],
   ],

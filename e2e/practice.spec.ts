@@ -264,8 +264,8 @@ test('a rule’s page shows the mistakes that its card mentions', async ({ page 
 
 test('the text in every rule’s card is large enough for a phone', async ({ page }) => {
   await page.goto('./#practice');
-  await expect(page.locator('.contents__picture')).toHaveCount(16);
-  for (const picture of await page.locator('.contents__picture').all()) {
+  await expect(page.locator('.thumbnail')).toHaveCount(16);
+  for (const picture of await page.locator('.thumbnail').all()) {
     await picture.scrollIntoViewIfNeeded();
     await expect(picture.locator('text').first()).toBeVisible();
     const sizes = await picture

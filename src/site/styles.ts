@@ -26,6 +26,7 @@ import '../steps/step-question.css';
 import './shell/glossary/terms.css';
 import './questions/questions.css';
 import '../activities/challenge/challenges.css';
+import '../views/thumbnail.css';
 import './teach/teach.css';
 import './teach/lectures.css';
 import '../presenting/handout.css';

@@ -18,7 +18,7 @@ import { PageHeading } from '../../views/layout/PageHeading';
 import { ArticleLink } from '../shell/ArticleLink';
 import { BackupButtons } from '../shell/backup/BackupButtons';
 import { PictureCard } from '../shell/contents/PictureCard';
-import { PART_THUMBNAILS } from '../shell/contents/Thumbnail';
+import { PART_THUMBNAILS } from '../shell/contents/part-thumbnails';
 import { PageShell } from '../shell/PageShell';
 
 export function ContentsPage() {

@@ -15,8 +15,9 @@ import { originOfRule, type PracticeLink, practiceAddress, roundAddress, stepAdd
 import { titleOfPart } from '../../store/texts/part-title';
 import { Icon } from '../../ui';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { Thumbnail } from '../../views/Thumbnail';
 import { BackToListLink } from '../shell/BackToListLink';
-import { PART_THUMBNAILS, Thumbnail } from '../shell/contents/Thumbnail';
+import { PART_THUMBNAILS } from '../shell/contents/part-thumbnails';
 import { ClassBox, ProgressBox } from './ChallengeBoxes';
 import { useIsDone } from './useIsDone';
 

@@ -13,7 +13,7 @@ import { usePageTitle } from '../../views/layout/document-hooks';
 import { usePageLayout } from '../../views/layout/layout-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
 import { PictureCard } from '../shell/contents/PictureCard';
-import { PART_CLOSE_UPS, PART_THUMBNAILS } from '../shell/contents/Thumbnail';
+import { PART_CLOSE_UPS, PART_THUMBNAILS } from '../shell/contents/part-thumbnails';
 import { PageShell } from '../shell/PageShell';
 import { useIsDone } from './useIsDone';
 

@@ -3,7 +3,8 @@ import type { ReactNode } from 'react';
 import { OPENING_STEPS } from '../../content/thumbnail-steps';
 import { useTexts } from '../../i18n';
 import { LOOKUP, stepAddress } from '../../store/route';
-import { PART_THUMBNAILS, Thumbnail } from './contents/Thumbnail';
+import { Thumbnail } from '../../views/Thumbnail';
+import { PART_THUMBNAILS } from './contents/part-thumbnails';
 
 interface OpeningPictureProps {
   readonly page: keyof typeof OPENING_STEPS;

@@ -1,7 +1,7 @@
 import './contents.css';
 import type { ReactNode } from 'react';
 import { Icon } from '../../../ui';
-import { Thumbnail, type ThumbnailProps } from './Thumbnail';
+import { Thumbnail, type ThumbnailProps } from '../../../views/Thumbnail';
 
 interface PictureCardProps extends ThumbnailProps {
   readonly href: string;

@@ -1,19 +1,13 @@
+import './thumbnail.css';
 import { type ReactNode, useLayoutEffect, useRef } from 'react';
-import { createLazyCache, type LazyCache, useLocalizedResource, useTexts } from '../../../i18n';
-import type { StageTexts } from '../../../picture/stage/stage-types';
-import { useIsSeen } from '../../../ui/useIsSeen';
+import { type LazyCache, useLocalizedResource, useTexts } from '../i18n';
+import type { StageTexts } from '../picture/stage/stage-types';
+import { useIsSeen } from '../ui/useIsSeen';
 
-/** In the built site, `src/build/thumbnails-plugin.ts` replaces these imports with pictures that are already drawn. */
-export const PART_THUMBNAILS = createLazyCache(async (language, key = '') =>
-  (await import('./load-thumbnail')).loadThumbnail(language, key),
-);
-
-export const PART_CLOSE_UPS = createLazyCache(async (language, key = '') =>
-  (await import('./load-thumbnail')).loadCloseUp(language, key),
-);
+type Drawing = (texts: StageTexts) => ReactNode;
 
 export interface ThumbnailProps {
-  readonly pictures: LazyCache<(texts: StageTexts) => ReactNode>;
+  readonly pictures: LazyCache<Drawing> | ((language: string, id: string) => Promise<Drawing>);
   readonly id: string;
 }
 
@@ -29,7 +23,7 @@ export function Thumbnail({ pictures, id }: ThumbnailProps) {
     svg?.setAttribute('viewBox', [x, y, width, height].join(' '));
   });
   return (
-    <div ref={box} className="contents__picture" aria-hidden="true" inert>
+    <div ref={box} className="thumbnail" aria-hidden="true" inert>
       {draw?.(stage)}
     </div>
   );
