@@ -41,6 +41,7 @@ const PAGES = [
   '#lab',
   '#lab=figure-16&trials=3',
   '#embed',
+  '#scenarios',
   '#example',
   '#embed&scenario=split-vote',
   '#scenario=two-leaders&t=1400',

@@ -32,6 +32,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   summary: [['#summary=commit', '.summary__figure .stage-svg']],
   server: [['#server=restart', '.server__disc']],
   write: [['#write=commitEntries', '.cm-editor']],
+  scenarios: [['#scenarios', '.scenario-card .stage-svg']],
   example: [['#example', '.log-questions']],
   questions: [
     ['#questions', `main:has(.opening ${STAGE}) a[href^="#question="]`],

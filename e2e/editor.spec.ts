@@ -133,7 +133,8 @@ test('New keeps the saved scenario, the selected step is marked, and Undo is sha
   await editor.press('ControlOrMeta+Shift+Z');
   await expect(editor).toHaveText('A: 1 1B: 1C: 1');
 
-  await chooseFromMenu(page, en.editor.actions.menu, en.editor.own, 'Mine');
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.own);
+  await page.getByRole('link', { name: /^Mine/ }).click();
   await expect(editor).toContainText('crash S2');
   await button(page, en.pages.story.next).click();
   await expect(marked).toHaveText(['> One.', 'crash S1']);

@@ -14,7 +14,7 @@ import { en, startingWith } from '../src/testing/wording';
 import { outermost, type TraceEvent, traceDuring } from './browser-trace.ts';
 import { measureEmbed } from './embed-speed.ts';
 import { findBrowser, thisMachine } from './find-browser.ts';
-import { measureFigures, measureInteractions } from './interaction-speed.ts';
+import { measureFigures, measureInteractions, measureScenarioList } from './interaction-speed.ts';
 import { serveBuiltSite } from './server.ts';
 
 const SIZE = { width: 1280, height: 800 };
@@ -59,6 +59,7 @@ async function measureAll(browser: Browser, url: string, only: readonly string[]
     embedThrottled: () => measureEmbed(browser, url),
     interactions: () => measureInteractions(browser, url),
     figures: () => measureFigures(browser, url),
+    scenarioList: () => measureScenarioList(browser, url),
     atRest: () => measure(browser, load, { seconds: 5 }),
     twoMinutes: () => heapGrowth(browser, load, 120),
     hour: () => hourOfHistory(browser, (milliseconds) => linkTo(url, loadRun(), milliseconds)),

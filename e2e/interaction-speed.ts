@@ -242,3 +242,46 @@ export async function measureFigures(browser: Browser, url: string) {
   }
   return results;
 }
+
+/**
+ * The median milliseconds to open My scenarios with 20 or 200 of them: until the cards appear, until the first eight
+ * pictures do, and the main thread's CPU time until it's idle.
+ */
+export async function measureScenarioList(browser: Browser, url: string) {
+  const rounds = { usual: [], tenTimes: [] } as Record<string, Record<'cardsMs' | 'picturesMs' | 'cpuMs', number>[]>;
+  // The sizes take turns, so that a busy moment on the machine affects both.
+  for (const _ of range(2 * ROUNDS + 1))
+    for (const [sizeName, size] of Object.entries(SIZES)) {
+      const localStorage = range(20 * size).map((i) => ({
+        name: `raftarium.example.${1_700_000_000_000 + i * 60_000}`,
+        value: `# Story ${i}\n${scenarioOf(5)}`,
+      }));
+      const page = await browser.newPage({
+        viewport: { width: 1280, height: 800 },
+        serviceWorkers: 'block',
+        storageState: { cookies: [], origins: [{ origin: new URL(url).origin, localStorage }] },
+      });
+      const session = await page.context().newCDPSession(page);
+      await session.send('Performance.enable', { timeDomain: 'threadTicks' });
+      const timeOf = async (selector: string) =>
+        Number(
+          await (
+            await page.waitForFunction((one) => document.querySelector(one) && performance.now(), selector)
+          ).jsonValue(),
+        );
+      await page.goto(`${url}#scenarios`, { waitUntil: 'commit' });
+      const cardsMs = await timeOf('.scenario-card');
+      const picturesMs = await timeOf('.scenario-card:nth-child(8) .stage-svg');
+      await untilIdle(page);
+      const { metrics } = await session.send('Performance.getMetrics');
+      const cpuMs = 1000 * (metrics.find(({ name }) => name === 'TaskDuration')?.value ?? 0);
+      rounds[sizeName].push({ cardsMs, picturesMs, cpuMs });
+      await page.close();
+    }
+  return Object.fromEntries(
+    Object.entries(rounds).map(([sizeName, all]) => {
+      const typical = (field: keyof (typeof all)[number]) => Math.round(median(all, (one) => one[field]) ?? 0);
+      return [sizeName, { cardsMs: typical('cardsMs'), picturesMs: typical('picturesMs'), cpuMs: typical('cpuMs') }];
+    }),
+  );
+}

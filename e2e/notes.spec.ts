@@ -104,22 +104,23 @@ test('a bookmark’s notes', async ({ page, context }) => {
 
 test('the links to a saved lesson', async ({ page }) => {
   await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), NOTED_LESSON);
-  for (const hash of [`#embed&figure&run=${encodeAnyRun(lessonOrThrow(NOTED_LESSON).scenes[0].run)}`, '#teach']) {
+  const figure = `#embed&figure&run=${encodeAnyRun(lessonOrThrow(NOTED_LESSON).scenes[0].run)}`;
+  const card = 'a[href^="#example&id="]';
+  for (const [hash, link] of [
+    [figure, 'a[href^="#example&text="]'],
+    ['#scenarios', card],
+  ]) {
     await page.goto(`./${hash}`);
-    await expect(page.locator('a[href^="#example&text="]')).toHaveCount(1);
+    await expect(page.locator(link)).toHaveCount(1);
     const links = await page.locator('a[href]').evaluateAll((all) => all.map((a) => a.getAttribute('href')).join(' '));
     expect(withLinksOpened(links)).not.toContain(SECRET);
   }
-  // Teach hasn't loaded the code that finds notes in a link.
+  // The list hasn't loaded the code that finds notes in a link.
   await page.reload();
   visited = [];
-  await page.locator('a[href^="#example&text="]').click();
+  await page.locator(card).click();
   await expect(page.locator('.cm-content')).toContainText(SECRET);
-  await page.goBack();
-  await page
-    .getByRole('button', { name: en.lectureEditor.presentOf(NOTED_LESSON.split('\n')[0].replace('## ', '')) })
-    .last()
-    .click();
+  await click(page, en.editor.actions.present);
   await expectPrivateLecture(page);
   expectCleanHistory();
 });

@@ -71,25 +71,23 @@ test('no text replaces another, and the last letters survive a reload', async ({
   await page.getByRole('menuitem').first().click();
   await page.locator('.cm-content').fill('# Third\nservers 5');
   await chooseFromMenu(page, en.editor.actions.menu, en.editor.own);
-  const texts = page.locator('.lectures__row > a');
-  await expect(texts).toHaveText(['Erster', titleOf('tour-2'), 'Third']);
-  await chooseFromMenu(page, en.lectureEditor.more('Erster'), en.lectureEditor.remove);
-  await expect(texts).toHaveCount(2);
-  await button(page, en.lectureEditor.undo).click();
-  await expect(texts).toHaveCount(3);
+  await expect(page.getByRole('list', { name: en.scenarioList.title }).locator('.scenario-card__title')).toHaveText([
+    'Third',
+    titleOf('tour-2'),
+    'Erster',
+  ]);
 });
 
-test('the list of lessons follows another tab, and a double click on Undo only undoes', async ({ page, context }) => {
+test('a double click on Undo only restores the lecture', async ({ page }) => {
+  const { more, remove, undo, unnamed } = en.lectureEditor;
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#teach');
-  await expect(button(page, en.lectureEditor.new)).toBeVisible();
-  const [other, title] = [await context.newPage(), 'My long lesson about elections'];
-  await other.goto('./#example');
-  await other.locator('.cm-content').fill(`# ${title}\nservers 3`);
-  await other.close();
-  await chooseFromMenu(page, en.lectureEditor.more(title), en.lectureEditor.remove);
-  await button(page, en.lectureEditor.undo).dblclick({ delay: 60 });
-  await expect(page.locator('.lectures__row > a')).toHaveText([title]);
+  await button(page, en.lectureEditor.new).click();
+  await expect(page).toHaveURL(/#teach=/);
+  await page.goBack();
+  await chooseFromMenu(page, more(unnamed(1)), remove);
+  await button(page, undo).dblclick({ delay: 60 });
+  await expect(page.locator('.lectures__row > a')).toHaveText([unnamed(1)]);
   await expect(page).toHaveURL(/#teach$/);
 });
 

@@ -28,7 +28,19 @@ describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
       (hash) => parseRoute(hash.replaceAll('&amp;', '&'))?.page,
     );
     expect(new Set(routes)).toEqual(
-      new Set(['learn', 'practice', 'reference', 'teach', 'embed', 'story', 'explain', 'puzzle', 'summary', 'play']),
+      new Set([
+        'learn',
+        'practice',
+        'reference',
+        'scenarios',
+        'teach',
+        'embed',
+        'story',
+        'explain',
+        'puzzle',
+        'summary',
+        'play',
+      ]),
     );
   });
 

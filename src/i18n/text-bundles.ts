@@ -32,6 +32,7 @@ import type { draftTexts } from './en/scenario-text/drafts';
 import type { editorTexts } from './en/scenario-text/editor';
 import type { scenarioExamples } from './en/scenario-text/examples';
 import type { scenarioErrorTexts } from './en/scenario-text/scenario-errors';
+import type { scenarioListTexts } from './en/scenario-text/scenario-list';
 import type { stepQuestionTexts } from './en/scenario-text/step-question';
 import type { screenReaderTexts } from './en/screen-reader/screen-reader';
 import type { articleTexts } from './en/site/article';
@@ -297,6 +298,11 @@ export const STEP_QUESTION_TEXTS = lazyTextBundle(
 export type EditorTexts = typeof editorTexts;
 export const EDITOR_TEXTS = lazyTextBundle(
   import.meta.glob<typeof editorTexts>('./*/scenario-text/editor.ts', { import: 'editorTexts' }),
+);
+
+/** The page that lists the reader's scenarios. */
+export const SCENARIO_LIST_TEXTS = lazyTextBundle(
+  import.meta.glob<typeof scenarioListTexts>('./*/scenario-text/scenario-list.ts', { import: 'scenarioListTexts' }),
 );
 
 /** The titles of all chapters. */

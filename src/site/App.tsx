@@ -323,6 +323,8 @@ function PageOf({ route }: { readonly route: Route }) {
       return <PAGES.class code={route.code} desk={route.desk} groups={route.groups} />;
     case 'write':
       return <PAGES.write id={route.id} code={route.code} from={route.from} />;
+    case 'scenarios':
+      return <PAGES.scenarios />;
     case 'example':
       return <PAGES.example link={route} />;
     case 'play':

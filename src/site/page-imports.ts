@@ -27,6 +27,7 @@ import {
   preferredLanguages,
   SCENARIO_ERROR_TEXTS,
   SCENARIO_EXAMPLES,
+  SCENARIO_LIST_TEXTS,
   SCENARIO_TEXTS,
   SHARE_TEXTS,
   STEP_QUESTION_TEXTS,
@@ -71,6 +72,10 @@ export const PAGE_IMPORTS = {
     [PROGRESS_TEXTS, CHAPTER_LIST_TEXTS],
   ),
   play: page(async () => (await import('./sandbox/SandboxPage')).SandboxPage, [INSPECTOR_TEXTS]),
+  scenarios: page(
+    async () => (await import('./scenarios/ScenariosPage')).ScenariosPage,
+    [SCENARIO_LIST_TEXTS, SCENARIO_EXAMPLES],
+  ),
   example: page(
     async () => (await import('./editor/EditorPage')).EditorPage,
     [EDITOR_TEXTS, BOARD_TEXTS, ANSWER_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES],

@@ -122,6 +122,8 @@ export type Route =
   | { readonly page: 'class'; readonly code: string; readonly desk: string | null; readonly groups: boolean }
   /** `id` is the function to write, or `own` for a whole protocol. `code` is source code packed into the link. */
   | { readonly page: 'write'; readonly id: string; readonly code: string | null; readonly from?: string | undefined }
+  /** The list of the scenarios that are saved in this browser. */
+  | { readonly page: 'scenarios' }
   | ({ readonly page: 'example' } & EditorLink)
   /** The sandbox. `back` is the place that it was opened from, or null. */
   | { readonly page: 'play'; readonly back: SandboxOrigin | null };
@@ -136,7 +138,7 @@ const SANDBOX_PARAMETERS = ['play', 'algorithm', 'run', 'scenario', 'servers', '
 export function parseRoute(hash: string): Route | null {
   const text = upgradeUrl(hash.replace(/^#/, ''));
   if (text === '' || text === 'home') return { page: 'home', run: null };
-  if (text === 'learn' || text === 'reference') return { page: text };
+  if (text === 'learn' || text === 'reference' || text === 'scenarios') return { page: text };
   if (text === 'teach') return { page: 'teach', lecture: null };
   if (text === 'questions') return { page: 'questions', question: null };
   if (/^embed(&|$)/.test(text)) return { page: 'embed', link: text === 'embed' ? null : `#${text.slice(6)}` };

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'react';
 import { createPortal } from 'react-dom';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
-import { latestText } from '../../activities/editor/saved-texts';
+import { idOfKey, latestText } from '../../activities/editor/saved-texts';
 import { addressOfScenario } from '../../activities/editor/useEditorText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions } from '../../engine/scenario-text';
@@ -14,7 +14,7 @@ import { Share } from '../../presenting/share/Share';
 import { iframeAddressOfPart, partOfTour, textOfPart } from '../../presenting/share/tour-figures';
 import { useDraft } from '../../presenting/share/useDraft';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
-import { chapterAddress, chapterLectureAddress, editorAddress } from '../../store/route';
+import { chapterAddress, chapterLectureAddress, editorAddress, savedScenarioAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
 import { ToFigureButton } from './ToFigureButton';
@@ -49,7 +49,8 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
   }));
   const { source, partKey, chosen } = draft;
   const change = (fields: Partial<FigureDraft>) => setDraft({ ...draft, ...fields });
-  const [own] = useState(() => given ?? latestText()?.text);
+  const [saved] = useState(() => (given === null ? latestText() : null));
+  const own = given ?? saved?.text;
 
   const loaded = useLocalizedResource(source === 'part' ? TOUR_PARTS : null);
   const parts = (source === 'part' && loaded.data) || [];
@@ -102,7 +103,7 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
           />
         )}
         {source === 'own' && (
-          <PrivateLink className="button" href={editorAddress(text)}>
+          <PrivateLink className="button" href={saved ? savedScenarioAddress(idOfKey(saved.key)) : editorAddress(text)}>
             {texts.edit}
           </PrivateLink>
         )}

@@ -26,7 +26,7 @@ export function SandboxOverflowMenu() {
       ...commands('share', 'makeFigure', 'open', 'branches', hasLecture() ? 'addToLecture' : 'lecture'),
       ...commands('bookmark'),
       ...(bookmarks.length > 0 ? commands('bookmarks') : []),
-      linkItem('example', texts.pages.example, text === undefined ? '#example' : editorAddress(text)),
+      linkItem('example', texts.pages.example, text === undefined ? '#scenarios' : editorAddress(text)),
       { type: 'rule' },
       ...(isNarrow ? [{ type: 'group', id: 'pages', label: texts.pages.nav, items: pages() } as const] : []),
       ...commands('legend', 'help', 'settings'),

@@ -1,20 +1,11 @@
-import { useEffect, useState } from 'react';
-import {
-  followSavedTexts,
-  idOfKey,
-  removeText,
-  restoreText,
-  savedTexts,
-  saveText,
-  withTitles,
-} from '../../activities/editor/saved-texts';
+import { useState } from 'react';
+import { idOfKey, saveText } from '../../activities/editor/saved-texts';
 import { decodeFile } from '../../engine/share/decode-text';
 import { LECTURE_EDITOR_TEXTS, type LectureEditorTexts, TEACH_PAGE_TEXTS, useTexts } from '../../i18n';
 import { LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import { latestFirst, listedNames } from '../../presenting/lecture-copies';
 import type { StepsFault } from '../../presenting/plan/create-lecture-steps';
 import { getSavedLectureStore, type SavedLecture, savedLectureAddress } from '../../presenting/saved-lectures';
-import { lazyComponent } from '../../store/loading/lazy-component';
 import { savedScenarioAddress } from '../../store/route';
 import { hasClass } from '../../store/stored-keys';
 import {
@@ -34,11 +25,9 @@ import { type LectureFileActions, useLectureFileActions } from './useLectureFile
 import './lectures.css';
 import { navigate } from '../../store/address/url-writer';
 
-const TextRow = lazyComponent(async () => (await import('./TextRow')).TextRow);
-
 const openEditor = (id: string) => navigate(`#teach=${id}`);
 
-/** Lists the lectures and lessons saved on this device, with controls for creating a new one. */
+/** Lists the lectures saved on this device, with controls for creating a new one. */
 export function LectureList() {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { app } = useTexts();
@@ -46,18 +35,11 @@ export function LectureList() {
   const all = useStoreSelector(shelf);
 
   const tools = useLectureFileActions();
-  const [own, setOwn] = useState(savedTexts);
-  useEffect(() => followSavedTexts(setOwn), []);
-  const [removal, setRemoval] = useState<{ undo(): void } | null>(null);
-  const removed = (name: string, undo: () => void) => {
-    setOwn(savedTexts());
-    setRemoval({ undo });
-    tools.say(texts.removed(name));
-  };
+  const [canUndo, setCanUndo] = useState(false);
   const names = listedNames(all, texts);
 
   const open = async (chosen: File) => {
-    setRemoval(null);
+    setCanUndo(false);
     const { lectureStepsOfFile } = await import('../../presenting/plan/create-lecture-steps');
     const text = await decodeFile(chosen).catch(() => '');
     if (text === null) return tools.say(app.notText);
@@ -72,23 +54,11 @@ export function LectureList() {
   return (
     <section className="lectures stack">
       <h2>{texts.title}</h2>
-      <StorageWarning hasWork={all.length + own.length > 0} />
-      {all.length + own.length === 0 ? (
+      <StorageWarning hasWork={all.length > 0} />
+      {all.length === 0 ? (
         hasClass() && <p>{texts.emptyInClass(window.location.host)}</p>
       ) : (
         <ul className="lectures__list ruled" aria-label={texts.list}>
-          {withTitles(own).map((saved) => (
-            <li key={saved.key}>
-              <TextRow
-                text={saved.text}
-                title={saved.title}
-                onRemove={() => {
-                  const latest = removeText(saved);
-                  removed(saved.title, () => restoreText(latest));
-                }}
-              />
-            </li>
-          ))}
           {latestFirst(all).map((kept) => (
             <li key={kept.id}>
               <Row
@@ -97,7 +67,8 @@ export function LectureList() {
                 tools={tools}
                 onRemove={() => {
                   shelf.remove(kept.id);
-                  removed(kept.lecture.name, shelf.restore);
+                  setCanUndo(true);
+                  tools.say(texts.removed(kept.lecture.name));
                 }}
               />
             </li>
@@ -106,13 +77,12 @@ export function LectureList() {
       )}
       <div className="lectures__said" role="status">
         {tools.statusMessage}
-        {removal && tools.statusMessage !== '' ? (
+        {canUndo && tools.statusMessage !== '' ? (
           <Button
             icon={<Icon name="undo" />}
             onClick={onSingleClick(() => {
-              removal.undo();
-              setOwn(savedTexts());
-              setRemoval(null);
+              shelf.restore();
+              setCanUndo(false);
               tools.say('');
             })}
           >
@@ -134,12 +104,12 @@ export function LectureList() {
         >
           {texts.open}
         </FileButton>
-        <a className="button" href="#example">
+        <a className="button" href="#scenarios">
           {texts.own}
         </a>
       </div>
       <p className="wrap quiet">
-        {texts.backup} <BackupButtons onOpened={() => setOwn(savedTexts())} />
+        {texts.backup} <BackupButtons />
       </p>
     </section>
   );

@@ -11,39 +11,29 @@ interface LectureOutletsProps {
   readonly hasOurNotes?: boolean;
   readonly isMain?: boolean;
   readonly isEmbeddable?: boolean;
-  /** Returns the lecture's URLs, or null if it can't be presented. Called lazily because it may compile a lesson. */
-  readonly open: () => { readonly address: string; embedAddress?(): string } | null;
-  /** Called when a button is pressed but `open` returns null. */
-  readonly onInvalid?: () => void;
+  /** Returns the lecture's URLs. Called lazily because it may compile a lesson. */
+  readonly open: () => { readonly address: string; embedAddress(): string };
   /** The file to pass to `raftarium class`. */
   readonly file: { readonly text: string; readonly ending: 'lecture.json' | 'raft' };
   /** Returns the ID of the saved lecture to edit. */
-  readonly edit?: () => string;
+  readonly edit: () => string;
   /** Whether the buttons act on the instructor's copy of a ready-made lecture. */
   readonly isCopy?: boolean;
-  readonly more?: readonly MenuItem[];
 }
 
 export function LectureOutlets(props: LectureOutletsProps) {
-  const { name, isEmpty, hasOurNotes, isMain, isEmbeddable = true, open, onInvalid, file, edit, isCopy } = props;
+  const { name, isEmpty, hasOurNotes, isMain, isEmbeddable = true, open, file, edit, isCopy } = props;
   const texts = useTexts(TEACH_PAGE_TEXTS);
   const editor = useTexts(LECTURE_EDITOR_TEXTS);
   const [dialog, setDialog] = useState<'class' | 'download' | null>(null);
   // Another tab can edit the lecture while a dialog is open.
   const latest = dialog && open();
-  const go = (to: (address: string, embedAddress?: () => string) => string) => () => {
-    const opened = open();
-    if (opened === null) onInvalid?.();
-    else navigate(to(opened.address, opened.embedAddress));
-  };
-  const show = (kind: 'class' | 'download') => () => (open() === null ? onInvalid?.() : setDialog(kind));
   const close = () => setDialog(null);
-  const embed = go((address, embedAddress) => embedAddress?.() ?? address);
+  const embed = () => navigate(open().embedAddress());
   const canEmbed = isEmbeddable && availablePages().some(({ id }) => id === 'embed');
   const items = (): MenuItem[] => [
-    menuItem(texts.classroom.title, show('class')),
+    menuItem(texts.classroom.title, () => setDialog('class')),
     ...(canEmbed ? [menuItem(isCopy ? texts.embedOriginal : texts.embed, embed)] : []),
-    ...(props.more ?? []),
   ];
   return (
     <>
@@ -52,16 +42,14 @@ export function LectureOutlets(props: LectureOutletsProps) {
           variant={isEmpty || !isMain ? undefined : 'primary'}
           icon={<Icon name="play" />}
           aria-label={isMain || isCopy ? undefined : editor.presentOf(name)}
-          onClick={go((address) => address)}
+          onClick={() => navigate(open().address)}
         >
           {isCopy ? texts.presentCopy : texts.present}
         </Button>
-        {edit && (
-          <Button onClick={onSingleClick(() => navigate(`#teach=${edit()}`))}>
-            {isCopy ? texts.editOwnCopy : texts.editCopy}
-          </Button>
-        )}
-        <Button onClick={show('download')}>{texts.download}</Button>
+        <Button onClick={onSingleClick(() => navigate(`#teach=${edit()}`))}>
+          {isCopy ? texts.editOwnCopy : texts.editCopy}
+        </Button>
+        <Button onClick={() => setDialog('download')}>{texts.download}</Button>
         <IconMenuButton label={editor.more(name)} items={items} />
       </fieldset>
       {latest && dialog === 'class' && (

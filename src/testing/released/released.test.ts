@@ -71,6 +71,7 @@ const ROUTES = {
   teach: '#teach #teach=1',
   questions: '#questions #question=cap',
   embed: '#embed #embed&story=tour',
+  scenarios: '#scenarios',
   example: '#example',
   challenge: '#challenge=figure-8&v=1',
   puzzle: '#puzzle=two-votes&moves=12',

@@ -66,6 +66,7 @@ export { sequenceDiagramTexts as diagram } from '../../i18n/en/sandbox/sequence-
 export { answerTexts as answer } from '../../i18n/en/scenario-text/answers';
 export { editorTexts as editor } from '../../i18n/en/scenario-text/editor';
 export { refusalTexts as refusal } from '../../i18n/en/scenario-text/scenario-errors';
+export { scenarioListTexts as scenarioList } from '../../i18n/en/scenario-text/scenario-list';
 export { stepQuestionTexts as stepQuestion } from '../../i18n/en/scenario-text/step-question';
 export { screenReaderTexts as screenReader } from '../../i18n/en/screen-reader/screen-reader';
 export { homePageTexts as home } from '../../i18n/en/site/home';

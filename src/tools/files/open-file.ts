@@ -66,12 +66,32 @@ function refuse(store: AppStore, { name }: File, code: 'notText' | 'longScenario
 /** Whether the file was opened as a scenario, or null if it isn't one or can't be read. */
 async function openScenarioFile(store: AppStore, file: File, head: string): Promise<boolean | null> {
   if (!isNamedAsScenario(file) && !(await isScenario(head))) return null;
-  if (file.size > FILE_SNIFF_LENGTH || head.length > SCENARIO_TEXT_MOST) return refuse(store, file, 'longScenario');
-  const text = await decodeFile(file).catch(() => undefined);
-  if (text === undefined) return null;
-  if (text === null) return refuse(store, file, 'notText');
-  navigate(editorAddress(text));
+  const read = await textOfScenarioFile(file, head);
+  if ('fault' in read) return read.fault === 'unreadable' ? null : refuse(store, file, read.fault);
+  navigate(editorAddress(read.text));
   return true;
+}
+
+type FileText<Fault = never> =
+  { readonly text: string } | { readonly fault: 'longScenario' | 'unreadable' | 'notText' | Fault };
+
+async function textOfScenarioFile(file: File, head: string): Promise<FileText> {
+  if (file.size > FILE_SNIFF_LENGTH || head.length > SCENARIO_TEXT_MOST) return { fault: 'longScenario' };
+  const text = await decodeFile(file).catch(() => undefined);
+  return typeof text === 'string' ? { text } : { fault: text === null ? 'notText' : 'unreadable' };
+}
+
+/** Reads a file that has to be a scenario. It may have errors, which the editor explains. */
+export async function readScenarioFile(given: File): Promise<FileText<'empty' | 'json' | 'notScenario'>> {
+  const file = await unfenced(given);
+  const head = await headOf(file);
+  if (/^\s*\{/.test(head)) return { fault: 'json' };
+  const read = await textOfScenarioFile(file, head);
+  if ('fault' in read) return read;
+  if (read.text.trim() === '') return { fault: 'empty' };
+  if (isNamedAsScenario(file)) return read;
+  const { beginsAsScenario } = await import('../../engine/scenario-text');
+  return beginsAsScenario(read.text) ? read : { fault: 'notScenario' };
 }
 
 /** Whether the text is a scenario or a table of logs, even one with errors. */

@@ -1,7 +1,7 @@
 /** The sections of the site, as its header lists them. */
 import type { PageId } from '../../store/route';
 
-type NavigationPageId = 'learn' | 'play' | 'practice' | 'reference' | 'teach' | 'embed';
+type NavigationPageId = 'learn' | 'play' | 'practice' | 'reference' | 'scenarios' | 'teach' | 'embed';
 
 interface Section {
   /** The section's page ID, which is also its URL hash. */
@@ -15,9 +15,10 @@ const canEmbed = () => globalThis.location?.protocol !== 'file:';
 
 export const siteSections = (): readonly Section[] => [
   { id: 'learn', below: ['story'] },
-  { id: 'play', below: ['example'] },
+  { id: 'play' },
   { id: 'practice', below: ['quiz', 'round', 'challenge', 'server', 'puzzle', 'write'] },
   { id: 'reference', below: ['summary', 'questions', 'lab'] },
+  { id: 'scenarios', below: ['example'] },
   { id: 'teach' },
   ...(canEmbed() ? [{ id: 'embed' } as const] : []),
 ];

@@ -22,6 +22,7 @@ export const pageTexts = {
   questions: 'FAQ',
   embed: 'Embed',
   summary: 'Raft on one page',
+  scenarios: 'Editor',
   example: 'Editor',
   write: 'Code it',
   teach: 'Teach',

@@ -151,6 +151,11 @@ export const siteSearchTexts = {
       text: 'Lectures, printable handouts, worksheets, quizzes, and syllabi.',
       also: 'handout, handouts, print, slides, exercises, worksheet, teaching, instructor, lecturer, class',
     },
+    scenarios: {
+      title: 'My scenarios',
+      text: 'The scenarios that you’ve saved in this browser, and examples to start from.',
+      also: 'saved scenarios, my figures, my lessons, new scenario',
+    },
     example: {
       title: 'Editor',
       text: 'Act out and caption a scenario, or enter a table of logs to see who can win and which entries are safe.',

@@ -14,7 +14,7 @@ export const lectureEditorTexts = {
   backup: 'A backup takes all your work to another browser or computer.',
   new: 'New lecture',
   open: 'Open a file',
-  own: 'Open the editor',
+  own: 'My scenarios',
   part: 'Part of a tour',
   split: 'Split into slides',
   unnamed: (number: number) => `Lecture ${number}`,

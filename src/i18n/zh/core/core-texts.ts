@@ -24,6 +24,7 @@ const pages: typeof enPages = {
   questions: '问题',
   embed: '嵌入',
   summary: '一页 Raft',
+  scenarios: '编辑器',
   example: '编辑器',
   write: '写代码',
   teach: '教学',

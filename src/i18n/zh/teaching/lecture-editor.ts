@@ -15,7 +15,7 @@ export const lectureEditorTexts: typeof english = {
   backup: '换浏览器或电脑时，可以用备份带走你的全部内容。',
   new: '新建一堂课',
   open: '打开文件',
-  own: '打开编辑器',
+  own: '我的场景',
   part: '导览的小节',
   split: '拆成单独的步骤',
   unnamed: (number: number) => `第 ${number} 堂课`,

@@ -1,0 +1,137 @@
+import { useEffect, useMemo, useRef, useState } from 'react';
+import {
+  followSavedTexts,
+  idOfKey,
+  removeText,
+  restoreText,
+  type SavedText,
+  savedTextAt,
+  savedTexts,
+  saveText,
+  withTitles,
+} from '../../activities/editor/saved-texts';
+import { typedTitleOf, withTitle } from '../../activities/editor/scenario-title';
+import { SCENARIO_LIST_TEXTS, useTexts } from '../../i18n';
+import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
+import { protectSavedWork } from '../../store/lasting-storage';
+import { savedScenarioAddress } from '../../store/route';
+import { Button, Icon, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
+import { downloadBlobWithSafeName } from '../../ui/download';
+import { useEventListener } from '../../ui/useEventListener';
+import { RenameDialog } from './RenameDialog';
+import { ScenarioCard } from './ScenarioCard';
+
+type Scenario = ReturnType<typeof withTitles>[number];
+
+/** Returns the saved scenarios, with the one changed last first, and a function that reads them again. */
+export function useSavedScenarios(): readonly [readonly Scenario[], () => void] {
+  const [saved, setSaved] = useState(savedTexts);
+  useEffect(() => followSavedTexts(setSaved), []);
+  const scenarios = withTitles(saved)
+    .toReversed()
+    .sort((a, b) => (b.changed ?? 0) - (a.changed ?? 0));
+  return [scenarios, () => setSaved(savedTexts())];
+}
+
+interface SavedScenariosProps {
+  readonly scenarios: readonly Scenario[];
+  readonly onChange: () => void;
+}
+
+export function SavedScenarios({ scenarios, onChange }: SavedScenariosProps) {
+  const { language } = useTexts();
+  const words = useTexts(SCENARIO_LIST_TEXTS);
+  const dates = useMemo(
+    () => new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' }),
+    [language],
+  );
+  const [renaming, setRenaming] = useState<Scenario | null>(null);
+  // Undo restores these one at a time, starting with the last.
+  const [removed, setRemoved] = useState<readonly { readonly saved: SavedText; readonly title: string }[]>([]);
+  const lastRemoved = removed.at(-1);
+
+  // A change adds, moves, or removes a card, so the focus goes to a card by its key, or to Undo if the key is null.
+  const [focus, setFocus] = useState<{ readonly key: string | null } | null>(null);
+  const focusedCard = useRef<HTMLAnchorElement>(null);
+  const undoButton = useRef<HTMLButtonElement>(null);
+  useEffect(() => {
+    if (focus !== null) (focusedCard.current ?? undoButton.current)?.focus();
+  }, [focus]);
+  const show = (key: string | null) => {
+    onChange();
+    setFocus({ key });
+  };
+
+  const rename = (scenario: Scenario, title: string) => {
+    // Another tab may have edited the scenario while the dialog was open.
+    const latest = savedTextAt(scenario.key) ?? scenario;
+    show(saveText(withTitle(latest.text, title), latest).key);
+  };
+  const undo = () => {
+    if (lastRemoved === undefined) return;
+    restoreText(lastRemoved.saved);
+    setRemoved(removed.slice(0, -1));
+    show(lastRemoved.saved.key);
+  };
+  useEventListener('document', 'keydown', (event) => {
+    if (unclaimedShortcutKey(event) === 'Ctrl+z' && document.querySelector('dialog[open]') === null) undo();
+  });
+
+  const itemsOf = (scenario: Scenario): MenuItem[] => {
+    const { title, ...saved } = scenario;
+    return [
+      menuItem(words.rename, () => setRenaming(scenario)),
+      menuItem(words.duplicate, () => show(saveText(saved.text, null).key)),
+      menuItem(words.save, () => {
+        downloadBlobWithSafeName(new Blob([saved.text], { type: 'text/plain' }), title, 'raft');
+        protectSavedWork();
+      }),
+      { type: 'rule' },
+      menuItem(words.remove, () => {
+        setRemoved([...removed, { saved: removeText(saved), title }]);
+        show(null);
+      }),
+    ];
+  };
+  return (
+    <>
+      {scenarios.length > 0 && (
+        <ul className="scenarios__grid" aria-label={words.title}>
+          {scenarios.map((scenario) => {
+            const { key, text, title, changed } = scenario;
+            // Storage and backups can hold any number, and the formatter throws on one that isn't a date.
+            const date = new Date(changed ?? Number.NaN);
+            return (
+              <ScenarioCard
+                key={key}
+                ref={key === focus?.key ? focusedCard : undefined}
+                href={savedScenarioAddress(idOfKey(key))}
+                text={text}
+                title={title}
+                date={!Number.isNaN(date.getTime()) && <time dateTime={date.toISOString()}>{dates.format(date)}</time>}
+                menu={<IconMenuButton label={words.more(title)} items={() => itemsOf(scenario)} />}
+              />
+            );
+          })}
+        </ul>
+      )}
+      <div className="scenarios__undo" role="status">
+        {lastRemoved && (
+          <>
+            <span>{words.removed(lastRemoved.title)}</span>
+            <Button ref={undoButton} icon={<Icon name="undo" />} onClick={onSingleClick(undo)}>
+              {words.undo}
+            </Button>
+          </>
+        )}
+      </div>
+      {renaming && (
+        <RenameDialog
+          title={typedTitleOf(renaming.text)}
+          onRename={(title) => rename(renaming, title)}
+          onClose={() => setRenaming(null)}
+        />
+      )}
+    </>
+  );
+}
