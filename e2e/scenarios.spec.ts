@@ -1,9 +1,9 @@
 /** The page that lists the reader's scenarios. */
 import type { Page } from '@playwright/test';
-import { en } from '../src/testing/wording';
+import { ANY, en, matching } from '../src/testing/wording';
 import { accessibilityViolations } from './axe.ts';
 import { chunkNamed, delayRequests } from './chunks.ts';
-import { chooseFromMenu, downloaded, expect, goTo, test } from './helpers.ts';
+import { chooseFromMenu, downloaded, expect, goTo, linkTo, openPage, quietRun, test } from './helpers.ts';
 
 const words = en.scenarioList;
 const story = (title: string) => `# ${title}\nservers 5\n> One.\nelect S1\n> Two.\ncrash S1\n`;
@@ -139,4 +139,29 @@ test('the cards don’t wait for the compiler, and a picture is drawn only when 
   await button(page, words.examples).click();
   await expect(page.locator('.scenarios__examples .stage-svg').first()).toBeInViewport();
   await expect(cards(page).nth(100).locator('.stage-svg')).toHaveCount(0);
+});
+
+test('a backup’s version of a scenario is labeled', async ({ page }) => {
+  await openWith(page, [story('A')]);
+  const backup = await downloaded(page, () => button(page, en.progress.file.save).click());
+  await page.evaluate((text) => localStorage.setItem('raftarium.example.1700000000000', text), `${story('A')}heal`);
+  const buffer = Buffer.from(backup.text.replace('crash S1', 'crash S2'));
+  await page.locator('footer input').setInputFiles({ name: backup.name, mimeType: 'application/json', buffer });
+  await expect(titles(page).filter({ hasText: words.fromBackup('A') })).toHaveCount(1);
+  await expect(cards(page)).toHaveCount(2);
+});
+
+test('the fullest header has room for Editor at every width', async ({ page }) => {
+  await openPage(page, linkTo(quietRun(), 900));
+  await page
+    .getByRole('button', { name: matching(en.move.crash(ANY)) })
+    .first()
+    .click();
+  await expect(button(page, en.commands.makeFigure.label)).toBeVisible();
+  for (const width of [800, 920, 1000, 1200]) {
+    await page.setViewportSize({ width, height: 700 });
+    await expect(page.locator(width < 1200 ? '.page--medium' : '.page--wide')).toBeVisible();
+    await expect(page.getByRole('link', { name: en.pages.scenarios })).toBeInViewport({ ratio: 1 });
+    await expect(button(page, en.app.header.menu)).toBeInViewport({ ratio: 1 });
+  }
 });

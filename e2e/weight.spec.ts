@@ -20,14 +20,16 @@ const LIMITS = {
   '#learn': [310, 23],
   '#practice': [310, 23],
   '#teach': [330, 26],
-  '#scenarios': [400, 40],
+  '#scenarios': [472, 34],
   '#play': [493, 30],
   'embed.html?scenario=split-vote': [325, 19],
 };
 
 for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
   const isList = ['#learn', '#practice', '#teach', '#scenarios'].includes(address);
-  const content = isList ? 'main h1' : '[data-server="1"]';
+  // The scenarios' pictures load the compiler, which counts too.
+  const list = address === '#scenarios' ? 'main li:first-child .stage-svg' : 'main h1';
+  const content = isList ? list : '[data-server="1"]';
   test(`${address} weighs at most ${limit} kB in ${maxFiles} files`, async ({ page }) => {
     // Data saver mode keeps the home page from prefetching the tour.
     await page.addInitScript(() => Object.defineProperty(navigator, 'connection', { value: { saveData: true } }));

@@ -74,7 +74,7 @@ export const PAGE_IMPORTS = {
   play: page(async () => (await import('./sandbox/SandboxPage')).SandboxPage, [INSPECTOR_TEXTS]),
   scenarios: page(
     async () => (await import('./scenarios/ScenariosPage')).ScenariosPage,
-    [SCENARIO_LIST_TEXTS, SCENARIO_EXAMPLES],
+    [SCENARIO_LIST_TEXTS, SCENARIO_EXAMPLES, PROGRESS_TEXTS],
   ),
   example: page(
     async () => (await import('./editor/EditorPage')).EditorPage,

@@ -27,7 +27,7 @@ type Scenario = ReturnType<typeof withTitles>[number];
 export function useSavedScenarios(): readonly [readonly Scenario[], () => void] {
   const [saved, setSaved] = useState(savedTexts);
   useEffect(() => followSavedTexts(setSaved), []);
-  const scenarios = withTitles(saved)
+  const scenarios = withTitles(saved, useTexts(SCENARIO_LIST_TEXTS))
     .toReversed()
     .sort((a, b) => (b.changed ?? 0) - (a.changed ?? 0));
   return [scenarios, () => setSaved(savedTexts())];

@@ -3,22 +3,17 @@ import './scenarios.css';
 import { useRef, useState } from 'react';
 import { idOfKey, saveText } from '../../activities/editor/saved-texts';
 import { typedTitleOf } from '../../activities/editor/scenario-title';
-import { PROGRESS_TEXTS, SCENARIO_EXAMPLES, SCENARIO_LIST_TEXTS, useTexts } from '../../i18n';
+import { SCENARIO_EXAMPLES, SCENARIO_LIST_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
-import { lazyComponent } from '../../store/loading/lazy-component';
 import { editorAddress, savedScenarioAddress } from '../../store/route';
 import { useMayLoseWork } from '../../store/useMayLoseWork';
 import { Button, FileButton, Icon } from '../../ui';
 import { usePageTitle } from '../../views/layout/document-hooks';
 import { PageHeading } from '../../views/layout/PageHeading';
+import { BackupButtons } from '../shell/backup/BackupButtons';
 import { PageShell } from '../shell/PageShell';
 import { SavedScenarios, useSavedScenarios } from './SavedScenarios';
 import { ScenarioCard } from './ScenarioCard';
-
-const BackupButtons = lazyComponent(
-  async (language) =>
-    (await Promise.all([import('../shell/backup/BackupButtons'), PROGRESS_TEXTS.load(language)]))[0].BackupButtons,
-);
 
 const BLANK_SIZES = [3, 5];
 

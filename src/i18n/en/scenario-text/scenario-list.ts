@@ -10,6 +10,7 @@ export const scenarioListTexts = {
   examples: 'Examples',
   aboutExamples: 'Change an example, and your copy is saved on this page.',
   storage: 'Your scenarios are stored only in this browser, which may delete them. Save a backup to keep them.',
+  fromBackup: (title: string) => `${title} (from a backup)`,
   more: (title: string) => `More for “${title}”`,
   rename: 'Rename',
   titleField: 'Title',

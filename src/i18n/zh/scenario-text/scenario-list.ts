@@ -8,6 +8,7 @@ export const scenarioListTexts: typeof english = {
   examples: '示例',
   aboutExamples: '改动示例后，你的版本会保存在这个页面上。',
   storage: '场景只保存在当前浏览器中，可能被浏览器清除。要长期保留，请保存备份。',
+  fromBackup: (title) => `${title}（来自备份）`,
   more: (title) => `“${title}”的更多操作`,
   rename: '重命名',
   titleField: '标题',
