@@ -5,7 +5,7 @@ import { isMembershipChanging, isRuleDisabled } from '../../raft';
 import { type Action, isServerToServerPacket, type Microseconds, type Packet } from '../../sim';
 import { refuse } from '../scenario-errors';
 import type { Exchange, Instruction, Reach, ServerRef } from '../scenario-types';
-import { forgetLeader } from './carry-out-timing';
+import { LeaderContact } from './leader-contact';
 import { isAnswer, type LineEnds } from './line-ends';
 import type { RunRecorder, Watch } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
@@ -20,6 +20,7 @@ export class ExchangeRunner {
   sentSince: Microseconds | null = null;
   /** If the latest line ended with `until sent`, the time at which its messages will be halfway there. */
   halfWay: Microseconds | null = null;
+  readonly contact: LeaderContact;
   private readonly recorder: RunRecorder;
   private readonly servers: ScenarioServers;
   private readonly ends: LineEnds;
@@ -36,6 +37,7 @@ export class ExchangeRunner {
     this.ends = ends;
     this.disks = disks;
     this.isExact = isExact;
+    this.contact = new LeaderContact(recorder, servers);
   }
 
   /** Resets the state of the latest exchange, except what this line continues. */
@@ -45,6 +47,7 @@ export class ExchangeRunner {
     const isOnMessage = instruction.type === 'link' && ['drop', 'duplicate', 'deliver'].includes(instruction.change);
     if (!isOnMessage && !['goOn', 'decide', 'without'].includes(instruction.type)) this.rest = null;
     if (/^(?:wait|elect|copy|heal)/.test(instruction.type)) this.loses = undefined;
+    this.contact.beginLine(instruction);
   }
 
   carryOut(line: Exchange): void {
@@ -131,7 +134,7 @@ export class ExchangeRunner {
       case 'timeout':
         for (const one of senders)
           if (this.servers.leads(one)) refuse({ type: 'leaderHasNoTimeout', server: this.servers.name(one) });
-        if (this.isLeaderGone()) forgetLeader(this.recorder, this.isExact);
+        this.contact.beforeElection(senders, this.isLeaderGone(), this.isExact);
         for (const server of senders.slice(0, -1)) recorder.act({ type: 'expireTimer', server });
         return this.recorder.fire(senders[senders.length - 1], watch);
       case 'heartbeats':
@@ -143,6 +146,7 @@ export class ExchangeRunner {
         if (role !== 'candidate') refuse({ type: problem, server: this.servers.name(id) });
         if (!peers.includes(to))
           refuse({ type: to === id ? 'namedTwice' : 'notMember', server: this.servers.name(to) });
+        if (recorder.version >= 10) this.contact.beforeElection(senders, false, this.isExact);
         return recorder.act({ type: 'askVote', server: id, to }, watch) || recorder.settle(watch);
       }
       case 'transfer':

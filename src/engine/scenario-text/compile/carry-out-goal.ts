@@ -7,7 +7,7 @@ import { isUpToDate } from '../../raft/log';
 import { isServerToServerPacket } from '../../sim';
 import { refuse } from '../scenario-errors';
 import type { InstructionOf } from '../scenario-types';
-import { forgetLeader } from './carry-out-timing';
+import { forgetLeader } from './leader-contact';
 import type { RunRecorder, Watch } from './run-recorder';
 import type { ScenarioServers } from './scenario-servers';
 import type { UnsyncedDisks } from './unsynced-disks';

@@ -75,27 +75,9 @@ export function carryOutTiming(
     for (const server of ids) set({ type: 'setElectionTimeout', server, timeout: line.duration });
     if (recorder.isLegacy) return;
     if (line.servers === null) set({ type: 'setTiming', timing: { ...timing, electionMin, electionMax } });
-    if (!options.preVote && !options.checkQuorum) return;
+    if (!options.preVote && !options.checkQuorum && !(options.stickyLeader && recorder.version >= 10)) return;
     for (const server of ids.filter((id) => servers.host(id).server.electionMin !== electionMin)) {
       set({ type: 'setElectionMin', server, electionMin });
     }
   }
-}
-
-/**
- * Lets an election timeout pass if `preVote` or `stickyLeader` is on, because servers that have just heard from a
- * leader wouldn't support a candidate.
- */
-export function forgetLeader(recorder: RunRecorder, isExact: boolean): void {
-  const { options, timing, hosts } = recorder.cluster;
-  if (!options.preVote && !options.stickyLeader) return;
-  const trusts = hosts
-    .filter(({ status }) => status === 'up')
-    .map(({ server }) =>
-      server.role === 'leader' ? server.electionMin : server.leaderHeardAt + server.electionMin - recorder.now,
-    );
-  if (recorder.isLegacy) recorder.idle(timing.electionMin);
-  // Skip the wait if a scenario with exact times has messages in flight, because it may have set up a race between
-  // them.
-  else if (recorder.isQuiet || !isExact) recorder.idle(Math.max(0, ...trusts));
 }

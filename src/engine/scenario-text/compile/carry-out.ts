@@ -76,6 +76,12 @@ export class InstructionRunner {
     if (instruction.type === 'delay') recorder.isRetimed = true;
     else if ('lost' in instruction || ['elect', 'copy'].includes(instruction.type)) recorder.isRetimed = false;
     this.exchanges.beginLine(instruction);
+    this.act(instruction);
+    this.exchanges.contact.endLine(instruction);
+  }
+
+  private act(instruction: Instruction): void {
+    const { recorder } = this;
     if ('lost' in instruction) {
       this.exchanges.carryOut(instruction);
       return;

@@ -178,6 +178,9 @@ export function notesOfReplay(lesson: Lesson, at: number): readonly ReadingNote[
 const versionFor = (lesson: Lesson | Lesson<ParsedScenario>, requested: CompilerVersion): CompilerVersion =>
   requested >= 5 && hasPuzzle(lesson) ? 3 : requested;
 
+/** The compiler for a game's moves, which is pinned for the same reason. */
+const GAME_COMPILER = 9;
+
 /** Whether the reader can keep playing after these steps. */
 const goesOn = ({ buttons, figure, steps }: ParsedScenario): boolean =>
   buttons.length > 0 || figure.sandbox || figure.play === 'live' || steps.some(({ goal }) => goal);
@@ -365,7 +368,7 @@ export function continueRun(
     withinLimit('characters', line.length);
     const begins = handsOver && !joins;
     const from = begins ? firstTimeToMove(run, Math.floor(time) + 1) : Math.floor(time) + 1;
-    const recorder = new RunRecorder(runBefore(run, from), from - 1);
+    const recorder = new RunRecorder(runBefore(run, from), from - 1, handsOver ? COMPILER_VERSIONS[0] : GAME_COMPILER);
     recorder.by = undefined;
     recorder.joins = joins;
     // A line may let time pass before it acts. The set-up starts the move together with its timer stop, so that Undo

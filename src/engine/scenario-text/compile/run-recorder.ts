@@ -23,6 +23,7 @@ import {
   simulateRaftRun,
   type Transition,
   timerStopsBefore,
+  timerTimeBetween,
   withRoundTrip,
 } from '../../sim';
 import { refuse, SCENARIO_LIMITS, withinLimit } from '../scenario-errors';
@@ -57,10 +58,10 @@ export interface Watch {
 
 /**
  * The compiler's versions, newest first. Released links hold runs from older versions, bugs included, and recovering
- * their steps needs the same behavior. Versions 1 to 8 were last used in 536c8a58, 9b781bf4, c71ab2ec, 3a2c1ca2,
- * 1575834f, 935d29b4, 18cd5c239, and ce5006670.
+ * their steps needs the same behavior. Versions 1 to 9 were last used in 536c8a58, 9b781bf4, c71ab2ec, 3a2c1ca2,
+ * 1575834f, 935d29b4, 18cd5c239, ce5006670, and 7fce9a1d7.
  */
-export const COMPILER_VERSIONS = [9, 8, 7, 6, 5, 4, 3, 2, 1] as const;
+export const COMPILER_VERSIONS = [10, 9, 8, 7, 6, 5, 4, 3, 2, 1] as const;
 export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
 
 export class RunRecorder {
@@ -134,6 +135,11 @@ export class RunRecorder {
   /** When a flight will be dropped, or OPEN_END if the scenario lets it arrive. */
   lossTimeOf(key: number): Microseconds {
     return this.drops.find(({ action }) => action.type === 'drop' && action.message === key)?.at ?? OPEN_END;
+  }
+
+  /** For how long the timers have been frozen since this time. */
+  frozenTimeSince(time: Microseconds): Microseconds {
+    return this.now - time - timerTimeBetween(this.run.config.timerStops, time, this.now);
   }
 
   /** Stops dropping the messages that follow from earlier lines. */
@@ -257,7 +263,8 @@ export class RunRecorder {
       const lasts = losses.size > 0 && !this.isLegacy;
       if (lasts) this.losses.set(seq, losses);
       for (const event of transition.events) {
-        if (event.type !== 'send') continue;
+        // Before compiler 10, the network's duplicate of a lost message still arrived.
+        if (event.type !== 'send' && (event.type !== 'duplicate' || this.version < 10)) continue;
         const { key, packet, sentAt, arrivesAt, dropReason } = event.flight;
         const fates = [...losses].map((fateOf) => fateOf(packet));
         const isAsked = this.isLostAnswer(packet) || fates.some(Boolean);

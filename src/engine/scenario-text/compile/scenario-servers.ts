@@ -3,7 +3,8 @@
  */
 import { isMember, type ServerId, type Term } from '../../cluster-model';
 import { mayStartElection } from '../../raft';
-import { isLinkCut, type ServerHost } from '../../sim';
+import { RUN_LIMITS } from '../../share/run-limits';
+import { isLinkCut, qualityOfLink, type ServerHost } from '../../sim';
 import { directedLinkIndex } from '../../sim/cluster-state';
 import { type Absence, refuse, type ScenarioProblem } from '../scenario-errors';
 import type { ServerRef } from '../scenario-types';
@@ -28,6 +29,12 @@ export class ScenarioServers {
     const { status } = this.host(other);
     if (status !== 'up') return status === 'crashed' ? 'down' : 'paused';
     return other !== id && isLinkCut(this.recorder.cluster.network, id, other) ? 'cutOff' : null;
+  }
+
+  /** Whether both servers are running, and a message from one would get to the other. */
+  reaches(from: ServerId, to: ServerId): boolean {
+    const isLossy = qualityOfLink(this.recorder.cluster.network, from, to).loss >= RUN_LIMITS.million;
+    return this.host(from).status === 'up' && !this.silenceOf(from, to) && !this.isHeld(from, to) && !isLossy;
   }
 
   isHeld(from: ServerId, to: ServerId): boolean {
