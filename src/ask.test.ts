@@ -91,7 +91,7 @@ test('answers for the whole story, although its last logs are possible', () => {
   const { possible, table } = ask(IMPOSSIBLE, { step: 'last' });
   expect(possible).toEqual({
     answer: 'no',
-    why: expect.stringMatching(/starts from.*term 5.*missing entry 3 from term 4/),
+    why: expect.stringMatching(/starts from.*term 5.*elected without entry 3 from term 4/),
   });
   expect(ask(table).possible.answer).toBe('yes');
 });

@@ -28,8 +28,24 @@ test.each([
   [`with pre-vote; ${LED}; C times out`, 'A denies C its pre-vote'],
   [`${LED}; read x at A, only to nobody`, 'A holds the read until a majority confirms that it’s still the leader'],
   [`${LED}; elect B; read x at B`, 'B holds the read until an entry from its current term commits'],
-  [`${LED}; elect B by C; A sends heartbeats`, 'C tells A about a newer term'],
+  [`${LED}; elect B by C; A sends heartbeats`, 'C rejects A’s request because it’s from an older term'],
+  [`${LED}; priority B 3; A sends heartbeats; A sends heartbeats`, 'A begins to transfer leadership'],
+  [
+    `${LED}; isolate B; transfer leadership to B; write at A`,
+    'A rejects the write because it’s transferring leadership',
+  ],
+  [`${LED}; isolate B; transfer leadership to B; wait 250 ms`, 'A gives up on the transfer'],
+  [`${LED}; add D, only to B`, 'A begins to bring the new servers up to date'],
+  [`with check-quorum; ${LED}; isolate A; wait 300 ms`, 'A hasn’t heard from a majority for an election timeout'],
 ])('%s tells: %s', (lines, row) => expect(rowsOf(lines)).toContain(row));
+
+test('a transfer comes before the election that it causes', () => {
+  expect(rowsOf(`${LED}; transfer leadership to C`).slice(0, 3)).toEqual([
+    'A begins to transfer leadership',
+    'A asks C to start an election immediately',
+    'C starts an election at A’s request',
+  ]);
+});
 
 test('a leader that removes itself commits the change before it steps down', () => {
   expect(rowsOf(`${LED}; remove A`).slice(-2)).toEqual(['A commits entry 2', 'A becomes a follower']);

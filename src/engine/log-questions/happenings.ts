@@ -26,6 +26,14 @@ export type Deed =
   /** The server rejects AppendEntries because the leader's term is stale, or because it's missing the previous entry. */
   | { readonly what: 'refusesOldLeader'; readonly leader: string }
   | { readonly what: 'refusesEntries'; readonly leader: string; readonly missing: EntryId }
+  /** The stages of a leadership transfer, on the leader and then on its successor. */
+  | { readonly what: 'beginsTransfer' | 'abandonsTransfer' | 'refusesDuringTransfer' }
+  | { readonly what: 'asksToTakeOver'; readonly candidate: string }
+  | { readonly what: 'startsElectionFor'; readonly leader: string }
+  /** Before a membership change, the leader replicates its log to the new servers. */
+  | { readonly what: 'beginsCatchUp' | 'abandonsCatchUp' }
+  /** With check-quorum, the leader hasn't heard from a majority for an election timeout. */
+  | { readonly what: 'losesQuorum' }
   /** `next` is the new configuration during joint consensus. */
   | { readonly what: 'hasMembers'; readonly members: readonly string[]; readonly next: readonly string[] | null }
   /** `others` lists the servers that this one can no longer reach. An empty list means that it's fully reconnected. */
@@ -92,6 +100,16 @@ export function happeningsOf(run: Run, until: Microseconds): Happening[] {
 const flightsIn = ({ events }: Transition, type: 'send' | 'lose'): Flight[] =>
   events.flatMap((event) => (event.type === type ? event.flight : []));
 
+/** The rules that cause a change of role or a refusal, which would otherwise be listed with no cause. */
+const DEEDS_OF_RULES: Partial<Record<Transition['rules'][number], Deed>> = {
+  beginTransfer: { what: 'beginsTransfer' },
+  abandonTransfer: { what: 'abandonsTransfer' },
+  holdForTransfer: { what: 'refusesDuringTransfer' },
+  catchUp: { what: 'beginsCatchUp' },
+  giveUpCatchUp: { what: 'abandonsCatchUp' },
+  quorumLost: { what: 'losesQuorum' },
+};
+
 export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => string): Generator<Deed> {
   const { kind, before, after, rules, events, flight } = transition;
   if (before === null || after === null) return;
@@ -107,6 +125,11 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
   }
   if (before.status !== after.status) yield { what: after.status === 'paused' ? 'pauses' : 'resumes' };
   if (kind === 'electionTimeout') yield { what: 'timesOut' };
+  for (const rule of rules) {
+    const deed = DEEDS_OF_RULES[rule];
+    if (deed) yield deed;
+    if (rule === 'electAtOnce' && flight) yield { what: 'startsElectionFor', leader: nameOf(flight.packet.from) };
+  }
   if (after.role !== before.role && after.role === 'leader') yield { what: 'leads' };
   if (actsAsLeader(transition) && after.commitIndex > before.commitIndex)
     yield { what: 'commits', index: after.commitIndex };
@@ -136,6 +159,7 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
   }
   for (const { packet } of flightsIn(transition, 'send')) {
     const candidate = nameOf(packet.to);
+    if (packet.type === 'TimeoutNow') yield { what: 'asksToTakeOver', candidate };
     if (packet.type === 'RequestVoteResponse') yield { what: packet.voteGranted ? 'votes' : 'refuses', candidate };
     if (packet.type === 'PreVoteResponse')
       yield { what: packet.voteGranted ? 'grantsPreVote' : 'refusesPreVote', candidate };

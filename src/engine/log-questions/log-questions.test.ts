@@ -1,6 +1,6 @@
 import * as fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
-import { answerTexts as english } from '../../i18n/en/scenario-text/answers';
+import { answerTexts, answerTexts as english } from '../../i18n/en/scenario-text/answers';
 import { scenarioExamples } from '../../i18n/en/scenario-text/examples';
 import { chaosProtocolRun } from '../../lab/random-protocol-runs';
 import {
@@ -315,6 +315,9 @@ test('a leader without an entry disproves its commit only if the commit had to c
   expect(answerTo('S1: 1 2 |\nS2: 1 2\nS3: 1 3')).toMatchObject({
     reason: { type: 'electedWithout', server: 'S3', laterTerm: 3, index: 2, term: 2 },
   });
+  expect(answerTexts.possibility(answerTo('S1: 1 1 |, leader, term 5\nS2: 1 1\nS3: 1 4'))).toMatch(
+    /^No.*A later leader can’t commit it just by counting replicas.*its own term/,
+  );
   expect(answerTo('S1: 1 2 | 4\nS2: 1 2 4\nS3: 1 3').answer).toBe('yes');
   expect(answerTo('S1: 1 2 | 4\nS2: 1 2\nS3: 1 3')).toMatchObject({ reason: { type: 'notCommitted' } });
 });

@@ -86,7 +86,7 @@ test('an error names its cause', () => {
     `"Line 3: A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”."`,
   );
   expect(errorOf('> Bob follows.\nabout Bob')).toMatchInlineSnapshot(
-    `"Line 3: There’s no server named “Bob”. This cluster has S1, S2, and S3."`,
+    `"Line 3: There’s no server named “Bob”. This cluster has S1, S2, and S3. To choose the names, start with a row for each server, like “Bob:”."`,
   );
   expect(errorOf('> One.\ncrash S1\n## Two\nwiat 300 ms')).toMatchInlineSnapshot(
     `"Line 5: “wiat 300 ms” isn’t recognized. Did you mean “wait 300 ms”?"`,
@@ -132,6 +132,22 @@ test.each([
   ['crash S2\nwrite x=1, only to S2', 'notReached 3'],
   ['cut S3\nS2 times out, only to nobody\nS2 asks S3 for its vote', 'notReached 4'],
   ['S2 times out, answer lost', 'noAnswer 2'],
+  ['hold S1 to S3\nwrite x=1\ncut S3\nheal', 'heldLost 4'],
+  ['hold S3 to S1\nwrite x=1\ncut between S1 and S3', 'heldLost 4'],
+  ['hold S1 to S3\nS1 sends heartbeats, until sent\nisolate S3\ngo on', 'nothingHeld 2, heldLost 4'],
+  ['hold S1 to S3\nS1 sends heartbeats\nelect S3 in term 5', 'heldLost 4'],
+  ['hold S1 to S3\nwrite x=1\ncut S3 to S1\nrelease S1 to S3', ''],
+  ['hold S1 to S3\nwrite x=1\ndrop S1 to S3\nisolate S3\nS1 sends heartbeats', ''],
+  ['hold S1 to S3\nwrite x=1\ncrash S3\nrelease S1 to S3', 'notReached 5'],
+  ['pause S3\nwrite x=1\nisolate S1\nresume S3', 'waitingLost 4'],
+  ['remove S3, sent only to S2 S3', 'notPeer 2'],
+  ['remove S3\nwrite x=1, only to S3', 'notPeer 3'],
+  ['remove S2 S3, only to S3', ''],
+  ['with pre-vote\nelect S2', 'skipsHeartbeats 3'],
+  ['with sticky-leader\nisolate S1\nelect S2', ''],
+  ['isolate S2\ntransfer leadership to S2\nread x at S1', 'neverTakesOver 3'],
+  ['isolate S2\ntransfer leadership to S2\nwrite x=1 at S1', 'neverTakesOver 3, neverAccepted 4'],
+  ['with follower-reads\nS1 sends heartbeats\nread x at S2', ''],
   ['write x=1\nhold S1 to S2\nrelease S1 to S2', 'nothingHeld 3'],
   ['write x=1\nloss 50%', 'nothingLost 3'],
   ['write x=1\nloss 50%\nfigure live', ''],

@@ -62,6 +62,8 @@ export interface CheckedAdvice {
 }
 
 /** Things that authors ask for but the scenario language can't express. */
+export type MessageFate = 'duplicated' | 'delayed' | 'lost';
+
 export type UnsayableTopic = 'backup' | 'corruption' | 'fullDisk' | 'learner' | 'groups' | 'load';
 
 export type ScenarioProblem =
@@ -90,7 +92,23 @@ export type ScenarioProblem =
       readonly server?: string;
       readonly cause?: 'outcome' | 'vote' | 'severalActions' | undefined;
     }
-  | { readonly type: 'unknownServer'; readonly text: string; readonly names: readonly string[] }
+  /** `mayBeName` is set if the servers have default names, and the author seems to expect others. */
+  | {
+      readonly type: 'unknownServer';
+      readonly text: string;
+      readonly names: readonly string[];
+      readonly mayBeName?: boolean;
+    }
+  /** `fate` is what the suffix seems to want for the messages, and `from` and `to` are a link for the advice to use. */
+  | {
+      readonly type: 'badSuffix';
+      readonly text: string;
+      readonly fate: MessageFate | 'other';
+      readonly from: string;
+      readonly to: string;
+    }
+  /** A membership change hasn't begun, because the leader is waiting for its new servers. */
+  | { readonly type: 'catchingUp'; readonly server: string; readonly newcomers: readonly string[] }
   | {
       readonly type:
         | 'badCell'
@@ -165,6 +183,7 @@ export type ScenarioProblem =
         | 'isMember'
         | 'notMember'
         | 'changePending'
+        | 'handingOver'
         | 'ownTermFirst'
         | 'ownTermUncommitted'
         | 'neverDecides'

@@ -179,7 +179,7 @@ export class ExchangeRunner {
     const action = { type: 'transfer', server: id, to } as const;
     const reason = raftActionRefusalReason(recorder.cluster, action);
     if (reason === 'notVoter') refuse({ type: 'notMember', server: servers.name(to) });
-    if (reason !== null) refuse({ type: 'cannotHandOver', server: servers.name(id) });
+    if (reason !== null) this.refuseDuringChange(id, 'cannotHandOver');
     if (recorder.act(action, watch) || recorder.settle(watch)) return true;
     // If the leader doesn't know yet that the target has its whole log, a heartbeat will tell it.
     return servers.leads(id) && servers.host(id).server.transfer?.sent === false && recorder.fire(id, watch);
@@ -241,13 +241,20 @@ export class ExchangeRunner {
     if (reason === 'lastServer') refuse({ type: 'lastMember' });
     if (reason === 'ownTermFirst' && (options.noop || log.term === currentTerm))
       refuse({ type: 'ownTermUncommitted', server: this.servers.name(id) });
-    if (reason !== null)
-      refuse({ type: reason === 'ownTermFirst' ? reason : 'changePending', server: this.servers.name(id) });
+    if (reason === 'ownTermFirst' || reason === 'handingOver') refuse({ type: reason, server: this.servers.name(id) });
+    if (reason !== null) this.refuseDuringChange(id, 'changePending');
     if (this.ask(action, id, line, watch, true)) return true;
     const { server } = this.servers.host(id);
     const isCommitted = !isMembershipChanging(server) && `${server.configuration.voters}` === `${voters}`;
     if (!isCommitted && line.only === null && line.lost.length === 0) refuse({ type: 'notChanged' });
     return false;
+  }
+
+  private refuseDuringChange(id: ServerId, otherwise: 'changePending' | 'cannotHandOver'): never {
+    const { name, host } = this.servers;
+    const { catchUp } = host(id).server;
+    if (catchUp === null) refuse({ type: otherwise, server: name(id) });
+    return refuse({ type: 'catchingUp', server: name(id), newcomers: catchUp.newcomers.map(name) });
   }
 
   /** Whether there is no leader that reaches a majority, or in a legacy scenario, no leader at all. */

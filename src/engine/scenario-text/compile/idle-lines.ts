@@ -1,10 +1,12 @@
 /** Finds the lines that run without an error but never have the effect that they name. */
-import type { ServerId } from '../../cluster-model';
+import { membersOf, type ServerId } from '../../cluster-model';
+import { isQuorum } from '../../raft/configuration';
 import { hasCommittedOwnTerm } from '../../raft/server';
 import { isLinkCut, isServerToServerPacket, linksFrom, qualityOfLink, type Transition } from '../../sim';
 import { attempt } from '../scenario-errors';
 import type { Exchange, Instruction, LinkInstruction, NumberedInstruction, ReadingNote } from '../scenario-types';
 import { InstructionRunner } from './carry-out';
+import { isInTouch } from './leader-contact';
 import type { RunRecorder } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
 
@@ -27,6 +29,12 @@ export class IdleLines {
   private awaited: Awaited[] = [];
   private line = 0;
   private hasBegun = false;
+  /** The servers that were sent a message during the current line. */
+  private readonly addressed = new Set<ServerId>();
+  /** The keys of the messages that have waited on a held link or for a paused server. */
+  private readonly waiting = new Map<number, 'heldLost' | 'waitingLost'>();
+  /** The latest line that cut a link, and when. */
+  private latestCut = { line: 0, at: 0 };
 
   constructor(recorder: RunRecorder, names: readonly string[]) {
     this.recorder = recorder;
@@ -34,13 +42,16 @@ export class IdleLines {
     this.servers = new ScenarioServers(recorder, names);
     recorder.observer = (transition) => {
       this.awaited = this.awaited.filter(({ comesWith }) => !comesWith(transition));
+      this.watchMessages(transition);
     };
   }
 
   watch({ line, instruction }: NumberedInstruction, carryOut: () => void): void {
     this.line = line;
     if (instruction.type.startsWith('wait')) this.awaited = this.awaited.filter(({ note }) => note.type !== 'noWait');
-    if ('lost' in instruction) this.checkSuffixes(instruction);
+    this.addressed.clear();
+    const senders = 'lost' in instruction ? this.checkSuffixes(instruction) : [];
+    if (instruction.type === 'elect') this.checkTrust(this.servers.id(instruction.server));
     this.awaitEffect(instruction);
     const [type, measure] = this.measureOf(instruction) ?? [];
     const before = measure?.();
@@ -49,6 +60,7 @@ export class IdleLines {
       this.awaited = this.awaited.filter(({ note }) => note.line !== line);
       this.note(type);
     } else this.checkLinks(instruction);
+    if ('lost' in instruction && senders.length > 0) this.checkAudience(instruction, senders);
     this.hasBegun ||= !this.recorder.isLayingOut;
   }
 
@@ -203,10 +215,10 @@ export class IdleLines {
     const { serial: latest, pending } = this.recorder.cluster.clients[client - 1];
     const serial = line.type === 'request' ? latest + line.operations.length : pending.at(-1)?.serial;
     const taker = servers.takerOf(line.server);
-    this.await(this.whyRejected(taker, servers.id(line.server)), [taker], ({ kind, server, flight }) => {
+    this.await(this.whyRejected(taker, servers.id(line.server)), [taker], ({ kind, rules, flight }) => {
       const packet = kind === 'deliver' ? flight?.packet : undefined;
-      if (packet?.type !== 'ClientRequest' || server === null) return false;
-      const isTaken = servers.leads(server) && servers.host(server).server.transfer === null;
+      if (packet?.type !== 'ClientRequest') return false;
+      const isTaken = !rules.includes('redirectClient') && !rules.includes('holdForTransfer');
       return isTaken && packet.from === client && packet.command.serial === serial;
     });
     const isRead = line.type === 'request' && line.operations[0].type === 'read';
@@ -229,12 +241,13 @@ export class IdleLines {
     return this.hasBegun || this.servers.termOf(taker) === 0 ? 'needsElection' : 'knowsNoLeader';
   }
 
-  private checkSuffixes(line: Exchange): void {
+  /** Returns the servers whose messages the suffixes are about. */
+  private checkSuffixes(line: Exchange): ServerId[] {
     const { recorder, servers } = this;
     const isOfClient = line.type === 'request' || line.type === 'retry';
     const isWaiting = recorder.cluster.clients.some(({ pending }) => pending.length > 0);
     if (line.lost.includes('answer') && !isOfClient && !isWaiting) this.note('noAnswer');
-    if (line.type === 'goOn') return;
+    if (line.type === 'goOn') return [];
     const sender = isOfClient
       ? servers.takerOf(line.server)
       : 'server' in line && line.type !== 'transfer'
@@ -246,6 +259,49 @@ export class IdleLines {
       .ids(present)
       .filter((id) => senders.every((from) => ['down', 'cutOff'].includes(servers.silenceOf(from, id) ?? '')));
     if (missed.length > 0) this.note('notReached', missed);
+    return senders;
+  }
+
+  /** Notes the servers that a suffix names although they're outside the sender's configuration. */
+  private checkAudience({ only }: Exchange, senders: readonly ServerId[]): void {
+    const { servers } = this;
+    const isPeer = (id: ServerId) =>
+      senders.some((from) => from === id || servers.host(from).server.peers.includes(id));
+    const strangers = (only ?? [])
+      .filter((ref) => ref !== 'leader')
+      .filter((id) => !isPeer(id) && !this.addressed.has(id));
+    if (strangers.length > 0) this.notes.push({ ...this.noteOf('notPeer', strangers), hint: servers.name(senders[0]) });
+  }
+
+  /** Notes an `elect` line that can succeed only because a healthy leader falls silent. */
+  private checkTrust(id: ServerId): void {
+    const { servers } = this;
+    const { preVote, stickyLeader, off } = this.recorder.cluster.options;
+    const leader = servers.currentLeader();
+    if (!(preVote || stickyLeader) || off.includes('noPreVote') || leader === null || leader === id) return;
+    const { configuration } = servers.host(id).server;
+    const willing = membersOf(configuration).filter((other) => other === id || !isInTouch(servers, other));
+    if (!isQuorum(configuration, willing))
+      this.notes.push({ ...this.noteOf('skipsHeartbeats', [id]), hint: servers.name(leader) });
+  }
+
+  /** Notes a delayed message that a cut or a crash destroys, since its author expects it to arrive later. */
+  private watchMessages({ kind, at, action, flight, events }: Transition): void {
+    const { servers } = this;
+    if (action && ['partition', 'isolate', 'cut'].includes(action.type)) this.latestCut = { line: this.line, at };
+    for (const event of events)
+      if (event.type === 'send' && isServerToServerPacket(event.flight.packet))
+        this.addressed.add(event.flight.packet.to);
+    if (!flight || !isServerToServerPacket(flight.packet)) return;
+    const { from, to } = flight.packet;
+    const isHeld = servers.isHeld(from, to);
+    if (kind === 'wait' && (isHeld || servers.host(to).status === 'paused'))
+      this.waiting.set(flight.key, isHeld ? 'heldLost' : 'waitingLost');
+    const type = this.waiting.get(flight.key) ?? (isHeld && 'heldLost');
+    if (kind !== 'lose' || !type) return;
+    if (flight.dropReason === null) this.note('notReached', [to]);
+    else if (flight.dropReason === 'cut' && flight.sentAt < this.latestCut.at)
+      this.notes.push({ type, line: this.latestCut.line, text: servers.name(from), hint: servers.name(to) });
   }
 
   /** Notes a line that ends one kind of cut while another kind still blocks all of its links. */

@@ -7,7 +7,14 @@ import { attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { Exchange, Instruction, LinkInstruction, Reach, Until } from '../scenario-types';
 import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
 import { siteNamed } from '../syntax/site-names';
-import { hasSeveralActions, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
+import {
+  fateIn,
+  hasSeveralActions,
+  isAboutReplies,
+  narratesOutcome,
+  refuseLine,
+  suggestionFor,
+} from '../syntax/unknown-lines';
 import {
   commandText,
   findServer,
@@ -125,13 +132,39 @@ export function parseInstruction(line: string, names: readonly string[]): Instru
       ? timingOf(text, names)
       : (decisionOf(text, names) ?? commandOf(text, names) ?? exchangeOf(text, names)),
   );
-  if (read.ok) return read.value ?? refuseLine(line);
+  if (read.ok && read.value) return read.value;
+  if (read.ok || read.error.type !== 'badUntil') refuseBadSuffix(line, names);
+  if (read.ok) return refuseLine(line);
   if (read.error.type === 'badCommand' || read.error.type === 'badUntil') refuseLine(line, read.error);
   // In “S1 restarts and times out”, the problem isn't that no server is named “restarts”.
   const isProse =
     read.error.type === 'unknownServer' &&
     (hasSeveralActions(line) || narratesOutcome(line) || isOrdinaryWord(read.error.text, line, names));
   return isProse ? refuseLine(line) : refuse(read.error);
+}
+
+/** Refuses a line that's a valid action up to a comma, and then goes on with a phrase that isn't a suffix. */
+function refuseBadSuffix(line: string, names: readonly string[]): void {
+  if (line.length > LONGEST_INSTRUCTION || suggestionFor(line) !== null || hasSeveralActions(line)) return;
+  const parts = splitOutsideQuotes(line.replace(/[.。]$/, ''), /, ?/);
+  for (let count = parts.length - 1; count > 0; count--) {
+    const read = attempt(() => exchangeOf(plain(parts.slice(0, count).join(', '), names), names));
+    if (!read.ok || read.value === null) continue;
+    const text = parts[count];
+    const fate = fateIn(text);
+    // A known suffix, or one more name in a list, has its own errors.
+    const isKnown = CLAUSE_START.test(plain(`go on, ${text}`, names)) && !/lost|丢失/i.test(text);
+    const isOneMore = read.value.only !== null && !fate && (SHORT_NAME.test(text) || /^(?:and )?[!-~]+$/.test(text));
+    if (isKnown || isOneMore || /[=←]/.test(text)) return;
+    const actor = 'servers' in read.value ? read.value.servers[0] : 'server' in read.value && read.value.server;
+    const sender = names[typeof actor === 'number' ? actor - 1 : 0];
+    const listed = (read.value.only ?? []).flatMap((ref) => (ref === 'leader' ? [] : names[ref - 1]));
+    const named = names.filter((name) => text.split(/[^\p{L}\p{N}_-]/u).includes(name));
+    const other = [...named, ...listed, ...names].find((name) => name !== sender) ?? sender;
+    const [from, to] = fate && fate !== 'lost' && isAboutReplies(text) ? [other, sender] : [sender, other];
+    const receiver = fate === 'lost' ? (names.find((name) => name !== sender && !named.includes(name)) ?? to) : to;
+    refuse({ type: 'badSuffix', text: excerpt(text), fate: fate ?? 'other', from, to: receiver });
+  }
 }
 
 const TIME_IN_LINE = new RegExp(`(?: (?:at|after|for|in) (?:t ?= ?)?|在 ?)${DURATION}(?:$|[时后])(?!.*")`, 'i');

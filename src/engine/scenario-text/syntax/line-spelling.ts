@@ -53,7 +53,7 @@ const ENGLISH = {
     isolate: (who: string) => `isolate ${who}`,
     rejoin: (who: string) => `rejoin ${who}`,
   },
-  link: (change: 'cut' | 'repair' | 'hold' | 'release' | 'drop', from: string, to: string, isBothWays = false) =>
+  link: (change: keyof typeof LINK_CHANGES, from: string, to: string, isBothWays = false) =>
     isBothWays ? `${change} between ${from} and ${to}` : `${change} ${from} to ${to}`,
   scene: 'scene',
   skip: 'skip',
@@ -80,7 +80,7 @@ const ENGLISH = {
 
 export type Spelling = typeof ENGLISH;
 
-const LINK_CHANGES = { cut: '切断', repair: '修复', hold: '扣住', release: '放行', drop: '丢弃' };
+const LINK_CHANGES = { cut: '切断', repair: '修复', hold: '扣住', release: '放行', drop: '丢弃', duplicate: '重复' };
 
 const CHINESE: Spelling = {
   words: ['茶', '果酱', '蛋糕', '蜂蜜', '米饭', '李子', '盐', '鸡蛋', '红枣', '花生'],

@@ -3,8 +3,9 @@
  * values, and meaning.
  */
 import { editDistance } from '../../spelling-suggestions';
-import { excerpt, refuse, type ScenarioProblem, type UnsayableTopic } from '../scenario-errors';
+import { excerpt, type MessageFate, refuse, type ScenarioProblem, type UnsayableTopic } from '../scenario-errors';
 import { CLAUSE_EXAMPLES, LESSON_EXAMPLES, LINE_EXAMPLES } from './line-examples';
+import { spellingOf } from './line-spelling';
 
 const SERVER = String.raw`(?:(?:server|node|follower|candidate|leader|节点) \d|[a-z]+\d|\b[a-z]\b|(?:the )?leader|领导者|[甲乙丙丁戊])`;
 const SERVERS = `${SERVER}(?:(?:,? and |, ?| ?和 ?| )${SERVER})*`;
@@ -172,10 +173,43 @@ function isTypo(word: string, keyword: string): boolean {
   return word.length > 5 || word.length !== keyword.length || [...word].every((letter) => keyword.includes(letter));
 }
 
+/** The empty rows that a line like `servers A B C` is meant to give. */
+function rowsForNamesIn(text: string): string | undefined {
+  const list =
+    /^(?:\d ?[个台]?)?(?:(?:servers|nodes|replicas|peers|cluster)[ :=]|节点|服务器)(?: ?\d\b)?[ :=]*(.+)$/i.exec(
+      text,
+    )?.[1];
+  const names = list?.split(/,? and |[ ,、和]+/) ?? [];
+  const isName = (name: string) => /^(?:\p{Lu}\p{L}*|\p{L}+[_-]?\d+|\p{L})$/u.test(name);
+  return names.length >= 3 && names.every(isName) ? names.map((name) => `${name}:`).join(' / ') : undefined;
+}
+
+const FATES: Readonly<Record<MessageFate, RegExp>> = {
+  duplicated: /\b(?:duplicat\w*|twice|repeated)\b|重复|两次/i,
+  delayed: /\b(?:delayed|late|later|held|slow|reordered|out of order)\b|延迟|迟到|晚到|乱序|扣住/i,
+  lost: /\b(?:lost|dropped)\b|丢/i,
+};
+
+/** What a phrase wants the network to do to a message. That isn't an outcome, because a scenario decides it. */
+export const fateIn = (text: string): MessageFate | undefined =>
+  (Object.keys(FATES) as MessageFate[]).find((one) => FATES[one].test(text));
+
+export const isAboutReplies = (text: string): boolean =>
+  /\b(?:repl(?:y|ies)|responses?|acks?|acknowledge?ments?|votes?)\b(?! request)|回复|响应|确认|选票/i.test(text);
+
+/** The line that does to a message what a sentence like “S2's reply to S1 is delayed” says. */
+function formsForFate(text: string, [from, to]: readonly string[]): string[] {
+  const isMessage = isAboutReplies(text) || /\b(?:message|request|heartbeat)s?\b|消息|请求|心跳/i.test(text);
+  const fate = isMessage && fateIn(text);
+  if (!fate) return [];
+  const change = ({ duplicated: 'duplicate', delayed: 'hold', lost: 'drop' } as const)[fate];
+  return [spellingOf(/\p{sc=Han}/u.test(text) ? 'zh' : 'en').link(change, from, to)];
+}
+
 export function suggestionFor(text: string): string | null {
   if (text.length >= LONGEST) return null;
   const [pattern, line] = REWORDINGS.find(([words]) => words.test(text)) ?? [];
-  if (!pattern || !line) return withoutTypo(text) ?? null;
+  if (!pattern || !line) return rowsForNamesIn(text) ?? withoutTypo(text) ?? null;
   // In “cut between”, the word “and” separates the two sides, so it can't also join the servers on one side.
   const listed = line.startsWith('cut between') ? text.replace(/,? and |, ?| ?和 ?/gi, ' ') : text;
   return listed.replace(pattern, line).replace(/2×([\d.]+)/, (_, value) => `${2 * value}`);
@@ -252,7 +286,8 @@ export function refuseLine(typed: string, otherwise?: ScenarioProblem): never {
   const topic = unsayableTopicOf(start);
   if (topic !== undefined && !isSentence) refuse({ type: 'unsayable', text, topic });
   const servers = [...new Set([...(start.match(/\b(?:[A-Z]|[A-Za-z]+\d)\b|[甲乙丙丁戊]/g) ?? []), 'S1', 'S2', 'S3'])];
-  const forms = formsLike(start, servers);
+  const alike = formsLike(start, servers);
+  const forms = alike.length > 0 ? alike : formsForFate(start, servers);
   const isOutcome = hint === null ? forms.length === 0 && ANY_OUTCOME.test(start) : narratesOutcome(start);
   const isVote = /vote|投/i.test(start) && /times out|超时/.test(hint ?? '');
   const cause = isVote

@@ -83,6 +83,9 @@ export function findServer(names: readonly string[], name: string): ServerId | n
   return (exact >= 0 ? exact : names.findIndex((other) => other.toLowerCase() === name.toLowerCase())) + 1 || null;
 }
 
+/** Matches a word that looks like a server's name, but not like a default one. */
+const OWN_NAME = /^(?!S\d+$|s\d+$)(?:\p{Lu}\p{L}{0,15}|\p{L}{1,12}[_-]?\d{1,3}|[a-z甲乙丙丁戊己庚辛壬])$/u;
+
 export function serverNamed(names: ServerNames, name: string): ServerId {
   const site = siteNamed(names.sites, name);
   if (site) return site.servers.length === 1 ? site.servers[0] : refuse({ type: 'siteNotServer', site: site.name });
@@ -92,6 +95,7 @@ export function serverNamed(names: ServerNames, name: string): ServerId {
       type: 'unknownServer',
       text: excerpt(name),
       names: [...names, ...(names.sites ?? []).map((one) => one.name)],
+      mayBeName: names.every((one, i) => one === `S${i + 1}`) && OWN_NAME.test(name),
     })
   );
 }

@@ -45,7 +45,7 @@ function impossibility(reason: Impossibility): string {
     case 'notCommitted':
       return `The logs are possible, but entry ${reason.index} can’t be committed. Committing requires a majority to store an entry from the leader’s current term, and every later leader would then have that entry.`;
     case 'electedWithout':
-      return `${reason.server} has an entry from term ${reason.laterTerm}, so that term had a leader that was missing ${entry(reason)}. If entry ${reason.index} were committed, a majority would have stored it and refused to vote for that leader.`;
+      return `${reason.server} has an entry from term ${reason.laterTerm}, so that term’s leader was elected without ${entry(reason)}, which can’t have been committed by then. A later leader can’t commit it just by counting replicas. It first has to replicate an entry from its own term, and no log with that entry has one.`;
     case 'wipe':
       return 'A server loses its disk in this story, and Raft’s guarantees assume that disks never lose data.';
     case 'decide':
@@ -167,7 +167,11 @@ export function happening(event: Deed): string {
     case 'refusesEntries':
       return `rejects ${event.leader}’s request because it doesn’t have ${entry(event.missing)}`;
     case 'refusesOldLeader':
-      return `tells ${event.leader} about a newer term`;
+      return `rejects ${event.leader}’s request because it’s from an older term`;
+    case 'asksToTakeOver':
+      return `asks ${event.candidate} to start an election immediately`;
+    case 'startsElectionFor':
+      return `starts an election at ${event.leader}’s request`;
     case 'takesSnapshot':
       return `takes a snapshot up to entry ${event.index}`;
     case 'installsSnapshot':
@@ -183,7 +187,7 @@ export function happening(event: Deed): string {
     case 'answers':
       return `responds to client ${event.client}: done, ${event.value === null ? 'no value' : `value ${event.value}`}`;
     case 'redirects':
-      return `tells client ${event.client} that it isn’t the leader`;
+      return `tells client ${event.client} to try another server`;
     case 'losesAnswer':
       return `responds to client ${event.client}, but the response is lost`;
     case 'uncheckedRead':
@@ -202,6 +206,12 @@ export function happening(event: Deed): string {
         restarts: 'restarts',
         pauses: 'is paused',
         resumes: 'resumes',
+        beginsTransfer: 'begins to transfer leadership',
+        abandonsTransfer: 'gives up on the transfer',
+        refusesDuringTransfer: 'rejects the write because it’s transferring leadership',
+        beginsCatchUp: 'begins to bring the new servers up to date',
+        abandonsCatchUp: 'gives up on the new servers because they’re too slow to catch up',
+        losesQuorum: 'hasn’t heard from a majority for an election timeout',
         readAwaitsMajority: 'holds the read until a majority confirms that it’s still the leader',
         readAwaitsOwnTerm: 'holds the read until an entry from its current term commits',
       }[event.what];

@@ -150,6 +150,17 @@ function describeUnknownLine({
   return `“${text}” isn’t recognized. ${syntax} If this is a caption, start the line with “>”.`;
 }
 
+function describeBadSuffix({ text, fate, from, to }: ScenarioProblem & { type: 'badSuffix' }): string {
+  const link = `${from} to ${to}`;
+  const advice = {
+    duplicated: `To duplicate the messages from ${link}, add “hold ${link}” before this line, and “duplicate ${link}” and “release ${link}” after it.`,
+    delayed: `To delay the messages from ${link}, add “hold ${link}” before this line, and “release ${link}” where they should arrive.`,
+    lost: `To lose messages, write “, replies lost”, or list the servers that do get them, as in “, only to ${to}”.`,
+    other: `An action can end with “, sent only to ${to}”, “, replies lost”, or “, until ${to} hears”. Anything else belongs on its own line or in a caption.`,
+  }[fate];
+  return `“${text}” isn’t a valid suffix. ${advice}`;
+}
+
 function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedAdvice }): string {
   const { advice } = problem;
   switch (problem.type) {
@@ -198,7 +209,9 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
     case 'unknownOption':
       return `“${problem.text}” isn’t a valid option. Try ${problem.hint ?? 'no-op or pre-vote'}.`;
     case 'unknownServer':
-      return `There’s no server named “${problem.text}”. This cluster has ${listOf(problem.names)}.`;
+      return `There’s no server named “${problem.text}”. This cluster has ${listOf(problem.names)}.${problem.mayBeName ? ` To choose the names, start with a row for each server, like “${problem.text}:”.` : ''}`;
+    case 'badSuffix':
+      return describeBadSuffix(problem);
     case 'badCell':
       return `“${problem.text}” isn’t a valid entry. Write the entry’s term, like 2, or its term and command, like 2:x←3.`;
     case 'badName':
@@ -367,6 +380,10 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
       return `${problem.server} isn’t a member of the cluster. Add it first or choose a different server.`;
     case 'lastMember':
       return 'You can’t remove every server. Leave at least one in the cluster.';
+    case 'catchingUp':
+      return `${problem.server} is still waiting for ${listOf(problem.newcomers)} to catch up, so the previous membership change hasn’t begun. Let that change’s messages get through, or add “write 2 entries at ${problem.server}” once they can.`;
+    case 'handingOver':
+      return `${problem.server} is transferring leadership, so it can’t change the membership. Move this line above the transfer, or let the transfer finish first.`;
     case 'changePending':
       return `${problem.server} can’t start a membership change until the previous one commits. Let that change reach a majority first.`;
     case 'ownTermFirst':
@@ -447,6 +464,14 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   changesNothing: () => 'The cluster is already in this state, so this line changes nothing.',
   stillCut: () => 'Another cut or partition still blocks these links. To end them all, write “heal”.',
   notReached: (text) => `This line’s messages don’t reach ${text}, because of an earlier crash or cut.`,
+  notPeer: (text, sender) =>
+    `${sender} sends nothing to ${text}. A server sends only to the members of its latest configuration, and a removal takes effect as soon as the leader appends it.`,
+  heldLost: (from, to) =>
+    `A held message from ${from} to ${to} is lost here, because a cut destroys the messages on its links. To have it arrive later, leave that direction to “hold”, and use one-way cuts like “cut ${to} to ${from}” for the rest.`,
+  waitingLost: (from, to) =>
+    `A message from ${from} that’s waiting for ${to} to resume is lost here, because a cut destroys the messages on its links. To have it arrive later, use one-way cuts like “cut ${to} to ${from}”.`,
+  skipsHeartbeats: (text, leader) =>
+    `The other servers still hear from ${leader} and would refuse ${text}, so this line first lets an election timeout pass without heartbeats. To see them refuse, write “${text} times out”.`,
   noAnswer: () =>
     'No client is waiting for an answer, so “answer lost” does nothing. To lose the servers’ replies, write “replies lost”.',
   nothingHeld: () => 'No message is ever held here. A hold only stops the messages that arrive after it.',

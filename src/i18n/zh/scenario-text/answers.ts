@@ -35,7 +35,7 @@ function impossibility(reason: Impossibility): string {
     case 'notCommitted':
       return `日志本身是可能的，但条目 ${reason.index} 不会是已提交的。提交需要领导者把本任期的条目复制到多数派，此后每位领导者都会有它。`;
     case 'electedWithout':
-      return `${reason.server} 有任期 ${reason.laterTerm} 的条目，说明该任期选出过一位领导者，而它缺少${entry(reason)}。如果条目 ${reason.index} 真的已提交，多数派就都存有这个条目，不会把票投给它。`;
+      return `${reason.server} 有任期 ${reason.laterTerm} 的条目，说明该任期的领导者当选时缺少${entry(reason)}，所以这个条目那时还没有提交。之后的领导者也不能只靠数副本来提交它，必须先复制一个自己任期的条目，而存有它的日志里都没有这样的条目。`;
     case 'wipe':
       return '这里有节点丢了磁盘，而 Raft 的保证以磁盘不丢数据为前提。';
     case 'decide':
@@ -80,7 +80,11 @@ export function happening(event: Deed): string {
     case 'refusesEntries':
       return `没有${entry(event.missing)}，所以拒绝了 ${event.leader} 的请求`;
     case 'refusesOldLeader':
-      return `告诉 ${event.leader} 已有更高的任期`;
+      return `拒绝 ${event.leader} 的请求，因为它的任期已经过时`;
+    case 'asksToTakeOver':
+      return `让 ${event.candidate} 立即发起选举`;
+    case 'startsElectionFor':
+      return `应 ${event.leader} 的要求发起选举`;
     case 'takesSnapshot':
       return `生成快照，到条目 ${event.index} 为止`;
     case 'installsSnapshot':
@@ -98,7 +102,7 @@ export function happening(event: Deed): string {
     case 'answers':
       return `回复客户端 ${event.client}：完成，${event.value === null ? '没有值' : `值为 ${event.value}`}`;
     case 'redirects':
-      return `告诉客户端 ${event.client} 自己不是领导者`;
+      return `让客户端 ${event.client} 去找别的节点`;
     case 'losesAnswer':
       return `给客户端 ${event.client} 的回复丢了`;
     case 'uncheckedRead':
@@ -116,6 +120,12 @@ export function happening(event: Deed): string {
         losesDisk: '磁盘被清空',
         restarts: '重启',
         pauses: '暂停',
+        beginsTransfer: '开始交出领导权',
+        abandonsTransfer: '放弃交接',
+        refusesDuringTransfer: '正在交出领导权，所以拒绝了写入',
+        beginsCatchUp: '开始让新节点追上日志',
+        abandonsCatchUp: '新节点追得太慢，放弃这次变更',
+        losesQuorum: '整整一个选举超时都没有收到多数派的消息',
         resumes: '恢复运行',
         readAwaitsMajority: '先不回答读请求，等多数派确认它仍是领导者',
         readAwaitsOwnTerm: '先不回答读请求，等当前任期有条目提交',

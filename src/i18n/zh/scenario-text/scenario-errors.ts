@@ -146,6 +146,17 @@ function describeUnknownLine({
   return `看不懂“${text}”。${syntax}如果这是解说，请在行首加“>”。`;
 }
 
+function describeBadSuffix({ text, fate, from, to }: ScenarioProblem & { type: 'badSuffix' }): string {
+  const link = `${from} 到 ${to}`;
+  const advice = {
+    duplicated: `要让 ${link} 的消息重复，请在这一行之前写“扣住 ${link}”，之后写“重复 ${link}”和“放行 ${link}”。`,
+    delayed: `要让 ${link} 的消息迟到，请在这一行之前写“扣住 ${link}”，到该送达的地方再写“放行 ${link}”。`,
+    lost: `要丢掉消息，请写“，回复丢失”，或者列出收得到的节点，如“，只发给 ${to}”。`,
+    other: `动作后面可以跟“，先只发给 ${to}”“，回复丢失”或“，直到 ${to} 收到”。别的内容请另起一行，或者写进解说。`,
+  }[fate];
+  return `“${text}”不能用作后缀。${advice}`;
+}
+
 function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedAdvice }): string {
   const { advice } = problem;
   switch (problem.type) {
@@ -194,7 +205,9 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
     case 'unknownOption':
       return `没有“${problem.text}”这个选项，试试 ${problem.hint ?? 'no-op 或 pre-vote'}。`;
     case 'unknownServer':
-      return `没有叫“${problem.text}”的节点，只有 ${listOf(problem.names)}。`;
+      return `没有叫“${problem.text}”的节点，只有 ${listOf(problem.names)}。${problem.mayBeName ? `要自己起名，请在开头给每个节点写一行，如“${problem.text}:”。` : ''}`;
+    case 'badSuffix':
+      return describeBadSuffix(problem);
     case 'badCell':
       return `“${problem.text}”不是条目。条目写任期就行，如 2；带命令时写成 2:x←3。`;
     case 'badName':
@@ -359,6 +372,10 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
       return `${problem.server} 不是成员。`;
     case 'lastMember':
       return '至少要留下一个成员。';
+    case 'catchingUp':
+      return `${problem.server} 还在等 ${listOf(problem.newcomers)} 追上日志，上一次成员变更还没有开始。请让那次变更的消息送到新节点，或者等消息送得到之后加上“向 ${problem.server} 写入 2 个条目”。`;
+    case 'handingOver':
+      return `${problem.server} 正在交出领导权，不能变更成员。请把这一行移到交接之前，或者先让交接完成。`;
     case 'changePending':
       return `上一次成员变更提交之前，${problem.server} 不会开始下一次。`;
     case 'ownTermFirst':
@@ -431,6 +448,14 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   changesNothing: () => '集群已经是这个状态，所以这一行什么也没改变。',
   stillCut: () => '这些链路仍被别的切断或分区挡着。要全部解除，请写“网络恢复”。',
   notReached: (text) => `由于先前的宕机或断网，这一行的消息到不了 ${text}。`,
+  notPeer: (text, sender) =>
+    `${sender} 不会给 ${text} 发任何消息。节点只给自己最新配置里的成员发消息，而领导者一追加移除成员的条目，新配置就生效了。`,
+  heldLost: (from, to) =>
+    `${from} 发给 ${to} 的消息本来被扣着，到这里就丢了，因为链路一断，上面的消息都会丢失。想让它稍后送达，这个方向只用“扣住”，其余方向用“切断 ${to} 到 ${from}”这样的单向切断。`,
+  waitingLost: (from, to) =>
+    `${from} 发来的消息本来在等 ${to} 恢复，到这里就丢了，因为链路一断，上面的消息都会丢失。想让它稍后送达，请改用“切断 ${to} 到 ${from}”这样的单向切断。`,
+  skipsHeartbeats: (text, leader) =>
+    `其他节点还能收到 ${leader} 的消息，本来会拒绝 ${text}，所以这一行先让一个选举超时在没有心跳的情况下过去。想看它们拒绝，请写“${text} 超时”。`,
   noAnswer: () => '没有客户端在等回复，所以“给客户端的回复丢失”不起作用。要丢掉节点之间的回复，请写“回复丢失”。',
   nothingHeld: () => '这里始终没有扣住任何消息。只有在这一行之后到达的消息才会被扣住。',
   nothingLost: () =>
