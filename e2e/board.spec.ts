@@ -1,5 +1,7 @@
 /** Tests the puzzle board with a mouse, touch, and the keyboard, and as a whiteboard in the editor and on a slide. */
+
 import type { Page } from '@playwright/test';
+import { spellingOf } from '../src/engine/scenario-text/syntax/line-spelling.ts';
 import {
   ANY,
   ANY_TEXT,
@@ -164,14 +166,16 @@ test.describe('on a phone in Chinese', () => {
 });
 
 test('a game opens in the editor, where a move appends its line, and is a puzzle again @slow', async ({ page }) => {
+  const line = spellingOf('en');
+  const toS2 = (action: string) => line.with(action, { sentTo: ['S2'] });
   await openPage(page, '#puzzle=anybody-leads&moves=w1-12');
   await chooseFromMenu(page, en.tour.more, en.board.openInEditor);
-  await expect(page.locator('.cm-content')).toContainText('S1 sends heartbeats, sent only to S2');
+  await expect(page.locator('.cm-content')).toContainText(toS2(line.heartbeats('S1')));
   await expect(page.getByText(`${en.board.check.fails} ${en.board.check.fewest(3)}`)).toBeVisible();
   await button(page, en.pages.story.next).click();
   await expect(button(page, en.pages.story.takeOver)).toBeVisible();
   await drag(page, 3, 2, en.app.byHand.stand(2, 2));
-  await expect(page.locator('.cm-content')).toContainText('sent only to S2S3 times out, sent only to S2');
+  await expect(page.locator('.cm-content')).toContainText(toS2(line.heartbeats('S1')) + toS2(line.timeout('S3')));
   await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.play);
   await expect(page).toHaveURL(/#puzzle=own&run=/);
   await expect(sentence(page)).toContainText(puzzleGoalOf('anybody-leads'));

@@ -1,4 +1,5 @@
 /** The editor's picture: acting out a story, captioning it, and changing a move in its middle. */
+
 import type { Page } from '@playwright/test';
 import { spellingOf } from '../src/engine/scenario-text/syntax/line-spelling.ts';
 import { editorAddress } from '../src/store/route.ts';
@@ -11,6 +12,9 @@ const { labels } = en.stage.moves;
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 const linesIn = async (page: Page) => (await page.locator('.cm-line').allTextContents()).filter(Boolean);
 const actionsIn = async (page: Page) => (await linesIn(page)).filter((line) => !line.startsWith('>'));
+
+const spelling = spellingOf('en');
+const asks = (from: string, to: string) => spelling.with(spelling.timeout(from), { sentTo: [to] });
 
 test('a leader commits and crashes before it answers, and the client retries', async ({ page }) => {
   await emulateReducedMotion(page);
@@ -25,10 +29,10 @@ test('a leader commits and crashes before it answers, and the client retries', a
     .poll(() => actionsIn(page))
     .toEqual([
       'servers 3',
-      'S1 times out, sent only to S2',
+      asks('S1', 'S2'),
       'write x←tea at S1, answer lost',
       'crash S1',
-      'S2 times out, sent only to S3',
+      asks('S2', 'S3'),
       'retry at S2',
     ]);
 
@@ -39,7 +43,7 @@ test('a leader commits and crashes before it answers, and the client retries', a
   await expect(button(page, caption.edit)).toBeFocused();
   await page.keyboard.press('ControlOrMeta+z');
   await page.keyboard.press('ControlOrMeta+z');
-  await expect.poll(async () => (await linesIn(page)).at(-1)).toBe('S2 times out, sent only to S3');
+  await expect.poll(async () => (await linesIn(page)).at(-1)).toBe(asks('S2', 'S3'));
 });
 
 test('a change in the middle marks a later caption, and a later line that fails is kept', async ({ page }) => {
@@ -84,9 +88,9 @@ test('typing redrafts and marks later captions when the cursor leaves the line, 
   await page.keyboard.press('End');
   await page.keyboard.press('Shift+ArrowLeft');
   await page.keyboard.type('3');
-  expect(await linesIn(page)).not.toContain(spellingOf('en').mark);
+  expect(await linesIn(page)).not.toContain(spelling.mark);
   await page.keyboard.press('ArrowDown');
-  await expect.poll(async () => (await linesIn(page)).at(-2)).toBe(spellingOf('en').mark);
+  await expect.poll(async () => (await linesIn(page)).at(-2)).toBe(spelling.mark);
   await expect(page.locator('.cm-markedLine').first()).toHaveText('> Down.');
   await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(() => linesIn(page)).toEqual(story.split('\n'));
