@@ -136,8 +136,9 @@ test('New keeps the saved scenario, the selected step is marked, and Undo is sha
   await chooseFromMenu(page, en.editor.actions.menu, en.editor.own);
   await page.getByRole('link', { name: /^Mine/ }).click();
   await expect(editor).toContainText('crash S2');
-  await button(page, en.pages.story.next).click();
   await expect(marked).toHaveText(['> One.', 'crash S1']);
+  await button(page, en.pages.story.next).click();
+  await expect(marked).toHaveText(['> Two.', 'crash S2']);
 });
 
 test('a scenario asks, is saved as typed, and is taken over', async ({ page }) => {

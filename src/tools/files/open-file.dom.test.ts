@@ -1,5 +1,6 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import type { AppStore } from '../../store';
+import { currentHash } from '../../store/address/url-writer';
 import { openFiles } from './open-file';
 
 afterEach(() => history.replaceState(null, '', '#'));
@@ -8,7 +9,10 @@ afterEach(() => history.replaceState(null, '', '#'));
 async function open(bytes: Buffer, name = 'a.raft'): Promise<string | null> {
   const notify = vi.fn();
   const isOpen = await openFiles({ notify } as unknown as AppStore, [new File([new Uint8Array(bytes)], name)]);
-  return isOpen ? new URLSearchParams(location.hash).get('text') : notify.mock.calls[0][0].error.code;
+  if (!isOpen) return notify.mock.calls[0][0].error.code;
+  // A text with comments opens once the code that hides them from the address bar has loaded.
+  await vi.waitUntil(currentHash, { timeout: 30_000 });
+  return new URLSearchParams(currentHash()).get('text');
 }
 
 test('a long scenario opens whole, even if UTF-16 doubles its size', async () => {
