@@ -159,7 +159,7 @@ test('nothing throws, no offered edit is refused, and no typed line is lost', as
         tabs[which] = openTab(opened && idOfKey(opened.key), tab.texts);
         expect(tabs[which].draft.text).toBe(opened?.text ?? TEXTS[0]);
       } else if (kind === 2) {
-        expect(openBackup(pick(backups, numbers[0]))).toBe('opened');
+        expect(openBackup(pick(backups, numbers[0]))).toEqual(['opened']);
         backups.push(backupText());
       } else if (kind === 3) {
         act(() => void tab.draft.undo?.(1));

@@ -4,7 +4,7 @@ import { forgetUnsavedTexts, latestText, savedTexts, saveText, withTitles } from
 beforeEach(() => localStorage.clear());
 afterEach(() => vi.unstubAllGlobals());
 
-const titles = () => withTitles(savedTexts()).map(({ title }) => title);
+const titles = () => withTitles(savedTexts(), { fromBackup: (title) => title }).map(({ title }) => title);
 
 test('the draft of an earlier version is the first text, and no other replaces it', () => {
   localStorage.setItem('raftarium.example', '# Eins\nservers 3');

@@ -250,16 +250,14 @@ export const hasBackupLabel = (saved: SavedText): boolean =>
 
 /**
  * Names all the saved scenarios. One from a backup is labeled, and those that still have the same title are numbered.
- *
- * @param words the editor's texts
  */
 export function withTitles(
   texts: readonly SavedText[],
-  words?: { fromBackup(title: string): string },
+  words: { fromBackup(title: string): string },
 ): readonly (SavedText & { readonly title: string })[] {
   const isLabeled = labelsAmong(texts, traitsOf);
   const titles = numbered(
-    texts.map((one) => (words && isLabeled(one) ? words.fromBackup(titleOf(one.text)) : titleOf(one.text))),
+    texts.map((one) => (isLabeled(one) ? words.fromBackup(titleOf(one.text)) : titleOf(one.text))),
   );
   return texts.map((saved, i) => ({ ...saved, title: titles[i] }));
 }

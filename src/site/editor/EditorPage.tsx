@@ -41,6 +41,7 @@ import { OriginalNotice } from './OriginalNotice';
 import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
 import { SyntaxReference } from './SyntaxReference';
+import { hasBackupLabel } from '../../activities/editor/saved-texts';
 import { TitleField } from './TitleField';
 import { useBeforeLeaving } from './useBeforeLeaving';
 
@@ -99,7 +100,8 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   const marked = useMemo(() => (preview.steps.length > 1 ? linesOfStep(preview, index) : null), [preview, index]);
   const whole = error === null ? lesson : null;
   useEditorAddress(draft.missing ? null : text, whole);
-  usePageTitle(`${lesson.title || words.title} · Raftarium`);
+  const name = lesson.title || words.title;
+  usePageTitle(`${draft.saved && hasBackupLabel(draft.saved) ? words.fromBackup(name) : name} · Raftarium`);
 
   const edit = (edited: StoryEdit) => {
     const { text: result, lineOf } = draft.replace(edited, cursor.line);
@@ -185,7 +187,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
             {words.own}
           </a>
         )}
-        <TitleField text={draft.text} onText={replace} />
+        <TitleField text={draft.text} saved={draft.saved} onText={replace} />
         {isPhone && (
           <Button variant="plain" aria-expanded={isTextOpen} onClick={toggleText}>
             {words.text}

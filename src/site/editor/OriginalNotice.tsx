@@ -6,8 +6,9 @@ import { announceRef } from '../../ui/announcer';
 
 /** Says that replacing the whole text has started a second scenario, and offers to change the first one instead. */
 export function OriginalNotice({ draft: { original, saved, settleOriginal } }: { readonly draft: EditorText }) {
-  const words = useTexts(EDITOR_TEXTS).original;
-  const title = original && saved && withTitles(savedTexts()).find(({ key }) => key === original.key)?.title;
+  const texts = useTexts(EDITOR_TEXTS);
+  const words = texts.original;
+  const title = original && saved && withTitles(savedTexts(), texts).find(({ key }) => key === original.key)?.title;
   if (!title) return null;
   return (
     <div className="story-editor__original stack">

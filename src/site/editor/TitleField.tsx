@@ -8,7 +8,7 @@ import './title-field.css';
 interface TitleFieldProps {
   readonly text: string;
   /** The scenario as it's saved, which tells whether it came from a backup. */
-  readonly saved?: SavedText | null;
+  readonly saved: SavedText | null;
   readonly onText: (text: string) => void;
 }
 

@@ -68,7 +68,7 @@ export function LectureList() {
                 onRemove={() => {
                   shelf.remove(kept.id);
                   setCanUndo(true);
-                  tools.say(texts.removed(kept.lecture.name));
+                  tools.say(texts.removed(names[all.indexOf(kept)]));
                 }}
               />
             </li>
