@@ -70,11 +70,15 @@ export function clientMarks(scene: StageScene): Mark[] {
     const result =
       done === undefined ? '' : words.clientResult(done.status, isRead ? scene.wordOf(done.value ?? '∅') : null);
     // When the reader sends the requests, one that won't be retried is shown with an unknown outcome if its target is
-    // down or isn't a leader.
-    const isInVain = ({ once, target }: Pending) => {
+    // down, isn't a leader, or has been elected again since.
+    const isInVain = ({ once, target, cause }: Pending) => {
       const { role, status } = frame.servers[target - 1];
       const isLive = scene.view.expectsClient || scene.look.offersDetails;
-      return isLive && once && (role !== 'leader' || status === 'crashed');
+      const isReelected = () =>
+        scene.trace.marks.some(
+          ({ type, server, seq, at }) => type === 'leader' && server === target && seq > cause && at <= frame.time,
+        );
+      return isLive && once && (role !== 'leader' || status === 'crashed' || isReelected());
     };
     const waits = (one: Pending) => (isInVain(one) ? words.clientResult('unknown', null) : words.clientWaits);
     // If a step ends with the reply in flight, "waiting" would seem to contradict the reply's "done."
