@@ -47,6 +47,9 @@ function pointer(scene: StageScene, key: string, at: Point, look: 'pointer' | 'f
   return pathMark(key, look, isSmall ? SMALL_POINTER_PATH : POINTER_PATH, { ...at, layer: LAYER.notes, term });
 }
 
+/** A label's text. One that names only one of the pointers has to stay on that pointer's side. */
+type Wording = string | { readonly text: string; readonly side: 'left' | 'right' };
+
 /**
  * Draws a label right of the pointers, or left of them at the table's edge. Omits it if the rows are too close.
  *
@@ -56,7 +59,7 @@ function wordsBeside(
   scene: StageScene,
   id: ServerId,
   words: Omit<Words, 'text'>,
-  wordings: readonly string[],
+  wordings: readonly Wording[],
   points: readonly Point[],
 ): Mark[] {
   const { sizes, logs, seats } = scene.layout;
@@ -71,13 +74,16 @@ function wordsBeside(
   );
   const [before, after] = [left - start, end - right];
   const room = Math.max(before, after);
-  const isLarge = gap >= 3 * sizes.line && estimateTextWidth(wordings[0], sizes.cause) <= room;
+  const choices = wordings.map((one) => (typeof one === 'string' ? { text: one, side: null } : one));
+  const isLarge = gap >= 3 * sizes.line && estimateTextWidth(choices[0].text, sizes.cause) <= room;
   const font = isLarge ? sizes[scene.look.labelSize] : sizes.note;
-  const text = firstThatFits(wordings, room, font);
-  const isRight = estimateTextWidth(text, font) <= after;
+  const rooms = { left: before, right: after };
+  const chosen = choices.find(({ text, side }) => estimateTextWidth(text, font) <= (side ? rooms[side] : room));
+  if (!chosen?.text) return [];
+  const { text, side } = chosen;
+  const isRight = side !== 'left' && estimateTextWidth(text, font) <= after;
   const key = isRight ? words.key : `${words.key} @left`;
-  const mark = textMark({ ...words, key, text }, isRight ? right : left, points[0].y, font, isRight ? 'start' : 'end');
-  return text === '' ? [] : [mark];
+  return [textMark({ ...words, key, text }, isRight ? right : left, points[0].y, font, isRight ? 'start' : 'end')];
 }
 
 /** Shows the leader backing up, with a cross wherever a follower rejected a request. */
@@ -139,9 +145,18 @@ function progressMarks(scene: StageScene): Mark[] {
     ];
     if (marks.length === 0) return [];
     if (pointers === 'apart') return [...marks, ...labelsOfBoth(scene, id, next, match, term)];
-    const short = match > 0 ? [`matchIndex = ${match}`, 'matchIndex'] : [`nextIndex = ${next}`, 'nextIndex'];
+    const both = texts.verdicts.progress(id, next, match);
+    const ofNext = [`nextIndex = ${next}`, 'nextIndex'];
+    const ofMatch = [`matchIndex = ${match}`, 'matchIndex'];
+    const short: Wording[] =
+      match > 0
+        ? [
+            ...ofMatch.map((text) => ({ text, side: 'left' as const })),
+            ...ofNext.map((text) => ({ text, side: 'right' as const })),
+          ]
+        : ofNext;
     const wordings = hasNext
-      ? [texts.verdicts.progress(id, next, match), ...short]
+      ? [both, ...short]
       : [
           texts.verdicts.confirmedTo(scene.labelOf(entryAt(leader.log, match) ?? leader.log), leader.id),
           texts.verdicts.confirmed,
@@ -152,15 +167,18 @@ function progressMarks(scene: StageScene): Mark[] {
       wordsBeside(scene, id, { key: `progress ${key} ${name}`, look: 'term', term }, [text], [at]);
     // Label nextIndex and matchIndex separately if each label fits to the right of its pointer.
     const own =
-      isWorded && marks.length === 2 && marks[0].x - marks[1].x > estimateTextWidth(short[0], layout.sizes.cause) + 24
-        ? [...label(`${next} @both`, `nextIndex = ${next}`, marks[0]), ...label(`match ${match}`, short[0], marks[1])]
+      isWorded && marks.length === 2 && marks[0].x - marks[1].x > estimateTextWidth(ofMatch[0], layout.sizes.cause) + 24
+        ? [...label(`${next} @both`, ofNext[0], marks[0]), ...label(`match ${match}`, ofMatch[0], marks[1])]
         : [];
     if (own.length === 2 && own[0].x > marks[0].x) return [...marks, ...own];
     const words = { key: `progress ${key} ${next} @${match}`, look: 'term', term } as const;
     // Between close rows, a long label on the left would touch the next row's term, so a short one on the right wins.
     const right = scene.viewBox.x + scene.viewBox.width - marks[0].x - 12;
     const brief =
-      pointers === 'named' && match === 0 && hasCloseRows(scene) && firstThatFits(wordings, right, layout.sizes.note);
+      pointers === 'named' &&
+      match === 0 &&
+      hasCloseRows(scene) &&
+      firstThatFits([both, ...ofNext], right, layout.sizes.note);
     return [...marks, ...(isWorded ? wordsBeside(scene, id, words, brief ? [brief] : wordings, marks) : [])];
   });
 }
