@@ -102,6 +102,12 @@ export function commandIn(wordings: readonly string[], { width, height }: Size, 
     : { label: fitText(wordings[0], room, MIN_FONT), font: MIN_FONT };
 }
 
+/** As much of a command as fits a cell that has no term to show instead, and would otherwise look empty. */
+export function startOfCommand(command: string, { width }: Size) {
+  const label = firstThatFits([fitText(command, width - 2, MIN_FONT), [...command][0] ?? ''], width - 2, MIN_FONT);
+  return label === '' ? null : { label, font: MIN_FONT };
+}
+
 /** The text for a moving or deleted entry: its command, or its term if there's no command to show. */
 export function labelOfEntry(scene: StageScene, holder: ServerView, entry: Entry, size: Size) {
   const { sizes, logs } = scene.layout;

@@ -20,7 +20,7 @@ import { isInBlindSpot } from '../stage/scene/veil';
 import { isAboutPointers } from '../stage/stage-view';
 import { cellWords, commandsOf, isTypedWord } from './cell-words';
 import { commitBarsOf } from './commit-bars';
-import { commandIn, entryMark, labelOfEntry, termIn } from './entry-marks';
+import { commandIn, entryMark, labelOfEntry, startOfCommand, termIn } from './entry-marks';
 import { isCountable, snapshotsOf } from './log-columns';
 import { pointerMarks } from './pointer-marks';
 import { slotMarks } from './slot-marks';
@@ -159,7 +159,8 @@ function cellMarks(scene: StageScene, server: ServerView, { cellHeight, hasComma
       ? { label: firstThatFits(scene.texts.verdicts.older(to + 1 - from), box.width, sizes.note), font: sizes.note }
       : to > from || !hasCommands
         ? null
-        : commandIn(scene.labelsOf(entry), { ...box, width: box.width - tabWidth(tab) }, sizes);
+        : (commandIn(scene.labelsOf(entry), { ...box, width: box.width - tabWidth(tab) }, sizes) ??
+          (termNumber === '' ? startOfCommand(scene.labelOf(entry), box) : null));
     // Among cells with commands, a bare number would be read as a value. So a narrow cell has its term on a tab.
     const isBare = !hasCommands || scene.labelOf(entry) === '';
     const words =

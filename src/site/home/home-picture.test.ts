@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { stagePicture } from '../../picture/stage/stage-picture';
-import { createHomePageRun, HOME_PAGE_RUN_START_TIME, HOME_VIEW } from './home-page-run';
+import { createHomePageRun, HOME_PAGE_RUN_START_TIME, HOME_VIEW, storeWordAction } from './home-page-run';
 
 const texts = loadAllTextsSync('en').stage;
 
@@ -23,4 +23,22 @@ test.each([
     expect(marks.filter((mark) => mark.type === 'server' && mark.termNumber !== '')).toEqual([]);
   }
   expect(most).toBeGreaterThanOrEqual(4);
+});
+
+test.each([375, 830, 1100])('at a width of %i, long words leave no entry blank', (width) => {
+  const run = createHomePageRun(['tea', 'bread', 'milk']);
+  for (const words of [
+    ['WWWWWWWWWWWW'],
+    ['一二三四五六七八九十一二'],
+    ['strawberries', 'watermelons!', 'blackberries'],
+  ]) {
+    const writes = words.map((word, i) => ({ at: 800_000 + i * 200_000, action: storeWordAction(word, 4 + i) }));
+    const trace = createTrace({ ...run, actions: [...run.actions, ...writes] });
+    const size = { width, height: width / 2 + 100 };
+    const { marks } = stagePicture({ trace, time: 1_900_000, view: HOME_VIEW }, null, { size, texts });
+    const initials = marks.flatMap((mark) =>
+      mark.type === 'entry' && mark.cell?.startsWith('1 ') ? mark.label.slice(0, 1) : [],
+    );
+    expect(initials).toEqual(['tea', 'bread', 'milk', ...words].map((word) => word[0]));
+  }
 });
