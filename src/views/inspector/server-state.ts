@@ -1,6 +1,7 @@
 /** The slowly changing state of a server for the inspector. */
 import { type Entry, entryAt, type ServerId } from '../../engine/cluster-model';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import { countedMembershipOf } from '../../picture/stage/servers/server-state';
 
 /**
  * State that's in memory but not on disk yet. `term` and `vote` are null if the disk already has them, and `vote` is
@@ -36,6 +37,7 @@ export function inspectorServerStateOf(frame: Frame, id: ServerId): InspectorSer
   const { priorities = [], stickyLeader = false } = frame.options;
   return {
     ...rest,
+    membership: countedMembershipOf(view, frame),
     writing: view.writing !== null,
     lag: lagOf(view, durable),
     baseTerm: view.base === 0 ? 0 : (entryAt(view.log, view.base)?.term ?? 0),

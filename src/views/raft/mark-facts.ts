@@ -12,6 +12,7 @@ import { entryAtIndex } from '../../picture/logs/log-lookup';
 import { originalOf } from '../../picture/logs/retries';
 import { sidesAmong } from '../../picture/stage/layout/sides';
 import type { PointedMark } from '../../picture/stage/pointer/pointed-mark';
+import { countedMembershipOf } from '../../picture/stage/servers/server-state';
 import { holds } from '../../steps/narration/writes';
 import { formatOperation, withoutWordKey } from '../../store/texts/operation-text';
 
@@ -89,7 +90,7 @@ export function factsOfMark(
 function roleOf(frame: Frame, server: ServerView) {
   if (server.role === 'leader') return server === ableLeaderOf(frame) ? 'leader' : 'stranded';
   if (server.role !== 'follower') return 'candidate';
-  return server.membership === 'voter' ? 'follower' : 'outsider';
+  return countedMembershipOf(server, frame) === 'voter' ? 'follower' : 'outsider';
 }
 
 function tallyOf({ servers }: Frame, key: string): MarkFacts | null {

@@ -34,7 +34,7 @@ test('only elections of Raft have ballots', () => {
   expect(frames.flatMap((frame) => frame.servers.map((server) => voteTallyRowsOf(server))).filter(Boolean)).toEqual([]);
 });
 
-test('whom the leader counts is part of the picture, though it has yet to hear of it', () => {
+test('a server that the leader counts is a voter, even before it hears of that', () => {
   const standings = Array.from({ length: 60 }, (_, i) => {
     const frame = scene('joint-consensus', i * 10);
     const { servers } = frame;
@@ -43,8 +43,7 @@ test('whom the leader counts is part of the picture, though it has yet to hear o
       .filter(({ id }) => leader?.configuration.voters.includes(id) || leader?.configuration.next?.includes(id))
       .map((server) => membershipStatusOf(server, leader, frame));
   });
-  expect(standings.flat()).toContain('learner');
-  expect(standings.flat()).not.toContain('spare');
+  expect(new Set(standings.flat())).toEqual(new Set(['voter']));
 });
 
 test('a removed server stays removed, whatever it goes on to do', () => {

@@ -5,8 +5,8 @@ import type { Frame, ServerView } from '../../../engine/trace/frame-types';
 import { configurationBefore, entryAtIndex } from '../../logs/log-lookup';
 
 /**
- * - voter: is in its own configuration, and no leader's configuration is known to have removed it
- * - learner: is catching up before it can vote, or hasn't heard yet that it can
+ * - voter: the leader counts it, or it's in its own configuration and no leader's is known to have removed it
+ * - learner: is catching up before the leader counts it
  * - spare: is in neither its own configuration nor the leader's, and its log doesn't say that it was removed
  * - leaving: an entry removes it, but it's still the leader, or the change isn't adopted or committed yet
  * - removed: the leader's configuration or a committed one excludes it, whether or not it has that entry
@@ -66,7 +66,7 @@ export function membershipStatusOf(view: ServerView, leader: ServerView | null, 
     return (isNews || isLeftOut(view, frame)) && !hasUnadoptedChange(view, leader, frame) ? removed : 'voter';
   }
   if (view.role === 'leader' || hasUnadoptedChange(view, leader, frame)) return 'leaving';
-  if (leader !== null && isIn(leader.configuration, view.id)) return view.role === 'follower' ? 'learner' : 'leaving';
+  if (leader !== null && isIn(leader.configuration, view.id)) return view.role === 'follower' ? 'voter' : 'leaving';
   return hasOwnRemoval(view, frame) ? removed : view.role === 'follower' ? view.membership : 'leaving';
 }
 

@@ -27,3 +27,7 @@ export function stageServerStateOf(view: ServerView, frame: Frame): StageServerS
     waiting: view.status === 'paused' ? view.waiting : 0,
   };
 }
+
+/** A server's own membership, except that it's a voter as soon as the leader counts it. */
+export const countedMembershipOf = (view: ServerView, frame: Frame): ServerView['membership'] =>
+  stageServerStateOf(view, frame).membership === 'voter' ? 'voter' : view.membership;
