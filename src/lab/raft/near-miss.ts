@@ -1,6 +1,6 @@
 /** Looks for a small piece of bad luck that would have made a run depend on a rule. */
 import { isRuleOn } from '../../engine/protocols/rule-state';
-import { MILLISECOND } from '../../engine/sim';
+import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import { formatLuck, type Mishap } from '../../engine/trace/compare/bad-luck';
 import { compareWithBadLuck } from '../../engine/trace/compare/compared-runs';
 import { type LuckStory, NEAR_MISS_KINDS, type TestedRule } from '../../engine/trace/compare/near-miss-kinds';
@@ -13,6 +13,8 @@ export interface NearMiss {
   /** The bad luck, as it's written in a link. */
   readonly luck: string;
   readonly story: LuckStory;
+  /** When the events that the story reports are over, or 0 if it reports only the reader's own moves. */
+  readonly knownAt: Microseconds;
   /** What goes wrong with the bad luck and without the rule. */
   readonly harm: RaftHarm;
 }
@@ -24,14 +26,14 @@ const MAX_TRIES = 8;
 export function* findNearMiss(trace: RaftTrace): Generator<null, NearMiss | null, void> {
   for (const { rule, propose } of NEAR_MISS_KINDS) {
     let tries = isRuleOn(trace.run, rule) ? MAX_TRIES : 0;
-    for (const { mishaps, story } of propose(trace)) {
+    for (const { mishaps, story, knownAt = 0 } of propose(trace)) {
       if (tries-- <= 0) break;
       const { contrast, traces } = compareWithBadLuck(trace as Trace, rule, { mishaps, story });
       const [own, harm] = contrast.harms;
       const isProven = own === null && contrast.decisions.every((one) => one !== null && one.at > mishaps[0].at);
       if (isProven && harm !== null && harm.type !== 'violation')
         if (mishaps.every((one) => isAlike(traces as RaftTrace[], one) && isPrompt(traces, one)))
-          return { rule, luck: formatLuck(mishaps), story, harm };
+          return { rule, luck: formatLuck(mishaps), story, knownAt, harm };
       yield null;
     }
   }

@@ -3,6 +3,7 @@ import { firstFaultOf } from '../../engine/trace/faults';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
 import { useAppState } from '../../store';
 import { ComparisonLink } from '../../views/ComparisonLink';
+import { useIsAhead } from './useIsAhead';
 import type { NeededRulesState } from './useNeededRules';
 
 interface NeededRulesSectionProps {
@@ -20,6 +21,7 @@ export function NeededRulesSection({ found, names, children }: NeededRulesSectio
   const hasFaults = useAppState(({ session }) => firstFaultOf(session.run) !== undefined);
   const isEmpty = names.length === 0;
   const { nearMiss = null, broken = null, cutAt = null } = found.phase === 'done' ? found : {};
+  const isAhead = useIsAhead(nearMiss?.knownAt);
   // If nothing has failed, the question has no point unless a rule turns up anyway.
   if (found.phase === 'none' || (isEmpty && !hasFaults && broken === null)) return null;
   const title = nearMiss ? luck.title : broken && !isEmpty ? texts.missing : texts.title;
@@ -27,7 +29,10 @@ export function NeededRulesSection({ found, names, children }: NeededRulesSectio
     if (found.phase === 'failed') return texts.failed(found.reason);
     if (found.phase !== 'done') return texts.checking;
     if (broken !== null) return texts.broken(broken.at);
-    if (nearMiss !== null) return sentences([luck.really(nearMiss.story), luck.ifNot(nearMiss)]);
+    if (nearMiss !== null) {
+      const ahead = isAhead ? [luck.ahead(nearMiss.knownAt)] : [];
+      return sentences([...ahead, luck.really(nearMiss.story), luck.ifNot(nearMiss)]);
+    }
     const cut = cutAt === null ? [] : [texts.cut(cutAt)];
     return sentences([...cut, isEmpty ? texts.none : texts.unchecked]);
   };

@@ -38,6 +38,8 @@ export type LuckStory = {
 export interface BadLuck {
   readonly mishaps: readonly Mishap[];
   readonly story: LuckStory;
+  /** When the events that the story reports are over. Absent if it reports only the reader's own moves. */
+  readonly knownAt?: Microseconds;
 }
 
 /** Each kind's proposals and the rule that they put to the test. Those that say the most about the run come first. */
@@ -92,7 +94,8 @@ function* behind(trace: RaftTrace, latencyOf = latencyAcross): Iterable<BadLuck>
         ({ server: id, kind, after }) =>
           id === server && after !== null && (kind === 'electionTimeout' || isLevelAt(trace, after.log, at - 1)),
       );
-      if (next?.kind === 'deliver') yield { mishaps, story: { type: 'behind', server, timeouts: mishaps.length } };
+      if (next?.kind === 'deliver')
+        yield { mishaps, story: { type: 'behind', server, timeouts: mishaps.length }, knownAt: next.at };
     }
   }
 }
@@ -107,7 +110,7 @@ function* tie(trace: RaftTrace): Iterable<BadLuck> {
     const frame = frameAt(trace, at);
     if (rival === null || ableLeaderOf(frameAt(trace, at - 1)) || !reachesMajority(frame, frame.servers[rival - 1]))
       continue;
-    const hasWon = transitionsBetween(trace, at, at + timeoutAt(trace, at)).some(
+    const win = transitionsBetween(trace, at, at + timeoutAt(trace, at)).find(
       (one) => one.server === rival && one.after?.role === 'leader' && one.after.currentTerm === after?.currentTerm,
     );
     const next = hostsWithElectionTimer(clusterAt(trace, at)).filter(
@@ -116,7 +119,8 @@ function* tie(trace: RaftTrace): Iterable<BadLuck> {
     yield* next.slice(0, 2).map(
       ({ id: server, electionAt }): BadLuck => ({
         mishaps: [mishap(trace, 'timeout', server, at + 1)],
-        story: { type: 'tie', server, rival, left: electionAt - at, hasWon },
+        story: { type: 'tie', server, rival, left: electionAt - at, hasWon: win !== undefined },
+        knownAt: win?.at ?? at,
       }),
     );
   }

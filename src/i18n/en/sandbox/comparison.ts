@@ -221,22 +221,25 @@ const MESSAGE_ACTIONS: Readonly<Record<string, string>> = {
 
 export const comparisonTexts = {
   needed: {
-    title: 'Rules that this run depended on',
+    title: 'Rules that this run depends on',
     others: 'Other rules',
     checking: 'Replaying your run without each rule…',
     failed: (reason: string): string => `Couldn’t replay your run: ${reason}.`,
     consequence: (harm: RaftHarm): string => `Without this, ${clause(harm, false)}.`,
+    /** Takes the place of a decision that the reader hasn't played up to. */
+    ahead: (at: number): string => `This rule will matter later in your run, at ${formatInstant(at)}.`,
     seeWithout: 'See your run without it',
     seeWith: 'See your run with it',
-    none: 'No single rule decided whether this run stayed safe, but other runs depend on each of them.',
+    none: 'No single rule decides whether this run stays safe, but other runs depend on each of them.',
     unchecked: 'This list leaves out most rules that affect only availability.',
     cut: (at: number): string => `This run is long, so nothing after ${formatInstant(at)} was checked.`,
-    missing: 'Rules that this run was missing',
+    missing: 'Rules that this run is missing',
     broken: (at: number): string =>
       `Your run violates a safety property at ${formatInstant(at)}, so it can’t show which other rules it needed.`,
   },
   nearMiss: {
     title: 'A rule that this run almost needed',
+    ahead: (at: number): string => `This looks back from ${formatInstant(at)}, which you haven’t reached yet.`,
     really: (story: LuckStory): string => told(story).really,
     ifNot: ({ story, rule, harm }: { story: LuckStory; rule: TestedRule; harm: RaftHarm }): string =>
       `${told(story).ifNot}, ${NAMES[rule]} is what would have prevented ${PREVENTED[harm.type]}.`,

@@ -176,6 +176,7 @@ export const comparisonTexts: typeof en = {
     checking: '正在逐条关掉规则，重放你的运行……',
     failed: (reason) => `无法重放你的运行：${reason}。`,
     consequence: (harm) => `关掉它的后果：${clause(harm)}。`,
+    ahead: (at) => `继续播放到 ${formatInstant(at)}，这条规则才会影响结果。`,
     seeWithout: '看看没有它会怎样',
     seeWith: '看看有它会怎样',
     none: '这次运行是否安全，不取决于任何单独一条规则，但每一条都有别的运行少不了它。',
@@ -186,6 +187,7 @@ export const comparisonTexts: typeof en = {
   },
   nearMiss: {
     title: '这次运行差一点就用上的规则',
+    ahead: (at) => `以下是继续播放到 ${formatInstant(at)}才会看到的情况。`,
     really: (story) => told(story).really,
     ifNot: ({ story, rule, harm }) => `${told(story).ifNot}，就要靠${NAMES[rule]}来防止${PREVENTED[harm.type]}。`,
     whatIf: (story) => told(story).whatIf,
