@@ -2,7 +2,7 @@ export { type Spelling, spellingOf } from '../scenario-text/syntax/line-spelling
 export { type BoardMove, type TalkKind, talkKindOf, termOfTalk } from './board-move';
 export { byRaftsRules, type RaftsGame } from './by-rafts-rules';
 export { formatMoves, parseMoves } from './move-list-format';
-export type { MoveOutcome, Refusal, Replication, Word } from './move-outcome';
+export type { Half, MoveOutcome, Refusal, Replication, Word } from './move-outcome';
 export { type PlayedMove, type Position, playMove, positionAt, withheldSince } from './position';
 export * from './puzzle';
 export type { Advice } from './search/board-tasks';

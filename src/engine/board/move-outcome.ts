@@ -1,13 +1,5 @@
 /** Works out a move's outcome from the transitions that it caused. */
-import {
-  type Entry,
-  entriesBetween,
-  entryAt,
-  type LogIndex,
-  majoritySize,
-  type ServerId,
-  type Term,
-} from '../cluster-model';
+import { type Entry, entriesBetween, entryAt, type LogIndex, type ServerId, type Term } from '../cluster-model';
 import { isRuleDisabled, type RaftServer, type RuleId } from '../raft';
 import { isUpToDate } from '../raft/log';
 import type { ServerHost, Transition } from '../sim';
@@ -16,6 +8,9 @@ import { type BoardMove, talkKindOf, termOfTalk } from './board-move';
 
 /** The value that an entry writes or a read returns, or null if there's none. */
 export type Word = string | null;
+
+/** During a joint change, the configuration that a count refers to. It's absent at other times. */
+export type Half = 'old' | 'new' | undefined;
 
 /** The result of a leader sending its log to one follower. */
 export interface Replication {
@@ -35,7 +30,7 @@ export interface Replication {
   /** Why the leader hasn't committed the entry that the follower just acknowledged. */
   readonly waits:
     | { readonly type: 'oldTerm' }
-    | { readonly type: 'copies'; readonly copies: number; readonly of: number }
+    | { readonly type: 'copies'; readonly copies: number; readonly of: number; readonly half?: Half }
     /** An earlier leader committed the entry, but this leader has no way to know that. */
     | { readonly type: 'unaware'; readonly word: Word }
     | null;
@@ -61,7 +56,12 @@ interface Pair {
 
 export type MoveOutcome =
   | (Pair & { readonly type: 'noVote' | 'noPreVote' | 'notTaken'; readonly refusal: Refusal })
-  | (Pair & { readonly type: 'vote' | 'preVote'; readonly votes: number; readonly needed: number })
+  | (Pair & {
+      readonly type: 'vote' | 'preVote';
+      readonly votes: number;
+      readonly needed: number;
+      readonly half?: Half;
+    })
   | (Pair & Replication & { readonly type: 'won' })
   /** `joins` is true if the request changed the receiver's term or made it step down to follower. */
   | (Pair & Replication & { readonly type: 'taken'; readonly joins: boolean })
@@ -153,16 +153,31 @@ function outcomeOfTalk(from: ServerId, to: ServerId, record: MoveRecord): MoveOu
   const last = replies.at(-1);
   if (last?.type === 'PreVoteResponse' && !last.voteGranted) return { ...pair, type: 'noPreVote', refusal: refusal() };
   if (last?.type === 'PreVoteResponse' && after.role === 'precandidate')
-    return { ...pair, type: 'preVote', votes: after.votesGranted.length, needed: votesNeeded(after) };
+    return { ...pair, type: 'preVote', ...votesOf(after) };
   if (!replies.some((reply) => reply.type === 'RequestVoteResponse' && reply.voteGranted))
     return { ...pair, type: 'noVote', refusal: refusal() };
   return rulesOf(record, from).includes('winElection')
     ? { ...pair, ...replicationOf(from, to, record), type: 'won' }
-    : { ...pair, type: 'vote', votes: after.votesGranted.length, needed: votesNeeded(after) };
+    : { ...pair, type: 'vote', ...votesOf(after) };
 }
 
-const votesNeeded = ({ configuration, options }: RaftServer): number =>
-  isRuleDisabled(options, 'quorumHalf') ? Math.ceil(configuration.voters.length / 2) : majoritySize(configuration);
+/** Counts the voters that agree. A joint change needs two majorities, so this picks the one that's further away. */
+function shortfallOf({ configuration: { voters, next }, options }: RaftServer, agrees: (id: ServerId) => boolean) {
+  const countOf = (ids: readonly ServerId[], half?: Half) => ({
+    count: ids.filter(agrees).length,
+    of: ids.length,
+    needed: isRuleDisabled(options, 'quorumHalf') ? Math.ceil(ids.length / 2) : Math.floor(ids.length / 2) + 1,
+    half,
+  });
+  if (next === null) return countOf(voters);
+  const [before, after] = [countOf(voters, 'old'), countOf(next, 'new')];
+  return before.needed - before.count > after.needed - after.count ? before : after;
+}
+
+function votesOf(candidate: RaftServer) {
+  const { count, needed, half } = shortfallOf(candidate, (id) => candidate.votesGranted.includes(id));
+  return { votes: count, needed, half };
+}
 
 function silenceOf(to: ServerId, record: MoveRecord) {
   const { status } = record.after[to - 1];
@@ -212,12 +227,12 @@ function replicationOf(from: ServerId, to: ServerId, record: MoveRecord): Replic
 
 /** Why a leader hasn't committed its entry at this index, or null if it has. */
 function waitOf(leader: RaftServer, index: LogIndex, { wasCommitted }: MoveRecord): Replication['waits'] {
-  const { log, currentTerm, commitIndex, configuration, matchIndex, options } = leader;
+  const { log, currentTerm, commitIndex, matchIndex, options } = leader;
   const entry = entryAt(log, index);
   if (entry === null || index <= commitIndex) return null;
   if (wasCommitted(entry)) return { type: 'unaware', word: wordOf(entry) };
   // More replicas wouldn't help such an entry, so their number is never the reason.
   if (entry.term !== currentTerm && !isRuleDisabled(options, 'commitOldTerm')) return { type: 'oldTerm' };
-  const { voters } = configuration;
-  return { type: 'copies', copies: voters.filter((id) => matchIndex[id] >= index).length, of: voters.length };
+  const { count, of, half } = shortfallOf(leader, (id) => matchIndex[id] >= index);
+  return { type: 'copies', copies: count, of, half };
 }

@@ -1,7 +1,9 @@
+import { range } from 'd3';
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { type Action, createRaftRun, defaultRunConfig, MILLISECOND, type Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
+import { createTrace } from '../../engine/trace/trace-operations';
 import { seekSynchronously } from '../../store/playback/seek-synchronously';
 import { createFakeEnvironment } from '../../testing/fake-environment';
 import { falseClauses } from '../../testing/narration/claims';
@@ -178,4 +180,15 @@ test('no caption is false, or about timers, whatever the moves', async () => {
     }),
     { numRuns: runsOf(200) },
   );
+});
+
+test('a move that holds a running cluster says which messages it drops, and a later move doesn’t', () => {
+  const trace = createTrace(createRaftRun(1, defaultRunConfig()));
+  const times = range(600 * MILLISECOND, 800 * MILLISECOND, MILLISECOND);
+  const time = times.find((at) => frameAt(trace, at).messages.length === 4) ?? expect.fail();
+  const { id } = frameAt(trace, time).servers.find(({ role }) => role === 'leader') ?? expect.fail();
+  expect(captionsOf([write(id, 'tea'), write(id, 'jam')], {}, time).slice(0, 2)).toEqual([
+    `S${id} appends “tea”. This move pauses the cluster and drops the 4 messages in flight.`,
+    `S${id} appends “jam”.`,
+  ]);
 });

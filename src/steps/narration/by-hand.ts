@@ -90,22 +90,35 @@ function ofMove(trace: Trace, frame: Frame, recorded: ActionOfRun): ByHand | nul
     wasCommitted: (entry) => committedEntries(trace, frame).some((last) => holds(last, entry)),
   };
   const isOver = transitions.length > 1 && flights.length === 0 && frame.servers.every(isIdle);
+  const dropped = droppedBy(transitions[0]);
   if (action.type === 'submit') {
     if (isReadOperation(action.operation))
-      return isOver ? told([outcomeOf({ type: 'read', server: from }, record)]) : null;
+      return isOver ? told([outcomeOf({ type: 'read', server: from }, record), ...dropped]) : null;
     const accepted = transitions.findLast(({ server, rules }) => server === from && rules.includes('acceptCommand'));
-    return accepted?.after ? told([{ type: 'write', server: from, word: wordOf(accepted.after.log) }]) : null;
+    return accepted?.after
+      ? told([{ type: 'write', server: from, word: wordOf(accepted.after.log) }, ...dropped])
+      : null;
   }
   const { to } = action;
   if (to === null) {
     if (after[from - 1].server.role === 'leader') return null;
     const { currentTerm, options } = before[from - 1].server;
-    return told([{ type: 'stands', server: from, term: currentTerm + 1, isPreVote: isOptionOn(options, 'preVote') }]);
+    return told([
+      { type: 'stands', server: from, term: currentTerm + 1, isPreVote: isOptionOn(options, 'preVote') },
+      ...dropped,
+    ]);
   }
   if (after[to - 1] === undefined) return null;
   const host = before[from - 1];
-  if (!isOver) return told([{ type: 'talking', kind: talkKindOf(host, to), from, to, term: termOfTalk(host, to) }]);
+  if (!isOver)
+    return told([{ type: 'talking', kind: talkKindOf(host, to), from, to, term: termOfTalk(host, to) }, ...dropped]);
   return told(outcomeOfTalk(trace, frame, recorded, [from, to], record), transitions);
+}
+
+/** The messages that a move drops when it holds a running cluster. */
+function droppedBy(move: Transition | undefined): ByHand['parts'] {
+  const count = move?.events.filter((event) => event.type === 'lose' && event.reason === 'dropped').length;
+  return count ? [{ type: 'dropped', count }] : [];
 }
 
 const isIdle = ({ status, writing }: Frame['servers'][number]) => status !== 'up' || writing === null;
@@ -151,6 +164,8 @@ export const byHandSentence = ({ parts }: ByHand, texts: BoardTexts, sentenceOf:
           return texts.byHand.talking(texts.talk(part.kind, part.from, part.to, part.term));
         case 'stands':
           return texts.byHand.stands(part.server, part.term, part.isPreVote);
+        case 'dropped':
+          return texts.byHand.dropped(part.count);
         case 'noop':
           return texts.byHand.noop(part.server);
         case 'uncommitted':

@@ -17,6 +17,8 @@ export type ByHandPart =
     }
   | { readonly type: 'stands'; readonly server: ServerId; readonly term: Term; readonly isPreVote: boolean }
   | { readonly type: 'uncommitted'; readonly words: readonly Word[] }
+  /** The move began by dropping the messages that were in flight between servers. */
+  | { readonly type: 'dropped'; readonly count: number }
   | { readonly type: 'noop'; readonly server: ServerId };
 
 export interface ByHand {

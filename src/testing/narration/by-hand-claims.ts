@@ -90,6 +90,8 @@ export function byHandClauses(part: ByHandPart, past: RunPast): Clauses | null {
     }
     case 'write':
       return { 'it appended this': wordsOf([serverOf(past, part.server).log]) === part.word };
+    case 'dropped':
+      return { 'the move lost these': steps[0].events.filter(({ type }) => type === 'lose').length === part.count };
     case 'noop': {
       const { log } = serverOf(past, part.server);
       const isNew = (one: Entry) => one.command.type === 'noop' && !stores(before[part.server - 1], one);

@@ -1,5 +1,5 @@
 /** Text for a move's preview, its outcome, and the damage that a win causes. */
-import type { Harm, MoveOutcome, Refusal, Replication, TalkKind, Word } from '../../../engine/board';
+import type { Half, Harm, MoveOutcome, Refusal, Replication, TalkKind, Word } from '../../../engine/board';
 import { commonPhrases } from '../core/common-phrases';
 import { propertyNames } from '../core/property-names';
 
@@ -11,6 +11,8 @@ const entries = (words: readonly Word[]): string =>
   words.length === 1 || (words.length <= 3 && !words.includes(null))
     ? list(words.map((word) => quoted(word)))
     : `${words.length} entries`;
+
+const inHalf = (half: Half): string => (half ? ` in the ${half} configuration` : '');
 
 function reasonOf(refusal: Refusal, refuser: number): string {
   switch (refusal.type) {
@@ -55,7 +57,8 @@ function waitOf({ waits, from }: Replication & { readonly from: number }): strin
   if (waits.type === 'unaware')
     return ` ${leader} doesn’t know yet that ${quoted(waits.word, 'this entry')} is committed.`;
   if (waits.type === 'oldTerm') return ` ${leader} can’t commit an entry from an earlier term by counting replicas.`;
-  return ` ${leader} has confirmed only ${share(waits.copies, waits.of)} replicas in this term, so it can’t commit.`;
+  const count = waits.copies > 0 ? `only ${share(waits.copies, waits.of)}` : 'none of the';
+  return ` ${leader} has confirmed ${count} replicas${inHalf(waits.half) || ' in this term'}, so it can’t commit.`;
 }
 
 function outcome(what: MoveOutcome): string {
@@ -90,7 +93,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
     case 'noPreVote':
       return `${to} wouldn’t vote for ${from} in term ${what.term}${reason}.`;
     case 'preVote':
-      return `${to} would vote for ${from} in term ${what.term}. ${from} has ${what.votes} of the ${what.needed} pre-votes it needs.`;
+      return `${to} would vote for ${from} in term ${what.term}. ${from} has ${what.votes} of the ${what.needed} pre-votes it needs${inHalf(what.half)}.`;
     case 'noVote':
       return what.refusal.type === 'silent'
         ? `${from} asks ${to} for its vote but gets no answer${reason}.`
@@ -102,7 +105,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
         ? `${from} gets no answer from ${to}${reason}.`
         : `${to} rejects ${from}’s entries.`;
     case 'vote':
-      return `${to} votes for ${from} in term ${what.term}. ${from} has ${what.votes} of the ${what.needed} votes it needs.`;
+      return `${to} votes for ${from} in term ${what.term}. ${from} has ${what.votes} of the ${what.needed} votes it needs${inHalf(what.half)}.`;
     case 'won':
       return `${from} ${list([`wins term ${what.term} with ${to}’s vote`, ...deedsOf(what, to)])}.${waitOf(what)}`;
     case 'taken': {
@@ -174,6 +177,8 @@ export const moveTexts = {
       `That’s safe because ${words.length === 1 ? `${quoted(words[0], 'the old entry')} was` : 'the old entries were'} never committed.`,
     noop: (id: number): string =>
       `${server(id)} appends its no-op. Committing an entry from its own term also commits all earlier ones.`,
+    dropped: (count: number): string =>
+      `This move pauses the cluster and drops the ${count === 1 ? 'message' : `${count} messages`} in flight.`,
     together: (sentences: readonly string[]): string => sentences.join(' '),
   },
   /** The lines of a drag's label that warn of a wasted move. */

@@ -1,4 +1,4 @@
-import type { Harm, MoveOutcome, Refusal, Replication, Word } from '../../../engine/board';
+import type { Half, Harm, MoveOutcome, Refusal, Replication, Word } from '../../../engine/board';
 import type { moveTexts as english } from '../../en/board/moves';
 import { commonPhrases } from '../core/common-phrases';
 import { propertyNames } from '../core/property-names';
@@ -46,10 +46,14 @@ function deedsOf(
   ].filter((deed) => deed !== false);
 }
 
+const HALVES = { old: '旧配置', new: '新配置' };
+const inHalf = (half: Half): string => (half ? `在${HALVES[half]}中` : '');
+
 function waitOf({ waits, from }: Replication & { readonly from: number }): string {
   if (waits === null) return '';
   if (waits.type === 'unaware') return `${server(from)} 还不知道${quoted(waits.word, '这个条目')}已经提交。`;
   if (waits.type === 'oldTerm') return `${server(from)} 先不提交：旧任期的条目不能靠数副本提交。`;
+  if (waits.half) return `${HALVES[waits.half]}的${number(waits.of)}个节点里，确认过的还不够多数派，所以不能提交。`;
   return `${number(waits.of)}个里只有${number(waits.copies)}个在本任期确认过，不够多数派。`;
 }
 
@@ -84,7 +88,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
     case 'noPreVote':
       return `${to} 不愿在任期 ${what.term} 投给 ${from}${reason}。`;
     case 'preVote':
-      return `${to} 愿意在任期 ${what.term} 投给 ${from}。${from} 有了 ${what.votes} 张预投票，发起选举要 ${what.needed} 张。`;
+      return `${to} 愿意在任期 ${what.term} 投给 ${from}。${from} ${inHalf(what.half)}有了 ${what.votes} 张预投票，发起选举要 ${what.needed} 张。`;
     case 'noVote':
       return what.refusal.type === 'silent'
         ? `${from} 向 ${to} 拉票，没有回音${reason}。`
@@ -96,7 +100,7 @@ function outcomeOfTalk(what: Extract<MoveOutcome, { from: number }>): string {
         ? `${from} 没有收到 ${to} 的回复${reason}。`
         : `${to} 拒收 ${from} 的日志。`;
     case 'vote':
-      return `${to} 在任期 ${what.term} 投给 ${from}。${from} 有了 ${what.votes} 票，当选要 ${what.needed} 票。`;
+      return `${to} 在任期 ${what.term} 投给 ${from}。${from} ${inHalf(what.half)}有了 ${what.votes} 票，当选要 ${what.needed} 票。`;
     case 'won':
       return `${[`${from} 靠 ${to} 的选票在任期 ${what.term} 当选`, ...deedsOf(what, to)].join('，')}。${waitOf(what)}`;
     case 'taken': {
@@ -160,6 +164,7 @@ export const moveTexts: typeof english = {
     uncommitted: (words) =>
       `这是安全的，因为${words.length === 1 ? quoted(words[0], '原来的条目') : '原来的条目'}从未提交。`,
     noop: (id) => `${server(id)} 追加一个空条目（no-op）。本任期的条目一提交，之前的条目也随之提交。`,
+    dropped: (count) => `这一步会暂停集群，并丢弃还在传输的 ${count} 条消息。`,
     together: (sentences) => sentences.join(''),
   },
   warnings: {
