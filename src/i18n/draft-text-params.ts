@@ -12,7 +12,33 @@ interface StepFacts {
   };
   /** `servers` is null if every link works again. */
   reconnected: { readonly servers: readonly ServerId[] | null };
-  linkChange: { readonly change: 'repair' | 'hold' | 'release'; readonly from: ServerId; readonly to: ServerId };
+  /** A partition ends, but some links are still broken or held. */
+  merged: Record<never, never>;
+  linkChange: {
+    readonly change: 'repair' | 'hold' | 'release';
+    readonly from: ServerId;
+    readonly to: ServerId;
+    readonly isBothWays: boolean;
+    /** Set if the change applies to every link between the two servers' sites. */
+    readonly sites?: readonly [string, string] | undefined;
+  };
+  transferring: { readonly server: ServerId; readonly to: ServerId };
+  /** The client sends a request that the server doesn't take up right away. `write` is null for a read. */
+  requested: { readonly server: ServerId; readonly write: string | null; readonly key: string };
+  /** An entry reaches these servers after the leader that sent it has crashed. */
+  arrived: {
+    readonly write: string | null;
+    readonly index: LogIndex;
+    readonly term: Term;
+    readonly servers: readonly ServerId[];
+  };
+  /** These followers learn that an entry is committed. */
+  commitSpread: {
+    readonly leader: ServerId;
+    readonly write: string | null;
+    readonly index: LogIndex;
+    readonly servers: readonly ServerId[];
+  };
   /** `voters` is empty if naming them would add nothing, or if the picture no longer shows their votes. */
   won: {
     readonly server: ServerId;
@@ -25,8 +51,8 @@ interface StepFacts {
   stillLeads: { readonly servers: readonly ServerId[] };
   /** A candidate that has received `votes` votes, including its own. */
   running: { readonly server: ServerId; readonly term: Term; readonly votes: number | null; readonly all: number };
-  /** The script drops the replies to this server, or its answer to the client. */
-  lost: { readonly server: ServerId; readonly what: 'replies' | 'answer' };
+  /** The script drops the replies to this server, or its answer to the client. Or a request finds it crashed. */
+  lost: { readonly server: ServerId; readonly what: 'replies' | 'answer' | 'request' };
   retried: { readonly server: ServerId };
   /** After a retry, this leader's log has the same request twice. */
   repeated: { readonly server: ServerId; readonly write: string };

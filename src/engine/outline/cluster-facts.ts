@@ -16,6 +16,8 @@ export interface ServerFacts {
   readonly matches: readonly number[];
   /** Set if the server goes on to lead with this commit index. Otherwise, a follower's makes no difference. */
   leadsWithCommit?: true;
+  /** Set if the reader's drag brought this commit index and nothing else. */
+  readonly learnsCommit?: true;
 }
 
 export type LinkFacts = Pick<NetworkState, 'groups' | 'isolated' | 'cuts' | 'holds'>;

@@ -2,13 +2,23 @@
 import type { ServerId } from '../cluster-model';
 import { type Bookmark, isLinkCut, type Microseconds, moveAt, type Run } from '../sim';
 import { holdsEntry } from '../trace/harm';
-import { appendsNoop, type Change, changesOfRun, factsBefore, REPAIRS, type RunChanges } from './run-changes';
+import {
+  appendsNoop,
+  type Change,
+  changesOfRun,
+  factsBefore,
+  type Origin,
+  REPAIRS,
+  type RunChanges,
+} from './run-changes';
 
 export interface OutlineStep {
   /** The step covers what happens after `from`, up to and including `at`. */
   readonly from: Microseconds;
   readonly at: Microseconds;
   readonly changes: readonly Change[];
+  /** The cut-off servers that time out by themselves, while the step is about something else. */
+  readonly climbers?: readonly ServerId[];
   readonly bookmark?: Bookmark;
 }
 
@@ -37,21 +47,42 @@ function burstsOf(changes: readonly Change[], run: Run): Burst[] {
   return bursts;
 }
 
+/** Whether a change begins with a fault, a repair, or a request that somebody asked for. */
+const isMove = ({ origin }: Change) =>
+  origin !== undefined && (origin.type === 'append' ? !origin.isAutomatic : origin.type !== 'timeout');
+
+/** Divides a burst before each move that interrupts it. Every part but the last ends with messages in flight. */
+function dividedAtMoves(burst: Burst, run: Run): Burst[] {
+  const parts: Change[][] = [];
+  for (const [i, change] of burst.entries()) {
+    const startsAt = change.origin?.type === 'action' ? (moveAt(run, change.at)?.at ?? change.at) : change.at;
+    if (i === 0 || (isMove(change) && !change.isByHand && startsAt > burst[i - 1].at)) parts.push([]);
+    parts[parts.length - 1].push(change);
+  }
+  return parts;
+}
+
 /**
  * What a burst is about. A `fault` or a `repair` has no effect yet, so it leads into the next idea. `background` is
  * what goes on by itself, such as automatic writes, and gets no step of its own.
  */
 type Idea =
-  | { readonly type: 'fault' | 'repair' | 'leaderDown' | 'rules' | 'background' | 'climb' }
+  | { readonly type: 'fault' | 'repair' | 'leaderDown' | 'rules' | 'background' | 'climb' | 'commitNews' }
   | { readonly type: 'election' | 'split' | 'write' | 'read' | 'spread' | 'effect'; readonly actor: ServerId | null };
 
 const wins = ({ server }: Change) => server?.after.role === 'leader' && server.before.role !== 'leader';
 
-function ideaOf(burst: Burst, all: RunChanges): Idea {
+const candidatesIn = (changes: Burst) =>
+  changes.flatMap(({ origin }) => (origin?.type === 'timeout' ? origin.server : []));
+
+const isRequest = (change: Change) => isMove(change) && 'server' in (change.origin as Origin);
+
+function ideaOf(burst: Burst, all: RunChanges, run: Run): Idea {
   const origins = burst.flatMap(({ origin }) => origin ?? []);
   const { actor } = burst[0];
   if (origins.some(({ type }) => type === 'rules')) return { type: 'rules' };
-  const request = origins.find((one) => one.type === 'read' || (one.type === 'append' && !one.isAutomatic));
+  if (burst.every(({ server }) => server?.after.learnsCommit)) return { type: 'commitNews' };
+  const request = burst.find(isRequest)?.origin;
   const stops = burst.some(({ server }) => server?.before.role === 'leader' && server.after.status !== 'up');
   if (stops) return { type: 'leaderDown' };
   if (request && 'server' in request)
@@ -61,12 +92,14 @@ function ideaOf(burst: Burst, all: RunChanges): Idea {
   const action = origins.findLast((one) => one.type === 'action')?.action;
   if (action) return { type: REPAIRS.some((type) => type === action.type) ? 'repair' : 'fault' };
   const isByHand = burst.some((one) => one.isByHand);
-  const candidates = origins.flatMap((one) => (one.type === 'timeout' ? one.server : []));
+  const candidates = candidatesIn(burst);
   if (candidates.length > 0) {
     const { servers, links } = factsBefore(all, burst[0].since);
     const reached = (id: ServerId) =>
       servers.filter(({ status }, i) => status === 'up' && (i + 1 === id || !isLinkCut(links, id, i + 1)));
-    if (!isByHand && candidates.every((id) => 2 * reached(id).length <= servers.length)) return { type: 'climb' };
+    const move = moveAt(run, burst[0].at);
+    const isAskedFor = isByHand || (move?.isReaders && burst[0].at <= move.to + 1);
+    if (!isAskedFor && candidates.every((id) => 2 * reached(id).length <= servers.length)) return { type: 'climb' };
     return { type: new Set(candidates).size > 1 ? 'split' : 'election', actor: candidates[0] };
   }
   const isAsking = burst.some(({ server }) => server?.id === actor && server.before.role.endsWith('candidate'));
@@ -86,6 +119,44 @@ function ideaOf(burst: Burst, all: RunChanges): Idea {
 interface Draft {
   readonly ideas: Idea[];
   readonly changes: Change[];
+  /** The changes that the caption is about, which leaves out the background. */
+  readonly news: Change[];
+}
+
+/** A step takes on another idea only if its caption would stay this short, or get no longer. */
+const MOST_SENTENCES = 2;
+
+/** About how many sentences a caption needs for these changes. */
+function sentencesFor(changes: Burst, all: RunChanges): number {
+  const servers = changes.flatMap(({ server }) => server ?? []);
+  const kinds = changes.flatMap(({ origin }) => (origin?.type === 'action' ? origin.action.type : []));
+  const moves = kinds.filter((kind, i) => kind !== kinds[i - 1] || kind === 'partition').length;
+  const win = changes.findLast(wins);
+  const last = win ?? changes.findLast(({ origin }) => origin?.type === 'timeout');
+  const contender = last?.server;
+  // A win takes a second sentence if it leaves an old leader behind, or entries that the winner doesn't have. A
+  // candidate needs the same room, so that its election isn't divided.
+  const isContested =
+    contender &&
+    factsBefore(all, last.at + 1).servers.some(
+      ({ role, status, log }, i) =>
+        i + 1 !== contender.id && status !== 'crashed' && (role === 'leader' || !holdsEntry(contender.after.log, log)),
+    );
+  const outcomes = [
+    changes.some(isRequest) ? 2 : 0,
+    isContested ? 2 : Number(contender !== undefined),
+    Number(
+      !win &&
+        servers.some(
+          ({ before, after }) => before.role === 'leader' && after.status === 'up' && after.role !== 'leader',
+        ),
+    ),
+    servers.some(({ before, after }) => !holdsEntry(after.log, before.log)) ? 2 : 0,
+  ].reduce((sum, count) => sum + count);
+  const isCopied = servers.some(({ before, after }) => before.log !== after.log);
+  const isCommitted = servers.some(({ before, after }) => after.role === 'leader' && after.commit > before.commit);
+  const isWatched = isCopied && changes.some(({ isByHand }) => isByHand);
+  return moves + (outcomes || Number(isCopied) + Number(isCommitted || isWatched));
 }
 
 const isPrelude = ({ type }: Idea) => ['fault', 'repair', 'rules', 'background'].includes(type);
@@ -109,27 +180,32 @@ function continues({ ideas, changes }: Draft, next: Idea): boolean {
     case 'write':
       return isSameActor && main.type === 'write' && changes.every(({ server }) => !server || server.id === next.actor);
     default:
-      return next.type === main.type && next.type === 'climb';
+      return next.type === main.type && (next.type === 'climb' || next.type === 'commitNews');
   }
 }
 
-function draftsOf(bursts: readonly Burst[], all: RunChanges): Draft[] {
+function draftsOf(bursts: readonly Burst[], all: RunChanges, run: Run): Draft[] {
   const drafts: Draft[] = [];
   // What went on in the background goes into the next step, so that a step's picture ends with its own idea.
-  let waiting: Draft = { ideas: [], changes: [] };
+  const blank = (): Draft => ({ ideas: [], changes: [], news: [] });
+  let waiting = blank();
   const add = (draft: Draft | undefined, ideas: readonly Idea[], changes: Burst) => {
-    const target = draft ?? drafts[drafts.push({ ideas: [], changes: [] }) - 1];
+    const target = draft ?? drafts[drafts.push(blank()) - 1];
     target.ideas.push(...ideas);
     target.changes.push(...waiting.changes, ...changes);
-    waiting = { ideas: [], changes: [] };
+    target.news.push(...changes);
+    waiting = blank();
   };
+  const hasRoom = ({ ideas, news }: Draft, burst: Burst) =>
+    (ideas.every(isPrelude) || burst.every(({ origin }) => origin?.type !== 'action')) &&
+    sentencesFor([...news, ...burst], all) <= Math.max(MOST_SENTENCES, sentencesFor(news, all));
   // Terms that climbed in isolation explain what a repair leads to, so they get a step before it.
   const showClimb = () => {
     const [last, climb] = [drafts.at(-1), waiting.ideas.find(({ type }) => type === 'climb')];
     if (climb) add(last && continues(last, climb) ? last : undefined, [climb], []);
   };
   for (const burst of bursts) {
-    const idea = ideaOf(burst, all);
+    const idea = ideaOf(burst, all, run);
     if (idea.type === 'background' || idea.type === 'climb') {
       waiting.ideas.push(idea);
       waiting.changes.push(...burst);
@@ -137,7 +213,7 @@ function draftsOf(bursts: readonly Burst[], all: RunChanges): Draft[] {
     }
     if (idea.type === 'repair') showClimb();
     const last = drafts.at(-1);
-    add(last && continues(last, idea) ? last : undefined, [idea], burst);
+    add(last && continues(last, idea) && hasRoom(last, burst) ? last : undefined, [idea], burst);
     if (drafts.length > MOST_STEPS) return drafts;
   }
   showClimb();
@@ -162,9 +238,12 @@ export function outlineOfRun(run: Run, until: Microseconds): RunOutline {
     const [from, at] = [end(), Math.max(end(), bookmark.at)];
     steps.push({ from, at, bookmark, changes: news.filter((one) => from < one.at && one.at <= at) });
   }
-  const rest = bursts.filter((burst) => burst[0].at > end());
-  for (const { changes } of draftsOf(rest, all))
-    steps.push({ from: end(), at: changes[changes.length - 1].at, changes });
+  const rest = bursts.filter((burst) => burst[0].at > end()).flatMap((burst) => dividedAtMoves(burst, run));
+  for (const { ideas, changes, news } of draftsOf(rest, all, run)) {
+    const isAside = news.length > 0 && ideas.every(({ type }) => type !== 'climb');
+    const climbers = isAside ? candidatesIn(changes).filter((id) => !candidatesIn(news).includes(id)) : [];
+    steps.push({ from: end(), at: changes[changes.length - 1].at, changes, climbers });
+  }
   if (steps.length <= MOST_STEPS) return { ...all, opening, steps };
   const { at } = steps[MOST_STEPS - 1];
   return { ...all, opening, steps: steps.slice(0, MOST_STEPS), until: at, end: { reason: 'tooLong', at } };

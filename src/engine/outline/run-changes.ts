@@ -1,20 +1,21 @@
 /** Reduces a Raft run to the events that changed something, and traces each back to when it was set in motion. */
-import type { Entry, ServerId } from '../cluster-model';
+import type { Entry, Operation, ServerId } from '../cluster-model';
 import { isAnswer } from '../scenario-text/compile/line-ends';
 import {
   type Action,
   advanceCluster,
   createRaftCluster,
+  type Flight,
   isServerToServerPacket,
   type Microseconds,
   movesOf,
+  type Packet,
   type Run,
   SECOND,
   type SimulatedCluster,
   settingOf,
   type Transition,
 } from '../sim';
-import { isReadOperation } from '../sim/operation-text';
 import {
   type ClusterFacts,
   clusterFactsOf,
@@ -37,6 +38,8 @@ export type Origin =
   | { readonly type: 'timeout'; readonly server: ServerId; readonly isTransfer: boolean }
   | { readonly type: 'append'; readonly server: ServerId; readonly entry: Entry; readonly isAutomatic: boolean }
   | { readonly type: 'read'; readonly server: ServerId; readonly key: string }
+  /** A request of the reader's that no leader takes up, for example because the server crashes first. */
+  | { readonly type: 'request'; readonly server: ServerId; readonly operation: Operation }
   | { readonly type: 'rules' };
 
 export interface Change {
@@ -46,14 +49,27 @@ export interface Change {
    * are certain by any time form a state that the cluster could have been in, with no messages in flight.
    */
   readonly since: Microseconds;
+  /**
+   * When the request was sent. That's before `since` if the request is the reader's, if the server changed in the
+   * meantime, or if a bookmark intervened.
+   */
+  readonly began: Microseconds;
   readonly origin?: Origin;
   /** The server that began the exchange. */
   readonly actor: ServerId | null;
   readonly isByHand: boolean;
-  /** Set if only a follower's commit index changed. */
+  /** Set if only a follower's commit index changed, without a drag. */
   readonly isMinor?: boolean;
   readonly server?: { readonly id: ServerId; readonly before: ServerFacts; readonly after: ServerFacts };
   readonly cluster?: Omit<ClusterFacts, 'servers'>;
+}
+
+/** A message that never arrived. */
+export interface Loss {
+  readonly packet: Packet;
+  /** When it was sent, or for a reply, when its request was. */
+  readonly began: Microseconds;
+  readonly at: Microseconds;
 }
 
 /** Why a story ends before the time that was asked for. */
@@ -69,6 +85,8 @@ export interface RunChanges {
   readonly changes: readonly Change[];
   /** The vote requests that arrived, including those that changed nothing. */
   readonly asked: readonly { readonly since: Microseconds; readonly from: ServerId; readonly to: ServerId }[];
+  /** These include the messages that are still in flight at the end, but are bound to be lost. */
+  readonly losses: readonly Loss[];
   readonly until: Microseconds;
   readonly end: EarlyEnd | null;
 }
@@ -85,9 +103,7 @@ function reasonToEnd({ action, events }: Transition): EarlyEnd['reason'] | null 
   if (action?.type === 'changeMembers' || action?.type === 'addServer') return 'membership';
   if (events.some(({ type }) => type === 'takeSnapshot' || type === 'restore')) return 'snapshot';
   const operation = action && 'operation' in action ? action.operation : null;
-  return operation && isReadOperation(operation) && !(operation.type === 'read' && operation.mode === 'readIndex')
-    ? 'read'
-    : null;
+  return operation?.type === 'read' && operation.mode !== 'readIndex' ? 'read' : null;
 }
 
 export function changesOfRun(run: Run, until: Microseconds): RunChanges {
@@ -110,25 +126,37 @@ export function changesOfRun(run: Run, until: Microseconds): RunChanges {
     else end = { reason, at: transition.at };
     return reason === null;
   });
-  for (const { server } of reader.changes.toReversed()) {
+  for (const flight of cluster.flights) {
+    const isToCrashed =
+      flight.packet.type !== 'ClientResponse' && cluster.hosts[flight.packet.to - 1]?.status === 'crashed';
+    if (flight.dropReason !== null || isToCrashed) reader.readLoss(flight, flight.due);
+  }
+  const changes = reader.changes.filter((one) => !reader.takenUp.has(one));
+  for (const { server } of changes.toReversed()) {
     const isKept = server && (server.after.role === 'leader' || server.after.leadsWithCommit);
     if (isKept && server.before.commit === server.after.commit) server.before.leadsWithCommit = true;
   }
-  return { begins, start, changes: reader.changes, asked: reader.asked, until: end ? end.at - 1 : until, end };
+  const { asked, losses } = reader;
+  return { begins, start, changes, asked, losses, until: end ? end.at - 1 : until, end };
 }
 
 class ChangeReader {
   readonly changes: Change[] = [];
   readonly asked: RunChanges['asked'][number][] = [];
+  readonly losses: Loss[] = [];
+  /** The `request` changes that an append or a read has since taken the place of. */
+  readonly takenUp = new Set<Change>();
   private readonly servers: ServerFacts[];
   private cluster: Omit<ClusterFacts, 'servers'>;
   private readonly marks: readonly Microseconds[];
   /** For each transition, when it happened and when it became certain. A disk write has the times of its cause. */
-  private readonly times = new Map<number, Pick<Change, 'at' | 'since'>>();
+  private readonly times = new Map<number, Pick<Change, 'at' | 'since' | 'began'>>();
   /** When each server's latest change became certain. Its later ones can't count from before that. */
   private readonly latest: Microseconds[] = [];
-  /** The requests that the reader or a script sent. */
-  private readonly requested = new Set<string>();
+  /** When the links last changed. */
+  private relinkedAt: Microseconds = 0;
+  /** The requests that the reader or a script sent, by client and serial number. */
+  private readonly requested = new Map<string, Change>();
 
   constructor({ servers, ...cluster }: ClusterFacts, marks: readonly Microseconds[]) {
     this.servers = [...servers];
@@ -139,7 +167,7 @@ class ChangeReader {
   read(transition: Transition, cluster: SimulatedCluster): void {
     const { seq, at, kind, cause, server: id, flight, action, events } = transition;
     const packet = kind === 'deliver' && flight && isServerToServerPacket(flight.packet) ? flight.packet : null;
-    const sent = this.times.get(cause) ?? { at, since: at };
+    const sent = this.times.get(cause) ?? { at, since: at, began: at };
     const isReply = packet !== null && isAnswer(packet);
     const isTransfer = packet?.type === 'TimeoutNow';
     const since =
@@ -148,24 +176,50 @@ class ChangeReader {
         : Math.max(
             isReply ? sent.since : sent.at,
             this.latest[id ?? 0] ?? 0,
+            // A request that waits for the disk travels on the links as they are when it leaves.
+            !isReply && flight && this.relinkedAt <= flight.sentAt ? this.relinkedAt : 0,
             // A bookmark's picture must not show what was still in flight.
             ...this.marks.flatMap((mark) => (mark < at ? mark + 1 : [])),
           );
-    this.times.set(seq, kind === 'diskWrite' ? sent : { at, since });
+    const began = packet === null || isTransfer ? at : isReply ? sent.began : sent.at;
+    this.times.set(seq, kind === 'diskWrite' ? sent : { at, since, began });
+    for (const one of events) if (one.type === 'lose') this.readLoss(one.flight, at);
     if (packet?.type === 'RequestVote' || packet?.type === 'PreVote')
       this.asked.push({ since, from: packet.from, to: packet.to });
-    const base = { at, since, actor: packet && !isReply && !isTransfer ? packet.from : id, isByHand: !!cluster.byHand };
+    const base = {
+      at,
+      since,
+      began,
+      actor: packet && !isReply && !isTransfer ? packet.from : id,
+      isByHand: !!cluster.byHand,
+    };
     if (action !== null) {
-      for (const one of events) if (one.type === 'invoke') this.requested.add(`${one.client} ${one.serial}`);
+      this.readRequest(transition, base);
       this.readCluster(action, base, cluster);
     }
     if (id !== null) this.readServer(transition, base, serverFactsOf(cluster.hosts[id - 1]));
+  }
+
+  readLoss({ packet, cause, sentAt }: Flight, at: Microseconds): void {
+    const sent = this.times.get(cause);
+    this.losses.push({ packet, at, began: (isAnswer(packet) ? sent?.began : sent?.at) ?? sentAt });
+  }
+
+  private readRequest({ action, events }: Transition, base: Change): void {
+    const invoked = events.find((one) => one.type === 'invoke');
+    if (invoked === undefined) return;
+    const server = events.find((one) => one.type === 'send')?.flight.packet.to;
+    const origin = server && action && 'operation' in action && { server, operation: action.operation };
+    const change: Change = origin ? { ...base, actor: server, origin: { type: 'request', ...origin } } : base;
+    this.requested.set(`${invoked.client} ${invoked.serial}`, change);
+    if (origin) this.changes.push(change);
   }
 
   private readCluster(action: Action, base: Change, cluster: SimulatedCluster): void {
     const now = { links: linkFactsOf(cluster), options: cluster.options };
     const rulesOf = ({ options }: typeof now) => String(options.off.toSorted());
     const hasNewLinks = isFaultOrRepair(action) && JSON.stringify(now.links) !== JSON.stringify(this.cluster.links);
+    if (hasNewLinks) this.relinkedAt = base.at;
     if (hasNewLinks) this.changes.push({ ...base, cluster: now, origin: { type: 'action', action } });
     else if (rulesOf(now) !== rulesOf(this.cluster))
       this.changes.push({ ...base, cluster: now, origin: { type: 'rules' } });
@@ -177,16 +231,19 @@ class ChangeReader {
     const id = transition.server as ServerId;
     const add = (facts: ServerFacts, origin: Origin | undefined, since = base.since) => {
       const before = this.servers[id - 1];
-      const isMinor = isUnchanged(before, facts) && origin?.type !== 'read';
-      if (isMinor && before.commit === facts.commit) return;
-      this.servers[id - 1] = facts;
+      const isSame = isUnchanged(before, facts) && origin?.type !== 'read';
+      if (isSame && before.commit === facts.commit) return;
+      const now: ServerFacts = isSame && base.isByHand ? { ...facts, learnsCommit: true } : facts;
+      this.servers[id - 1] = now;
       this.latest[id] = since;
+      const isAsked = origin?.type === 'read' || (origin?.type === 'append' && !origin.isAutomatic);
       this.changes.push({
         ...base,
         since,
-        isMinor,
-        origin: isMinor ? undefined : origin,
-        server: { id, before, after: facts },
+        began: isAsked ? (transition.flight?.sentAt ?? base.began) : base.began,
+        isMinor: isSame && !base.isByHand,
+        origin: isSame ? undefined : origin,
+        server: { id, before, after: now },
       });
     };
     if (!transition.rules.includes('appendNoop')) {
@@ -208,19 +265,32 @@ class ChangeReader {
       return { type: 'timeout', server: id, isTransfer: kind !== 'electionTimeout' };
     if (packet?.type !== 'ClientRequest') return undefined;
     const { client, serial, operation } = packet.command;
-    const isAutomatic = !this.requested.has(`${client} ${serial}`);
-    if (rules.includes('acceptCommand')) return { type: 'append', server: id, entry: log, isAutomatic };
-    const isRead = operation.type === 'read' && !isAutomatic && !rules.includes('redirectClient');
+    const request = this.requested.get(`${client} ${serial}`);
+    const isAppend = rules.includes('acceptCommand');
+    const isRead = operation.type === 'read' && request && !rules.includes('redirectClient');
+    if (request && (isAppend || isRead)) this.takenUp.add(request);
+    if (isAppend) return { type: 'append', server: id, entry: log, isAutomatic: !request };
     return isRead ? { type: 'read', server: id, key: operation.key } : undefined;
   }
 }
 
-/** The cluster with every change that was certain before this time. */
-export function factsBefore({ start, changes }: RunChanges, time: Microseconds): ClusterFacts {
+/**
+ * When a change counts in the step that starts after `from`. A step can end with messages in flight, and those count
+ * from when they arrive.
+ */
+export const sinceIn = (from: Microseconds, { since, at }: Change): Microseconds => (since > from ? since : at);
+
+/**
+ * The cluster with every change that was certain before this time.
+ *
+ * @param from the start of the step that the time is in. Without it, the cluster is exactly as the run had it.
+ */
+export function factsBefore({ start, changes }: RunChanges, time: Microseconds, from = time): ClusterFacts {
   const servers = [...start.facts.servers];
   let { links, options } = start.facts;
-  for (const { since, server, cluster } of changes) {
-    if (since >= time) continue;
+  for (const change of changes) {
+    const { server, cluster } = change;
+    if (sinceIn(from, change) >= time) continue;
     if (server) servers[server.id - 1] = server.after;
     if (cluster) ({ links, options } = cluster);
   }

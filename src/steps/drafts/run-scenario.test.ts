@@ -1,6 +1,8 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
+import { writeScenario } from '../../engine/scenario-text/from-run/write-scenario';
+import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { withoutNoteLines } from '../../engine/share/note-lines';
 import {
   type Action,
@@ -17,11 +19,12 @@ import { falseDraftClauses } from '../../testing/narration/draft-claims';
 import { textOf } from '../../testing/narration/facts';
 import { entriesOf, historyOf, isBlocked, type World } from '../../testing/narration/history';
 import { READER_RUN_LENGTH, readerRun, THEME_NAMES } from '../../testing/narration/reader-runs';
-import { type Acting, actedRun, directing } from '../../testing/runs/acted-runs';
+import { inventedLosses, outOfOrder, type Told, toldIn, unmentionedMoves } from '../../testing/narration/story-checks';
+import { type Acting, actedRun, directing, impatientRun } from '../../testing/runs/acted-runs';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST, runsOf, TEST_SEED } from '../../testing/seeded-sample';
-import { scenarioOfRun } from './run-scenario';
-import { captionAt, captionedStepsOf, summaryOfStretch } from './run-steps';
+import { captionedScenario, scenarioOfRun, stretchesOf } from './run-scenario';
+import { captionAt, captionedStepsOf, draftCaption, summaryOfStretch } from './run-steps';
 
 /** What a picture shows of a cluster, from the index that the scenario's logs start at. */
 const pictureOf = (world: World, count: number, firstIndex = 1) =>
@@ -39,32 +42,52 @@ const pictureOf = (world: World, count: number, firstIndex = 1) =>
 
 /** Converts a run, and checks every step and every draft of the compiled text. */
 function convert(run: Run, until: number, texts = en) {
-  const converted = scenarioOfRun(run, until, texts);
+  const written = writeScenario(run, until, spellingOf(texts.language)) ?? expect.fail('The run was refused.');
+  const converted = captionedScenario(written, run, texts);
   if (!converted.ok) return expect.fail(converted.message);
   const { scenes } = lessonOrThrow(converted.text);
   const original = historyOf(run, until);
-  const times = captionedStepsOf(run, until, texts)?.steps.map(({ at }) => at) ?? [];
+  const whole = [...original(until).steps, ...original(until).future()];
+  const { opening, steps: slides } = captionedStepsOf(run, until, texts) ?? expect.fail('The run has no steps.');
   const count = run.config.voters || run.config.servers;
-  for (const scene of scenes) {
+  const stretches = stretchesOf(written, run);
+  const story: Told[] = [];
+  let reached = opening;
+  for (const [i, scene] of scenes.entries()) {
     const history = historyOf(scene.run, scene.end);
-    for (const { from, at, line, sentence } of scene.steps.filter(({ sentence }) => sentence.text !== '')) {
-      const past = history(at);
-      const [shown, wanted] = [() => past, () => original(times[0])].map(
-        (when) => () => pictureOf(when().now, count, scene.table.firstIndex),
+    const lossesIn = (from: number, at: number, span: [number, number]) =>
+      inventedLosses(
+        history(at).steps.filter((one) => one.at > from),
+        scene.unaskedLosses,
+        whole,
+        span,
       );
-      // Only a table can stand for several steps, if none could describe the ones before it.
-      while (from === at && times.length > 1 && JSON.stringify(shown()) !== JSON.stringify(wanted())) times.shift();
-      expect(shown(), `line ${line} of\n${converted.text}`).toEqual(wanted());
-      times.shift();
-      const claims = summaryOfStretch({ run: scene.run, from, at });
+    const start = written.scenes[i].steps.at(0);
+    expect(lossesIn(-1, scene.start, [-1, start?.step.at ?? until]), converted.text).toEqual([]);
+    for (const [k, { step }] of written.scenes[i].steps.entries()) {
+      const { from, at, line, sentence } = scene.steps[k];
+      const where = `${sentence.text} in line ${line} of\n${converted.text}`;
+      const [shown, wanted] = [history(at), original(step.at)].map(({ now }) =>
+        pictureOf(now, count, scene.table.firstIndex),
+      );
+      expect(shown, where).toEqual(wanted);
+      expect(lossesIn(from, at, [reached, step.at]), where).toEqual([]);
+      reached = step.at;
+      const source = stretches[i][k].run === run ? original : history;
+      const sentences = summaryOfStretch(stretches[i][k], step);
       expect(
-        claims.flatMap((part) => falseDraftClauses(part, past, from)),
-        `${sentence.text} in line ${line} of\n${converted.text}`,
+        sentences.flatMap((one) => falseDraftClauses(one.part, source(one.at), one.from)),
+        where,
       ).toEqual([]);
+      const caption = toldIn(sentences, source(stretches[i][k].at));
+      expect(outOfOrder(caption), where).toEqual([]);
+      story.push(...caption);
       expect(sentence.text).not.toMatch(/\d ms|毫秒/);
     }
   }
-  if (converted.warning === null) expect(times).toEqual([]);
+  const end = converted.warning === null ? until : reached;
+  if (converted.warning === null) expect(reached).toBe(slides.at(-1)?.at ?? opening);
+  expect(unmentionedMoves(story, original(until), opening, end), converted.text).toEqual([]);
   return { ...converted, scenes, captions: scenes.flatMap(({ steps }) => steps.map(({ sentence }) => sentence.text)) };
 }
 
@@ -88,13 +111,14 @@ const write = (value: string, to = 1): Action => ({
 
 describe('a random run matches its scenario at every step, and no draft is false', () => {
   const seeds = range(TEST_SEED, TEST_SEED + runsOf(IS_FULL_TEST ? 200 : 80));
-  test.each<[Acting, number]>([
+  test.each<[Acting | 'impatient', number]>([
     ['hand', 0],
     ['play', 0.25],
     ['both', 0.25],
+    ['impatient', 0.25],
   ])('%s, of which at most %s need a second table', { timeout: 600_000 }, (acting, share) => {
     const withTables = seeds.filter((seed) => {
-      const { run, until } = actedRun(acting, seed);
+      const { run, until } = acting === 'impatient' ? impatientRun(seed) : actedRun(acting, seed);
       return convert(run, until, seed % 3 === 0 ? zh : en).scenes.length > 1;
     });
     expect(withTables.length, `${withTables}`).toBeLessThanOrEqual(share * seeds.length);
@@ -124,40 +148,46 @@ test('Figure 8 by hand takes about a dozen steps', () => {
     servers 5
 
     > S1 wins term 1 with votes from S2 and S3.
-    S1 times out, only to S2 S3
+    S1 times out, sent only to S2 S3
 
     > S1 appends x←tea and replicates it to S2. Two of five servers is not a majority.
-    write x←tea at S1, only to S2
+    write x←tea at S1, sent only to S2
 
     > The leader, S1, crashes.
     crash S1
 
     > S5 wins term 2 with votes from S3 and S4.
-    elect S5 by S3 S4
+    S5 times out, sent only to S3 S4
+    S5 times out, sent only to S3 S4
 
     > S5 appends x←milk. No other server has it.
-    write x←milk at S5, only to nobody
+    write x←milk at S5, not sent
 
     > The leader, S5, crashes.
     crash S5
 
     > S1 restarts. S1 wins term 3 with votes from S2 and S3.
     restart S1
-    elect S1 by S2 S3
+    S1 times out, sent only to S3
+    S1 times out, sent only to S3
+    S1 asks S2 for its vote
 
     > x←tea is on three of five servers but isn’t committed. S1 only counts entries from its own term, not term 1.
-    S1 sends heartbeats, only to S3
+    S1 sends heartbeats, sent only to S3
 
     > The leader, S1, crashes.
     crash S1
 
-    > S5 restarts. S5 wins term 4. Its last entry is from a later term than S3’s, so S3 votes for it. x←tea reached a majority but was never committed, so S5 can overwrite it.
+    > S5 restarts.
     restart S5
-    elect S5 by S3 S4
-    S5 sends heartbeats, only to S4
+
+    > S5 wins term 4. Its last entry is from a later term than S3’s, so S3 votes for it. x←tea reached a majority but was never committed, so S5 can overwrite it.
+    S5 times out, sent only to S3
+    S5 times out, sent only to S3
+    S5 asks S4 for its vote
 
     > S5 overwrites x←tea on S2 and S3. That entry was never committed.
-    S5 sends heartbeats
+    S5 sends heartbeats, sent only to S2 S3
     "
   `);
 });
@@ -171,8 +201,10 @@ test('a partition with Play reads as a teacher would tell it, in both languages'
     S2 times out
     S2 sends heartbeats
 
-    > S2 and S3 are cut off from the rest. S2 appends x←8 and replicates it to S3. It can’t reach a majority, so x←8 stays uncommitted.
+    > S2 and S3 are cut off from the rest.
     cut S2 S3
+
+    > S2 appends x←8 and replicates it to S3. It can’t reach a majority, so x←8 stays uncommitted.
     write x←8 at S2
 
     > S5 wins term 2 with votes from S1 and S4. S2 still thinks it’s the leader.
@@ -181,8 +213,10 @@ test('a partition with Play reads as a teacher would tell it, in both languages'
     > S5 appends x←3 and replicates it to S1 and S4. A majority has it, so it’s committed.
     write x←3 at S5
 
-    > The network heals. S2 learns about term 2 and steps down. S5 overwrites x←8 on S2 and S3. That entry was never committed.
+    > The network heals.
     heal
+
+    > S2 learns about term 2 and steps down. S5 overwrites x←8 on S2 and S3. That entry was never committed.
     S5 sends heartbeats
 
     # S2 和 S3 被隔离，S5 覆盖 x←8
@@ -191,8 +225,10 @@ test('a partition with Play reads as a teacher would tell it, in both languages'
     S2 超时
     S2 发送心跳
 
-    > S2 和 S3 与其余节点断开了。S2 追加了 x←8，并把它复制给 S3。S2 联系不上多数派，所以这个条目无法提交。
+    > S2 和 S3 与其余节点断开了。
     分区 S2 S3
+
+    > S2 追加了 x←8，并把它复制给 S3。S2 联系不上多数派，所以这个条目无法提交。
     向 S2 写入 x←8
 
     > S5 得到 S1 和 S4 的选票，当选任期 2 的领导者。S2 还以为自己是领导者。
@@ -201,11 +237,104 @@ test('a partition with Play reads as a teacher would tell it, in both languages'
     > S5 追加了 x←3，并把它复制给 S1 和 S4。多数派已存下，所以这个条目已提交。
     向 S5 写入 x←3
 
-    > 网络恢复了。S2 得知已经到了任期 2，于是退位。S5 覆盖了 S2 和 S3 上的 x←8。被覆盖的条目从未提交过。
+    > 网络恢复了。
     网络恢复
+
+    > S2 得知已经到了任期 2，于是退位。S5 覆盖了 S2 和 S3 上的 x←8。被覆盖的条目从未提交过。
     S5 发送心跳
     "
   `);
+});
+
+/** A link's steps, each as its caption followed by its lines. */
+const stepsOfLink = (link: string, ms: number) => {
+  const { text, scenes, warning } = convert(runOf(link), Math.round(ms * MS));
+  expect([scenes.length, warning]).toEqual([1, null]);
+  return text.trimEnd().split('\n\n').slice(1);
+};
+
+describe('a newcomer who clicks while the cluster plays', () => {
+  test('sees a crash after the write that it interrupts', () => {
+    expect(stepsOfLink('AcKXyEmQUnq_4wFGNEB2Hg', 716.095).slice(0, 2)).toEqual([
+      '> S5 appends x←8. No other server has it.\nwrite x←8 at S5, until S5 hears',
+      '> The leader, S5, crashes. x←8 was already in flight, so it still reaches S1, S2, S3, and S4.\ncrash S5\ngo on',
+    ]);
+  });
+
+  test('is told of every crash and heal, in order', () => {
+    const captions = stepsOfLink('AQKQx3i9seCwnEN6WoDgsJxAPjbu5OIAAMx-', 1567.139).join('\n');
+    expect(`${captions.match(/cut off|heals|S\d, crashes/g)}`).toBe(
+      'cut off,heals,cut off,S4, crashes,heals,S1, crashes',
+    );
+  });
+
+  test('loses no replies by writing right after a win', () => {
+    expect(stepsOfLink('AfSwFdmQiMgfB8YCi0lWw5L5_4wEc0nwZYB7kA', 910.725).join()).not.toMatch(/lost|, only to/);
+  });
+
+  test('can press Read', () => {
+    expect(stepsOfLink('AQEQc_DR8YAboysNsfxhLYwwN6M', 1800)[1]).toBe(
+      '> S4 answered x = tea. The read went through the log, like a write.\nwrite x? at S4',
+    );
+    expect(convert(runOf('AQEQc_DR8YAboysNsfxhLYwwN6M'), 1800 * MS, zh).warning).toBeNull();
+  });
+
+  test('can restart a server during an election', () => {
+    const link = 'A4Bon9C5gLCXJslYN00jHACv6knqyAVEiovPtIpynj9t13H2AaAR2Ip8lHXQ0MMRUl4FpqI';
+    expect(stepsOfLink(link, 2090.801).slice(2, 4)).toEqual([
+      '> S2 is a candidate in term 2, with only its own vote.\nS2 times out, until sent',
+      '> S1 restarts. S2 wins the election for term 2.\nrestart S1\ngo on',
+    ]);
+  });
+
+  test('is told of a write that never arrives', () => {
+    expect(convert(withMoves(LED, [200, write('1')], [203, crash(1)]), 250 * MS).captions.slice(1)).toEqual([
+      'The client sends x←1 to S1.',
+      'The leader, S1, crashes. S1 is down, so it doesn’t get the client’s request.',
+    ]);
+  });
+});
+
+test('a drag that only brings the commit index gets a step that says so', () => {
+  const store = directing(createRaftRun(1), 0);
+  const talk = (to: number): Action => ({ type: 'talk', server: 1, to });
+  const append: Action = { type: 'submit', server: 1, operation: { type: 'put', key: 'x', value: 'tea' } };
+  for (const action of [talk(2), talk(3), append, talk(2), talk(3), talk(2)]) store.act(action);
+  const { text } = convert(store.getState().session.run as Run, store.time());
+  expect(text.split('\n\n').at(-1)).toBe(
+    '> S1 tells S2 that x←tea is committed.\nS1 sends heartbeats, sent only to S2\n',
+  );
+});
+
+test.each([
+  [
+    'write x←1 at S1, sent only to S2\ncrash S1\nrestart S1\ncut S3\nheal',
+    'S1 appends x←1 and replicates it to S2. The leader, S1, crashes. S1 restarts. S3 is cut off from the rest. The network heals.',
+  ],
+  [
+    'crash S2\ncrash S3\nwrite x←1 at S2',
+    'S2 and S3 crash. The client sends x←1 to S2. S2 is down, so it doesn’t get the client’s request.',
+  ],
+  ['write x←1 at S1, not sent', 'S1 appends x←1. No other server has it.'],
+  [
+    'write x←1 at S1, sent only to S2, replies lost',
+    'S1 appends x←1 and replicates it to S2. Two of five servers is not a majority. S1 doesn’t hear back.',
+  ],
+  ['transfer leadership to S2', 'S1 starts to transfer leadership to S2. S2 wins the election for term 2.'],
+])('a step of several lines is told in order: %j', (lines, caption) => {
+  const [{ run, steps, unaskedLosses }] = lessonOrThrow(`servers 5\nelect S1\n>\n${lines}`).scenes;
+  expect(draftCaption({ run, ...steps[0], untold: unaskedLosses }, en)).toBe(caption);
+});
+
+test('replies that a figure doesn’t draw aren’t called lost', () => {
+  const [{ run, steps, unaskedLosses }] = lessonOrThrow(
+    'S1: 1, leader\nS2: 1\nS3: 1\n>\nS1 sends heartbeats, replies lost',
+  ).scenes;
+  const dropped = run.actions.flatMap(({ action }) => (action.type === 'drop' ? action.message : []));
+  expect([unaskedLosses, dropped].map((untold) => draftCaption({ run, ...steps[0], untold }, en))).toEqual([
+    'S1 doesn’t hear back.',
+    'S1 is the leader in term 1.',
+  ]);
 });
 
 test('the scenario ends at the playhead, with its messages in flight', () => {
@@ -267,7 +396,7 @@ test.each<[string, string, number, ...[number, Action][]]>([
 test('a title keeps the story’s order within a bookmark’s step', () => {
   const bookmarks = [100, 500].map((ms) => ({ at: ms * MS, name: 'Look.', caption: '', notes: '' }));
   const run = withBookmarks(withMoves(LED, [200, write('1')], [400, crash(1)]), bookmarks);
-  expect(lessonOrThrow(convert(run, 500 * MS).text).title).toBe('S1 appends x←1 and crashes');
+  expect(lessonOrThrow(convert(run, 500 * MS).text).title).toBe('S1 commits x←1 and crashes');
 });
 
 test('automatic writes get no steps', () => {
@@ -316,4 +445,41 @@ test('the claims checker can fail', () => {
   const won = { type: 'won', server: 1, term: 1, voters: [2], outdone: null } as const;
   expect([won, { ...won, server: 2 }].map((part) => falseDraftClauses(part, past, 0).length)).toEqual([0, 2]);
   expect(falseDraftClauses(won, past, 90 * MS)).toEqual(['it won in this step']);
+});
+
+describe('the story checks can fail', () => {
+  const run = withMoves(
+    LED,
+    [200, write('1')],
+    [300, crash(2)],
+    [310, crash(1)],
+    [320, { type: 'isolate', server: 3 }],
+  );
+  const past = historyOf(run, 330 * MS)(330 * MS);
+  const story = toldIn(summaryOfStretch({ run, from: 150 * MS, at: 330 * MS }), past);
+  const missing = (told: readonly Told[]) => unmentionedMoves(told, past, 150 * MS, 330 * MS).map(({ type }) => type);
+
+  test('on sentences that are out of order', () => {
+    expect(outOfOrder(story)).toEqual([]);
+    expect(outOfOrder([story[1], story[0]])).toEqual([story[0].part]);
+  });
+
+  test('on moves that are left out or swapped', () => {
+    expect([story, story.slice(1), story.slice(0, -1), story.toReversed()].map(missing)).toEqual([
+      [],
+      ['clientRequest'],
+      ['isolate'],
+      ['isolate'],
+    ]);
+  });
+
+  test.each([
+    ['sent only to S2', 0],
+    ['only to S2', 3],
+    ['replies lost', 4],
+  ])('on “%s”, which shows %s losses', (suffix, count) => {
+    const [scene] = lessonOrThrow(`servers 5\nelect S1\nwrite x←1 at S1, ${suffix}`).scenes;
+    const { steps } = historyOf(scene.run, scene.end)(scene.end);
+    expect(inventedLosses(steps, scene.unaskedLosses, past.steps, [150 * MS, 290 * MS])).toHaveLength(count);
+  });
 });

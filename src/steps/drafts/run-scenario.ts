@@ -1,13 +1,13 @@
 /** Turns a run into the text of a scenario, with a draft title and draft captions. */
 import { compileLesson } from '../../engine/scenario-text/compile/compile-scenario';
-import { writeScenario } from '../../engine/scenario-text/from-run/write-scenario';
+import { type WrittenScenario, writeScenario } from '../../engine/scenario-text/from-run/write-scenario';
 import { stepLineOf, withoutTrailingNote } from '../../engine/scenario-text/syntax/line-kinds';
 import { type Spelling, spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import type { AnyRun, Microseconds, Run } from '../../engine/sim';
 import type { DraftTexts } from '../../i18n';
 import { plainSentence } from '../step';
-import { captionOfStep, whyNoSteps } from './run-steps';
+import { captionOfStep, type Stretch, whyNoSteps } from './run-steps';
 import { draftTitle } from './run-title';
 
 export type ScenarioOfRun =
@@ -26,23 +26,41 @@ const noteLines = (notes: string, { note }: Spelling): string[] =>
     return line === '' ? [] : note(stepLineOf(withoutTrailingNote(note(line))) ? line : `“${line}”`);
   });
 
+const refusal = (reason: keyof DraftTexts['refusals'], texts: DraftTexts): ScenarioOfRun => ({
+  ok: false,
+  reason,
+  message: texts.refusals[reason],
+});
+
 export function scenarioOfRun(run: AnyRun, until: Microseconds, texts: DraftTexts): ScenarioOfRun {
+  const reason = whyNoSteps(run);
+  const written = reason === null ? writeScenario(run as Run, until, spellingOf(texts.language)) : null;
+  return written === null ? refusal(reason ?? 'noTable', texts) : captionedScenario(written, run, texts);
+}
+
+/**
+ * What each step's draft is about, by scene. That's the compiled step, so that a draft can't claim what only the run
+ * shows. A step without lines has only its picture, so its draft tells what the run did to get there.
+ */
+export const stretchesOf = ({ scenes, lesson }: WrittenScenario, original: AnyRun): Stretch[][] =>
+  lesson.scenes.map(({ run, steps, unaskedLosses: untold }, i) =>
+    steps.map(({ from, at }, k) => {
+      const { step, lines } = scenes[i].steps[k];
+      return lines.length > 0 ? { run, from, at, untold } : { run: original, from: step.from, at: step.at };
+    }),
+  );
+
+export function captionedScenario(written: WrittenScenario, run: AnyRun, texts: DraftTexts): ScenarioOfRun {
   const spelling = spellingOf(texts.language);
-  const refusal = whyNoSteps(run);
-  const written = refusal === null ? writeScenario(run as Run, until, spelling) : null;
-  const refuse = (reason: keyof DraftTexts['refusals']) =>
-    ({ ok: false, reason, message: texts.refusals[reason] }) as const;
-  if (written === null) return refuse(refusal ?? 'noTable');
+  const stretches = stretchesOf(written, run);
   const paragraphs = written.scenes.flatMap(({ reason, header, steps }, i) => {
-    const compiled = written.lesson.scenes[i];
     const start = [
       ...(i > 0 ? [spelling.scene] : []),
       ...(i > 0 && reason ? [`// ${texts.tables[reason]}`] : []),
       ...header,
     ];
-    // Each draft is made from the compiled step, which matches the run's, so it can't claim what only the run shows.
     const captioned = steps.map(({ step, lines }, k) => [
-      captionLine(captionOfStep(step, { run: compiled.run, ...compiled.steps[k] }, texts)),
+      captionLine(captionOfStep(step, stretches[i][k], texts)),
       ...lines,
       ...noteLines(step.bookmark?.notes ?? '', spelling),
     ]);
@@ -50,11 +68,9 @@ export function scenarioOfRun(run: AnyRun, until: Microseconds, texts: DraftText
   });
   const warning = written.end && texts.ends[written.end.reason];
   if (warning) paragraphs.push([`// ${warning}`]);
-  const { scenes } = written.lesson;
-  const stretches = scenes.flatMap(({ run, steps }) => steps.map(({ from, at }) => ({ run, from, at })));
-  const title = draftTitle(stretches, scenes[0].table.rows.length, texts).replace(/\s+/g, ' ');
+  const title = draftTitle(stretches.flat(), written.lesson.scenes[0].table.rows.length, texts).replace(/\s+/g, ' ');
   const text = `# ${title}\n${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
   const compiled = compileLesson(text);
   if (compiled.ok) return { ok: true, text, warning };
-  return refuse('limit' in compiled.error && run.bookmarks ? 'longBookmarks' : 'unreadable');
+  return refusal('limit' in compiled.error && run.bookmarks ? 'longBookmarks' : 'unreadable', texts);
 }

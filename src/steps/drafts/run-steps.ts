@@ -8,7 +8,8 @@ import type { StepFact } from '../../i18n/draft-text-params';
 import { withServerNames } from '../../i18n/server-display-names';
 import { type Situation, situationSentence } from '../../i18n/situation-text-params';
 import { traceOfStep } from '../step-stage';
-import { type SummaryPart, summaryOfStep } from './step-summary';
+import type { SummaryPart } from './step-moves';
+import { type Sentence, summaryOfStep } from './step-summary';
 
 export interface CaptionedSteps {
   /** The time of the picture that the first step starts from. */
@@ -22,17 +23,19 @@ export interface Stretch {
   readonly run: AnyRun;
   readonly from: Microseconds;
   readonly at: Microseconds;
+  /** A compiled scene's `unaskedLosses`, which a caption must not call lost. */
+  readonly untold?: readonly number[];
 }
 
 export const whyNoSteps = ({ protocol, config }: AnyRun) =>
   protocol !== undefined ? 'protocol' : (config.groups ?? 1) > 1 ? 'groups' : null;
 
-/** @param outlined the step of the original run, which knows which writes were automatic */
-export function summaryOfStretch({ run, from, at }: Stretch, outlined?: OutlineStep): SummaryPart[] {
+/** @param outlined the step of the original run, which knows what went on in the background */
+export function summaryOfStretch({ run, from, at, untold = [] }: Stretch, outlined?: OutlineStep): Sentence[] {
   const automatic = outlined ? appendsIn(outlined).filter(({ isAutomatic }) => isAutomatic) : [];
   const isBackground = ({ index, term }: Entry) =>
     automatic.some(({ entry }) => entry.index === index && entry.term === term);
-  return summaryOfStep(traceOfStep({ run }), from, at, isBackground);
+  return summaryOfStep(traceOfStep({ run }), from, at, { isBackground, untold, climbers: outlined?.climbers ?? [] });
 }
 
 export function draftCaption(stretch: Stretch, texts: DraftTexts, outlined?: OutlineStep): string {
@@ -40,7 +43,7 @@ export function draftCaption(stretch: Stretch, texts: DraftTexts, outlined?: Out
     part.type in texts.facts
       ? texts.facts[part.type as StepFact['type']](part as never)
       : situationSentence(texts.situations, part as Situation, false);
-  const parts = summaryOfStretch(stretch, outlined);
+  const parts = summaryOfStretch(stretch, outlined).map(({ part }) => part);
   return withServerNames(stretch.run.config.names ?? [], () => texts.together(parts.map(sentenceOf)));
 }
 

@@ -9,7 +9,7 @@ import { withServerNames } from '../../i18n/server-display-names';
 import { writeOf } from '../narration/writes';
 import { traceOfStep } from '../step-stage';
 import { type Stretch, summaryOfStretch } from './run-steps';
-import type { SummaryPart } from './step-summary';
+import type { SummaryPart } from './step-moves';
 
 /** What a title can say, from the most telling to the least. */
 const RANKS: readonly TitleFact['type'][] = [
@@ -74,13 +74,8 @@ function factOf(part: SummaryPart, stretch: Stretch): TitleFact | null {
   }
 }
 
-/** A summary starts with the step's moves, but a server that ends up stopped did everything else before that. */
-function factsOfStep(step: Stretch): TitleFact[] {
-  const facts = summaryOfStretch(step).flatMap((part) => factOf(part, step) ?? []);
-  const actors = facts.map(actorOf);
-  const isLate = (fact: TitleFact) => fact.type === 'stopped' && fact.servers.some((id) => actors.includes(id));
-  return [...facts.filter((fact) => !isLate(fact)), ...facts.filter(isLate)];
-}
+const factsOfStep = (step: Stretch): TitleFact[] =>
+  summaryOfStretch(step).flatMap(({ part, from, at }) => factOf(part, { ...step, from, at }) ?? []);
 
 /** One or two facts, in the story's order. Empty if nothing happens that a title could name. */
 function mostTellingOf(facts: readonly TitleFact[]): TitleFact[] {

@@ -1,36 +1,51 @@
-/** Chooses what to say about a step of a Raft run: the moves in it, and the most important thing that they led to. */
+/** Chooses what to say about a step of a Raft run: each move in turn, and the most important thing that it led to. */
 import { type Entry, entriesBetween, type ServerId } from '../../engine/cluster-model';
-import { isFaultOrRepair } from '../../engine/outline/run-changes';
+import { type FaultOrRepair, isFaultOrRepair } from '../../engine/outline/run-changes';
 import { EMPTY_LOG } from '../../engine/raft/log';
 import type { Microseconds, Transition } from '../../engine/sim';
+import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
 import { NOOP_TEXT } from '../../engine/sim/raft-cluster';
 import { becameLeader, leaderSteppedDown } from '../../engine/trace/explain/detect-server-changes';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { deletedEntries } from '../../engine/trace/harm';
-import { hasMajority, isHealthy, isUp, leadersOf, reachesMajority } from '../../engine/trace/reach';
+import { hasMajority, isUp, leadersOf, reachesMajority } from '../../engine/trace/reach';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { StepFact } from '../../i18n/draft-text-params';
-import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
-import { namingSites } from '../narration/across-sites';
 import { election } from '../narration/elections';
 import { followsRules } from '../narration/per-action';
 import { readResult, readUnderWay } from '../narration/reads';
 import { violationIn } from '../narration/situation';
-import { brokenLink, routine, withoutOneLeader } from '../narration/standing';
+import { routine, withoutOneLeader } from '../narration/standing';
 import { heldBack, holdersOf, holds, overwriting, writeOf } from '../narration/writes';
+import { movesAmong, type SummaryPart, summaryOfActions } from './step-moves';
 
-export type SummaryPart = Situation | StepFact;
+/** A sentence, with the part of its step that it's about. It speaks of the cluster as it is at the end of that part. */
+export interface Sentence {
+  readonly part: SummaryPart;
+  readonly from: Microseconds;
+  readonly at: Microseconds;
+}
 
-interface Step {
+/** What a step's story leaves out. */
+export interface Unmentioned {
+  /** Whether an entry is an automatic write. */
+  readonly isBackground: (entry: Entry) => boolean;
+  /** The servers whose failed elections go on in the background. */
+  readonly climbers: readonly ServerId[];
+  /** The keys of the flights that a scenario drops without drawing them, such as those that count as unsent. */
+  readonly untold: readonly number[];
+}
+
+/** A step, or the part of one from a move to the next. */
+interface Step extends Unmentioned {
   readonly trace: Trace;
   readonly from: Microseconds;
   readonly before: Frame;
   readonly frame: Frame;
   readonly events: readonly Transition[];
-  readonly isBackground: (entry: Entry) => boolean;
 }
 
 const idsOf = (servers: readonly ServerView[]) => servers.map(({ id }) => id);
@@ -39,51 +54,10 @@ const wasIn = ({ before }: Step, { id }: ServerView): Pick<ServerView, 'log' | '
   before.servers[id - 1] ?? { log: EMPTY_LOG, commitIndex: 0 };
 
 const nameOf = (entry: Entry): string | null => {
+  if (entry.command.type === 'client' && isReadOperation(entry.command.operation)) return null;
   const write = entry.command.type === 'opaque' ? entry.command.text : writeOf(entry);
   return write === NOOP_TEXT || write === '' ? null : write;
 };
-
-/** What was done to the servers and the network, as far as it still holds at the end of the step. */
-function movesIn(step: Step): SummaryPart[] {
-  const { before, frame, events } = step;
-  const actions = events.flatMap(({ action }) => (action && isFaultOrRepair(action) ? action : []));
-  const targets = (type: string, status?: ServerView['status']) =>
-    frame.servers.filter(
-      (one) =>
-        (status ?? one.status) === one.status &&
-        actions.some((action) => action.type === type && 'server' in action && action.server === one.id),
-    );
-  const changes = (
-    [
-      ['crash', 'crashed'],
-      ['pause', 'paused'],
-      ['wipe', undefined],
-      ['restart', 'up'],
-      ['resume', 'up'],
-    ] as const
-  ).flatMap(([change, status]): StepFact[] => {
-    const servers = targets(change, status);
-    const site = frame.network.sites?.find((one) => `${one.servers}` === `${idsOf(servers)}`)?.name;
-    const wasLeader = servers.length === 1 && status !== 'up' && `${idsOf(leadersOf(before))}` === `${servers[0].id}`;
-    return servers.length === 0 ? [] : [{ type: 'statusChange', change, servers: idsOf(servers), site, wasLeader }];
-  });
-  const last = actions.findLast(({ type }) => !['crash', 'pause', 'wipe', 'restart', 'resume'].includes(type));
-  return [...changes, ...(last ? networkChange(last, before, frame) : [])];
-}
-
-function networkChange(action: NonNullable<Transition['action']>, before: Frame, frame: Frame): SummaryPart[] {
-  const { groups } = frame.network;
-  if (isHealthy(frame)) return isHealthy(before) ? [] : [{ type: 'reconnected', servers: null }];
-  if (action.type === 'isolate') return [{ type: 'cutOff', servers: [action.server], sides: 2 }];
-  if (action.type === 'rejoin') return [{ type: 'reconnected', servers: [action.server] }];
-  if (action.type === 'cut')
-    return [brokenLink(frame, action.from, action.to) ?? []].flat().map((one) => ({ ...one, unled: null }));
-  if ('from' in action)
-    return [{ type: 'linkChange', change: action.type as 'hold', from: action.from, to: action.to }];
-  const sides = [...new Set(groups)].map((group) => idsOf(frame.servers).filter((id) => groups[id - 1] === group));
-  const [smallest] = sides.sort((a, b) => a.length - b.length);
-  return sides.length > 1 ? [{ type: 'cutOff', servers: smallest, sides: sides.length }] : [];
-}
 
 /** Where an entry stands: who has it, and whether its leader has committed it. */
 function standingOf(step: Step, leader: ServerView, entry: Entry, appended: number): StepFact & { type: 'replicated' } {
@@ -122,17 +96,18 @@ function standingOf(step: Step, leader: ServerView, entry: Entry, appended: numb
   };
 }
 
-/** The reader's own writes in the step. */
+/** The reader's own writes in the step, for each leader that still has them. */
 function appending(step: Step) {
   const appends = step.events.flatMap(({ rules, after, server }) =>
     rules.includes('acceptCommand') && after && !step.isBackground(after.log) && writeOf(after.log) !== NOOP_TEXT
       ? { entry: after.log, server: server as ServerId }
       : [],
   );
-  const last = appends.at(-1);
-  const leader = last && step.frame.servers[last.server - 1];
-  if (!last || !leader || !holds(leader.log, last.entry)) return [];
-  return [standingOf(step, leader, last.entry, appends.filter(({ server }) => server === last.server).length)];
+  return [...new Set(appends.map(({ server }) => server))].flatMap((id) => {
+    const own = appends.filter(({ server }) => server === id);
+    const [leader, { entry }] = [step.frame.servers[id - 1], own[own.length - 1]];
+    return holds(leader.log, entry) ? standingOf(step, leader, entry, own.length) : [];
+  });
 }
 
 /** The entries that followers got, or that a leader committed, apart from what goes on in the background. */
@@ -140,8 +115,9 @@ function spreading(step: Step): SummaryPart[] {
   for (const leader of leadersOf(step.frame)) {
     const old = wasIn(step, leader);
     const isNews = (entry: Entry) =>
-      (entry.index > old.commitIndex && entry.index <= leader.commitIndex) ||
-      holdersOf(step.frame, entry).some((one) => !holds(wasIn(step, one).log, entry));
+      !step.isBackground(entry) &&
+      ((entry.index > old.commitIndex && entry.index <= leader.commitIndex) ||
+        holdersOf(step.frame, entry).some((one) => !holds(wasIn(step, one).log, entry)));
     const news = entriesBetween(leader.log, Math.max(1, leader.log.index - 20), leader.log.index).filter(isNews);
     const entry =
       news.findLast((one) => holds(old.log, one) && nameOf(one) !== null) ??
@@ -151,6 +127,34 @@ function spreading(step: Step): SummaryPart[] {
       return [told];
   }
   return [];
+}
+
+/** The entry that followers got from a leader that had already crashed. */
+function arriving({ events, frame, isBackground }: Step): SummaryPart[] {
+  const arrivals = events.flatMap(({ kind, flight, server, before, after }) => {
+    const packet = kind === 'deliver' ? flight?.packet : undefined;
+    const isLate = packet?.type === 'AppendEntries' && frame.servers[packet.from - 1].status === 'crashed';
+    return isLate && server && before && after && !holds(before.log, after.log) ? { server, entry: after.log } : [];
+  });
+  const entry = arrivals.at(-1)?.entry;
+  if (entry === undefined || isBackground(entry)) return [];
+  const servers = arrivals.flatMap((one) => (holds(one.entry, entry) ? one.server : [])).sort();
+  return [{ type: 'arrived', write: nameOf(entry), index: entry.index, term: entry.term, servers }];
+}
+
+/** The followers that learned of a commit. */
+function spreadingCommit({ events, frame }: Step): SummaryPart[] {
+  const lessons = events.flatMap(({ flight, server, before, after }) =>
+    flight?.packet.type === 'AppendEntries' && server && before && after && after.commitIndex > before.commitIndex
+      ? { server, leader: flight.packet.from, index: after.commitIndex }
+      : [],
+  );
+  const last = lessons.at(-1);
+  if (last === undefined) return [];
+  const { leader, index } = last;
+  const servers = lessons.flatMap((one) => (one.leader === leader && one.index === index ? one.server : [])).sort();
+  const [entry] = entriesBetween(frame.servers[last.server - 1].log, index, index);
+  return [{ type: 'commitSpread', leader, index, write: entry ? nameOf(entry) : null, servers }];
 }
 
 function overwrites(step: Step): SummaryPart[] {
@@ -214,7 +218,7 @@ function losing(step: Step): SummaryPart[] {
       sent.some(({ type, from }) => from === id && (type === 'RequestVote' || type === 'PreVote')) ||
       (role === 'candidate' && events.some(({ kind, server }) => kind === 'electionTimeout' && server === id)),
   );
-  if (ran.length === 0) return [];
+  if (ran.every(({ id }) => step.climbers.includes(id))) return [];
   const voting = election(trace, frame);
   if (voting?.type === 'splitVote') return [voting];
   if (voting?.type === 'staleCandidate' && isLatest(frame, voting.term)) return [{ ...voting, deposed: undefined }];
@@ -249,9 +253,13 @@ function repeating({ trace, frame }: Step, server: ServerId): SummaryPart[] {
 }
 
 /** Says so if the script cut the step short, by dropping every reply to a server or its answer to the client. */
-function cutShort({ events }: Step): SummaryPart[] {
+function cutShort({ events, untold }: Step): SummaryPart[] {
   const dropped = events.flatMap((one) =>
-    one.events.flatMap((event) => (event.type === 'lose' && one.action?.type === 'drop' ? event.flight.packet : [])),
+    one.events.flatMap((event) =>
+      event.type === 'lose' && one.action?.type === 'drop' && !untold.includes(event.flight.key)
+        ? event.flight.packet
+        : [],
+    ),
   );
   const arrived = events.flatMap(({ kind, flight }) => (kind === 'deliver' && flight ? flight.packet : []));
   const answer = dropped.find(({ type }) => type === 'ClientResponse');
@@ -281,57 +289,155 @@ function stateOf(frame: Frame): SummaryPart {
   return candidate ? running(candidate) : { type: 'leaderless', fallen: null, isPaused: false, hadLeader: true };
 }
 
-/**
- * The sentences for the step after `from`, up to and including `at`. None depends on timing, so they stay true if the
- * step is replayed with other delays.
- *
- * @param isBackground whether an entry is an automatic write, which isn't worth a sentence
- */
-export function summaryOfStep(
-  trace: Trace,
-  from: Microseconds,
-  at: Microseconds,
-  isBackground: (entry: Entry) => boolean = () => false,
-): SummaryPart[] {
-  const [before, frame] = [frameAt(trace, from), frameAt(trace, at)];
-  const step = { trace, from, before, frame, events: transitionsBetween(trace as RaftTrace, from, at), isBackground };
+/** The request that a transition's action sends, and the entry that it becomes in these events, if any. */
+function requestIn({ action, events: own }: Transition, events: readonly Transition[]) {
+  const invoked = own.find((one) => one.type === 'invoke');
+  if (!action || !('operation' in action) || !invoked) return null;
+  const entry = events.find(({ rules, after }) => {
+    const command = rules.includes('acceptCommand') ? after?.log.command : undefined;
+    return command?.type === 'client' && command.client === invoked.client && command.serial === invoked.serial;
+  })?.after?.log;
+  const server = 'server' in action ? action.server : own.find((one) => one.type === 'send')?.flight.packet.to;
+  return { operation: action.operation, server, entry };
+}
+
+/** Tells of a transition's request, unless `isTold` says that another sentence covers it. */
+function requesting(step: Step, move: Transition, isTold: (entry: Entry | undefined) => boolean): SummaryPart[] {
+  const { action } = move;
+  if (action?.type === 'retryRequest') return [{ type: 'retried', server: action.to }];
+  if (action?.type === 'transfer') return [{ type: 'transferring', server: action.server, to: action.to }];
+  const request = requestIn(move, step.events);
+  if (!request?.server || isTold(request.entry) || (request.entry && step.isBackground(request.entry))) return [];
+  const { operation, server } = request;
+  const write = isReadOperation(operation) ? null : formatOperation(operation);
+  return write === NOOP_TEXT ? [] : [{ type: 'requested', server, write, key: operation.key }];
+}
+
+/** Says so if a request that somebody asked for finds its server crashed. */
+function unreceived({ events, trace }: Step): SummaryPart[] {
+  const isAskedFor = (operation: unknown) =>
+    trace.run.actions.some(({ action }) => 'operation' in action && action.operation === operation);
+  const lost = events
+    .flatMap((one) => one.events)
+    .findLast(
+      (one) =>
+        one.type === 'lose' &&
+        one.reason === 'crashed' &&
+        one.flight.packet.type === 'ClientRequest' &&
+        isAskedFor(one.flight.packet.command.operation),
+    );
+  return lost?.type === 'lose' ? [{ type: 'lost', server: lost.flight.packet.to, what: 'request' }] : [];
+}
+
+/** When the event that a sentence tells of happened. One that describes the outcome comes after all events. */
+function timeOf(part: SummaryPart, { events, frame }: Step): Microseconds {
+  const isIt = (one: Transition) => {
+    if (part.type === 'won') return becameLeader(one);
+    if (part.type === 'deposed' || part.type === 'resigned') return leaderSteppedDown(one);
+    if (part.type === 'replicated')
+      return part.appended > 0 && one.rules.includes('acceptCommand') && one.server === part.leader;
+    if (part.type !== 'overwritten' || one.kind !== 'deliver' || !one.before || !one.after) return false;
+    return deletedEntries(one.before.log, one.after.log).length > 0;
+  };
+  return events.findLast(isIt)?.at ?? frame.time + 1;
+}
+
+/** What happened between one move and the next, apart from the faults and repairs themselves. */
+function outcomeOf(step: Step, isLast: boolean): SummaryPart[] {
+  const { trace, from, before, frame, events } = step;
   const violation = followsRules(trace, frame) ? null : violationIn(trace, frame);
-  const isNew = violation && (from === at || violation.type !== violationIn(trace, before)?.type);
-  const isRead = step.events.some(({ action }) => action && 'operation' in action && action.operation.type === 'read');
-  const read = isRead ? (readResult(trace, frame, from) ?? readUnderWay(trace, frame, from)) : null;
-  const [moves, won, deposed, overwritten] = [movesIn, winning, steppingDown, overwrites].map((find) => find(step));
-  const appended = appending(step);
+  const isNew = violation && (from === frame.time || violation.type !== violationIn(trace, before)?.type);
+  const isRead = events.some(({ action }) => action && 'operation' in action && isReadOperation(action.operation));
+  const hasArrived = events.some(({ kind, flight }) => kind === 'deliver' && flight?.packet.type === 'ClientRequest');
+  const read = isRead
+    ? (readResult(trace, frame, from) ?? (isLast && hasArrived ? readUnderWay(trace, frame, from) : null))
+    : null;
+  const [won, deposed, overwritten] = [winning, steppingDown, overwrites].map((find) => find(step));
+  const appended = appending(step).filter(({ write, appended }) => !isRead || write !== null || appended > 1);
   const held = heldBack(trace, frame);
   const isHeldNews = held && JSON.stringify(held) !== JSON.stringify(heldBack(trace, before));
   const afterWin = (parts: readonly SummaryPart[]) => (parts.length > 0 ? [...won.slice(0, 1), ...parts] : []);
   const outcomes: SummaryPart[][] = [
     afterWin(isNew ? [violation] : []),
-    read ? [read] : [],
+    afterWin(read ? [read] : []),
     afterWin(overwritten.length > 0 && won.length === 0 ? [...deposed, ...overwritten] : overwritten),
     afterWin(isHeldNews ? [held] : []),
-    // A write that another server's win has overtaken came first.
-    appended.some(({ term }) => term < (step.events.findLast(becameLeader)?.after?.currentTerm ?? 0))
-      ? [...appended, ...won.slice(0, 1)]
-      : afterWin(appended),
-    won,
+    appended.length > 0 ? won.slice(0, 1) : won,
     [...losing(step), ...deposed],
-    spreading(step),
+    appended.length > 0 || isRead ? [] : spreading(step),
+    appended.length > 0 ? [] : arriving(step),
   ];
-  const outcome = outcomes.find((parts) => parts.length > 0) ?? [];
-  const standing = withoutOneLeader(trace, frame);
-  const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
-  const retries = step.events.flatMap(({ action }) =>
-    action?.type === 'retryRequest' ? ({ type: 'retried', server: action.to } as const) : [],
-  );
-  const parts = [
-    ...moves,
-    ...retries.slice(-1),
-    ...(outcome.length === 0 && isStalled ? [standing] : outcome),
-    ...retries.slice(-1).flatMap(({ server }) => repeating(step, server)),
+  const outcome = [...appended, ...(outcomes.find((parts) => parts.length > 0) ?? [])];
+  const retry = events.findLast(({ action }) => action?.type === 'retryRequest')?.action;
+  const isTold = (entry?: Entry) => read !== null || (!isRead && appended.some(({ term }) => term === entry?.term));
+  const timed = [
+    ...events.flatMap((move) => requesting(step, move, isTold).map((part) => ({ part, at: move.at }))),
+    ...outcome.map((part) => ({ part, at: timeOf(part, step) })),
+  ];
+  return [
+    ...timed.sort((a, b) => a.at - b.at).map(({ part }) => part),
+    ...(appended.length > 0 || read ? [] : unreceived(step)),
+    ...(retry?.type === 'retryRequest' ? repeating(step, retry.to) : []),
     ...cutShort(step),
   ];
-  const fallback = standing ?? stateOf(frame);
-  return (parts.length > 0 ? parts : [fallback]).map((part) =>
-    part.type === 'cutOff' || part.type === 'brokenLink' ? namingSites(frame, part) : part,
+}
+
+/** Leaves out how far an uncommitted entry has come, which is worth a sentence only at the end of a step. */
+const inPassing = (part: SummaryPart): SummaryPart =>
+  part.type === 'replicated' && (part.outcome === 'tooFew' || part.outcome === 'unconfirmed')
+    ? { ...part, outcome: null }
+    : part;
+
+/**
+ * The sentences for the step after `from`, up to and including `at`, in the order of its events. None depends on
+ * timing, so they stay true if the step is replayed with other delays.
+ */
+export function summaryOfStep(
+  trace: Trace,
+  from: Microseconds,
+  at: Microseconds,
+  unmentioned: Unmentioned,
+): Sentence[] {
+  const between = (start: Microseconds, end: Microseconds): Step => ({
+    ...unmentioned,
+    trace,
+    from: start,
+    before: frameAt(trace, start),
+    frame: frameAt(trace, end),
+    events: transitionsBetween(trace as RaftTrace, start, end),
+  });
+  const whole = between(from, at);
+  const moves = movesAmong(whole.events, (move) => {
+    const entry = requestIn(move, whole.events)?.entry;
+    return entry !== undefined && (unmentioned.isBackground(entry) || writeOf(entry) === NOOP_TEXT);
+  });
+  const starts = [from, ...moves.map((move) => move.at - 1)];
+  const sentences: Sentence[] = [];
+  // Faults or repairs of one type share a sentence if nothing comes between them.
+  let waiting: { readonly action: FaultOrRepair; readonly at: Microseconds }[] = [];
+  for (const [i, start] of starts.entries()) {
+    const [move, next, end] = [moves[i - 1], moves.at(i), starts[i + 1] ?? at];
+    const outcome = next && start === end ? [] : outcomeOf(between(start, end), !next);
+    if (move?.action && isFaultOrRepair(move.action)) waiting.push({ action: move.action, at: move.at });
+    const type = waiting.at(0)?.action.type;
+    if (type && (outcome.length > 0 || next?.action?.type !== type || type === 'partition')) {
+      const span = { from: waiting[0].at - 1, at: move.at };
+      const parts = summaryOfActions(
+        waiting.map(({ action }) => action),
+        frameAt(trace, span.from),
+        frameAt(trace, span.at),
+      );
+      sentences.push(...parts.map((part) => ({ part, ...span })));
+      waiting = [];
+    }
+    sentences.push(...outcome.map((part) => ({ part: next ? inPassing(part) : part, from: start, at: end })));
+  }
+  const standing = withoutOneLeader(trace, whole.frame);
+  const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
+  if (sentences.length === 0)
+    return [{ part: spreadingCommit(whole)[0] ?? standing ?? stateOf(whole.frame), from, at }];
+  const isOnlyMoves = sentences.every(({ part }) =>
+    ['statusChange', 'cutOff', 'brokenLink', 'reconnected'].includes(part.type),
   );
+  return isStalled && isOnlyMoves ? [...sentences, { part: standing, from: at, at }] : sentences;
 }

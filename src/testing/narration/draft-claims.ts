@@ -1,6 +1,7 @@
 /** What a draft caption claims about a whole step, clause by clause. */
+import { formatOperation } from '../../engine/sim/operation-text';
 import type { StepFact } from '../../i18n/draft-text-params';
-import type { SummaryPart } from '../../steps/drafts/step-summary';
+import type { SummaryPart } from '../../steps/drafts/step-moves';
 import { falseClauses } from './claims';
 import {
   type Clauses,
@@ -40,7 +41,61 @@ const STEP_FACTS: {
       servers?.every((id) => !now.isolated.includes(id)) ??
       now.servers.every((a) => now.servers.every((b) => !isBlocked(now, a.id, b.id))),
   }),
-  linkChange: ({ change }, { during }) => ({ 'it happened': during.some(({ action }) => action?.type === change) }),
+  merged: (_, { before, now }) => ({
+    'there was a partition, and now there is none': new Set(before.sides).size > 1 && new Set(now.sides).size === 1,
+  }),
+  linkChange: ({ change, from, to, isBothWays }, { during }) => {
+    const happened = (one: number, other: number) =>
+      during.some(({ action }) => action?.type === change && action.from === one && action.to === other);
+    return { 'it happened': happened(from, to), 'in one direction or in both': happened(to, from) === isBothWays };
+  },
+  transferring: ({ server, to }, { during }) => ({
+    'it happened': during.some(
+      ({ action }) => action?.type === 'transfer' && action.server === server && action.to === to,
+    ),
+  }),
+  requested: ({ server, write }, { during }) => ({
+    'the client sent it there': during.some(
+      (one) =>
+        one.action &&
+        'operation' in one.action &&
+        (write === null
+          ? /^(?:get|read)$/.test(one.action.operation.type)
+          : formatOperation(one.action.operation) === write) &&
+        (one.action.type === 'submit' ? one.action.server === server : sentIn(one).some(({ to }) => to === server)),
+    ),
+  }),
+  arrived: ({ write, index, term, servers }, past) => ({
+    'they got it in this step from a server that was down': servers.every((id) =>
+      past.during.some(
+        ({ seq, server, flight, before, after }) =>
+          server === id &&
+          flight &&
+          before &&
+          after &&
+          !stores(before, { index, term }) &&
+          stores(after, { index, term }) &&
+          (write === null || textOf(entriesOf(after.log).find((one) => one.index === index)!.command) === write) &&
+          past.worlds[seq - 1].servers[flight.packet.from - 1].status === 'crashed',
+      ),
+    ),
+  }),
+  commitSpread: ({ leader, write, index, servers }, past) => ({
+    'they learned it from this leader in this step': servers.every((id) =>
+      past.during.some(
+        ({ server, flight, before, after }) =>
+          server === id &&
+          flight?.packet.from === leader &&
+          before &&
+          after &&
+          before.commitIndex < index &&
+          index <= after.commitIndex,
+      ),
+    ),
+    'it is this write':
+      write === null ||
+      entriesOf(serverOf(past, servers[0]).log).some((one) => one.index === index && textOf(one.command) === write),
+  }),
   won: ({ server, term, voters, outdone }, past) => ({
     'this voter’s last entry was from an earlier term':
       outdone === null ||
@@ -82,6 +137,18 @@ const STEP_FACTS: {
         votes,
   }),
   lost: ({ server, what }, { during }) => {
+    if (what === 'request')
+      return {
+        'a request found it down': during.some(({ events }) =>
+          events.some(
+            (one) =>
+              one.type === 'lose' &&
+              one.reason === 'crashed' &&
+              one.flight.packet.type === 'ClientRequest' &&
+              one.flight.packet.to === server,
+          ),
+        ),
+      };
     const isIt = ({ type, from, to }: { type: string; from: number; to: number }) =>
       what === 'answer'
         ? type === 'ClientResponse' && from === server

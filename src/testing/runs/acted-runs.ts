@@ -1,8 +1,9 @@
 /** Seeded runs that a reader acts out in the sandbox's store: by hand, with Play, or with both. */
 import { RULE_SWITCHES } from '../../engine/raft';
-import { type Action, exactly, MILLISECOND as MS, type Run } from '../../engine/sim';
+import { type Action, exactly, MILLISECOND as MS, type Run, simulateRaftRun } from '../../engine/sim';
 import { seededRandomBetween } from '../../engine/utils';
 import { clusterMovesAt } from '../../steps/cluster-actions';
+import { requestByHand } from '../../steps/requests-by-hand';
 import { createNewClusterRun } from '../../store/new-cluster-run';
 import { seekSynchronously } from '../../store/playback/seek-synchronously';
 import { createFakeEnvironment } from '../fake-environment';
@@ -65,4 +66,31 @@ export function actedRun(acting: Acting, seed: number, moves = 20): { readonly r
       seekSynchronously(store, store.time() + pick([between(5, 100), between(100, 700), between(300, 700)]) * MS);
   }
   return { run: store.getState().session.run as Run, until: store.time() };
+}
+
+/** A newcomer who presses the sandbox's main buttons while the cluster plays, often 0 to 20 ms after a write or a win. */
+export function impatientRun(seed: number, moves = 8): { readonly run: Run; readonly until: number } {
+  let draws = 0;
+  const between = (low: number, high: number) => seededRandomBetween(seed, 92, draws++, low, high);
+  const store = directing(createNewClusterRun(seed % 4 === 0 ? 3 : 5, seed, () => seed, { isQuiet: true }) as Run, 0);
+  const runNow = () => store.getState().session.run as Run;
+  let hasAsked = false;
+  for (let i = 0; i < moves; i++) {
+    const now = store.time();
+    // A write counts from the click or from the append, which a newcomer sees a little later.
+    const rule = hasAsked ? 'acceptCommand' : 'winElection';
+    let time = hasAsked && between(0, 1) === 0 ? now : null;
+    simulateRaftRun(runNow(), now + 500 * MS, ({ at, rules }) => {
+      if (at > now && rules.includes(rule)) time ??= at;
+    });
+    seekSynchronously(store, time === null ? now + between(5, 400) * MS : time + between(0, 20 * MS));
+    const [{ trace }, frame] = [store.getState().session, store.frame()];
+    const buttons = clusterMovesAt(trace, frame, { value: String(i + 10) }).filter(({ refusal }) => !refusal);
+    const read = [requestByHand(trace, frame, 1, { type: 'get', key: 'x' })];
+    const choices = [...buttons, ...buttons.filter(({ name }) => name === 'write'), { actions: read }];
+    const { actions } = choices[between(0, choices.length - 1)];
+    store.actTogether(actions);
+    hasAsked = 'operation' in actions[0];
+  }
+  return { run: runNow(), until: store.time() + between(0, 600) * MS };
 }

@@ -31,9 +31,8 @@ export function linesOfActions(actions: readonly FaultOrRepair[], wording: Wordi
     return [actions.slice(0, count), actions.slice(count)].flatMap((some) => linesOfActions(some, wording));
   if (first.type === 'heal') return [spelling.heal];
   if (first.type === 'partition') {
-    const { groups } = actions[actions.length - 1] as typeof first;
-    const sides = groups.map((group) => listOf(wording, group)).filter((side) => side.length > 0);
-    return [spelling.partition(sides.length > 0 ? sides : [names])];
+    const sides = first.groups.map((group) => listOf(wording, group)).filter((side) => side.length > 0);
+    return [spelling.partition(sides.length > 0 ? sides : [names]), ...linesOfActions(actions.slice(1), wording)];
   }
   if ('server' in first) {
     const ids = [...new Set(actions.flatMap((one) => ('server' in one ? one.server : [])))];

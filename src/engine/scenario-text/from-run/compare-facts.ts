@@ -15,13 +15,19 @@ export function operationOf({ command }: Entry): Operation | null {
 export interface Distance {
   /** The differences that a picture shows: roles, terms, votes, logs, leaders' commit indexes, crashes, and links. */
   readonly shown: number;
-  /** The differences in what candidates and leaders have heard, which matter only for later steps. */
+  /**
+   * The differences in what candidates and leaders have heard, which matter only for later steps, and the commit
+   * indexes that a drag has yet to bring.
+   */
   readonly hidden: number;
 }
 
 const roleOf = ({ role }: ServerFacts) => (role === 'precandidate' ? 'follower' : role);
 
 const needsCommit = ({ role, leadsWithCommit }: ServerFacts) => role === 'leader' || leadsWithCommit === true;
+
+export const lacksCommit = (now: ServerFacts, goal: ServerFacts): boolean =>
+  goal.learnsCommit === true && now.commit < goal.commit;
 
 export class FactComparer {
   /** A number for each log, which two logs share if their entries are equal. */
@@ -75,7 +81,7 @@ export class FactComparer {
     for (let id = 1; id <= this.count; id++) {
       const [own, wanted] = [now.servers[id - 1], goal.servers[id - 1]];
       shown += this.shownGap(own, wanted);
-      hidden += Number(own.role !== wanted.role);
+      hidden += Number(own.role !== wanted.role) + Number(lacksCommit(own, wanted));
       for (let other = 1; other <= this.count; other++) {
         if (other === id) continue;
         const isHeld = ({ links }: ClusterFacts) => links.holds[directedLinkIndex(id, other)] === true;
@@ -90,13 +96,21 @@ export class FactComparer {
     return { shown, hidden };
   }
 
-  /** Whether a line has changed something in a way that more messages can't take back. */
-  overshoots(before: ClusterFacts, now: ClusterFacts, goal: ClusterFacts): boolean {
+  /**
+   * Whether a line has changed something in a way that more messages can't take back.
+   *
+   * @param isQuiet whether no messages are in flight
+   */
+  overshoots(before: ClusterFacts, now: ClusterFacts, goal: ClusterFacts, isQuiet: boolean): boolean {
     return goal.servers.slice(0, this.count).some((wanted, i) => {
       const own = now.servers[i];
       if (own.term > wanted.term) return true;
       if (own.log !== before.servers[i].log && this.logGap(own.log, wanted.log).extra > 0) return true;
       if (needsCommit(wanted) && own.commit > wanted.commit) return true;
+      // A leader no longer asks for votes.
+      const winner = wanted.vote === null ? undefined : now.servers[wanted.vote - 1];
+      const hasVoted = own.term === wanted.term && own.vote === wanted.vote;
+      if (isQuiet && !hasVoted && winner?.role === 'leader' && winner.term === wanted.term) return true;
       if (own.term < wanted.term) return false;
       if (own.vote !== null && own.vote !== wanted.vote) return true;
       return own.role === 'leader' && wanted.role !== 'leader';

@@ -1,185 +1,42 @@
 /** Finds the lines that take a scenario from one state of the run to the next, by trying them on the simulator. */
 import type { Entry, ServerId } from '../../cluster-model';
-import { type ClusterFacts, clusterFactsOf } from '../../outline/cluster-facts';
-import type { OutlineStep, RunOutline } from '../../outline/outline-run';
-import { appendsNoop, type Change, type FaultOrRepair, factsBefore, type Origin } from '../../outline/run-changes';
-import { InstructionRunner } from '../compile/carry-out';
-import type { RunRecorder } from '../compile/run-recorder';
-import { parseInstruction } from '../parse/parse-instruction';
-import { attempt } from '../scenario-errors';
-import type { Instruction } from '../scenario-types';
+import type { OutlineStep } from '../../outline/outline-run';
+import {
+  appendsNoop,
+  type Change,
+  factsBefore,
+  type Origin,
+  type RunChanges,
+  sinceIn,
+} from '../../outline/run-changes';
+import type { Microseconds } from '../../sim';
 import type { Suffixes } from '../syntax/line-spelling';
 import { quote } from '../syntax/quotes';
-import { normalize } from '../syntax/typography';
-import { printCommand, withSites } from '../syntax/words';
-import { linesOfActions, namesOf, type Wording } from './action-lines';
-import { type Distance, type FactComparer, operationOf } from './compare-facts';
+import { printCommand } from '../syntax/words';
+import { linesOfActions } from './action-lines';
+import { operationOf } from './compare-facts';
+import { Goal, gapOf, type SceneSearch, type Sequel, type Tried, type Written, withLines } from './step-search';
 
-/** A scene as far as it's written. `lines` are those of the current step. */
-export interface Written {
-  readonly recorder: RunRecorder;
-  readonly facts: ClusterFacts;
-  readonly lines: readonly string[];
-}
+type Sending = Exclude<Origin, { type: 'action' | 'rules' }>;
 
-export interface SceneSearch extends Wording {
-  readonly outline: RunOutline;
-  readonly comparer: FactComparer;
-  /** Whether the scene has the line `with no-op`. Without it, a no-op needs a `write` line. */
-  readonly hasNoop: boolean;
-  readonly parsed: Map<string, Instruction>;
-}
-
-type Tried = Written & Distance;
-
-/** How many lines are tried for one goal, after which the closest result has to do. */
-const MOST_TRIES = 120;
-
-const gapOf = ({ shown, hidden }: Distance) => 100 * shown + hidden;
-
-/** The scene after more lines, or null if the compiler refuses one of them. */
-export function withLines(written: Written, lines: readonly string[], scene: SceneSearch): Written | null {
-  const names = withSites(scene.names, scene.sites);
-  const recorder = written.recorder.fork();
-  const runner = new InstructionRunner(recorder, names, scene.sites !== undefined);
-  const played = attempt(() => {
-    for (const line of lines) {
-      const instruction = scene.parsed.get(line) ?? parseInstruction(normalize(line), names);
-      scene.parsed.set(line, instruction);
-      runner.carryOut(instruction);
-      runner.exchanges.goHalfWay();
-    }
-  });
-  return played.ok ? { recorder, facts: clusterFactsOf(recorder.cluster), lines: [...written.lines, ...lines] } : null;
-}
-
-/** The search for one state of the run. */
-class Goal {
-  private tries = 0;
-  private readonly scene: SceneSearch;
-  private readonly facts: ClusterFacts;
-  private readonly ids: readonly ServerId[];
-
-  constructor(scene: SceneSearch, facts: ClusterFacts) {
-    this.scene = scene;
-    this.facts = facts;
-    this.ids = scene.names.map((_, i) => i + 1);
-  }
-
-  measured(written: Written): Tried {
-    return { ...written, ...this.scene.comparer.distance(written.facts, this.facts) };
-  }
-
-  /** Starts with the best of the alternatives, the simplest of which come first, and adds the messages still needed. */
-  reach(written: Written, alternatives: readonly (readonly string[])[]): Tried | null {
-    const starts: Tried[] = [];
-    for (const lines of alternatives) {
-      const tried = this.tried(written, lines);
-      if (tried && gapOf(tried) === 0) return tried;
-      if (tried) starts.push(tried);
-    }
-    return this.bestOf(starts);
-  }
-
-  private tried(written: Written, lines: readonly string[]): Tried | null {
-    this.tries++;
-    const next = withLines(written, lines, this.scene);
-    return next && !this.scene.comparer.overshoots(written.facts, next.facts, this.facts) ? this.measured(next) : null;
-  }
-
-  private bestOf(starts: Tried[]): Tried | null {
-    let best: Tried | null = null;
-    for (const start of starts.sort((a, b) => gapOf(a) - gapOf(b))) {
-      const end = this.completed(start);
-      if (best === null || gapOf(end) < gapOf(best)) best = end;
-      if (best.shown === 0 || this.tries > MOST_TRIES) break;
-    }
-    return best;
-  }
-
-  private completed(start: Tried): Tried {
-    const closer: Tried[] = [];
-    for (const line of gapOf(start) === 0 || this.tries > MOST_TRIES ? [] : new Set(this.messageLines(start))) {
-      const tried = this.tried(start, [line]);
-      if (tried && gapOf(tried) === 0) return tried;
-      if (tried && gapOf(tried) < gapOf(start)) closer.push(tried);
-    }
-    return this.bestOf(closer) ?? start;
-  }
-
-  /** The other servers that have yet to hear from this one. */
-  behind({ servers }: ClusterFacts, id: ServerId): ServerId[] {
-    const [own, wanted] = [servers[id - 1], this.facts.servers[id - 1]];
-    return this.ids.filter(
-      (other) =>
-        other !== id &&
-        (this.scene.comparer.shownGap(servers[other - 1], this.facts.servers[other - 1]) > 0 ||
-          (wanted.matches[other] ?? 0) > Math.max(own.matches[other] ?? 0, wanted.commit) ||
-          (wanted.votes.includes(other) && !own.votes.includes(other))),
-    );
-  }
-
-  private *messageLines({ facts, recorder }: Written): Generator<string> {
-    const { scene } = this;
-    const { spelling, names } = scene;
-    if (!recorder.isQuiet) yield spelling.goOn;
-    for (const id of this.ids) {
-      const [own, wanted, name] = [facts.servers[id - 1], this.facts.servers[id - 1], names[id - 1]];
-      if (own.status !== 'up' || own.role === 'follower') continue;
-      const behind = this.behind(facts, id);
-      const others = this.ids.filter((other) => other !== id && facts.servers[other - 1].status === 'up');
-      // A server's own change can come from one that looks the same afterward.
-      const asked = scene.comparer.shownGap(own, wanted) > 0 ? [...new Set([...behind, ...others])] : behind;
-      const sending = (line: string, only?: readonly ServerId[]) =>
-        [false, true].map((losesReplies) => spelling.with(line, { only: only && namesOf(scene, only), losesReplies }));
-      if (own.role !== 'leader') {
-        for (const other of asked) yield* sending(spelling.ask(name, names[other - 1]));
-        continue;
-      }
-      const heartbeats = spelling.heartbeats(name);
-      const holders = others.filter((other) => this.facts.servers[other - 1].log === wanted.log);
-      if (asked.length > 0) yield heartbeats;
-      for (const only of [behind, holders, ...asked.map((other) => [other])])
-        if (only.length > 0 && asked.length > 0) yield* sending(heartbeats, only);
-      for (const other of behind) {
-        const { index } = this.facts.servers[other - 1].log;
-        if (index > 0 && index < own.log.index) yield spelling.copy(name, names[other - 1], index);
-      }
-    }
-  }
-}
+/** With more lines than this in a step, such as a long climb of terms, it isn't worth showing how they overlap. */
+const MOST_OVERLAPPING = 12;
 
 const requestOf = ({ command }: Entry) => (command.type === 'client' ? `${command.client} ${command.serial}` : null);
 
-/** The ways to write what a server begins, from the simplest to the most restricted. */
-function linesOfOrigin(
-  origin: Exclude<Origin, { type: 'action' | 'rules' }>,
-  audiences: readonly (readonly ServerId[])[],
-  scene: SceneSearch,
-  isInFlight: boolean,
-): string[] {
+/** The lines that can begin what a server begins, each with every one of these suffixes. */
+function linesOfOrigin(origin: Sending, suffixes: readonly Suffixes[], scene: SceneSearch): string[] {
   const { spelling, names, outline } = scene;
   const name = names[origin.server - 1];
-  const some = audiences.filter((ids) => ids.length > 0).map((ids) => namesOf(scene, ids));
-  const suffixes: Suffixes[] = [
-    ...(isInFlight ? [origin.type === 'timeout' ? { stopsWhenSent: true } : { stopsAt: name }] : []),
-    {},
-    ...some.map((only) => ({ only })),
-    { losesReplies: true },
-    ...some.map((only) => ({ only, losesReplies: true })),
-    { only: [] },
-  ];
   const ways = (line: string, more?: Suffixes) => suffixes.map((one) => spelling.with(line, { ...one, ...more }));
-  if (origin.type === 'read')
-    return ways(spelling.read(/^\w+$/.test(origin.key) ? origin.key : quote(origin.key), name));
+  const read = (key: string) => ways(spelling.read(/^\w+$/.test(key) ? key : quote(key), name));
+  if (origin.type === 'read') return read(origin.key);
   if (origin.type === 'timeout')
-    return [
-      ...(origin.isTransfer ? [spelling.transfer(name)] : []),
-      ...ways(spelling.timeout(name)).slice(0, -1),
-      spelling.elect(name),
-      ...some.map((by) => spelling.elect(name, by)),
-      spelling.with(spelling.timeout(name), { only: [] }),
-    ];
+    return [...(origin.isTransfer ? [spelling.transfer(name)] : []), ...ways(spelling.timeout(name))];
+  if (origin.type === 'request') {
+    const { operation } = origin;
+    return operation.type === 'read' ? read(operation.key) : ways(spelling.write(printCommand(operation), name));
+  }
   const request = requestOf(origin.entry);
   const copies = outline.changes.flatMap((one) =>
     one.origin?.type === 'append' && request !== null && requestOf(one.origin.entry) === request
@@ -195,71 +52,204 @@ function linesOfOrigin(
 
 const isAction = ({ origin }: Change) => origin?.type === 'action';
 
-/** @param stops the changes before each of which the scenario tries to match the run */
+const actionsIn = (changes: readonly Change[]) =>
+  changes.flatMap(({ origin }) => (origin?.type === 'action' ? origin.action : []));
+
+/** Whether messages that matter are in flight just before this time, in the step that starts after `from`. */
+function isInFlightAt({ changes, losses }: RunChanges, time: Microseconds, from = time): boolean {
+  if (changes.some((one) => !one.isMinor && one.began < time && sinceIn(from, one) >= time)) return true;
+  // A message that the next move destroys must not be drawn as lost before that move.
+  const move = changes.find((one) => isAction(one) && one.at >= time);
+  return move !== undefined && losses.some(({ began, at }) => began < time && at >= move.at);
+}
+
+export const endsInFlight = (outline: RunChanges, { at }: OutlineStep): boolean => isInFlightAt(outline, at + 1);
+
+/** What the run lost in a step. If the reader directs it, that leaves out what was sent while the cluster ran by itself. */
+function lossesIn({ losses }: RunChanges, step: OutlineStep) {
+  const directed = step.changes.every(({ isByHand }) => isByHand) ? (step.changes[0]?.began ?? 0) : 0;
+  return losses.filter(({ began, at }) => at > step.from && directed <= began && began <= step.at);
+}
+
+/** The faults and repairs that come next, before the messages that are in flight at this time have arrived. */
+function sequelAt(scene: SceneSearch, time: Microseconds): Sequel {
+  const { outline } = scene;
+  const later = outline.changes.filter(({ origin, at }) => origin && !appendsNoop(origin) && at >= time);
+  const count = later.findIndex((one, i) => !isAction(one) || (i > 0 && !isInFlightAt(outline, one.at)));
+  const moves = count < 0 ? later : later.slice(0, count);
+  const step = moves.length > 0 && outline.steps.find(({ at }) => at >= moves[moves.length - 1].at);
+  if (!step) return { type: 'any' };
+  return { type: 'moves', lines: linesOfActions(actionsIn(moves), scene), losses: lossesIn(outline, step) };
+}
+
+export const joinedStep = (steps: readonly OutlineStep[]): OutlineStep => ({
+  ...steps[steps.length - 1],
+  from: steps[0].from,
+  changes: steps.flatMap(({ changes }) => changes),
+});
+
+/**
+ * How a step may end. If it's `cutOff`, messages may be in flight even though the run doesn't go on to show them arrive.
+ * If it's `loose`, the step is the first part of a longer one, so it may stop short of the run.
+ */
+type Ending = 'asInRun' | 'cutOff' | 'loose';
+
+/** The ways to write what a server begins: in full, with its messages left in flight, and to fewer servers. */
+function waysToSend(origin: Sending, asked: readonly ServerId[], goal: Goal, written: Written, scene: SceneSearch) {
+  const { spelling, names } = scene;
+  const { server: id, type } = origin;
+  const to = (audience?: readonly ServerId[]) => goal.suffixesFor(written, id, audience);
+  const linesWith = (suffixes: readonly Suffixes[]) => linesOfOrigin(origin, suffixes, scene);
+  const behind = goal.behind(written.facts, id);
+  const firsts = goal.isByHand && type === 'timeout' ? asked.slice(0, 1) : [];
+  const some = [[...behind, ...asked], behind, firsts].flatMap((audience) => (audience.length > 0 ? to(audience) : []));
+  const pauses = [
+    ...(type === 'timeout' ? [{ stopsWhenSent: true }] : []),
+    ...(type === 'request' ? [] : [id, ...behind].map((one) => ({ stopsAt: names[one - 1] }))),
+    { stopsWhenSent: true },
+  ];
+  // A drag reaches one server, even if the others wouldn't look any different for having heard.
+  const whole =
+    type === 'request' ? [{}] : goal.isByHand ? [...some, ...(some.length > 0 ? [] : to([]))] : [{}, ...to()];
+  const rest = [
+    ...linesWith(goal.withLostReplies(written, id, [...whole, ...some])),
+    ...(type === 'timeout' && !goal.isByHand ? [spelling.elect(names[id - 1])] : []),
+    ...linesWith(to([])),
+  ];
+  const each = (lines: readonly string[]) => [...new Set(lines)].map((line) => [line]);
+  return { whole: each(linesWith(whole)), paused: each(linesWith(pauses)), all: each(rest) };
+}
+
+/** When a change's line would begin, which for a write is when the client sends it. */
+const startIn = ({ from }: OutlineStep, { origin, began, at }: Change) =>
+  origin && !appendsNoop(origin) ? Math.max(from + 1, began) : at;
+
+/**
+ * @param stops the changes before each of which the scenario tries to match the run
+ * @param isLive whether exchanges overlap as they did in the run, instead of each being over before the next begins
+ */
 function linesBetween(
   start: Written,
+  step: OutlineStep,
   stops: readonly Change[],
-  end: number,
   scene: SceneSearch,
-  isInFlight: boolean,
+  ending: Ending,
+  isLive: boolean,
 ): Tried {
   const { outline } = scene;
-  const goalBefore = (time: number) => new Goal(scene, factsBefore(outline, time));
-  const last = goalBefore(end);
-  let written = goalBefore(stops[0]?.since ?? end).reach(start, [[]]) ?? start;
+  const end = step.at + 1;
+  const from = isLive ? step.at : step.from;
+  const sinceOf = (change?: Change) => (!change ? end : isLive ? startIn(step, change) : sinceIn(from, change));
+  const isOpenAt = (time: Microseconds) =>
+    time === end ? ending === 'cutOff' || endsInFlight(outline, step) : isInFlightAt(outline, time, from);
+  const goalOf = (since: Microseconds, time: Microseconds) => {
+    const facts = factsBefore(outline, time, time === end ? time : from);
+    return new Goal(scene, facts, [since, time], isOpenAt(time) ? sequelAt(scene, time) : { type: 'rest' });
+  };
+  const reach = (
+    written: Written,
+    goal: Goal,
+    time: Microseconds,
+    ways: Record<'whole' | 'paused' | 'all', readonly (readonly string[])[]>,
+  ): Tried | null => {
+    if (goal.sequel.type === 'rest') {
+      const reached = goal.reach(written, ways.all);
+      return reached && goal.settled(reached);
+    }
+    const paused = goal.approach(written, [...ways.whole, ...ways.paused]);
+    // If the story ends with a move, it shows what that move has destroyed by the playhead.
+    const isLastMove = time === end && ending === 'cutOff' && !step.bookmark && ways.paused.length === 0;
+    if (isLastMove && paused?.shown === 0 && written.losses.some(({ at }) => step.at < at && at <= outline.until))
+      return goal.settled(paused);
+    const isEnough = paused?.shown === 0 || (time === end ? ending === 'loose' : isLive);
+    return isEnough ? paused : (goal.reach(written, ways.all) ?? paused);
+  };
+  const only = (lines: readonly string[]) => ({ whole: [lines], paused: [], all: [lines] });
+
+  const begins = Math.min(end, ...step.changes.map(({ began }) => began));
+  let written = reach(start, goalOf(begins, sinceOf(stops[0])), sinceOf(stops[0]), only([])) ?? start;
   for (let i = 0; i < stops.length; i++) {
-    const { origin, since } = stops[i];
-    const first = i;
+    const { origin } = stops[i];
+    const [first, since] = [i, sinceOf(stops[i])];
     const isAdjacent = (next?: Change) => next && isAction(next) && isAction(stops[i]);
     // Nothing can happen between the actions of one move, so they share their lines.
     while (
       isAdjacent(stops[i + 1]) &&
-      !outline.changes.some((one) => !isAction(one) && one.since >= since && one.since < stops[i + 1].since)
+      !outline.changes.some((one) => !isAction(one) && sinceOf(one) >= since && sinceOf(one) < sinceOf(stops[i + 1]))
     )
       i++;
-    const until = stops[i + 1]?.since ?? end;
-    const alternatives = (goal: Goal, upTo: number): string[][] => {
-      if (origin === undefined || origin.type === 'rules') return [[]];
-      if (origin.type === 'action') {
-        const actions = stops.slice(first, i + 1).map((one) => (one.origin as typeof origin).action as FaultOrRepair);
-        return [linesOfActions(actions, scene)];
-      }
-      if (origin.server > scene.names.length) return [[]];
-      const behind = goal.behind(written.facts, origin.server);
+    const until = sinceOf(stops[i + 1]);
+    const waysTo = (goal: Goal, upTo: Microseconds) => {
+      if (origin === undefined || origin.type === 'rules') return only([]);
+      if (origin.type === 'action') return only(linesOfActions(actionsIn(stops.slice(first, i + 1)), scene));
+      if (origin.server > scene.names.length) return only([]);
       const asked = outline.asked.filter((one) => one.from === origin.server && one.since >= since && one.since < upTo);
-      const heard = [...new Set([...behind, ...asked.map(({ to }) => to)])];
-      const lines = linesOfOrigin(origin, [heard, behind], scene, isInFlight && upTo === end);
-      return [...new Set(lines)].map((line) => [line]);
+      return waysToSend(
+        origin,
+        asked.map(({ to }) => to),
+        goal,
+        written,
+        scene,
+      );
     };
     // `elect` times out as often as it takes, so one line may do for the rest of the step.
     const isOneElection =
       until < end &&
       origin?.type === 'timeout' &&
       stops.slice(i).every((one) => one.origin?.type === 'timeout' && one.origin.server === origin.server);
-    const elected = isOneElection ? last.reach(written, alternatives(last, end)) : null;
+    const last = isOneElection && !isOpenAt(end) ? goalOf(since, end) : null;
+    const elected = last && reach(written, last, end, waysTo(last, end));
     if (elected && gapOf(elected) === 0) return elected;
-    const goal = goalBefore(until);
-    const ways = alternatives(goal, until);
-    written = goal.reach(written, ways) ?? withLines(written, ways[ways.length - 1], scene) ?? written;
+    const goal = goalOf(since, until);
+    const ways = waysTo(goal, until);
+    // If every line goes further than the run has by now, the run may still catch up before the step ends.
+    const guess = (goal.sequel.type !== 'rest' && ways.paused[0]) || ways.all[ways.all.length - 1];
+    written = reach(written, goal, until, ways) ?? withLines(written, guess, scene) ?? written;
   }
-  return last.measured(written);
+  return goalOf(begins, end).measured(written);
 }
 
-/**
- * The scene after a step of the run, or null if no lines were found that match it.
- *
- * @param isInFlight whether the step should stop with its last messages in flight, if it can
- */
-export function writeStep(scene: SceneSearch, before: Written, step: OutlineStep, isInFlight = false): Written | null {
-  const start = { ...before, lines: [] };
-  const changes = step.changes.toSorted((a, b) => a.since - b.since);
+function writeStep(scene: SceneSearch, before: Written, step: OutlineStep, ending: Ending): Written | null {
+  const changes = step.changes.toSorted((a, b) => sinceIn(step.from, a) - sinceIn(step.from, b));
+  const start = { ...before, losses: lossesIn(scene.outline, step) };
   const hasLine = ({ origin }: Change) => origin !== undefined && !(scene.hasNoop && appendsNoop(origin));
   const isStop = (change: Change, i: number) =>
     hasLine(change) || (change.since !== changes[i - 1]?.since && !appendsNoop(change.origin));
-  // The second try follows the run one exchange at a time, which takes more lines.
-  for (const stops of [changes.filter(hasLine), changes.filter(isStop)]) {
-    const written = linesBetween(start, stops, step.at + 1, scene, isInFlight);
+  const begun = step.changes.filter(hasLine).sort((a, b) => startIn(step, a) - startIn(step, b));
+  const overlaps =
+    begun.length <= MOST_OVERLAPPING && begun.slice(1).some((one) => isInFlightAt(scene.outline, startIn(step, one)));
+  const tries = [
+    ...(overlaps ? [{ stops: begun, isLive: true }] : []),
+    { stops: changes.filter(hasLine), isLive: false },
+    // The last try follows the run one exchange at a time, which takes more lines.
+    { stops: changes.filter(isStop), isLive: false },
+  ];
+  let closest: Tried | null = null;
+  for (const { stops, isLive } of tries) {
+    const written = linesBetween(start, step, stops, scene, ending, isLive);
     if (written.shown === 0) return written;
+    closest ??= written;
   }
-  return null;
+  return ending === 'loose' ? closest : null;
+}
+
+/**
+ * The scene after one step that stands for these steps of the run, or null if no lines were found that match it.
+ *
+ * @param isCutOff whether the step ends at the playhead or at a bookmark, where messages may be in flight
+ */
+export function writeSteps(
+  scene: SceneSearch,
+  before: Written,
+  steps: readonly OutlineStep[],
+  isCutOff = false,
+): Written | null {
+  const start = { ...before, lines: [] };
+  const ending = isCutOff ? 'cutOff' : 'asInRun';
+  const inTurn = steps.reduce<Written | null>(
+    (written, step, i) => written && writeStep(scene, written, step, i < steps.length - 1 ? 'loose' : ending),
+    start,
+  );
+  // As a last resort, the messages that a move interrupted arrive before it.
+  return inTurn ?? (steps.length > 1 ? writeStep(scene, start, joinedStep(steps), ending) : null);
 }

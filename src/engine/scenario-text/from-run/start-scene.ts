@@ -1,6 +1,6 @@
 /** Starts a scene at a state of the run, with a table of its logs. */
 import { entriesBetween, entryAt, type LogIndex } from '../../cluster-model';
-import { type ClusterFacts, clusterFactsOf } from '../../outline/cluster-facts';
+import { type ClusterFacts, clusterFactsOf, type ServerFacts } from '../../outline/cluster-facts';
 import { compileScenario } from '../compile/compile-scenario';
 import { RunRecorder } from '../compile/run-recorder';
 import { SCENARIO_OPTIONS } from '../parse/parse-scenario';
@@ -9,7 +9,7 @@ import { RULE_NAMES } from '../syntax/rule-names';
 import { printTable } from '../tables/print-table';
 import { actionsOfLinks, linesOfActions, namesOf } from './action-lines';
 import { FactComparer, operationOf } from './compare-facts';
-import type { SceneSearch, Written } from './find-lines';
+import type { SceneSearch, Written } from './step-search';
 
 export interface StartedScene {
   readonly header: readonly string[];
@@ -49,6 +49,10 @@ export function startScene(settings: SceneSettings, all: ClusterFacts): StartedS
   const { servers, options, links } = facts;
   const firstIndex = firstIndexOf(facts, leastIndexOf(facts));
   const comparer = new FactComparer(names.length, firstIndex);
+  // A table's candidate has just sent its requests, but the run's has had whatever answers it will get. So it starts a
+  // term earlier and times out, unless PreVote would stop it, in which case its requests have to be dropped.
+  const timesOut = ({ role, status }: ServerFacts) =>
+    role === 'candidate' && status !== 'crashed' && !(hasOptions && options.preVote);
   const rows = servers.map(
     ({ log, commit, role, status }, i): TableRow => ({
       name: names[i],
@@ -58,7 +62,7 @@ export function startScene(settings: SceneSettings, all: ClusterFacts): StartedS
       })),
       committed: Math.max(0, Math.min(commit, log.index) - firstIndex + 1),
       leader: role === 'leader',
-      ...(role === 'candidate' && { candidate: true }),
+      ...(role === 'candidate' && !timesOut(servers[i]) && { candidate: true }),
       down: status === 'crashed',
     }),
   );
@@ -72,19 +76,19 @@ export function startScene(settings: SceneSettings, all: ClusterFacts): StartedS
     ...Object.entries(SCENARIO_OPTIONS).flatMap(([name, option]) => (isOn(option) ? spelling.option(name) : [])),
     ...options.off.map((rule) => spelling.ruleOff(RULE_NAMES[rule])),
     ...settingLines,
-    // A table's candidate has just sent its requests, but the run's has had whatever answers it will get.
+    ...names.flatMap((name, i) => (timesOut(servers[i]) ? spelling.with(spelling.timeout(name), { sentTo: [] }) : [])),
     ...ids.flatMap((id) => (rows[id - 1].candidate ? spelling.link('drop', names[id - 1], others(id)) : [])),
     ...linesOfActions([...actionsOfLinks(links), ...paused], settings),
   ];
   // Terms and votes are typed only if the table's own assumptions would get them wrong.
-  const withTerms = rows.map((row, i) => ({ ...row, term: servers[i].term }));
-  const withVotes = withTerms.map((row, i) => ({ ...row, votedFor: servers[i].vote }));
+  const withTerms = rows.map((row, i) => ({ ...row, term: servers[i].term - Number(timesOut(servers[i])) }));
+  const withVotes = withTerms.map((row, i) => (timesOut(servers[i]) ? row : { ...row, votedFor: servers[i].vote }));
   for (const typed of [rows, withTerms, withVotes]) {
     const header = [printTable({ firstIndex, rows: typed }, spelling), ...rest];
     const compiled = compileScenario(header.join('\n'));
     if (!compiled.ok) continue;
     const recorder = new RunRecorder(compiled.value.run, compiled.value.end);
-    const written = { recorder, facts: clusterFactsOf(recorder.cluster), lines: [] };
+    const written = { recorder, facts: clusterFactsOf(recorder.cluster), lines: [], losses: [] };
     if (comparer.distance(written.facts, facts).shown === 0)
       return { header, scene: { ...settings, comparer }, written };
   }

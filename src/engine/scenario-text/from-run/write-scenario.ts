@@ -7,7 +7,7 @@ import { compileLesson } from '../compile/compile-scenario';
 import type { Lesson } from '../scenario-types';
 import type { Spelling } from '../syntax/line-spelling';
 import { namesOf, type Wording } from './action-lines';
-import { writeStep } from './find-lines';
+import { endsInFlight, joinedStep, writeSteps } from './find-lines';
 import { type SceneSettings, type StartedScene, startScene } from './start-scene';
 
 /** Why a scene starts from a table: a rule was switched, or no lines match the run, or only too many do. */
@@ -16,6 +16,7 @@ export type TableReason = 'rules' | 'noMatch' | 'tooManyLines';
 export interface WrittenScene {
   readonly reason: TableReason | null;
   readonly header: readonly string[];
+  /** One step can stand for several of the outline's. The step that a table stands for has no lines. */
   readonly steps: readonly { readonly step: OutlineStep; readonly lines: readonly string[] }[];
 }
 
@@ -30,6 +31,9 @@ type Draft = StartedScene & WrittenScene & { readonly hidesClient?: boolean };
 
 /** With more lines than this, which takes a busy client, a table says more briefly where a step ends. */
 const MOST_LINES = 24;
+
+/** How many steps before and after a step can be joined with it, if messages are in flight between them. */
+const MOST_JOINED = 3;
 
 const wins = ({ changes }: OutlineStep) =>
   changes.filter(({ server }) => server?.after.role === 'leader' && server.before.role !== 'leader');
@@ -68,45 +72,75 @@ function firstScene(settings: SceneSettings): Draft | null {
     changes: changes.filter(({ at, isMinor }) => at <= opening && !isMinor),
   };
   const blank = start.at === 0 && settings.hasNoop ? startScene(settings, start.facts) : null;
-  const written = blank && writeStep(blank.scene, blank.written, before);
+  const written = blank && writeSteps(blank.scene, blank.written, [before]);
   if (!blank || !written || written.lines.length > 2) return sceneAt(settings, opening, null);
   return { ...blank, header: [...blank.header, ...written.lines], written, reason: null, steps: [] };
 }
 
+/** The scene with one more step, which stands for these steps of the run. */
+function withStep(draft: Draft, parts: readonly OutlineStep[], isInFlight: boolean): Draft | null {
+  const { hasNoop, spelling } = draft.scene;
+  const step = joinedStep(parts);
+  const written = writeSteps(draft.scene, draft.written, parts, isInFlight);
+  if (written === null) return null;
+  // No client asks for a no-op, so the picture doesn't show the one that its `write` line needs.
+  const hidesClient = !hasNoop && appendsIn(step).some(appendsNoop);
+  const view = hidesClient === Boolean(draft.hidesClient) ? [] : [spelling.client(!hidesClient)];
+  return { ...draft, written, hidesClient, steps: [...draft.steps, { step, lines: [...view, ...written.lines] }] };
+}
+
 /** @param tables the steps that have to end in a table, because their lines didn't match in the whole text */
 function draftScenes(settings: SceneSettings, tables: ReadonlySet<OutlineStep>, isInFlight: boolean) {
-  const { steps } = settings.outline;
+  const { outline } = settings;
+  const { steps } = outline;
   const first = firstScene(settings);
   if (first === null) return null;
   const drafts = [first];
-  const add = (draft: Draft | null, step: OutlineStep): TableReason | null => {
-    const stops = step.bookmark ? isInFlight : step.at === steps.at(-1)?.at && !step.changes.at(-1)?.isByHand;
-    const hasRoom = appendsIn(step).length <= MOST_LINES;
-    const written = draft && hasRoom && writeStep(draft.scene, draft.written, step, stops);
-    if (!written) return hasRoom ? 'noMatch' : 'tooManyLines';
-    if (draft === drafts.at(-1)) drafts.pop();
-    // No client asks for a no-op, so the picture doesn't show the one that its `write` line needs.
-    const hidesClient = !settings.hasNoop && appendsIn(step).some(appendsNoop);
-    const view = hidesClient === Boolean(draft.hidesClient) ? [] : [settings.spelling.client(!hidesClient)];
-    drafts.push({
-      ...draft,
-      written,
-      hidesClient,
-      steps: [...draft.steps, { step, lines: [...view, ...written.lines] }],
+  const switchIn = ({ changes }: OutlineStep) => changes.findLast(({ origin }) => origin?.type === 'rules');
+  const joinsNext = (i: number) =>
+    i + 1 < steps.length && !steps[i].bookmark && !switchIn(steps[i + 1]) && endsInFlight(outline, steps[i]);
+  /** The current scene as it was before each of its steps, by that step's position in the run. */
+  const scenesBefore = new Map<number, Draft>();
+  const tried = (from: number, to: number) => {
+    const parts = steps.slice(from, to + 1).map((step) => {
+      const at = switchIn(step)?.at ?? -1;
+      return { ...step, changes: step.changes.filter((one) => one.at > at) };
     });
-    return null;
+    const stops = steps[to].bookmark ? isInFlight : to === steps.length - 1 && !steps[to].changes.at(-1)?.isByHand;
+    const scene = scenesBefore.get(from);
+    return scene && !tables.has(steps[to]) ? withStep(scene, parts, stops) : null;
   };
   // Set while the run is in a state that no table can describe. The next table that can takes the place of those steps.
   let stoppedAt: Microseconds | null = null;
-  for (const step of steps) {
-    const switched = step.changes.findLast(({ origin }) => origin?.type === 'rules');
-    const rest = { ...step, changes: step.changes.filter(({ at }) => at > (switched?.at ?? -1)) };
+  for (let i = 0; i < steps.length; i++) {
+    const switched = switchIn(steps[i]);
     const open = switched ? sceneAt(settings, switched.at, 'rules') : drafts[drafts.length - 1];
-    const failure: TableReason | null = stoppedAt !== null || tables.has(step) ? 'noMatch' : add(open, rest);
-    if (failure === null) continue;
-    const table = sceneAt(settings, step.at, switched ? 'rules' : failure);
+    if (switched) scenesBefore.clear();
+    if (open) scenesBefore.set(i, open);
+    let [least, most] = [i, i];
+    while (least > 0 && least > i - MOST_JOINED && joinsNext(least - 1)) least--;
+    while (most < i + MOST_JOINED && joinsNext(most)) most++;
+    const hasRoom = appendsIn(steps[i]).length <= MOST_LINES;
+    let longer: Draft | null = null;
+    // Lines can't always stop where the run did, in the middle of an exchange, but they may match the whole exchange.
+    for (let to = i; to <= most && hasRoom && stoppedAt === null && !longer; to++) {
+      for (let from = i; from >= least && !longer; from--) {
+        longer = tried(from, to);
+        if (!longer) continue;
+        if (drafts[drafts.length - 1].header === longer.header) drafts.pop();
+        drafts.push(longer);
+        for (let joined = from + 1; joined <= to; joined++) scenesBefore.delete(joined);
+        i = to;
+      }
+    }
+    if (longer) continue;
+    // A table has no messages in flight, so it goes where the exchange is over.
+    const step: OutlineStep = { ...joinedStep(steps.slice(i, most + 1)), from: stoppedAt ?? steps[i].from };
+    const table = sceneAt(settings, step.at, switched ? 'rules' : hasRoom ? 'noMatch' : 'tooManyLines');
     if (table) drafts.push({ ...table, steps: [{ step, lines: [] }] });
-    stoppedAt = table ? null : (stoppedAt ?? step.from);
+    stoppedAt = table ? null : step.from;
+    scenesBefore.clear();
+    i = most;
   }
   return { drafts, stoppedAt };
 }

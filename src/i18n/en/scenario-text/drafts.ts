@@ -19,9 +19,20 @@ const facts: StepFactTexts = {
       return `${site} ${change === 'crash' ? 'goes down' : 'comes back'}.`;
     return `${wasLeader ? `The leader, ${servers(ids)},` : servers(ids)} ${STATUS_CHANGES[change][Number(ids.length > 1)]}.`;
   },
-  reconnected: ({ servers: ids }) => (ids === null ? 'The network heals.' : `${servers(ids)} is no longer isolated.`),
-  linkChange: ({ change, from, to }) =>
-    `The link from ${server(from)} to ${server(to)} ${{ repair: 'is repaired', hold: 'holds its messages', release: 'releases its messages' }[change]}.`,
+  reconnected: ({ servers: ids }) =>
+    ids === null ? 'The network heals.' : `${servers(ids)} ${ids.length === 1 ? 'is' : 'are'} no longer isolated.`,
+  merged: () => 'The partition ends.',
+  linkChange: ({ change, from, to, isBothWays, sites }) => {
+    const [one, other] = sites ?? [server(from), server(to)];
+    return `The link ${isBothWays ? `between ${one} and` : `from ${one} to`} ${other} ${{ repair: 'is repaired', hold: 'holds its messages', release: 'releases its messages' }[change]}.`;
+  },
+  transferring: ({ server: id, to }) => `${server(id)} starts to transfer leadership to ${server(to)}.`,
+  requested: ({ server: id, write, key }) =>
+    write === null ? `The client asks ${server(id)} for ${key}.` : `The client sends ${write} to ${server(id)}.`,
+  arrived: ({ write, index, servers: ids }) =>
+    `${write ?? `Entry ${index}`} was already in flight, so it still reaches ${servers(ids)}.`,
+  commitSpread: ({ leader, write, index, servers: ids }) =>
+    `${server(leader)} tells ${servers(ids)} that ${write ?? `entry ${index}`} is committed.`,
   won: ({ server: id, term, voters, outdone }) => {
     if (outdone !== null)
       return `${server(id)} wins term ${term}. Its last entry is from a later term than ${server(outdone)}’s, so ${server(outdone)} votes for it.`;
@@ -34,7 +45,11 @@ const facts: StepFactTexts = {
   running: ({ server: id, term, votes, all }) =>
     `${server(id)} is a candidate in term ${term}${votes === null ? '' : `, with ${votes === 1 ? 'only its own vote' : `${share(votes, all)} votes`}`}.`,
   lost: ({ server: id, what }) =>
-    what === 'replies' ? `${server(id)} doesn’t hear back.` : `${server(id)}’s answer never reaches the client.`,
+    ({
+      replies: `${server(id)} doesn’t hear back.`,
+      answer: `${server(id)}’s answer never reaches the client.`,
+      request: `${server(id)} is down, so it doesn’t get the client’s request.`,
+    })[what],
   retried: ({ server: id }) => `The client retries at ${server(id)}.`,
   repeated: ({ write }) => `The log has ${write} twice, but servers apply a request only once.`,
   unelected: ({ server: id }) => `${server(id)} asks for votes but isn’t elected.`,
@@ -123,7 +138,7 @@ export const draftTexts = {
   ends: {
     membership: 'The figure stops where the run changes its membership, which can’t be converted.',
     snapshot: 'The figure stops where a server takes a snapshot, which can’t be converted.',
-    read: 'The figure stops at a read that has no line. A scenario’s reads always use ReadIndex.',
+    read: 'The figure stops at a lease read or a stale read, which can’t be converted.',
     tooLong: 'The figure stops here because the run is too long. Rewind to an earlier moment, or set bookmarks.',
     noTable: 'The figure stops here because a table can’t describe the logs that follow.',
   },

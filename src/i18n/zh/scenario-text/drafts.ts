@@ -14,8 +14,16 @@ const facts: StepFactTexts = {
     return `${wasLeader ? '领导者 ' : ''}${servers(ids)} ${STATUS_CHANGES[change]}。`;
   },
   reconnected: ({ servers: ids }) => (ids === null ? '网络恢复了。' : `${servers(ids)} 不再被单独隔离。`),
-  linkChange: ({ change, from, to }) =>
-    `${server(from)} 到 ${server(to)} 的链路${{ repair: '修好了', hold: '开始扣住消息', release: '放行了消息' }[change]}。`,
+  merged: () => '分区结束了。',
+  linkChange: ({ change, from, to, isBothWays, sites }) =>
+    `${(sites ?? [`${server(from)} `, ` ${server(to)} `]).join(isBothWays ? '和' : '到')}${isBothWays ? '之间' : ''}的链路${{ repair: '修好了', hold: '开始扣住消息', release: '放行了消息' }[change]}。`,
+  transferring: ({ server: id, to }) => `${server(id)} 开始把领导权交给 ${server(to)}。`,
+  requested: ({ server: id, write, key }) =>
+    write === null ? `客户端向 ${server(id)} 请求读取 ${key}。` : `客户端把 ${write} 发给 ${server(id)}。`,
+  arrived: ({ write, index, servers: ids }) =>
+    `${write ?? `日志条目 ${index}`} 此前已经发出，所以 ${servers(ids)} 仍然收到了它。`,
+  commitSpread: ({ leader, write, index, servers: ids }) =>
+    `${server(leader)} 告诉 ${servers(ids)}，${write ?? `日志条目 ${index}`} 已经提交。`,
   won: ({ server: id, term, voters, outdone }) => {
     if (outdone !== null)
       return `${server(id)} 当选任期 ${term} 的领导者。它最后一个条目的任期比 ${server(outdone)} 的大，所以 ${server(outdone)} 投票给了它。`;
@@ -27,7 +35,11 @@ const facts: StepFactTexts = {
   running: ({ server: id, term, votes, all }) =>
     `${server(id)} 是任期 ${term} 的候选人${votes === null ? '' : votes === 1 ? '，只有自己的一票' : `，得到了${number(all)}票中的${number(votes)}票`}。`,
   lost: ({ server: id, what }) =>
-    what === 'replies' ? `${server(id)} 没有收到回复。` : `${server(id)} 的回复没能送到客户端。`,
+    ({
+      replies: `${server(id)} 没有收到回复。`,
+      answer: `${server(id)} 的回复没能送到客户端。`,
+      request: `${server(id)} 已经宕机，收不到客户端的请求。`,
+    })[what],
   retried: ({ server: id }) => `客户端向 ${server(id)} 重试。`,
   repeated: ({ write }) => `日志里有两条 ${write}，但同一个请求只会执行一次。`,
   unelected: ({ server: id }) => `${server(id)} 请求投票，但没能当选。`,
@@ -108,7 +120,7 @@ export const draftTexts: typeof en = {
   ends: {
     membership: '插图到成员变更为止，因为成员变更无法转换。',
     snapshot: '插图到生成快照为止，因为快照无法转换。',
-    read: '插图到这次读取为止，因为例子里的读取只能使用 ReadIndex。',
+    read: '插图到这次读取为止，因为租约读和陈旧读无法转换。',
     tooLong: '这次运行太长，插图到这里为止。请倒回到更早的时刻，或者设置书签。',
     noTable: '之后的日志无法用表格描述，插图到这里为止。',
   },

@@ -1,0 +1,136 @@
+/** Checks a figure's story against the history of its run: its order, its moves, and its losses. */
+import type { Action, Flight, Transition } from '../../engine/sim';
+import { formatOperation } from '../../engine/sim/operation-text';
+import type { SummaryPart } from '../../steps/drafts/step-moves';
+import type { Sentence } from '../../steps/drafts/step-summary';
+import { deletedIn, isWin, textOf } from './facts';
+import type { RunPast } from './history';
+
+/** A sentence, with the events of the part of its step that it speaks of. */
+export interface Told {
+  readonly part: SummaryPart;
+  readonly events: readonly Transition[];
+}
+
+export const toldIn = (sentences: readonly Sentence[], { steps }: RunPast): Told[] =>
+  sentences.map(({ part, from, at }) => ({ part, events: steps.filter((one) => from < one.at && one.at <= at) }));
+
+const isAppend = ({ rules }: Transition) => rules.includes('acceptCommand');
+
+/** Whether a sentence tells of this move. */
+function tellsMove({ part, events }: Told, action: Action): boolean {
+  if ('operation' in action) {
+    const isRead = action.operation.type === 'get' || action.operation.type === 'read';
+    const text = formatOperation(action.operation);
+    if (part.type === 'requested') return part.write === (isRead ? null : text);
+    if (part.type !== 'replicated') return isRead && ['read', 'staleRead', 'reading', 'readWaits'].includes(part.type);
+    const appends = events.filter((one) => isAppend(one) && one.server === part.leader);
+    return part.appended > 0 && appends.some(({ after }) => after && textOf(after.log.command) === text);
+  }
+  switch (part.type) {
+    case 'statusChange':
+      return action.type === part.change && part.servers.includes(action.server);
+    case 'cutOff':
+      return action.type === 'partition' || (action.type === 'isolate' && part.servers.includes(action.server));
+    case 'retried':
+      return action.type === 'retryRequest' && action.to === part.server;
+    case 'transferring':
+      return action.type === 'transfer' && action.to === part.to;
+    case 'merged':
+      return action.type === 'partition';
+    case 'reconnected':
+      return part.servers === null
+        ? ['heal', 'partition', 'rejoin', 'repair', 'release'].includes(action.type)
+        : action.type === 'rejoin' && part.servers.includes(action.server);
+    case 'brokenLink':
+      return action.type === 'cut';
+    case 'linkChange':
+      return action.type === part.change;
+    default:
+      return false;
+  }
+}
+
+function tells(told: Told, event: Transition): boolean {
+  const { part } = told;
+  if (part.type === 'won') return isWin(event) && event.server === part.server;
+  if (part.type === 'replicated') return part.appended > 0 && isAppend(event) && event.server === part.leader;
+  if (part.type === 'overwritten') return deletedIn(event).length > 0;
+  if (part.type === 'deposed')
+    return event.server === part.server && event.before?.role === 'leader' && event.after?.role !== 'leader';
+  return (
+    event.action !== null &&
+    part.type !== 'read' &&
+    !part.type.match(/^(?:staleRead|reading|readWaits)$/) &&
+    tellsMove(told, event.action)
+  );
+}
+
+/** The sentences of a caption that come after one about something later. */
+export function outOfOrder(caption: readonly Told[]): SummaryPart[] {
+  let now = 0;
+  return caption.flatMap((told) => {
+    const times = told.events.filter((event) => tells(told, event)).map(({ at }) => at);
+    // A sentence that tells of no event describes the cluster at the end of its part.
+    const time = times.length > 0 ? times.find((at) => at >= now) : (told.events.at(-1)?.at ?? now);
+    if (time === undefined || time < now) return told.part;
+    now = time;
+    return [];
+  });
+}
+
+/** The requests that no sentence tells of, and the faults and repairs that none tells of in their turn. */
+export function unmentionedMoves(
+  story: readonly Told[],
+  { steps, worlds }: RunPast,
+  from: number,
+  to: number,
+): Action[] {
+  let turn = 0;
+  return steps.flatMap(({ at, action, before, after }, i) => {
+    if (action === null || at <= from || at > to) return [];
+    if ('operation' in action) return story.some((told) => tellsMove(told, action)) ? [] : action;
+    const [was, is] = [worlds[i], worlds[i + 1]].map(({ sides, isolated, cuts, held }) =>
+      JSON.stringify([
+        sides.map((side) => sides.indexOf(side)),
+        ...[isolated, cuts, held].map((list) => list.toSorted()),
+      ]),
+    );
+    const isWipe = action.type === 'wipe' && before?.currentTerm !== 0;
+    if (was === is && before?.status === after?.status && !isWipe) return [];
+    const next = story.findIndex((told, k) => k >= turn && tellsMove(told, action));
+    turn = Math.max(turn, next);
+    return next < 0 ? action : [];
+  });
+}
+
+const lossesIn = (steps: readonly Transition[]) =>
+  steps.flatMap(({ at, events }) => events.flatMap((one) => (one.type === 'lose' ? { at, flight: one.flight } : [])));
+
+const nameOf = ({ packet }: Flight) => `${packet.type} from ${packet.from} to ${packet.to}`;
+
+/**
+ * The messages that a figure's step shows being lost, although the run lost no such message in the same step.
+ *
+ * @param shown the events of the figure's step
+ * @param untold the flights that the figure doesn't draw
+ * @param run every event of the run, including those that follow its end by themselves
+ */
+export function inventedLosses(
+  shown: readonly Transition[],
+  untold: readonly number[],
+  run: readonly Transition[],
+  [from, to]: readonly [number, number],
+): string[] {
+  const beginningOf = ({ cause, packet }: Flight): number => {
+    let event = run[cause - 1];
+    while (event.kind === 'diskWrite') event = run[event.cause - 1];
+    return packet.type.endsWith('Response') && event.flight ? beginningOf(event.flight) : event.at;
+  };
+  const real = lossesIn(run).flatMap(({ at, flight }) =>
+    at > from && beginningOf(flight) <= to ? nameOf(flight) : [],
+  );
+  return lossesIn(shown).flatMap(({ flight }) =>
+    untold.includes(flight.key) || real.includes(nameOf(flight)) ? [] : nameOf(flight),
+  );
+}
