@@ -22,13 +22,19 @@ export interface LectureStepEdit {
   readonly notes?: string;
 }
 
-/** Edits a step's text and duration. Empty values are omitted, so that equal lectures have equal links. */
+/**
+ * Edits a step's text and duration. Empty values are omitted, so that equal lectures have equal links. Every change to
+ * a scenario's text has to go through here, or its polls lose their votes.
+ */
 export function withEditedLectureStep(lecture: Lecture, place: number, words: LectureStepEdit): Lecture {
-  const { minutes, caption, notes, ...step } = { ...lecture.steps[place], ...words };
+  const before = lecture.steps[place];
+  const { minutes, caption, notes, ...step } = { ...before, ...words };
+  const isRewritten = before.type === 'scenario' && (words.text ?? before.text) !== before.text;
   // A ready-made slide comes with notes, so it has to record that they were cleared.
   const isCleared = notes === '' && 'chapter' in step && isReadyLecture(step.chapter);
   const next = {
     ...step,
+    ...(isRewritten && { presented: before.presented ?? { text: before.text } }),
     ...(minutes ? { minutes } : {}),
     ...(caption ? { caption } : {}),
     ...(notes || isCleared ? { notes } : {}),
@@ -36,23 +42,17 @@ export function withEditedLectureStep(lecture: Lecture, place: number, words: Le
   return { ...lecture, steps: lecture.steps.with(place, next) };
 }
 
-/** A part includes questions that are also steps of their own, and a scenario's questions change as it's typed. */
-function mayAskTheSame(one: LectureStep, other: LectureStep): boolean {
-  if ('chapter' in one && 'chapter' in other && one.type !== other.type) return one.chapter === other.chapter;
-  if (one.type === 'scenario') return other.type === 'scenario';
-  return questionSourceOf(one) !== null && questionSourceOf(one) === questionSourceOf(other);
-}
+const randomNumber = (): number => crypto.getRandomValues(new Uint32Array(1))[0];
 
-/** The IDs are random, so that a new step is never mistaken for a removed one, or for one that another tab added. */
-function identifyNewSteps(existing: Lecture['steps'], added: readonly LectureStep[]): Lecture['steps'] {
-  const all = [...existing];
-  for (const step of added) {
-    const id = crypto.getRandomValues(new Uint32Array(1))[0].toString(36);
-    const repeat = 1 + Math.max(0, ...all.flatMap((other) => (mayAskTheSame(step, other) ? (other.repeat ?? 1) : [])));
-    all.push({ id, ...(repeat > 1 && { repeat }), ...withoutIdentity(step) });
-  }
-  return all.slice(existing.length);
-}
+/**
+ * The ID and `repeat` are random, so that a new step is never mistaken for a removed one or for one that another tab
+ * added, and never gets its votes.
+ */
+const identifyNewStep = (step: LectureStep): IdentifiedStep => ({
+  id: randomNumber().toString(36),
+  ...(questionSourceOf(step) !== null && { repeat: 2 + (randomNumber() % (LECTURE_LIMITS.repeat - 1)) }),
+  ...withoutIdentity(step),
+});
 
 export const withAppendedSteps = (lecture: Lecture, added: readonly LectureStep[]): Lecture =>
   withInsertedSteps(lecture, lecture.steps.length, added, null).lecture;
@@ -71,7 +71,7 @@ export function withInsertedSteps(
   const next = lecture.steps.at(place);
   const at = next?.type === 'chapter' && next.cue === before?.answerId ? place + 1 : place;
   return {
-    lecture: { ...lecture, steps: lecture.steps.toSpliced(at, 0, ...identifyNewSteps(lecture.steps, added)) },
+    lecture: { ...lecture, steps: lecture.steps.toSpliced(at, 0, ...added.map(identifyNewStep)) },
     at,
   };
 }
@@ -98,8 +98,12 @@ export function withoutLectureStep(lecture: Lecture, place: number): Lecture {
   return { name, steps: steps.toSpliced(place, 1) };
 }
 
+const editedFieldsOf = (value: Lecture | LectureStep): string =>
+  JSON.stringify(value, (key, field) => (key === 'presented' ? undefined : field));
+
+/** Ignores `presented`, because presenting a lecture doesn't count as editing it. */
 export const isSame = <Value extends Lecture | LectureStep>(one: Value, other: Value): boolean =>
-  JSON.stringify(one) === JSON.stringify(other);
+  editedFieldsOf(one) === editedFieldsOf(other);
 
 /** The index of the step with this ID, or -1. */
 const placeOfStep = ({ steps }: Lecture, id: string): number => steps.findIndex((step) => step.id === id);

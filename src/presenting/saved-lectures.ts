@@ -4,6 +4,7 @@ import { readyLectureOf } from '../content/tours/catalog';
 import {
   contentsOfLecture,
   encodeLecture,
+  type IdentifiedStep,
   LECTURE_LIMITS,
   type Lecture,
   type LectureStep,
@@ -118,6 +119,17 @@ export function createSavedLectureStore(storage: StorageArea) {
     records: () => writeShelf({ lectures: refresh(), others: load()?.others ?? [] }),
     change: (id: string, change: (lecture: Lecture) => Lecture) =>
       set((all) => all.map((kept) => (kept.id === id ? changedNow(kept, change(kept.lecture)) : kept))),
+    /** Stores the texts and poll IDs that a class is about to see. This isn't an edit, so `changed` stays as it is. */
+    recordPresented: (id: string, shown: Lecture) => {
+      const recorded = (step: IdentifiedStep): IdentifiedStep => {
+        const presented = shown.steps.find((one) => one.id === step.id)?.presented;
+        return (presented?.revision ?? 0) > (step.presented?.revision ?? 0) ? { ...step, presented } : step;
+      };
+      const steps = refresh().find((kept) => kept.id === id)?.lecture.steps ?? [];
+      if (steps.every((step) => recorded(step) === step)) return;
+      const withRecords = (lecture: Lecture) => ({ ...lecture, steps: lecture.steps.map(recorded) });
+      set((all) => all.map((kept) => (kept.id === id ? { ...kept, lecture: withRecords(kept.lecture) } : kept)));
+    },
     /**
      * Appends steps and moves the lecture to the top, making it the default next time. Returns false if the lecture is
      * gone or the steps don't fit.

@@ -81,12 +81,23 @@ export interface LectureTextStep extends StepWords {
 export type LectureStep =
   LectureChapterStep | LecturePartStep | LectureChallengeStep | LectureRunStep | LectureScenarioStep | LectureTextStep;
 
+/** A scenario step as a class may last have seen it, so that its polls can be recognized in the edited text. */
+export interface PresentedScenario {
+  readonly text: string;
+  /** The IDs of the text's polls, in order. If this is absent, they're the ones that the text alone gives them. */
+  readonly polls?: readonly string[];
+  /** How many edited texts have been presented. It's part of a new poll's ID, so that no ID is used twice. */
+  readonly revision?: number;
+}
+
 /** A step in a lecture. No edit changes its `id` or its `repeat`. */
 export type IdentifiedStep = LectureStep & {
   /** Unique in the lecture. The steps that a part is split into have its ID, a hyphen, and their `cue`. */
   readonly id: string;
-  /** A number from 2 up that gives the step's polls their own votes, if another step may ask the same questions. */
+  /** A number from 2 up that gives the step's polls their own votes, even if another step asks the same questions. */
   readonly repeat?: number;
+  /** Set on a scenario step once its text has been edited. */
+  readonly presented?: PresentedScenario;
 };
 
 export interface Lecture {
@@ -95,8 +106,8 @@ export interface Lecture {
 }
 
 const LECTURE_FORMAT = 'raftarium-lecture';
-/** Version 2 added step names, version 3 scenarios and text slides, version 4 parts, and version 5 step IDs. */
-const VERSION = 5;
+/** docs/contributing/internals.md lists what each version added. */
+const VERSION = 6;
 
 export const LECTURE_LIMITS = {
   name: 80,
@@ -106,6 +117,7 @@ export const LECTURE_LIMITS = {
   caption: RUN_LIMITS.bookmarkCaption,
   notes: RUN_LIMITS.bookmarkNotes,
   variants: 99,
+  repeat: 999_999,
   title: 120,
   /** In characters. It's above the limit for scenarios, so that one that's too long gets the scenario's own error. */
   scenario: RUN_LIMITS.scenario + 5000,
@@ -124,8 +136,10 @@ type LectureReading =
 
 const fault = (code: LectureFileError['code'], detail = ''): LectureReading => ({ ok: false, fault: { code, detail } });
 
-export const withoutIdentity = ({ id: _, repeat: __, ...step }: LectureStep & Partial<IdentifiedStep>): LectureStep =>
-  step;
+export function withoutIdentity(identified: LectureStep & Partial<IdentifiedStep>): LectureStep {
+  const { id: _, repeat: __, presented: ___, ...step } = identified;
+  return step;
+}
 
 /** A lecture as its author wrote it, for comparing lectures whose steps may have been given different IDs. */
 export const contentsOfLecture = ({ name, steps }: Lecture): string =>
@@ -169,11 +183,11 @@ export function lectureFromJson(json: string): LectureReading {
   }
   if (!isObject(value) || value.format !== LECTURE_FORMAT) return fault('notALecture');
   if (typeof value.version === 'number' && value.version > VERSION) return fault('newer');
-  const hasIds = value.version === VERSION;
-  const problem = fileValidator(hasIds)(value, ROOT_FIELD_NAME);
+  const version = Number(value.version);
+  const problem = fileValidator(version)(value, ROOT_FIELD_NAME);
   if (problem !== null) return fault('invalid', problem);
   const [name, steps] = [value.name as string, value.steps as Lecture['steps']];
-  if (!hasIds) return { ok: true, value: createLecture(name, steps) };
+  if (version < 5) return { ok: true, value: createLecture(name, steps) };
   const parts = new Set(steps.flatMap(({ id, type }) => (type === 'part' ? id : [])));
   const seen = new Set<string>();
   const clash = steps.findIndex(({ id }) => {
@@ -210,7 +224,7 @@ export function decodeLecture(link: string): LectureReading {
 }
 
 /**
- * Removes the speaker notes, so that the lecture can be shared with students.
+ * Removes the speaker notes and the scenarios' earlier texts, so that the lecture can be shared with students.
  *
  * @param isReadable whether a scenario parses. One that doesn't has no slides, and may hold a mistyped note, so it's
  * left empty.
@@ -218,7 +232,7 @@ export function decodeLecture(link: string): LectureReading {
 export function withoutSpeakerNotes({ name, steps }: Lecture, isReadable: (text: string) => boolean): Lecture {
   return {
     name,
-    steps: steps.map(({ notes: _, ...step }) => {
+    steps: steps.map(({ notes: _, presented: __, ...step }) => {
       if (step.type === 'run') return { ...step, run: linkWithoutSpeakerNotes(step.run) };
       if (step.type !== 'scenario') return step;
       return isReadable(step.text) ? forAudience(step) : { ...step, text: '' };
@@ -251,8 +265,19 @@ const known: Validator = () => null;
 const identityFields = (shape: RegExp): Readonly<Record<string, Validator>> => ({
   id: (value, name) =>
     typeof value === 'string' && shape.test(value) ? null : `${name} must be up to 20 small letters and digits`,
-  repeat: optionalValidator(integerValidator(2, 999_999)),
+  repeat: optionalValidator(integerValidator(2, LECTURE_LIMITS.repeat)),
 });
+
+const pollId: Validator = (value, name) =>
+  typeof value === 'string' && /^own-[a-z0-9-]{1,40}\.1$/.test(value) ? null : `${name} is not the ID of a poll`;
+
+const presented = optionalValidator(
+  objectValidator({
+    text: textValidator(LECTURE_LIMITS.scenario),
+    polls: optionalValidator(listValidator(pollId, LECTURE_LIMITS.scenario)),
+    revision: optionalValidator(integerValidator(1, Number.MAX_SAFE_INTEGER)),
+  }),
+);
 
 const FIELDS: Readonly<Record<LectureStep['type'], Readonly<Record<string, Validator>>>> = {
   chapter: { chapter: id, cue: id },
@@ -268,7 +293,7 @@ const FIELDS: Readonly<Record<LectureStep['type'], Readonly<Record<string, Valid
   text: { title: textValidator(LECTURE_LIMITS.title) },
 };
 
-function fileValidator(hasIds: boolean): Validator {
+function fileValidator(version: number): Validator {
   const step: Validator = (value, name) => {
     if (!isObject(value)) return `${name} must be an object`;
     const problem = oneOfValidator(Object.keys(FIELDS))(value.type, fieldPath(name, 'type'));
@@ -276,11 +301,17 @@ function fileValidator(hasIds: boolean): Validator {
     const fields = FIELDS[value.type as LectureStep['type']];
     // A part's ID leaves room for the cue that splitting it appends.
     const shape = value.type === 'part' ? /^[a-z0-9]{1,20}$/ : /^[a-z0-9]{1,20}(-[a-z0-9-]{1,60})?$/;
-    return objectValidator({ type: known, ...fields, ...words, ...(hasIds && identityFields(shape)) })(value, name);
+    return objectValidator({
+      type: known,
+      ...fields,
+      ...words,
+      ...(version >= 5 && identityFields(shape)),
+      ...(version >= 6 && value.type === 'scenario' && { presented }),
+    })(value, name);
   };
   return objectValidator({
     format: known,
-    version: oneOfValidator([1, 2, 3, 4, VERSION]),
+    version: oneOfValidator([1, 2, 3, 4, 5, VERSION]),
     name: textValidator(LECTURE_LIMITS.name),
     steps: listValidator(step, LECTURE_LIMITS.steps, (_, i) => `step ${i + 1}`),
   });

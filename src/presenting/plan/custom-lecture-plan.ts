@@ -24,7 +24,7 @@ import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { CHALLENGE_LIST_TEXTS, formatInstant, type Language, LECTURE_TEXTS, type Texts } from '../../i18n';
 import { partsOf } from '../../steps/parts';
-import type { Step, StepPair, StepPicture } from '../../steps/step';
+import type { StepPicture } from '../../steps/step';
 import { pictureOfRun } from '../../steps/step-stage';
 import type { LinkCodec } from '../../store';
 import { mentionsInCaption } from '../../store/texts/caption-mentions';
@@ -37,6 +37,7 @@ import { loadAutoCaptions } from './auto-captions';
 import { challengeStepTexts } from './challenge-step-texts';
 import { countLectureSteps, createSlideStep, type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 import { withFrameSlides, withOpeningsAndRules } from './part-slides';
+import { identifyPolls, withPollIds } from './scenario-polls';
 import { hashOf, loadStoryPlan, planOfStory, withAnsweredQuestions } from './story-plan';
 
 interface PlanContext {
@@ -53,17 +54,31 @@ export function customLectureOf(source: CustomSource): LecturePlan['custom'] {
       .refresh()
       .find(({ id }) => id === source.id);
   const read = decodeLecture(source.steps);
-  return read.ok ? { id: savedIdOf(read.value), lecture: read.value } : undefined;
+  if (!read.ok) return undefined;
+  // The saved lecture may have been presented since the link was copied, and so knows its polls' IDs better.
+  const id = savedIdOf(read.value);
+  return id === undefined ? { lecture: read.value } : customLectureOf({ type: 'saved', id });
 }
 
 /** Null if there's no such lecture or it's empty. Rejects when loading fails. */
 export async function loadLinkedLecturePlan(source: CustomSource, context: PlanContext): Promise<LecturePlan | null> {
-  const custom = customLectureOf(source);
-  const plan = custom && (await loadCustomLecturePlan(custom.lecture, context));
+  const found = customLectureOf(source);
+  const loadScenario = createScenarioLoader(context.texts.language);
+  const custom = found && { ...found, lecture: await asPresented(found.lecture, loadScenario) };
+  const plan = custom && (await loadCustomLecturePlan(custom.lecture, context, loadScenario));
   if (!custom || !plan?.steps.length) return null;
   const withKey = (slide: SlideStep) => ({ ...slide, key: keyOf(slide, stepOfSlide(custom.lecture.steps, slide)) });
   const steps = source.type === 'saved' ? plan.steps.map(withKey) : plan.steps;
   return { ...plan, steps, custom, home: custom?.id && `#teach=${custom.id}` };
+}
+
+/** The lecture with each edited scenario's current text and poll IDs as its `presented` ones. */
+async function asPresented({ name, steps }: Lecture, load: ScenarioLoader): Promise<Lecture> {
+  const recorded = steps.map(async (step) => {
+    if (step.type !== 'scenario' || !step.presented) return step;
+    return { ...step, presented: (await identifyPolls({ ...step, presented: step.presented }, load)).presented };
+  });
+  return { name, steps: await Promise.all(recorded) };
 }
 
 /** Undefined for the title slide and the summary, which are generated. */
@@ -77,8 +92,12 @@ function keyOf({ origin, follows, name, time, isQuestion }: SlideStep, step: Ide
 }
 
 /** Rejects when loading fails. */
-export async function loadCustomLecturePlan({ name, steps }: Lecture, context: PlanContext): Promise<LecturePlan> {
-  const load = createLectureStepLoader(context);
+export async function loadCustomLecturePlan(
+  { name, steps }: Lecture,
+  context: PlanContext,
+  loadScenario?: ScenarioLoader,
+): Promise<LecturePlan> {
+  const load = createLectureStepLoader(context, loadScenario);
   const all = await Promise.all(steps.map(load));
   const groups = all.map((slides, i) => ({ slides, isWhole: ['part', 'scenario'].includes(steps[i].type) }));
   const framed = await withOpeningsAndRules(name, groups, context.texts.language);
@@ -91,37 +110,52 @@ export async function loadCustomLecturePlan({ name, steps }: Lecture, context: P
  */
 function withSeparatePolls(slides: readonly SlideStep[], steps: Lecture['steps']): readonly SlideStep[] {
   const asked = new Map<string, readonly number[]>();
-  const separated = <S extends Step & Partial<SlideStep>>(slide: S, repeat: number): S => {
-    const { poll, question, isQuestion } = slide;
-    if (poll === undefined) return slide;
-    const taken = asked.get(poll.question) ?? [];
-    let n = isQuestion ? repeat : (taken.at(-1) ?? repeat);
-    if (isQuestion) {
-      while (taken.includes(n)) n++;
-      asked.set(poll.question, [...taken, n]);
-    }
-    const behind = (step: Step) => separated(step, repeat);
-    const turn = question?.turn && {
-      ...question.turn,
-      detours: Object.fromEntries(Object.entries(question.turn.detours).map(([i, step]) => [i, behind(step)])),
-      secondCase: question.turn.secondCase?.map(behind) as StepPair | undefined,
-    };
-    const own = n < 2 ? poll : { ...poll, question: repeatedPollId(poll.question, n) };
-    return { ...slide, poll: own, ...(question && { question: { ...question, turn } }) };
-  };
-  return slides.map((slide) => separated(slide, stepOfSlide(steps, slide)?.repeat ?? 1));
+  return slides.map((slide) => {
+    const repeat = stepOfSlide(steps, slide)?.repeat ?? 1;
+    return withPollIds(slide, (id, { isQuestion }) => {
+      const taken = asked.get(id) ?? [];
+      let n = isQuestion ? repeat : (taken.at(-1) ?? repeat);
+      if (isQuestion) {
+        while (taken.includes(n)) n++;
+        asked.set(id, [...taken, n]);
+      }
+      return n < 2 ? id : repeatedPollId(id, n);
+    });
+  });
 }
 
 export const countSlidesOfLecture = async (lecture: Lecture, context: PlanContext): Promise<number> =>
   countLectureSteps((await loadCustomLecturePlan(lecture, context)).steps);
 
+/** Loads a scenario's slides, or none if it has errors. Each text is compiled only once. */
+type ScenarioLoader = (text: string) => Promise<readonly SlideStep[]>;
+
+function createScenarioLoader(language: Language): ScenarioLoader {
+  const scenarios = new Map<string, ReturnType<ScenarioLoader>>();
+  const load: ScenarioLoader = async (text) => {
+    const [{ compileLesson }, { storyOfLesson }] = await Promise.all([
+      import('../../engine/scenario-text'),
+      import('../../steps/lesson-story'),
+    ]);
+    const compiled = compileLesson(text);
+    return compiled.ok ? (await planOfStory(storyOfLesson(compiled.value), language)).steps : [];
+  };
+  return (text) => {
+    const known = scenarios.get(text) ?? load(text);
+    scenarios.set(text, known);
+    return known;
+  };
+}
+
 /** Loads the slides for one step of a saved lecture. Every step has at least one, even if it can't be found. */
 type StepLoader = (step: LectureStep, index: number) => Promise<readonly SlideStep[]>;
 
-export function createLectureStepLoader(context: PlanContext): StepLoader {
+export function createLectureStepLoader(
+  context: PlanContext,
+  loadScenario = createScenarioLoader(context.texts.language),
+): StepLoader {
   const chapters = new Map<string, ReturnType<typeof loadStoryPlan>>();
   const runs = new Map<string, ReturnType<typeof loadRun>>();
-  const scenarios = new Map<string, ReturnType<typeof loadScenario>>();
   return async (step, index) => {
     const id = String(index + 1);
     const found = await slidesOf(upgradeLectureStep(step), id);
@@ -149,19 +183,10 @@ export function createLectureStepLoader(context: PlanContext): StepLoader {
     }
   }
 
-  async function loadScenario(text: string): Promise<readonly SlideStep[]> {
-    const [{ compileLesson }, { storyOfLesson }] = await Promise.all([
-      import('../../engine/scenario-text'),
-      import('../../steps/lesson-story'),
-    ]);
-    const compiled = compileLesson(text);
-    return compiled.ok ? (await planOfStory(storyOfLesson(compiled.value), context.texts.language)).steps : [];
-  }
-
-  async function slidesOfScenario({ text }: LectureScenarioStep, id: string): Promise<readonly SlideStep[]> {
-    const known = scenarios.get(text) ?? loadScenario(text);
-    scenarios.set(text, known);
-    return numbered(await known, id);
+  async function slidesOfScenario(step: LectureScenarioStep & Partial<IdentifiedStep>, id: string) {
+    const { text, presented } = step;
+    const slides = presented ? (await identifyPolls({ ...step, presented }, loadScenario)).slides : loadScenario(text);
+    return numbered(await slides, id);
   }
 
   async function slidesOfStory(chapter: string, stepId: string): Promise<readonly SlideStep[]> {

@@ -127,7 +127,8 @@ export const hashOf = (text: string): string =>
 
 /**
  * The poll for a step's question. Its ID includes a hash of `story` (the story's ID, or a custom lesson's text),
- * because another story may ask the same question about different logs.
+ * because another story may ask the same question about different logs. In a saved lecture, `identifyPolls` carries the
+ * ID over to the edited text.
  */
 function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuestion {
   const options = question?.options ?? [];

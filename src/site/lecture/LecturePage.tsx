@@ -152,6 +152,7 @@ async function open(first: string, store: AppStore, texts: Texts): Promise<Loade
   const found = await loadLecturePlan(address, texts, links);
   if (found === null) return { type: 'fault', fault: FAULTS[address.source.type] };
   const { plan, until } = found;
+  if (plan.custom?.id !== undefined) getSavedLectureStore().recordPresented(plan.custom.id, plan.custom.lecture);
   const begun = { ...addressAfterEdits(address, plan), until };
   return {
     type: 'opened',
