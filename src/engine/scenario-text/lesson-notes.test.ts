@@ -86,7 +86,7 @@ test('an error names its cause', () => {
     `"Line 3: A question needs at least two choices, each on a line that starts with “- [ ]” or “- [x]”."`,
   );
   expect(errorOf('> Bob follows.\nabout Bob')).toMatchInlineSnapshot(
-    `"Line 3: There’s no server named “Bob”. This cluster has S1, S2, and S3. To choose the names, start with a row for each server, like “Bob:”."`,
+    `"Line 3: There’s no server named “Bob”. This cluster has S1, S2, and S3. To choose the names, start with a line like “servers A B C”."`,
   );
   expect(errorOf('> One.\ncrash S1\n## Two\nwiat 300 ms')).toMatchInlineSnapshot(
     `"Line 5: “wiat 300 ms” isn’t recognized. Did you mean “wait 300 ms”?"`,

@@ -156,6 +156,7 @@ export type ScenarioProblem =
         | 'clientDown'
         | 'clientRunning'
         | 'nothingToRetry'
+        | 'nothingToRelease'
         | 'nothingUnderWay'
         | 'lastMember'
         | 'notChanged';

@@ -377,8 +377,8 @@ describe('in Chinese', () => {
   };
 
   test.each([
-    // The lines about sites need each other, so sites.test.ts tries them together.
-    ...LINE_EXAMPLES.filter(({ en }) => !/^(?:site|round trip) /.test(en)),
+    // The lines about sites need each other, so sites.test.ts tries them together. Names aren't translated.
+    ...LINE_EXAMPLES.filter(({ en }) => !/^(?:site|round trip|servers A) /.test(en)),
     ...CLAUSE_EXAMPLES.line.map(({ en, zh }) => ({ en: `write at S1, ${en}`, zh: `向 S1 写入，${zh}` })),
     { en: 'elect S2 in term 3 by S3', zh: 'S2在任期3当选，由S3投票。' },
     { en: 'copy S1 to S2 up to entry 1', zh: 'S1 复制给 S2，到条目 1 为止' },

@@ -79,6 +79,7 @@ export interface ReadingNote {
     | 'skipsHeartbeats'
     | 'noAnswer'
     | 'nothingHeld'
+    | 'nothingLate'
     | 'nothingLost'
     | 'settingUnused'
     | 'noHeartbeat'
@@ -123,6 +124,8 @@ export interface Reach {
   readonly until: Until | null;
   /** Which messages to drop: `replies` between servers, or the `answer` to the client. */
   readonly lost: readonly ('replies' | 'answer')[];
+  /** The servers whose messages from this exchange wait until they're released. */
+  readonly heldFor?: readonly ServerRef[] | undefined;
   /** The client that sends the request. Defaults to the first. */
   readonly client?: number;
 }
@@ -209,6 +212,8 @@ export type Instruction =
   | { readonly type: 'isolate' | 'rejoin'; readonly servers: readonly ServerRef[]; readonly sites?: readonly Site[] }
   | { readonly type: 'crashClient' | 'restartClient'; readonly client: number }
   | { readonly type: 'heal' }
+  /** Releases every link that is held. */
+  | { readonly type: 'release' }
   /** Overrides Raft's answer the next time that the server makes this decision. */
   | { readonly type: 'decide'; readonly server: ServerRef; readonly decision: DecisionAnswer }
   | { readonly type: 'without'; readonly rule: RuleSwitch }

@@ -16,14 +16,21 @@ const quotedIn = (error: string) => [...error.matchAll(/“(.+?)”/g)].map(([, 
 test.each([
   ['S3 times out, only to S2, votes duplicated', 'duplicate S2 to S3'],
   ['write x=2 at S1, duplicated', 'duplicate S1 to S2'],
-  ['write x=2, S3’s reply is delayed', 'hold S3 to S1'],
-  ['S1 sends heartbeats, arriving late at S3', 'hold S1 to S3'],
   ['S2 超时，只发给 S3，回复重复', '重复 S3 到 S2'],
-  ['向 S1 写入 x=2，回复迟到', '扣住 S2 到 S1'],
 ])('the lines that are suggested for “%s” include “%s”, and work', (line, suggested) => {
   const [suffix, before, ...after] = quotedIn(errorOf(LED + line, /\p{sc=Han}/u.test(line) ? chinese : english));
   expect([before, ...after]).toContain(suggested);
   lessonOrThrow(LED + [before, line.slice(0, line.indexOf(suffix)).replace(/[,，] ?$/, ''), ...after].join('\n'));
+});
+
+test.each([
+  ['write x=2, S3’s reply is delayed', ', held for S1', 'release S3 to S1'],
+  ['S1 sends heartbeats, arriving late at S3', ', held for S3', 'release S1 to S3'],
+  ['向 S1 写入 x=2，回复迟到', '，扣住发给 S1 的消息', '放行 S2 到 S1'],
+])('“%s” gets the suffix “%s” and the line “%s”, which work', (line, suffix, release) => {
+  const [, ...suggested] = quotedIn(errorOf(LED + line, /\p{sc=Han}/u.test(line) ? chinese : english));
+  expect(suggested).toEqual([suffix, release]);
+  lessonOrThrow(`${LED}${line.split(/[,，]/)[0]}${suffix}\n${release}`);
 });
 
 test.each([
@@ -33,7 +40,7 @@ test.each([
   ['S2 times out, only to S9', 'no server named “S9”'],
   ['S2’s reply to S1 is duplicated', 'Write it like “duplicate S2 to S1”'],
   ['the vote from S3 to S1 is delayed', 'Write it like “hold S3 to S1”'],
-  ['crash n2', 'a row for each server, like “n2:”'],
+  ['crash n2', 'a line like “servers A B C”'],
   ['add S4 S5, only to S2\nremove S2', 'waiting for S4 and S5 to catch up'],
   ['add S4, only to S2\ntransfer leadership to S2', 'waiting for S4 to catch up'],
   ['add S4, only to S4\nremove S2', 'reach a majority first'],
@@ -41,7 +48,7 @@ test.each([
 ])('the error for %j says: %s', (lines, advice) => expect(errorOf(LED + lines)).toContain(advice));
 
 test('a default name that is out of range gets no advice on naming', () =>
-  expect(errorOf(`${LED}crash S7`)).not.toContain('row'));
+  expect(errorOf(`${LED}crash S7`)).not.toContain('choose'));
 
 test.each(['', 'wait 400 ms\n', 'crash S4\nwait 200 ms\nrestart S4\n'])(
   'two writes end a stalled catch-up after %j',
@@ -50,11 +57,11 @@ test.each(['', 'wait 400 ms\n', 'crash S4\nwait 200 ms\nrestart S4\n'])(
   },
 );
 
-test.each(['servers A B C', 'nodes n1, n2, and n3', 'servers: A, B, C', 'servers 3: Ann Bob Cy', '节点 甲 乙 丙'])(
-  'the rows that are suggested for “%s” name the servers',
+test.each(['cluster n1, n2, and n3', 'servers 3: Ann Bob Cy', '3 个节点：甲 乙 丙'])(
+  'the line that is suggested for “%s” names the servers',
   (line) => {
-    const rows = quotedIn(errorOf(line)).at(-1) ?? '';
-    const names = lessonOrThrow(rows).scenes[0].table.rows.map(({ name }) => name);
+    const suggested = quotedIn(errorOf(line)).at(-1) ?? '';
+    const names = lessonOrThrow(suggested).scenes[0].table.rows.map(({ name }) => name);
     expect(names.map((name) => line.includes(name))).toEqual([true, true, true]);
   },
 );

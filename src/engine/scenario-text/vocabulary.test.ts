@@ -206,7 +206,7 @@ test('an error names its cause', () => {
     `"No message from S1 to S2 is in flight. Stop an earlier line while one is on its way, with “, until S1 hears” for a write or a reply, or “, until sent” for a timeout or a heartbeat."`,
   );
   expect(errorOf('release S1 to S2')).toMatchInlineSnapshot(
-    `"Messages from S1 to S2 aren’t being held. Add “hold S1 to S2” before they’re sent."`,
+    `"Messages from S1 to S2 aren’t being held. End the action that sends them with “, held for S2”."`,
   );
   expect(errorOf('cut S1\nrejoin S1')).toMatchInlineSnapshot(
     `"S1 is running, but some of its messages can’t get through. To bring it back, write “heal”."`,

@@ -59,9 +59,11 @@ export class ExchangeRunner {
     const place = 'site' in line && { site: line.site };
     while (recorder.cluster.hosts.length < Math.max(...added)) recorder.act({ type: 'addServer', ...place });
     const before = line.type === 'goOn' ? this.loses : undefined;
-    const unsent = line.sentTo && this.lossesOf(senders, { ...line, only: line.sentTo, lost: [] });
+    const unsent = line.sentTo && this.lossesOf(senders, { ...line, only: line.sentTo, lost: [], heldFor: undefined });
     const own = this.lossesOf(senders, line);
-    this.loses = own ? (packet) => (unsent?.(packet) ? 'unsent' : before?.(packet) || own(packet)) : before;
+    this.loses = own
+      ? (packet) => (unsent?.(packet) ? 'unsent' : own(packet) === true || before?.(packet) || own(packet))
+      : before;
     const subject = line.type === 'goOn' ? null : senders[0];
     const last = recorder.isLegacy ? line : this.prepare(line, senders);
     const watch = { loses: this.loses, ...(line.until && { ends: this.ends.endOf(subject, line.until) }) };
@@ -246,7 +248,7 @@ export class ExchangeRunner {
     if (this.ask(action, id, line, watch, true)) return true;
     const { server } = this.servers.host(id);
     const isCommitted = !isMembershipChanging(server) && `${server.configuration.voters}` === `${voters}`;
-    if (!isCommitted && line.only === null && line.lost.length === 0) refuse({ type: 'notChanged' });
+    if (!isCommitted && line.only === null && line.lost.length === 0 && !line.heldFor) refuse({ type: 'notChanged' });
     return false;
   }
 
@@ -264,8 +266,8 @@ export class ExchangeRunner {
       : !this.ends.holds({ type: 'leads', server: null });
   }
 
-  private lossesOf(senders: readonly ServerId[], { type, only, lost }: Exchange): Watch['loses'] {
-    if (only === null && lost.length === 0) return undefined;
+  private lossesOf(senders: readonly ServerId[], { type, only, lost, heldFor }: Exchange): Watch['loses'] {
+    if (only === null && lost.length === 0 && !heldFor) return undefined;
     const hears = this.servers.audienceOf(senders, only);
     const isAboutAll = type === 'goOn' || this.recorder.isLegacy;
     const isOwn = ({ from, to }: Packet) => isAboutAll || senders.includes(from) || senders.includes(to);
@@ -275,9 +277,14 @@ export class ExchangeRunner {
       this.recorder.version >= 3 && (only?.length === 0 || new Set(senders.map(this.servers.termOf)).size > 1);
     const isNamed = this.servers.audienceOf([], type === 'timeout' && areApart ? only : null);
     const isToRival = (packet: Packet) => senders.includes(packet.to) && !isAnswer(packet) && !isNamed(packet.to);
-    return (packet) =>
-      isServerToServerPacket(packet)
-        ? isOwn(packet) && (!hears(packet.to) || isToRival(packet) || (lost.includes('replies') && isAnswer(packet)))
-        : lost.includes('answer') && isAnswer(packet) && (isAboutAll || (type !== 'request' && type !== 'retry'));
+    const waitsFor = this.servers.audienceOf([], heldFor ?? []);
+    const isReleased = this.recorder.late.releasesFromNow();
+    return (packet) => {
+      if (!isServerToServerPacket(packet))
+        return lost.includes('answer') && isAnswer(packet) && (isAboutAll || (type !== 'request' && type !== 'retry'));
+      if (!isOwn(packet)) return false;
+      const isLost = !hears(packet.to) || isToRival(packet) || (lost.includes('replies') && isAnswer(packet));
+      return isLost || (waitsFor(packet.to) && !isReleased(packet) && 'late');
+    };
   }
 }

@@ -36,3 +36,13 @@ export function carryOutLink(line: LinkInstruction, recorder: RunRecorder, serve
   for (const link of links) recorder.act({ type: change, ...link });
   if (change === 'release') recorder.settle({});
 }
+
+/** Carries out a `release` that names no link. */
+export function releaseAll(recorder: RunRecorder): void {
+  const { hosts, network } = recorder.cluster;
+  const ids = hosts.map(({ id }) => id);
+  const held = linksFrom(ids, ids).filter(({ from, to }) => network.holds[directedLinkIndex(from, to)]);
+  if (held.length === 0) refuse({ type: 'nothingToRelease' });
+  for (const link of held) recorder.act({ type: 'release', ...link });
+  recorder.settle({});
+}

@@ -15,7 +15,7 @@ import { refuse, SCENARIO_LIMITS } from '../scenario-errors';
 import type { Instruction, InstructionOf, ReadingNote, ScenarioView, ServerRef, Until } from '../scenario-types';
 import { ExchangeRunner } from './carry-out-exchange';
 import { GoalRunner } from './carry-out-goal';
-import { carryOutLink } from './carry-out-link';
+import { carryOutLink, releaseAll } from './carry-out-link';
 import { carryOutTiming } from './carry-out-timing';
 import { LineEnds } from './line-ends';
 import { type RunRecorder, TIE } from './run-recorder';
@@ -98,6 +98,9 @@ export class InstructionRunner {
         return;
       case 'link':
         carryOutLink(instruction, recorder, this.servers);
+        return;
+      case 'release':
+        releaseAll(recorder);
         return;
       case 'isolate':
       case 'rejoin':

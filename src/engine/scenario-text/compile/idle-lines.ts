@@ -144,6 +144,7 @@ export class IdleLines {
       ]),
       linksFrom(ids, ids).map(({ from, to }) => [
         network.groups[from - 1] === network.groups[to - 1],
+        this.servers.isHeld(from, to),
         qualityOfLink(network, from, to),
       ]),
     ]);
@@ -247,6 +248,14 @@ export class IdleLines {
     const isOfClient = line.type === 'request' || line.type === 'retry';
     const isWaiting = recorder.cluster.clients.some(({ pending }) => pending.length > 0);
     if (line.lost.includes('answer') && !isOfClient && !isWaiting) this.note('noAnswer');
+    if (line.heldFor) {
+      const waitsFor = servers.audienceOf([], line.heldFor);
+      const { flightCount } = recorder.cluster;
+      this.await('nothingLate', [], ({ kind, flight }) => {
+        if (kind !== 'wait' || !flight) return false;
+        return flight.key > flightCount && recorder.late.has(flight.packet) && waitsFor(flight.packet.to);
+      });
+    }
     if (line.type === 'goOn') return [];
     const sender = isOfClient
       ? servers.takerOf(line.server)
@@ -294,7 +303,7 @@ export class IdleLines {
         this.addressed.add(event.flight.packet.to);
     if (!flight || !isServerToServerPacket(flight.packet)) return;
     const { from, to } = flight.packet;
-    const isHeld = servers.isHeld(from, to);
+    const isHeld = servers.isHeld(from, to) || this.recorder.late.has(flight.packet);
     if (kind === 'wait' && (isHeld || servers.host(to).status === 'paused'))
       this.waiting.set(flight.key, isHeld ? 'heldLost' : 'waitingLost');
     const type = this.waiting.get(flight.key) ?? (isHeld && 'heldLost');

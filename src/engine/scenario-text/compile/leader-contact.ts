@@ -85,7 +85,10 @@ export class LeaderContact {
     if (line.type !== 'heartbeats') return;
     const leader = servers.leading(line.server);
     const hears = servers.audienceOf([leader], line.only);
-    this.isLost = (from, to) => (from === leader && !hears(to)) || (to === leader && line.lost.includes('replies'));
+    const waitsFor = servers.audienceOf([], line.heldFor ?? []);
+    this.isLost = (from, to) =>
+      (from === leader && (!hears(to) || waitsFor(to))) ||
+      (to === leader && (line.lost.includes('replies') || waitsFor(to)));
   }
 
   /** Puts the timeouts back, unless the line stopped early and its messages have yet to arrive. */

@@ -27,6 +27,7 @@ import {
   withRoundTrip,
 } from '../../sim';
 import { refuse, SCENARIO_LIMITS, withinLimit } from '../scenario-errors';
+import { LateMessages } from './late-messages';
 
 /** A placeholder for the end of the last timer stop, until the real end is known. */
 const OPEN_END = RUN_LIMITS.time;
@@ -37,8 +38,8 @@ const OPEN_END = RUN_LIMITS.time;
  */
 export const TIE = 400;
 
-/** Whether to drop a message. `unsent` drops it too, but leaves it out of the story. */
-type Loss = (packet: Packet) => boolean | 'unsent';
+/** Whether to drop a message. `unsent` drops it too, but leaves it out of the story, and `late` holds it instead. */
+type Loss = (packet: Packet) => boolean | 'unsent' | 'late';
 
 /** Tests that decide which of a line's messages are dropped and when the line ends. */
 export interface Watch {
@@ -72,6 +73,7 @@ export class RunRecorder {
   now: Microseconds;
   /** The keys of the flights that count as unsent, or that were lost through `Watch.losesUnasked`. */
   readonly unaskedLosses: number[] = [];
+  readonly late = new LateMessages();
   /** Who the lines come from, or undefined if they're the reader's. */
   by: 'script' | undefined = 'script';
   /** Whether the next action continues the latest move. */
@@ -113,6 +115,7 @@ export class RunRecorder {
       actions,
       observer: null,
       drops: [...this.drops],
+      late: this.late.copy(),
       losses: new Map(this.losses),
       unanswered: [...this.unanswered],
       unaskedLosses: [...this.unaskedLosses],
@@ -183,11 +186,13 @@ export class RunRecorder {
     for (;;) {
       const next = this.nextTime;
       const [drop] = this.drops;
-      const isDropNext = drop !== undefined && drop.at <= next;
-      const at = isDropNext ? Math.max(drop.at, this.now + 1) : next;
+      const forLate = this.late.nextAction(this.cluster);
+      const planned = forLate && !(drop && drop.at <= forLate.at) ? forLate : drop;
+      const isPlannedNext = planned !== undefined && planned.at <= next;
+      const at = isPlannedNext ? Math.max(planned.at, this.now + 1) : next;
       if (at > limit) return false;
-      if (isDropNext) this.drops.shift();
-      if (isDropNext ? this.record({ ...drop, at }, watch) : this.advance(at, watch)) return true;
+      if (isPlannedNext && planned === drop) this.drops.shift();
+      if (isPlannedNext ? this.record({ ...planned, at }, watch) : this.advance(at, watch)) return true;
     }
   }
 
@@ -250,6 +255,7 @@ export class RunRecorder {
     // Leaves room in the run for what the reader does.
     const count = this.actions.push(this.marked(recorded));
     if (count - this.actionsBefore > RUN_LIMITS.actions * 0.75 || count > RUN_LIMITS.actions) this.refuseMore();
+    this.late.follow(recorded.action);
     return this.advance(recorded.at, watch);
   }
 
@@ -267,7 +273,8 @@ export class RunRecorder {
         if (event.type !== 'send' && (event.type !== 'duplicate' || this.version < 10)) continue;
         const { key, packet, sentAt, arrivesAt, dropReason } = event.flight;
         const fates = [...losses].map((fateOf) => fateOf(packet));
-        const isAsked = this.isLostAnswer(packet) || fates.some(Boolean);
+        const isAsked = this.isLostAnswer(packet) || fates.some((fate) => fate && fate !== 'late');
+        if (!isAsked && dropReason === null && fates.includes('late')) this.late.add(packet);
         // An unsent message stays out of the story even if a partition drops it first.
         if (fates.includes('unsent')) this.unaskedLosses.push(key);
         if (lasts && !isAsked && dropReason === null) this.lossesEnd = Math.max(this.lossesEnd, arrivesAt + TIE);

@@ -37,15 +37,17 @@ export class ScenarioServers {
     return this.host(from).status === 'up' && !this.silenceOf(from, to) && !this.isHeld(from, to) && !isLossy;
   }
 
+  /** Whether a link holds every message, and not only the late ones. */
   isHeld(from: ServerId, to: ServerId): boolean {
-    return this.recorder.cluster.network.holds[directedLinkIndex(from, to)];
+    const { cluster, late } = this.recorder;
+    return cluster.network.holds[directedLinkIndex(from, to)] && !late.letsOthersPass({ from, to });
   }
 
   /** Whether a partition, a cut, or a hold stops messages between two servers in either direction. */
   isBlockedBetween(one: ServerId, other: ServerId): boolean {
-    const { groups, cuts, holds } = this.recorder.cluster.network;
-    const links = [directedLinkIndex(one, other), directedLinkIndex(other, one)];
-    return groups[one - 1] !== groups[other - 1] || links.some((link) => cuts[link] || holds[link]);
+    const { groups, cuts } = this.recorder.cluster.network;
+    const isBlocked = (from: ServerId, to: ServerId) => cuts[directedLinkIndex(from, to)] || this.isHeld(from, to);
+    return groups[one - 1] !== groups[other - 1] || isBlocked(one, other) || isBlocked(other, one);
   }
 
   /** What keeps `id` from exchanging messages with one of `others`, if anything does. */

@@ -4,7 +4,7 @@ import type { Operation } from '../../cluster-model';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { type Site, siteOf, withServer } from '../../sim';
 import { attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
-import type { Exchange, Instruction, LinkInstruction, Reach, Until } from '../scenario-types';
+import type { Exchange, Instruction, LinkInstruction, Reach, ServerRef, Until } from '../scenario-types';
 import { inEnglish, LONGEST_INSTRUCTION } from '../syntax/chinese-lines';
 import { siteNamed } from '../syntax/site-names';
 import {
@@ -35,7 +35,7 @@ import { decisionOf, isDecisionLine } from './parse-turn';
 /** Whether a line in English is meant as an instruction, well-formed or not. */
 export const isInstruction = (text: string): boolean =>
   /^(?:write|read|elect|copy|crash|restart|pause|resume|cut|heal|wait)(?:\s(?!:)|"|$)/i.test(text) ||
-  /^(?:(?:snapshot|wipe|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$))/i.test(text) ||
+  /^(?:(?:snapshot|wipe|add|remove) (?![:\d])|(?:retry|go on|write)(?:,? (?![:\d])|\.?$)|release\.?$)/i.test(text) ||
   /^[^:"]+\s(?:times?\s?out|sends?\s|asks\s.+\svote\b)/i.test(text) ||
   /^(?:isolate|rejoin|transfer|repair|hold|release|drop|duplicate|deliver) (?![:\d])[^:]+$/i.test(text) ||
   /^(?:repair|hold|release|drop|duplicate|deliver) \d to \d$/i.test(text) ||
@@ -44,7 +44,7 @@ export const isInstruction = (text: string): boolean =>
 
 /** “sent only to” and “not sent” need their comma, because “until sent only to S2” is two other clauses. */
 const CLAUSE_START =
-  /(?:, ?|(?<!, ?sent) )(?=only to |until |from client \d|(?:replies|reply|answers?) (?:are |is )?lost)|, ?(?=sent only to |not sent\b)/i;
+  /(?:, ?|(?<!, ?sent) )(?=only to |until |from client \d|(?:replies|reply|answers?) (?:are |is )?lost)|, ?(?=sent only to |not sent\b|held for )/i;
 
 const plain = (line: string, names: ServerNames): string =>
   splitOutsideQuotes(inEnglish(line, names), /\t+/)
@@ -206,6 +206,7 @@ function commandOf(text: string, names: ServerNames): Instruction | null {
     return { type: status[1].toLowerCase() as 'crash', servers: meansAll(names, status[2]) ? null : many(status[2]) };
   }
   if (/^heal$/i.test(text)) return { type: 'heal' };
+  if (/^release$/i.test(text)) return { type: 'release' };
   const cable = /^(isolate|rejoin) (.+)$/i.exec(text);
   if (cable) {
     const listed = meansAll(names, cable[2]) ? [...names] : namesIn(names, cable[2]);
@@ -284,6 +285,7 @@ function reachOf(clauses: readonly string[], names: readonly string[]): Reach {
   let sentTo: Reach['sentTo'];
   let until: Until | null = null;
   const lost: Reach['lost'][number][] = [];
+  const heldFor: ServerRef[] = [];
   let client: number | undefined;
   for (const clause of clauses) {
     const sender = /^from client ([1-9]\d*)$/i.exec(clause)?.[1];
@@ -291,12 +293,14 @@ function reachOf(clauses: readonly string[], names: readonly string[]): Reach {
     const listed = () => (/^(?:nobody|no one)$/i.test(list) ? [] : serverRefs(names, list));
     if (isSent) sentTo = listed();
     else if (list !== undefined) only = listed();
+    else if (/^held for /i.test(clause)) heldFor.push(...serverRefs(names, clause.slice('held for '.length)));
     else if (/^not sent$/i.test(clause)) sentTo = [];
     else if (/^\w+ (?:are |is )?lost$/i.test(clause)) lost.push(/^r/i.test(clause) ? 'replies' : 'answer');
     else if (sender !== undefined) client = withinLimit('clients', Number(sender));
     else until = untilOf(clause, names);
   }
-  return { only: only ?? sentTo ?? null, ...(sentTo && { sentTo }), until, lost, ...(client && { client }) };
+  const optional = { ...(sentTo && { sentTo }), ...(heldFor.length > 0 && { heldFor }), ...(client && { client }) };
+  return { only: only ?? sentTo ?? null, until, lost, ...optional };
 }
 
 function untilOf(clause: string, names: readonly string[]): Until {

@@ -2,7 +2,7 @@
 import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { closestSpelling } from '../../spelling-suggestions';
-import { atLine, attempt, excerpt, refuse } from '../scenario-errors';
+import { atLine, attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type {
   NumberedInstruction,
   ParsedScenario,
@@ -19,9 +19,17 @@ import { BULLETS, beginsStep, isLabelAsTyped, LIST_MARK, type StepLine, stepLine
 import { QUOTED } from '../syntax/quotes';
 import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
+import { namesInServersLine } from '../syntax/server-names';
 import { normalize, optionOf } from '../syntax/typography';
 import { beginsWithVerb, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
-import { mapOutsideQuotes, type ServerNames, splitOutsideQuotes, unquote, withSites } from '../syntax/words';
+import {
+  findServer,
+  mapOutsideQuotes,
+  type ServerNames,
+  splitOutsideQuotes,
+  unquote,
+  withSites,
+} from '../syntax/words';
 import { leadersInNameOnly, withNamedLeader } from '../tables/named-leader';
 import { nameWithRoleIn } from '../tables/parse-row';
 import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../tables/parse-table';
@@ -69,7 +77,7 @@ function withoutListMark(line: string): string {
 
 export const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
 
-const COUNT =
+export const COUNT =
   /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster(?: size| of)?|(?:节点|服务器)数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;
 
 interface DraftStep {
@@ -97,6 +105,7 @@ export class SceneReader {
   private firstIndex: number | null = null;
   private options: RaftOptions = { ...defaultRaftOptions(), noop: false };
   private count: number | null = null;
+  private names: readonly string[] | null = null;
   private figure = DEFAULT_FIGURE_OPTIONS;
   private hasBegun = false;
   private readonly rows: SourceLine[] = [];
@@ -249,10 +258,16 @@ export class SceneReader {
     this.tableLines.push(line);
     const first = /^first (?:entry|index):? (\d+)$/i.exec(text);
     const servers = COUNT.exec(text);
+    // A table's heading or row may begin with the same word.
+    const names = this.hasBegun || isTableLine(text.replace(':', ' ')) ? null : namesInServersLine(text);
     if (first !== null) {
       this.firstIndex = checkedFirstIndex(Number(first[1]));
     } else if (servers !== null) {
       this.count = checkedCount(Number(servers[1] ?? servers[2] ?? servers[3]));
+      if (this.count !== this.names?.length) this.names = null;
+    } else if (names !== null) {
+      this.count = checkedCount(names.length);
+      this.names = checkedNames(names);
     } else {
       const isAction = !/[:\t]/.test(text) && (this.hasBegun || beginsWithVerb(text) || narratesOutcome(text));
       this.rows.push(!isAction && (isTableLine(text) || BARE_NAME.test(text)) ? { line, text } : refuseLine(text));
@@ -273,7 +288,7 @@ export class SceneReader {
   private readTable(lines = this.rows): ReadTable {
     const lone = singularCountIn(lines);
     const rows = lines.filter(({ line }) => line !== lone?.line);
-    return parseTable(withSemicolonsAsCommas(rows), this.firstIndex, this.count ?? lone?.count ?? null);
+    return parseTable(withSemicolonsAsCommas(rows), this.firstIndex, this.count ?? lone?.count ?? null, this.names);
   }
 
   /** @param count how many servers to assume if the scene doesn't say */
@@ -411,6 +426,14 @@ function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceL
 
 function checkedCount(count: number): number {
   return count >= 1 && count <= RUN_LIMITS.serversMost ? count : refuse({ type: 'serverCount', count });
+}
+
+function checkedNames(names: readonly string[]): readonly string[] {
+  for (const [i, name] of names.entries()) {
+    withinLimit('name', name.length);
+    if (findServer(names.slice(0, i), name) !== null) refuse({ type: 'namedTwice', server: name });
+  }
+  return names;
 }
 
 /**

@@ -16,7 +16,7 @@ test.each([
   '!S1: 1 x / !S2: 1 y / S3: 1, voted for S1 / crash S1 / !crash S4',
   'A: 1 / !B: 2 1 / C: 1 / crash B / !stop C',
   '!alice: 1 x / bob: 1 / carol: 1 / crash alice / !write bob x=1',
-  '!nodes S1 S2 S3 / elect S1 / !write S1 x=1 / crash S2',
+  '!cluster S1 S2 S3 / elect S1 / !write S1 x=1 / crash S2',
   '!cluster: A, B, C / elect A / crash C / !vote B A',
   '!elect S1 / !write S1 x=1 / !vote S2 S1',
   '!servers 12 / crash S11 / !vote S2 S1',

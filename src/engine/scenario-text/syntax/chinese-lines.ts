@@ -60,12 +60,13 @@ const CONDITIONS = rewrites({
 });
 
 const CLAUSE_START =
-  /,? ?(?=来自客户端|(?<!, ?先)只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)|, ?(?=先只发给|暂不发送|(?:sent )?only to |not sent|until |from client |\w+ lost)/i;
+  /,? ?(?=来自客户端|(?<!, ?先)只发给|谁也收不到|直到|给客户端的回复丢失|(?<!给客户端的)回复丢失)|, ?(?=先只发给|暂不发送|扣住发[给往]|(?:sent )?only to |not sent|held for |until |from client |\w+ lost)/i;
 
 const CLAUSES = rewrites({
   '只发给 (.+)': 'only to $1',
   '先只发给 (.+)': 'sent only to $1',
   暂不发送: 'not sent',
+  '扣住发[给往] (.+?) (?:的消息)?': 'held for $1',
   '来自客户端 (\\d+)': 'from client $1',
   谁也收不到: 'only to nobody',
   给客户端的回复丢失: 'answer lost',
@@ -84,6 +85,7 @@ const LINES = rewrites({
   '(?:恢复|修复|解除|结束)(?:网络|(?:网络)?分区)': 'heal',
   [`${WHO} (?:宕机|崩溃)了?,? (?:并且?|[然之随]?后)?[又再]?(?:重启|恢复)`]: 'crash and restart $1',
   继续: 'go on',
+  '放行(?:全部|所有)?(?:消息)?': 'release',
   [`等待? ${TIME}`]: 'wait $1',
   [`(?:等到|等待) ${WHO}`]: 'wait until $1',
   ...Object.fromEntries(LINK_SETTINGS),

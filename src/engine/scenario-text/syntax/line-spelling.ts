@@ -6,6 +6,8 @@ export interface Suffixes {
   readonly sentTo?: readonly string[] | undefined;
   /** The servers that the messages reach. Those that are sent to the others are drawn as lost. */
   readonly only?: readonly string[] | undefined;
+  /** The server whose messages wait until they're released. */
+  readonly heldFor?: string;
   readonly losesReplies?: boolean;
   readonly losesAnswer?: boolean;
   readonly stopsWhenSent?: boolean;
@@ -21,11 +23,12 @@ const joined = (separator: string, parts: readonly (string | false | undefined)[
 const ENGLISH = {
   /** The values that a puzzle's writes store. */
   words: ['tea', 'jam', 'cake', 'honey', 'rice', 'plum', 'salt', 'egg', 'fig', 'nut'],
-  with: (line: string, { sentTo, only, losesReplies, losesAnswer, stopsWhenSent, stopsAt }: Suffixes) =>
+  with: (line: string, { sentTo, only, heldFor, losesReplies, losesAnswer, stopsWhenSent, stopsAt }: Suffixes) =>
     joined(', ', [
       line,
       sentTo && (sentTo.length > 0 ? `sent only to ${sentTo.join(' ')}` : 'not sent'),
       only && `only to ${only.join(' ') || 'nobody'}`,
+      heldFor && `held for ${heldFor}`,
       losesReplies && 'replies lost',
       losesAnswer && 'answer lost',
       stopsWhenSent && 'until sent',
@@ -58,6 +61,7 @@ const ENGLISH = {
   scene: 'scene',
   skip: 'skip',
   count: (servers: number) => `servers ${servers}`,
+  names: (servers: Names) => `servers ${servers.join(' ')}`,
   firstEntry: (index: number) => `first entry ${index}`,
   row: {
     join: (name: string, parts: readonly (string | false)[]) => `${name}: ${joined(', ', parts)}`.trimEnd(),
@@ -84,11 +88,12 @@ const LINK_CHANGES = { cut: '切断', repair: '修复', hold: '扣住', release:
 
 const CHINESE: Spelling = {
   words: ['茶', '果酱', '蛋糕', '蜂蜜', '米饭', '李子', '盐', '鸡蛋', '红枣', '花生'],
-  with: (line, { sentTo, only, losesReplies, losesAnswer, stopsWhenSent, stopsAt }) =>
+  with: (line, { sentTo, only, heldFor, losesReplies, losesAnswer, stopsWhenSent, stopsAt }) =>
     joined('，', [
       line,
       sentTo && (sentTo.length > 0 ? `先只发给 ${sentTo.join(' ')}` : '暂不发送'),
       only && (only.length > 0 ? `只发给 ${only.join(' ')}` : '谁也收不到'),
+      heldFor && `扣住发给 ${heldFor} 的消息`,
       losesReplies && '回复丢失',
       losesAnswer && '给客户端的回复丢失',
       stopsWhenSent && '直到发出',
@@ -121,6 +126,7 @@ const CHINESE: Spelling = {
   scene: '场景',
   skip: '跳过',
   count: (servers) => `${servers} 个节点`,
+  names: (servers) => `节点 ${servers.join(' ')}`,
   firstEntry: (index) => `起始索引 ${index}`,
   row: {
     join: (name, parts) => `${name}: ${joined('，', parts)}`.trimEnd(),

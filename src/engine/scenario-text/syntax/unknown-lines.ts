@@ -6,6 +6,7 @@ import { editDistance } from '../../spelling-suggestions';
 import { excerpt, type MessageFate, refuse, type ScenarioProblem, type UnsayableTopic } from '../scenario-errors';
 import { CLAUSE_EXAMPLES, LESSON_EXAMPLES, LINE_EXAMPLES } from './line-examples';
 import { spellingOf } from './line-spelling';
+import { LIKE_A_NAME } from './server-names';
 
 const SERVER = String.raw`(?:(?:server|node|follower|candidate|leader|节点) \d|[a-z]+\d|\b[a-z]\b|(?:the )?leader|领导者|[甲乙丙丁戊])`;
 const SERVERS = `${SERVER}(?:(?:,? and |, ?| ?和 ?| )${SERVER})*`;
@@ -173,15 +174,16 @@ function isTypo(word: string, keyword: string): boolean {
   return word.length > 5 || word.length !== keyword.length || [...word].every((letter) => keyword.includes(letter));
 }
 
-/** The empty rows that a line like `servers A B C` is meant to give. */
-function rowsForNamesIn(text: string): string | undefined {
+/** The `servers` line that one like `3 nodes: A, B, C` is meant to be. */
+function serversLineFor(text: string): string | undefined {
   const list =
     /^(?:\d ?[个台]?)?(?:(?:servers|nodes|replicas|peers|cluster)[ :=]|节点|服务器)(?: ?\d\b)?[ :=]*(.+)$/i.exec(
       text,
     )?.[1];
   const names = list?.split(/,? and |[ ,、和]+/) ?? [];
-  const isName = (name: string) => /^(?:\p{Lu}\p{L}*|\p{L}+[_-]?\d+|\p{L})$/u.test(name);
-  return names.length >= 3 && names.every(isName) ? names.map((name) => `${name}:`).join(' / ') : undefined;
+  if (names.length < 3 || !names.every((name) => LIKE_A_NAME.test(name))) return undefined;
+  const line = spellingOf(/节点|服务器/.test(text) ? 'zh' : 'en').names(names);
+  return line === text ? undefined : line;
 }
 
 const FATES: Readonly<Record<MessageFate, RegExp>> = {
@@ -209,7 +211,7 @@ function formsForFate(text: string, [from, to]: readonly string[]): string[] {
 export function suggestionFor(text: string): string | null {
   if (text.length >= LONGEST) return null;
   const [pattern, line] = REWORDINGS.find(([words]) => words.test(text)) ?? [];
-  if (!pattern || !line) return rowsForNamesIn(text) ?? withoutTypo(text) ?? null;
+  if (!pattern || !line) return serversLineFor(text) ?? withoutTypo(text) ?? null;
   // In “cut between”, the word “and” separates the two sides, so it can't also join the servers on one side.
   const listed = line.startsWith('cut between') ? text.replace(/,? and |, ?| ?和 ?/gi, ' ') : text;
   return listed.replace(pattern, line).replace(/2×([\d.]+)/, (_, value) => `${2 * value}`);

@@ -7,7 +7,7 @@ import { RUN_LIMITS } from '../../share/run-limits';
 import { groupBy } from '../../utils';
 import { atLine, attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type { LogTable, ReadingNote } from '../scenario-types';
-import { splitOutsideQuotes } from '../syntax/words';
+import { serverNamed, splitOutsideQuotes } from '../syntax/words';
 import { withoutIndexLabels } from './labeled-entries';
 import { countOf, NAMELESS, type RawRow, ROLE, rowOf, splitName, tokenize } from './parse-row';
 import { byColumns, countsUp, isRule, numbersIn, type SourceLine, withoutMarkdown, withoutPairs } from './table-layout';
@@ -44,10 +44,16 @@ export interface ReadTable {
 
 /**
  * @param firstIndex the value of the `first entry` line, or null
- * @param count the value of the `servers` line, or null. Servers without a row get an empty log.
+ * @param count how many servers the `servers` line gives, or null. Servers without a row get an empty log.
+ * @param names the names in that line, if it has any
  */
-export function parseTable(typed: readonly SourceLine[], firstIndex: number | null, count: number | null): ReadTable {
-  const reader = new TableReader(firstIndex, count);
+export function parseTable(
+  typed: readonly SourceLine[],
+  firstIndex: number | null,
+  count: number | null,
+  names: readonly string[] | null,
+): ReadTable {
+  const reader = new TableReader(firstIndex, count, names);
   const table = reader.read(typed);
   return { table, notes: reader.notes.toSorted((a, b) => a.line - b.line) };
 }
@@ -65,10 +71,12 @@ class TableReader {
   readonly notes: ReadingNote[] = [];
   private firstIndex: number | null;
   private readonly count: number | null;
+  private readonly names: readonly string[] | null;
 
-  constructor(firstIndex: number | null, count: number | null) {
+  constructor(firstIndex: number | null, count: number | null, names: readonly string[] | null) {
     this.firstIndex = firstIndex;
     this.count = count;
+    this.names = names;
   }
 
   read(source: readonly SourceLine[]): LogTable {
@@ -185,7 +193,7 @@ class TableReader {
 
   private tableOf(typed: readonly RawRow[]): LogTable {
     const { count } = this;
-    const raw = count === null ? typed : filledUp(typed, count);
+    const raw = this.names ? placedByName(typed, this.names) : count === null ? typed : filledUp(typed, count);
     const refuseCount = (row?: RawRow) =>
       atLine(row?.line ?? 1, () => refuse({ type: 'serverCount', count: raw.length }));
     if (raw.length > RUN_LIMITS.serversMost) refuseCount(raw[RUN_LIMITS.serversMost]);
@@ -318,4 +326,17 @@ function filledUp(rows: readonly RawRow[], count: number): readonly RawRow[] {
   const usual = Array.from({ length: count }, (_, i): RawRow => ({ line: 1, name: `S${i + 1}`, tokens: [] }));
   const placed = usual.map((empty) => rows.find(({ name }) => name?.toUpperCase() === empty.name) ?? empty);
   return rows.every((row) => placed.includes(row)) ? placed : [...rows, ...usual.slice(rows.length)];
+}
+
+/** Gives each named server its row, or an empty log. Rows without names are taken in order. */
+function placedByName(rows: readonly RawRow[], names: readonly string[]): readonly RawRow[] {
+  const placed = names.map((name): RawRow => ({ line: 0, name, tokens: [] }));
+  for (const [i, row] of rows.entries()) {
+    atLine(row.line, () => {
+      const at = serverNamed(names, row.name ?? names[i] ?? `S${i + 1}`) - 1;
+      if (placed[at].line > 0) refuse({ type: 'namedTwice', server: names[at] });
+      placed[at] = { ...row, name: names[at] };
+    });
+  }
+  return placed;
 }

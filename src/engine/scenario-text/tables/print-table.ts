@@ -1,7 +1,7 @@
 /** Prints a table in scenario syntax. */
 import type { AnyRun } from '../../sim';
 import { linesOf, parseLesson } from '../parse/parse-lesson';
-import type { LogTable, TableRow } from '../scenario-types';
+import type { LogTable, ParsedScenario, TableRow } from '../scenario-types';
 import { type Spelling, spellingOf } from '../syntax/line-spelling';
 import { printCommand, splitOutsideQuotes } from '../syntax/words';
 import { withOlderTerms } from './assumed-terms';
@@ -38,8 +38,11 @@ function printRow(
  */
 export function withTable(text: string, table: LogTable, scene = 0): string | null {
   const parsed = parseLesson(text);
-  if (!parsed.ok) return null;
-  const { tableLines, steps } = parsed.value.scenes[scene];
+  return parsed.ok ? withTableOfScene(text, table, parsed.value.scenes[scene]) : null;
+}
+
+/** Like `withTable`, for a text whose lines are still where they were when `scene` was parsed. */
+export function withTableOfScene(text: string, table: LogTable, { tableLines, steps }: ParsedScenario): string {
   const replaced = (line: string, i: number) => {
     if (tableLines.length === 0 && i + 1 === steps[0].line) return [printTable(table), line];
     if (!tableLines.includes(i + 1)) return line;

@@ -154,7 +154,7 @@ function describeBadSuffix({ text, fate, from, to }: ScenarioProblem & { type: '
   const link = `${from} to ${to}`;
   const advice = {
     duplicated: `To duplicate the messages from ${link}, add “hold ${link}” before this line, and “duplicate ${link}” and “release ${link}” after it.`,
-    delayed: `To delay the messages from ${link}, add “hold ${link}” before this line, and “release ${link}” where they should arrive.`,
+    delayed: `To delay this action’s messages to ${to}, end it with “, held for ${to}”, and add “release ${link}” where they should arrive.`,
     lost: `To lose messages, write “, replies lost”, or list the servers that do get them, as in “, only to ${to}”.`,
     other: `An action can end with “, sent only to ${to}”, “, replies lost”, or “, until ${to} hears”. Anything else belongs on its own line or in a caption.`,
   }[fate];
@@ -202,14 +202,16 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
       );
     case 'notCut':
       return `The link from ${problem.server} to ${problem.other} isn’t cut. Remove this line.`;
+    case 'nothingToRelease':
+      return 'No message is being held. To hold one, end the action that sends it with a suffix like “, held for S2”.';
     case 'notHeld':
-      return `Messages from ${problem.server} to ${problem.other} aren’t being held. Add “hold ${problem.server} to ${problem.other}” before they’re sent.`;
+      return `Messages from ${problem.server} to ${problem.other} aren’t being held. End the action that sends them with “, held for ${problem.other}”.`;
     case 'unknownRule':
       return `There’s no rule named “${problem.text}”.${problem.hint === null ? ' Name one as in “without election-restriction”.' : ` Did you mean ${problem.hint}?`}`;
     case 'unknownOption':
       return `“${problem.text}” isn’t a valid option. Try ${problem.hint ?? 'no-op or pre-vote'}.`;
     case 'unknownServer':
-      return `There’s no server named “${problem.text}”. This cluster has ${listOf(problem.names)}.${problem.mayBeName ? ` To choose the names, start with a row for each server, like “${problem.text}:”.` : ''}`;
+      return `There’s no server named “${problem.text}”. This cluster has ${listOf(problem.names)}.${problem.mayBeName ? ` To choose the names, start with a line like “servers A B C”.` : ''}`;
     case 'badSuffix':
       return describeBadSuffix(problem);
     case 'badCell':
@@ -474,6 +476,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
     `The other servers still hear from ${leader} and would refuse ${text}, so this line first lets an election timeout pass without heartbeats. To see them refuse, write “${text} times out”.`,
   noAnswer: () =>
     'No client is waiting for an answer, so “answer lost” does nothing. To lose the servers’ replies, write “replies lost”.',
+  nothingLate: () => 'None of this action’s messages gets as far as that server, so “held for” does nothing.',
   nothingHeld: () => 'No message is ever held here. A hold only stops the messages that arrive after it.',
   nothingLost: () =>
     'No message is lost at this rate before the scenario ends. To lose specific messages, add “, only to” and the servers that do get them to an action.',

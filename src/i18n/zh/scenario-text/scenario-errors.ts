@@ -150,7 +150,7 @@ function describeBadSuffix({ text, fate, from, to }: ScenarioProblem & { type: '
   const link = `${from} 到 ${to}`;
   const advice = {
     duplicated: `要让 ${link} 的消息重复，请在这一行之前写“扣住 ${link}”，之后写“重复 ${link}”和“放行 ${link}”。`,
-    delayed: `要让 ${link} 的消息迟到，请在这一行之前写“扣住 ${link}”，到该送达的地方再写“放行 ${link}”。`,
+    delayed: `要让这个动作发给 ${to} 的消息迟到，请在行末加上“，扣住发给 ${to} 的消息”，到该送达的地方再写“放行 ${link}”。`,
     lost: `要丢掉消息，请写“，回复丢失”，或者列出收得到的节点，如“，只发给 ${to}”。`,
     other: `动作后面可以跟“，先只发给 ${to}”“，回复丢失”或“，直到 ${to} 收到”。别的内容请另起一行，或者写进解说。`,
   }[fate];
@@ -198,14 +198,16 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
       );
     case 'notCut':
       return `${problem.server} 到 ${problem.other} 的链路没有被切断。请删掉这一行。`;
+    case 'nothingToRelease':
+      return '现在没有被扣住的消息。要扣住消息，请在发出它的动作后面加上后缀，如“，扣住发给 S2 的消息”。';
     case 'notHeld':
-      return `${problem.server} 发给 ${problem.other} 的消息没有被扣住。`;
+      return `${problem.server} 发给 ${problem.other} 的消息没有被扣住。请在发出它们的动作后面加上“，扣住发给 ${problem.other} 的消息”。`;
     case 'unknownRule':
       return `没有“${problem.text}”这条规则。${problem.hint === null ? '规则名的写法如“关闭 election-restriction”。' : `是不是 ${problem.hint}？`}`;
     case 'unknownOption':
       return `没有“${problem.text}”这个选项，试试 ${problem.hint ?? 'no-op 或 pre-vote'}。`;
     case 'unknownServer':
-      return `没有叫“${problem.text}”的节点，只有 ${listOf(problem.names)}。${problem.mayBeName ? `要自己起名，请在开头给每个节点写一行，如“${problem.text}:”。` : ''}`;
+      return `没有叫“${problem.text}”的节点，只有 ${listOf(problem.names)}。${problem.mayBeName ? `要自己起名，请在开头列出所有节点，如“节点 甲 乙 丙”。` : ''}`;
     case 'badSuffix':
       return describeBadSuffix(problem);
     case 'badCell':
@@ -457,6 +459,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   skipsHeartbeats: (text, leader) =>
     `其他节点还能收到 ${leader} 的消息，本来会拒绝 ${text}，所以这一行先让一个选举超时在没有心跳的情况下过去。想看它们拒绝，请写“${text} 超时”。`,
   noAnswer: () => '没有客户端在等回复，所以“给客户端的回复丢失”不起作用。要丢掉节点之间的回复，请写“回复丢失”。',
+  nothingLate: () => '这个动作没有消息能到达那个节点，所以什么也没有扣住。',
   nothingHeld: () => '这里始终没有扣住任何消息。只有在这一行之后到达的消息才会被扣住。',
   nothingLost: () =>
     '直到场景结束，这个丢包率也没有丢掉任何消息。要丢掉特定的消息，请在动作后面加上“，只发给”和收得到的节点。',
