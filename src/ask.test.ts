@@ -129,3 +129,16 @@ test('terms that were only assumed don’t turn a possible story into an impossi
   }
   expect(ask(text.replace('1 3', '1 3, term 3'), { step: 'last' }).possible.answer).toBe('no');
 });
+
+test('marks configuration entries and snapshots in rows that can be read again', () => {
+  const rowsAfter = (lines: string) => ask(`servers A B C\nelect A\nwrite x=1\n${lines}`, { step: 'last' }).table;
+  const compacted = rowsAfter('snapshot A');
+  expect(compacted.split('\n').map((row) => row.split(' // ')[1])).toEqual([
+    'snapshot up to entry 1',
+    undefined,
+    undefined,
+  ]);
+  const grown = rowsAfter('add D E');
+  expect(grown).toContain('A: 1:x←1 1:"config A B C → A B C D E" 1:"config A B C D E" |');
+  for (const table of [compacted, grown]) expect(ask(table).possible.answer).toBe('yes');
+});

@@ -19,6 +19,7 @@ import {
   tableOfFrame,
 } from './engine/log-questions';
 import { startingTableOf } from './engine/log-questions/impossible-start';
+import { printMarkedRows } from './engine/log-questions/marked-rows';
 import { type AnswerReport, reportOf } from './engine/log-questions/report';
 import { detectProtocol } from './engine/protocols/detect-protocol';
 import type { RaftOptions } from './engine/raft';
@@ -120,10 +121,10 @@ function judgeRun(run: Run, time: Microseconds, start: LogTable | null, told: To
   const table = tableOfFrame(frame);
   const story: StoryAnswer = (own) =>
     table === 'ruleOff' ? null : possibilityOfStory(run, time, start && searchToEnd(possibilityOf(start)), own);
-  if (typeof table !== 'string')
-    return judge(table, { ...told, notes: [...told.notes, ...ignoredIn(frame, texts)] }, texts, story);
-  const logs = logsOfFrame(frame);
-  return { ...judge(table, told, texts, story), table: typeof logs === 'string' ? '' : printTable(logs) };
+  const notes = typeof table === 'string' ? told.notes : [...told.notes, ...ignoredIn(frame, texts)];
+  const logs = typeof table === 'string' ? logsOfFrame(frame) : table;
+  const rows = typeof logs === 'string' ? '' : printMarkedRows(logs, frame, texts.rowMarks);
+  return { ...judge(table, { ...told, notes }, texts, story), table: rows };
 }
 
 function askScenario(text: string, step: AskOptions['step'], texts: Texts): AskReport {

@@ -25,7 +25,26 @@ test.each([
   ['A: 1 1 |, leader; B: 1 1; C:; snapshot A; copy A to C', 'C installs a snapshot up to entry 2'],
   [`${LED}; add D`, 'B switches to the configuration A, B, C, D'],
   [`${LED}; add D E`, 'A switches to the configuration A, B, C, jointly with A, B, C, D, E'],
-  [`with pre-vote; ${LED}; C times out`, 'A denies C its pre-vote'],
+  [`with pre-vote; ${LED}; C times out`, 'A denies C its pre-vote because it’s the leader'],
+  [`with pre-vote; ${LED}; C times out`, 'B denies C its pre-vote because it recently heard from a leader'],
+  [
+    'with pre-vote; A: 1; B: 1; C:; C times out',
+    'A denies C its pre-vote because its own log ends at entry 1 and C’s is empty',
+  ],
+  [
+    'A: 1 2; B: 1 2; C: 1 1 1; C times out',
+    'A denies C its vote because its own last entry is from term 2 and C’s is from term 1',
+  ],
+  [
+    'A: 1 1; B: 1 1; C: 1; slow disk 50 ms; C times out',
+    'A denies C its vote because its own log ends at entry 2 and C’s ends at entry 1',
+  ],
+  [
+    'servers A B C; A times out, only to B; C times out',
+    'B denies C its vote because it already voted for A in this term',
+  ],
+  ['servers A B C; elect A in term 5 by B; C times out', 'B denies C its vote because C is still in term 1'],
+  ['servers A B C; B refuses the vote; C times out', 'B denies C its vote because its decision was overridden'],
   [`${LED}; read x at A, only to nobody`, 'A holds the read until a majority confirms that it’s still the leader'],
   [`${LED}; elect B; read x at B`, 'B holds the read until an entry from its current term commits'],
   [`${LED}; elect B by C; A sends heartbeats`, 'C rejects A’s request because it’s from an older term'],

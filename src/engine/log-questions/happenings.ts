@@ -16,10 +16,12 @@ import {
 } from '../sim';
 import { actsAsLeader } from '../trace/explain/detect-server-changes';
 import type { EntryId } from './answer-types';
+import { type Denial, denialIn } from './vote-denials';
 
 export type Deed =
   | { readonly what: 'timesOut' | 'leads' | 'follows' | 'crashes' | 'restarts' | 'pauses' | 'resumes' | 'losesDisk' }
-  | { readonly what: 'votes' | 'refuses' | 'ignores' | 'grantsPreVote' | 'refusesPreVote'; readonly candidate: string }
+  | { readonly what: 'votes' | 'ignores' | 'grantsPreVote'; readonly candidate: string }
+  | Denial
   | { readonly what: 'commits' | 'takesSnapshot' | 'installsSnapshot'; readonly index: LogIndex }
   /** The server deletes the entries from `index` through `last`, or crashes before they're on its disk. */
   | { readonly what: 'deletes' | 'losesUnsaved'; readonly index: LogIndex; readonly last: LogIndex }
@@ -160,10 +162,11 @@ export function* deedsIn(transition: Transition, nameOf: (id: ServerId) => strin
   for (const { packet } of flightsIn(transition, 'send')) {
     const candidate = nameOf(packet.to);
     if (packet.type === 'TimeoutNow') yield { what: 'asksToTakeOver', candidate };
-    if (packet.type === 'RequestVoteResponse') yield { what: packet.voteGranted ? 'votes' : 'refuses', candidate };
-    if (packet.type === 'PreVoteResponse')
-      yield { what: packet.voteGranted ? 'grantsPreVote' : 'refusesPreVote', candidate };
+    if (packet.type === 'RequestVoteResponse' && packet.voteGranted) yield { what: 'votes', candidate };
+    if (packet.type === 'PreVoteResponse' && packet.voteGranted) yield { what: 'grantsPreVote', candidate };
   }
+  const denial = denialIn(transition, nameOf);
+  if (denial) yield denial;
 }
 
 /**

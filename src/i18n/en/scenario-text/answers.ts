@@ -11,6 +11,7 @@ import type {
   StoryFact,
 } from '../../../engine/log-questions';
 import type { Deed } from '../../../engine/log-questions/happenings';
+import type { Denial } from '../../../engine/log-questions/vote-denials';
 import { propertyNames } from '../core/property-names';
 import { describeObstacle, listOf } from './scenario-errors';
 
@@ -142,18 +143,37 @@ function listAssumed(all: readonly AssumedTerm[]): string {
 
 export const assumedAtStart = (all: readonly AssumedTerm[]): string => `Assumed at the start: ${listAssumed(all)}.`;
 
+function whyDenied({ candidate, because }: Denial): string {
+  switch (because.type) {
+    case 'olderTerm':
+      return `${candidate} is still in term ${because.term}`;
+    case 'votedFor':
+      return `it already voted for ${because.server} in this term`;
+    case 'lastTerm':
+      return `its own last entry is from term ${because.own} and ${candidate}’s is from term ${because.theirs}`;
+    case 'shorterLog':
+      return `its own log ends at entry ${because.own} and ${candidate}’s ${because.theirs === 0 ? 'is empty' : `ends at entry ${because.theirs}`}`;
+    case 'isLeader':
+      return 'it’s the leader';
+    case 'hasLeader':
+      return 'it recently heard from a leader';
+    case 'overridden':
+      return 'its decision was overridden';
+  }
+}
+
 export function happening(event: Deed): string {
   switch (event.what) {
     case 'votes':
       return `votes for ${event.candidate}`;
     case 'refuses':
-      return `denies ${event.candidate} its vote`;
+      return `denies ${event.candidate} its vote because ${whyDenied(event)}`;
     case 'ignores':
       return `ignores ${event.candidate} because it recently heard from a leader`;
     case 'grantsPreVote':
       return `grants ${event.candidate} its pre-vote`;
     case 'refusesPreVote':
-      return `denies ${event.candidate} its pre-vote`;
+      return `denies ${event.candidate} its pre-vote because ${whyDenied(event)}`;
     case 'commits':
       return `commits entry ${event.index}`;
     case 'deletes':
@@ -236,6 +256,12 @@ export const answerTexts = {
   wipesIgnored: 'A disk was wiped. These answers assume that disks never lose data, as Raft does.',
   assumed: (all: readonly AssumedTerm[]) => `Assumed: ${listAssumed(all)}.`,
   assumedAtStart,
+  /** What `ask` adds to the rows of a running cluster. */
+  rowMarks: {
+    configuration: (members: readonly string[], next: readonly string[] | null) =>
+      `config ${members.join(' ')}${next ? ` → ${next.join(' ')}` : ''}`,
+    snapshot: (index: number) => `snapshot up to entry ${index}`,
+  },
   happened: { title: 'What happened', columns: ['ms', 'who', 'what', 'term'], what: happening },
   questions: {
     possible: 'Can this happen?',

@@ -1,5 +1,6 @@
 import type { AssumedTerm, EntryId, Future, Impossibility } from '../../../engine/log-questions';
 import type { Deed } from '../../../engine/log-questions/happenings';
+import type { Denial } from '../../../engine/log-questions/vote-denials';
 import type { answerTexts as english } from '../../en/scenario-text/answers';
 import { propertyNames } from '../core/property-names';
 import { describeObstacle, listOf } from './scenario-errors';
@@ -59,18 +60,37 @@ function listAssumed(all: readonly AssumedTerm[]): string {
 
 export const assumedAtStart = (all: readonly AssumedTerm[]): string => `假定开始时：${listAssumed(all)}。`;
 
+function whyDenied({ because }: Denial): string {
+  switch (because.type) {
+    case 'olderTerm':
+      return `对方还停在任期 ${because.term}`;
+    case 'votedFor':
+      return `本任期已经投给了 ${because.server}`;
+    case 'lastTerm':
+      return `自己的最后一个条目来自任期 ${because.own}，对方的来自任期 ${because.theirs}`;
+    case 'shorterLog':
+      return `自己的日志到条目 ${because.own}，对方的${because.theirs === 0 ? '是空的' : `只到条目 ${because.theirs}`}`;
+    case 'isLeader':
+      return '自己就是领导者';
+    case 'hasLeader':
+      return '刚收到过领导者的消息';
+    case 'overridden':
+      return '它的决定被改掉了';
+  }
+}
+
 export function happening(event: Deed): string {
   switch (event.what) {
     case 'votes':
       return `投给 ${event.candidate}`;
     case 'refuses':
-      return `拒绝 ${event.candidate}`;
+      return `拒绝投给 ${event.candidate}，因为${whyDenied(event)}`;
     case 'ignores':
       return `还能听到领导者，不理会 ${event.candidate}`;
     case 'grantsPreVote':
       return `同意 ${event.candidate} 的预投票`;
     case 'refusesPreVote':
-      return `拒绝 ${event.candidate} 的预投票`;
+      return `拒绝 ${event.candidate} 的预投票，因为${whyDenied(event)}`;
     case 'commits':
       return `提交条目 ${event.index}`;
     case 'deletes':
@@ -148,6 +168,10 @@ export const answerTexts: typeof english = {
   wipesIgnored: '有磁盘被清空过。下面的回答和 Raft 一样，假定磁盘上的数据不会丢。',
   assumed: (all) => `这里假定：${listAssumed(all)}。`,
   assumedAtStart,
+  rowMarks: {
+    configuration: (members, next) => `配置 ${members.join(' ')}${next ? ` → ${next.join(' ')}` : ''}`,
+    snapshot: (index) => `快照到条目 ${index} 为止`,
+  },
   happened: {
     title: '发生了什么',
     columns: ['毫秒', '节点', '事件', '任期'],
