@@ -53,6 +53,13 @@ interface StepFacts {
   running: { readonly server: ServerId; readonly term: Term; readonly votes: number | null; readonly all: number };
   /** The script drops the replies to this server, or its answer to the client. Or a request finds it crashed. */
   lost: { readonly server: ServerId; readonly what: 'replies' | 'answer' | 'request' };
+  /** Messages from these servers wait on a held link, or were waiting until the step released them. */
+  late: {
+    readonly from: readonly ServerId[];
+    readonly to: readonly ServerId[];
+    readonly isSingle: boolean;
+    readonly isReleased: boolean;
+  };
   retried: { readonly server: ServerId };
   /** After a retry, this leader's log has the same request twice. */
   repeated: { readonly server: ServerId; readonly write: string };

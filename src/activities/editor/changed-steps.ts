@@ -16,7 +16,7 @@ import { captionLineOf, isMarkLine, printCaptionLine, typedCaptionAt } from './s
 
 /** What a caption was written for. */
 interface Basis {
-  /** What its step did then. It's null for a caption that was already marked when the scenario was opened. */
+  /** What its step did then. It's null if only the author can remove the mark, as after opening or a rename. */
   readonly effect: string | null;
   readonly isDraft: boolean;
 }
@@ -110,6 +110,8 @@ export interface Revision {
   readonly drafted?: number | undefined;
   /** Someone who types a caption and then its actions hasn't changed the step, and retyping a caption removes its mark. */
   readonly isTyped?: boolean;
+  /** Set if only a server's name has changed. It lists the lines of the steps whose words still use the old name. */
+  readonly withOldName?: readonly number[];
 }
 
 /** A checked text, and where each line of the revision has gone in it. */
@@ -117,7 +119,7 @@ export type CheckedRevision = CheckedText & { readonly lineOf: (line: number) =>
 
 /** Every edit goes through here. A text that can't be parsed has no steps to check, so it gives null. */
 export function checkCaptions(old: CheckedText, revision: Revision, texts: DraftTexts): CheckedRevision | null {
-  const { text, drafted, isTyped = false } = revision;
+  const { text, drafted, isTyped = false, withOldName } = revision;
   if (previewOf(text).preview === null) return null;
   const [before, lines] = [old.text, text].map(linesOf);
   const matches = matchLines(before, lines);
@@ -167,7 +169,12 @@ export function checkCaptions(old: CheckedText, revision: Revision, texts: Draft
     }
     checked.push(source);
     if (!parts?.caption) continue;
-    if (basis === undefined) {
+    if (withOldName !== undefined) {
+      // Effects include a draft, and so the names. No later edit can bring back the one that a marked caption had.
+      const isOutdated = isMarked || withOldName.includes(line);
+      if (isOutdated) bases.set(checked.length, { effect: null, isDraft: false });
+      if (isOutdated && !isMarked) checked.push(spellingOf(texts.language).mark);
+    } else if (basis === undefined) {
       dropsMark = isTyped && matches[i] < 0 && isMarked && matches[line] >= 0;
     } else if (played === undefined || (!isWhole && (isTyped || basis.isDraft))) {
       bases.set(checked.length, basis);

@@ -1,19 +1,22 @@
 /** What the picture can do to the selected step of a story. Every edit is a new text. */
+import type { ServerId } from '../../engine/cluster-model';
 import { linesOf, type ParsedStep, parseLesson, type ScenarioError } from '../../engine/scenario-text';
 import { isAnswer } from '../../engine/scenario-text/compile/line-ends';
 import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
-import type { Action } from '../../engine/sim';
+import { type Action, isServerToServerPacket } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { DraftTexts } from '../../i18n';
 import { traceOfStep } from '../../steps/step-stage';
 import { linesOfMoveAt } from './move-lines';
-import type { PreviewStep, ScenarioPreview } from './preview';
+import { lineOfStep, type PreviewStep, previewOf, type ScenarioPreview } from './preview';
+import { type NameFault, withServerRenamed } from './rename-server';
 import { stepInText, typedCaptionAt } from './step-lines';
 import {
   draftAt,
   isMarked,
+  linesThatCanHold,
   linesThatCanLose,
   type StoryEdit,
   withCaption,
@@ -52,9 +55,10 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
   const trace = traceOfStep(step);
   const frame = frameAt(trace, step.time);
   const from = step.scene.steps.find((one) => one.line === line)?.from ?? step.time;
-  const replies = transitionsBetween(trace as RaftTrace, from, step.time).flatMap(({ kind, flight }) =>
-    kind === 'deliver' && flight && isAnswer(flight.packet) ? flight.packet.type : [],
+  const arrived = transitionsBetween(trace as RaftTrace, from, step.time).flatMap(({ kind, flight }) =>
+    kind === 'deliver' && flight ? flight : [],
   );
+  const replies = arrived.flatMap(({ packet }) => (isAnswer(packet) ? packet.type : []));
   const { step: parsed, previous, next } = place;
   const spelling = spellingOf(texts.language);
   const hasFault = fault !== null && fault.line <= place.last;
@@ -77,6 +81,33 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
     const suffixes = what === 'answer' ? { losesAnswer: true } : { losesReplies: true };
     return ofStep((at) => () => edit({ text: withSuffixes(text, lines, suffixes), line: at }, true), lines.length > 0);
   };
+  const holds = frame.servers.flatMap(({ id, name }) => {
+    const isReached = arrived.some(
+      ({ packet, sentAt }) => isServerToServerPacket(packet) && packet.to === id && sentAt > from,
+    );
+    const lines = parsed && isReached && !hasFault ? linesThatCanHold(parsed, id) : [];
+    if (line === null || lines.length === 0) return [];
+    return { to: name, hold: () => edit({ text: withSuffixes(text, lines, { heldFor: name }), line }, true) };
+  });
+  const canMove = !(hasFault || isTiedToNext || step.isTable || step.hasNoCluster);
+  const nameOf = (id: ServerId) => frame.servers[id - 1].name;
+  const waiting = frame.messages.filter(({ phase }) => canMove && phase === 'held');
+  const releases = [...new Map(waiting.map(({ from, to }) => [`${from} ${to}`, { from, to }])).values()].map(
+    (link) => ({
+      from: nameOf(link.from),
+      to: nameOf(link.to),
+      release: () => makeMove([{ type: 'release', ...link }]),
+    }),
+  );
+  /** Returns why the name can't be used, or null once the server has it. */
+  const rename = (server: ServerId, name: string): NameFault | null => {
+    const renamed = withServerRenamed(text, nameOf(server), name);
+    if ('fault' in renamed) return renamed;
+    // A table that had to be written again may have another number of lines.
+    const same = previewOf(renamed.text).preview?.steps[preview.steps.indexOf(step)];
+    onEdit({ ...renamed, line: lineOfStep(same ?? step) });
+    return null;
+  };
   const ofStep = <Value>(make: (line: number) => Value, isPossible = true) =>
     line !== null && isPossible ? make(line) : undefined;
   const isNeeded = Boolean(previous?.invites || previous?.turn || (previous?.prediction && next === undefined));
@@ -87,9 +118,14 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
     /** Whether a move here would come between this step and the one that it leads to. */
     isTiedToNext,
     hasLine: (actions: readonly Action[]) => linesFor(actions).length > 0,
-    makeMove: hasFault || isTiedToNext || step.isTable || step.hasNoCluster ? undefined : makeMove,
+    makeMove: canMove ? makeMove : undefined,
     loseReplies: lose('replies'),
     loseAnswer: lose('answer'),
+    /** One for each server that a message of this step reaches. */
+    holds,
+    /** One for each link on which a message waits. */
+    releases,
+    rename: step.hasNoCluster ? undefined : rename,
     remove: ofStep(() => () => edit(withoutStep(text, place)), !isNeeded),
     join: ofStep(
       (at) => () => edit(withStepJoined(text, at, previous?.line ?? at, texts)),

@@ -99,7 +99,9 @@ describe('a move in the middle of a story', () => {
 
   it('extends a puzzle’s solution', () => {
     const puzzle = 'servers 3\n> Break it.\ngoal anything\n> Like this.\nS1 times out, only to S2\n';
-    expect(add(puzzle, 'Like', 'S3 times out, only to S2')).toBe(`${puzzle.replace('this.', `this.\n${MARK}`)}S3 times out, only to S2\n`);
+    expect(add(puzzle, 'Like', 'S3 times out, only to S2')).toBe(
+      `${puzzle.replace('this.', `this.\n${MARK}`)}S3 times out, only to S2\n`,
+    );
   });
 
   it('stays above the next scene and its heading', () => {
@@ -233,5 +235,45 @@ describe('typing', () => {
       'servers 3\n> One.\nelect S1\n> Entry 1 commits.\nwrite x←1\n? Who wins?\n- [x] S2\n- [ ] S3\n> See.\nS2 times out\n';
     expect(add(story, 'One', 'write y←2')).toContain(`> Entry 1 commits.\n${MARK}`);
     expect(type(asChecked(story), 'S2 times', 'S3 times').text).toContain(`? Who wins?\n${MARK}`);
+  });
+});
+
+describe('a late message', () => {
+  const story = 'servers 3\nelect S1\n\n> Start.\n';
+  const written = add(story, 'Start', 'write x←1 at S1');
+  const held = edit(written, 'S1', ({ holds }) => holds.find(({ to }) => to === 'S2')?.hold());
+
+  it('is held by a suffix, and the draft says so', () => {
+    expect(held).toContain('The message from S1 to S2 is delayed.\nwrite x←1 at S1, held for S2\n');
+    edit(held, 'S1', ({ holds }) => expect(holds.map(({ to }) => to)).toEqual(['S1', 'S3']));
+  });
+
+  it('is released in a step of its own', () => {
+    edit(written, 'S1', ({ releases }) => expect(releases).toEqual([]));
+    expect(edit(held, 'S1', ({ releases }) => releases[0].release())).toMatch(
+      /> The delayed message from S1 to S2 arrives\..*\nrelease S1 to S2\n$/,
+    );
+  });
+});
+
+describe('renaming a server', () => {
+  const rename = (text: string, name: string) => edit(text, 'One wins', (step) => step.rename?.(3, name));
+  const story = add(STORY.replace('Three fails', 'S3 fails'), 'S3 fails', 'restart S3');
+
+  it('redrafts our captions, and marks only the author’s that use the old name', () => {
+    expect(rename(story, 'Cy')).toBe(
+      story
+        .replace('servers 5', 'servers S1 S2 Cy S4 S5')
+        .replace('crash S3', `${MARK}\ncrash Cy`)
+        .replace('> S3 restarts.\nrestart S3', '> Cy restarts.\nrestart Cy'),
+    );
+  });
+
+  it('doesn’t mark a caption just because its draft would change', () => {
+    expect(rename(STORY, 'Cy')).not.toContain(MARK);
+  });
+
+  it('keeps the mark through later edits', () => {
+    expect(add(rename(story, 'Cy'), 'One wins', 'write y←2')).toContain(`> S3 fails.\n${MARK}`);
   });
 });

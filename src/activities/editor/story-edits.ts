@@ -1,4 +1,5 @@
 /** Edits a story's text on behalf of its picture: adds, deletes, joins, cuts short, and recaptions steps. */
+import type { ServerId } from '../../engine/cluster-model';
 import { linesOf, type ParsedStep, type ScenarioResult } from '../../engine/scenario-text';
 import { inEnglish } from '../../engine/scenario-text/syntax/chinese-lines';
 import { type Suffixes, spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
@@ -84,6 +85,12 @@ export const linesThatCanLose = ({ instructions }: ParsedStep, what: 'replies' |
     ),
   ),
 ];
+
+/** The step's lines that send messages and don't hold those for this server yet. */
+export const linesThatCanHold = ({ instructions }: ParsedStep, server: ServerId): number[] =>
+  instructions.flatMap(({ line, instruction }) =>
+    'lost' in instruction && !instruction.heldFor?.includes(server) ? line : [],
+  );
 
 /** Adds suffixes to these lines, each in its own language and before any comment. */
 export function withSuffixes(text: string, at: readonly number[], suffixes: Suffixes): string {

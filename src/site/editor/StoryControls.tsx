@@ -17,15 +17,18 @@ import { unusedValue, valuesWrittenIn } from '../../steps/requests-by-hand';
 import { Button, Icon, joinMenus, MenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { freshWrite, labelOfTalk, refusalAt } from '../../views/by-hand/moves-by-hand';
 import { MoveButton } from '../../views/MoveButton';
+import { LateMessageControls } from './LateMessageControls';
+import type { PictureEditing } from './useStoryEditing';
 
 const itemsOfMoves = ({ makeMove, hasLine }: StoryEditing, moves: readonly ClusterMove[], { stage }: Texts) =>
   moves
     .filter(({ refusal, actions }) => refusal === undefined && hasLine(actions))
     .map((move) => menuItem(wordsOfMove(move, stage.moves).label, () => makeMove?.(move.actions)));
 
-/** A server's drags, its + button, and its other moves. */
-export function serverItemsOf(editing: StoryEditing | null, server: ServerId, texts: Texts): MenuItem[] {
-  if (!editing?.makeMove) return [];
+/** A server's drags, its + button, its other moves, and Rename. */
+export function serverItemsOf(editing: PictureEditing | null, server: ServerId, texts: Texts): MenuItem[] {
+  const renaming = editing?.renaming.itemsOf(server) ?? [];
+  if (!editing?.makeMove) return renaming;
   const { trace, frame, makeMove } = editing;
   const item = (label: string | null, action: Action) =>
     label !== null && refusalAt(trace, frame, action) === null ? menuItem(label, () => makeMove([action])) : [];
@@ -38,11 +41,11 @@ export function serverItemsOf(editing: StoryEditing | null, server: ServerId, te
     freshWrite(server, valuesWrittenIn(trace.run), texts),
   );
   const moves = SERVER_MOVES.map((kind) => serverMoveAt(trace, frame, server, kind));
-  return [...joinMenus([...talks, write].flat(), itemsOfMoves(editing, moves, texts))];
+  return [...joinMenus([...talks, write].flat(), [...itemsOfMoves(editing, moves, texts), ...renaming])];
 }
 
 interface StoryControlsProps {
-  readonly editing: StoryEditing;
+  readonly editing: PictureEditing;
   readonly selected: ServerId | null;
   readonly hasCluster: boolean;
 }
@@ -97,7 +100,9 @@ export function StoryControls({ editing, selected, hasCluster }: StoryControlsPr
               </Button>
             ),
         )}
+        <LateMessageControls holds={editing.holds} releases={editing.releases} />
       </div>
+      {editing.renaming.dialog}
       <div className="story-editor__moves wrap">
         {(hasCluster ? moves : []).map((move, i) => (
           <MoveButton

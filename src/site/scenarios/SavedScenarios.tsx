@@ -18,7 +18,7 @@ import { savedScenarioAddress } from '../../store/route';
 import { Button, Icon, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { useEventListener } from '../../ui/useEventListener';
-import { RenameDialog } from './RenameDialog';
+import { RenameDialog } from '../../views/RenameDialog';
 import { ScenarioCard } from './ScenarioCard';
 
 type Scenario = ReturnType<typeof withTitles>[number];
@@ -127,8 +127,12 @@ export function SavedScenarios({ scenarios, onChange }: SavedScenariosProps) {
       </div>
       {renaming && (
         <RenameDialog
-          title={typedTitleOf(renaming.text)}
-          onRename={(title) => rename(renaming, title)}
+          words={{ title: words.rename, field: words.titleField, submit: words.rename }}
+          name={typedTitleOf(renaming.text)}
+          onRename={(title) => {
+            rename(renaming, title);
+            return null;
+          }}
           onClose={() => setRenaming(null)}
         />
       )}

@@ -20,6 +20,7 @@ import { readResult, readUnderWay } from '../narration/reads';
 import { violationIn } from '../narration/situation';
 import { routine, withoutOneLeader } from '../narration/standing';
 import { heldBack, holdersOf, holds, overwriting, writeOf } from '../narration/writes';
+import { delaysIn, releasedIn } from './late-facts';
 import { movesAmong, type SummaryPart, summaryOfActions } from './step-moves';
 
 /** A sentence, with the part of its step that it's about. It speaks of the cluster as it is at the end of that part. */
@@ -407,7 +408,9 @@ export function summaryOfStep(
     events: transitionsBetween(trace as RaftTrace, start, end),
   });
   const whole = between(from, at);
+  const delays = delaysIn(whole.events, whole.frame);
   const moves = movesAmong(whole.events, (move) => {
+    if (delays.holds.includes(move)) return true;
     const entry = requestIn(move, whole.events)?.entry;
     return entry !== undefined && (unmentioned.isBackground(entry) || writeOf(entry) === NOOP_TEXT);
   });
@@ -427,11 +430,14 @@ export function summaryOfStep(
         frameAt(trace, span.from),
         frameAt(trace, span.at),
       );
-      sentences.push(...parts.map((part) => ({ part, ...span })));
+      const released = type === 'release' ? releasedIn(between(span.from, end)) : [];
+      if (released.length > 0) sentences.push(...released.map((part) => ({ part, from: span.from, at: end })));
+      else sentences.push(...parts.map((part) => ({ part, ...span })));
       waiting = [];
     }
     sentences.push(...outcome.map((part) => ({ part: next ? inPassing(part) : part, from: start, at: end })));
   }
+  sentences.push(...delays.facts.map((part) => ({ part, from, at })));
   const standing = withoutOneLeader(trace, whole.frame);
   const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
   if (sentences.length === 0)

@@ -96,6 +96,14 @@ const STEP_FACTS: {
       write === null ||
       entriesOf(serverOf(past, servers[0]).log).some((one) => one.index === index && textOf(one.command) === write),
   }),
+  late: ({ from, to, isReleased }, { during }) => ({
+    'each sender has a message that waits or arrives': from.every((id) =>
+      during.some(
+        ({ kind, flight }) =>
+          kind === (isReleased ? 'deliver' : 'wait') && flight?.packet.from === id && to.includes(flight.packet.to),
+      ),
+    ),
+  }),
   won: ({ server, term, voters, outdone }, past) => ({
     'this voter’s last entry was from an earlier term':
       outdone === null ||

@@ -50,6 +50,12 @@ const facts: StepFactTexts = {
       answer: `${server(id)}’s answer never reaches the client.`,
       request: `${server(id)} is down, so it doesn’t get the client’s request.`,
     })[what],
+  late: ({ from, to, isSingle, isReleased }) => {
+    const between = `${isSingle ? 'message' : 'messages'} from ${servers(from)} to ${servers(to)}`;
+    return isReleased
+      ? `The delayed ${between} ${isSingle ? 'arrives' : 'arrive'}.`
+      : `The ${between} ${isSingle ? 'is' : 'are'} delayed.`;
+  },
   retried: ({ server: id }) => `The client retries at ${server(id)}.`,
   repeated: ({ write }) => `The log has ${write} twice, but servers apply a request only once.`,
   unelected: ({ server: id }) => `${server(id)} asks for votes but isn’t elected.`,

@@ -50,6 +50,27 @@ export const editorTexts = {
     failsLater: 'A later step no longer works, so the story stops there.',
     show: 'Show it',
   },
+  late: {
+    hold: 'Hold messages',
+    holdFor: (to: string) => `Hold the messages to ${to}`,
+    release: 'Release messages',
+    releaseLink: (from: string, to: string) => `Release ${from} to ${to}`,
+  },
+  rename: {
+    item: 'Rename…',
+    title: (name: string) => `Rename ${name}`,
+    field: 'Name',
+    submit: 'Rename',
+    faults: {
+      notOneWord: (_: string) => 'Use one word that starts with a letter, like Alice, n2, or etcd-0.',
+      tooLong: (_: string) => 'A name can have at most 16 characters.',
+      keyword: (name: string) => `“${name}” already means something in a scenario’s text. Choose another name.`,
+      ofServer: (name: string) => `Another server is already named “${name}”.`,
+      ofSite: (name: string) => `A site is already named “${name}”.`,
+      misread: (name: string) =>
+        `With the name “${name}”, a line of this scenario would mean something else. Choose another name.`,
+    },
+  },
   caption: {
     label: 'Caption',
     edit: 'Edit the caption',

@@ -40,6 +40,8 @@ const facts: StepFactTexts = {
       answer: `${server(id)} 的回复没能送到客户端。`,
       request: `${server(id)} 已经宕机，收不到客户端的请求。`,
     })[what],
+  late: ({ from, to, isReleased }) =>
+    `${servers(from)} 发给 ${servers(to)} 的消息${isReleased ? '这时才到' : '在路上耽搁了'}。`,
   retried: ({ server: id }) => `客户端向 ${server(id)} 重试。`,
   repeated: ({ write }) => `日志里有两条 ${write}，但同一个请求只会执行一次。`,
   unelected: ({ server: id }) => `${server(id)} 请求投票，但没能当选。`,

@@ -46,6 +46,26 @@ export const editorTexts: typeof english = {
     failsLater: '后面有一步无法执行了，故事到那里为止。',
     show: '查看',
   },
+  late: {
+    hold: '扣住消息',
+    holdFor: (to) => `扣住发给 ${to} 的消息`,
+    release: '放行消息',
+    releaseLink: (from, to) => `放行 ${from} 到 ${to} 的消息`,
+  },
+  rename: {
+    item: '重命名…',
+    title: (name) => `重命名 ${name}`,
+    field: '名字',
+    submit: '重命名',
+    faults: {
+      notOneWord: () => '名字要以字母或汉字开头，不能带空格，如 甲、n2、etcd-0。',
+      tooLong: () => '名字最多 16 个字符。',
+      keyword: (name) => `“${name}”在场景文本里另有含义，请换一个名字。`,
+      ofServer: (name) => `已经有节点叫“${name}”了。`,
+      ofSite: (name) => `已经有机房叫“${name}”了。`,
+      misread: (name) => `改成“${name}”会让场景里某一行的意思变掉，请换一个名字。`,
+    },
+  },
   caption: {
     label: '说明文字',
     edit: '修改说明文字',
