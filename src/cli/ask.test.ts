@@ -36,6 +36,9 @@ test('ask answers in words, in both languages, and in JSON', async () => {
   expect(JSON.parse((await runOn(TABLE, 'ask', '--json'))[1]).electable).toEqual(['S2', 'S3']);
 });
 
+test('the help lists the rules, as llms.txt promises', async () =>
+  expect(await runOn('', 'ask', '--help')).toEqual([0, expect.stringContaining('election-restriction, ')]));
+
 test('the commands that take a run take a scenario', async () => {
   const text = `${TABLE}elect S3`;
   expect(JSON.parse((await runOn(text, 'show'))[1])).toMatchObject({ text });

@@ -1,6 +1,6 @@
 /** `raftarium ask FILE`: describes a scenario or a run, and answers three questions about its logs. */
 import { ASK_TEXTS, type AskReport, ask } from '../ask';
-import { printable } from '../engine/scenario-text';
+import { printable, RULE_NAMES } from '../engine/scenario-text';
 import { defineCommand, parseCommandLine, UsageError } from './arguments';
 import { readLinkOrFile } from './trace';
 
@@ -16,7 +16,12 @@ Describes what happened in a scenario, whether its logs are possible, who can wi
   --step N    analyze the cluster after step N (use "last" for the end of the scenario)
   --json      print JSON, including links that replay each proof
   --lang L    output language: en or zh
-`;
+
+The rules that a scenario can turn off, as in "without own-term-rule":
+${Object.values(RULE_NAMES)
+  .sort()
+  .join(', ')
+  .replace(/(.{1,110})(?: |$)/g, '  $1\n')}`;
 
 export const main = defineCommand('ask', HELP, async (argv) => {
   const { flags, positionals } = parseCommandLine(argv, {

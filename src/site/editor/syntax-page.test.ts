@@ -8,8 +8,11 @@ import { SYNTAX_PAGE } from './syntax-page';
 
 const EXAMPLES = [...SYNTAX_PAGE.matchAll(/```raft\n(.+?)\n```/gs)].map(([, text]) => text);
 
-test('the page has at most 1,000 words, counting every symbol that stands alone', () =>
-  expect(SYNTAX_PAGE.match(/\S+/g)?.length).toBeLessThanOrEqual(1000));
+test('the page has at most 1,200 words, counting every symbol that stands alone', () =>
+  expect(SYNTAX_PAGE.match(/\S+/g)?.length).toBeLessThanOrEqual(1200));
+
+test('the page has no sections, which llms.txt reserves for lists of links', () =>
+  expect(SYNTAX_PAGE).not.toMatch(/^## /m));
 
 /** What each caption claims, for each example. */
 const CLAIMS = [
@@ -50,7 +53,7 @@ test.for([
   [zh, '甲：\n乙：\n丙：', '向 甲 写入 x=1'],
 ] as const)('the reference shows only lines that can be read, case %#', ([texts, servers, write]) => {
   const [[count], [table], ...actions] = texts.lines;
-  for (const text of [count, table]) expect(compileLesson(text), text).toMatchObject({ ok: true });
+  for (const text of [...count.split('\n'), table]) expect(compileLesson(text), text).toMatchObject({ ok: true });
   const suffixed = texts.suffixes.flatMap(([lines]) => lines.split('\n').map((suffix) => write + suffix));
   for (const text of [...actions.map(([lines]) => lines), ...suffixed])
     expect(parseLesson(`${servers}\n${text}`), text).toMatchObject({ ok: true });

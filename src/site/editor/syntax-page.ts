@@ -60,23 +60,23 @@ export const SYNTAX_PAGE = `# Raftarium scenarios
 
 > A scenario is a text file that Raftarium plays on a simulated Raft cluster. List the servers, then write one action per line. Each action runs until its messages are delivered. Without \`with no-op\`, a new leader commits older entries only along with a new write.
 
-## Rules
+**Rules**
 
 ${rules.map((rule, i) => `${i + 1}. ${rule}`).join('\n')}
 
-## Lines
+**Lines**
 
 ${listOf(lines)}
 
-## ${suffixesTitle}
+**${suffixesTitle}**
 
 ${listOf(suffixes)}
 
-## Examples
+**Examples**
 
 ${EXAMPLES.map((example) => `\`\`\`raft\n${example}\n\`\`\``).join('\n\n')}
 
-## Check the result
+**Check the result**
 
 Captions aren't checked. Run \`npx raftarium ask story.raft --step last\` (or \`--step 2\`), and compare them with the logs, events, and notes that it prints. It also lists every line that it can't read.
 `;

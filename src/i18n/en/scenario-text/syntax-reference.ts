@@ -11,14 +11,14 @@ export const syntaxReferenceTexts = {
     'Timers run only during a wait. Otherwise, no server times out or sends heartbeats unless a line says so, even after a restart or a heal.',
   ],
   lines: [
-    ['servers 5', 'Start with empty followers, S1 to S5'],
+    ['servers 5\nservers A B C', 'Start with empty followers, either S1 to S5 or with your own one-word names'],
     [
       'S1: 1 1 | 2:x=3, leader\nS2: 1, term 5, voted for S3\nS3: 1, down',
       'Or list three to nine logs. Each number is an entry’s term. The server knows that entries before the bar are committed. Nobody leads unless a row says so',
     ],
     [
       'with no-op\nwith pre-vote\nwith check-quorum\nwithout election-restriction\nwithout own-term-rule',
-      'Before any action, turn an option on or a rule off',
+      'Before any action, turn an option on or a rule off. To list the rules, run “npx raftarium ask --help”',
     ],
     [
       '> Caption\n? Question\n- [ ] Wrong\n- [x] Right',
@@ -49,8 +49,9 @@ export const syntaxReferenceTexts = {
       'A server restarts as a follower, with its log, term, and vote. It has to relearn what’s committed',
     ],
     ['cut S1 S2 | S3\ncut between S1 and S3\nheal', 'Partition the network, break one link, or restore everything'],
+    ['cut S1 to S2\nrepair S1 to S2', 'Break or repair one direction of a link. S2 can still reach S1'],
     ['isolate S1\nrejoin S1', 'Disconnect one server. A cut-off leader still thinks it leads'],
-    ['hold S1 to S2\nrelease S1 to S2', 'Delay the messages in one direction, and deliver them later'],
+    ['hold S1 to S2\nrelease S1 to S2', 'Delay every message in one direction, and deliver them later'],
     [
       'wait 300 ms\nwait until somebody leads',
       'Run every timer. Any number of elections can follow. If the winner matters, make that server time out instead',
@@ -66,6 +67,10 @@ export const syntaxReferenceTexts = {
       'Nothing is sent to the other servers, which catch up with the leader’s next heartbeat or write. Use this before a crash to leave an entry half replicated',
     ],
     [', only to S2 S3\n, only to nobody', 'The same, but the messages to the other servers are drawn as lost'],
+    [
+      ', held for S2',
+      'Only this action’s messages to S2 wait, until “release S1 to S2” or just “release”. Later messages overtake them. To delay the replies, name the action’s own server',
+    ],
     [', replies lost', 'The servers’ replies are lost'],
     [', answer lost', 'The reply to the client is lost'],
     [', from client 2', 'A second client asks'],
@@ -86,11 +91,14 @@ export const syntaxReferenceTexts = {
     ['timeout S1 150 ms\ntimeout 150 to 300 ms\nheartbeat 50 ms', 'Set a timer to a fixed time or a random range'],
     ['wait until 400 ms', 'Run the timers until a given time'],
     ['S1 times out, until sent\ngo on until S2 hears', 'Spread one exchange over several steps'],
-    ['cut S1 to S2', 'Cut a link in one direction'],
     ['loss 20%\nduplication 20%', 'Drop or duplicate a percentage of messages'],
     ['slow disk S3 400 ms\nwipe S3', 'Slow down a disk, or erase it'],
     ['priority S2 3', 'Set a preferred leader'],
-    ['focus S1 client\nhide logs\nshow timers\nas ring', 'Choose what the picture shows from this step on'],
+    ['focus S1 client\nfocus all', 'Draw only these servers, from this step on'],
+    ['hide logs\nshow timers', 'Hide or show terms, logs, tallies, timers, messages, and more, from this step on'],
+    ['as ring\nas rows\nas roles', 'Arrange the servers in a ring, beside their logs, or by role'],
+    ['about S1 S2, entry 2', 'Highlight these in this step, instead of what its caption names'],
+    ['note Ask the class first.', 'Add a speaker note to this step. Shared links leave it out'],
   ],
   note: 'You can also paste a table from slides or a spreadsheet. Press Ctrl+Space for suggestions.',
 };
