@@ -3,11 +3,11 @@ import { DEFAULT_PROTOCOL } from '../engine/protocols/default-protocol';
 import { LECTURE_TEXTS, useTexts } from '../i18n';
 import { useAppState } from '../store';
 import {
-  useCurrentStep,
   useLecturePermissions,
   useLectureSession,
   useLectureState,
   useNarratedSlideStep,
+  useShownIndex,
   useStepOfShownCaption,
 } from './lecture-hooks';
 import { countLectureSteps } from './plan/lecture-plan';
@@ -63,7 +63,7 @@ function useWhatIfHint(): string | undefined {
 function Keys() {
   const words = useTexts(LECTURE_TEXTS).keys;
   const { plan } = useLectureSession();
-  const isLast = useCurrentStep().reached === plan.steps.length;
+  const isLast = useStepOfShownCaption().reached === plan.steps.length;
   const allows = useLecturePermissions();
   const shortcuts = useAppState((state) => state.settings.shortcuts);
   const keys = [
@@ -99,17 +99,17 @@ const MARKS_MOST = 32;
 function Line() {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS);
-  const { place } = useLectureState();
+  const shown = useShownIndex();
   const { steps } = session.plan;
   const percentAt = (index: number) => `${(100 * index) / Math.max(1, steps.length - 1)}%`;
   const isMarked = (index: number) =>
     steps.length <= MARKS_MOST ||
     index === 0 ||
-    index === place.index ||
+    index === shown ||
     steps[index].inPart?.title !== steps[index - 1].inPart?.title;
   return (
     <div className="slide__line" role="toolbar" aria-label={words.line}>
-      <div className="slide__seen" style={{ width: percentAt(place.index) }} />
+      <div className="slide__seen" style={{ width: percentAt(shown) }} />
       {steps.map(
         (step, index) =>
           isMarked(index) && (
@@ -118,8 +118,8 @@ function Line() {
               type="button"
               className="slide__tick"
               style={{ left: percentAt(index) }}
-              tabIndex={index === place.index ? 0 : -1}
-              aria-current={index === place.index ? 'step' : undefined}
+              tabIndex={index === shown ? 0 : -1}
+              aria-current={index === shown ? 'step' : undefined}
               aria-label={words.toStep(countLectureSteps(steps.slice(0, index + 1)), step.name)}
               onClick={() => session.goTo(index)}
             />

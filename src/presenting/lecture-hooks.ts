@@ -3,7 +3,7 @@ import { LECTURE_TEXTS, useTexts } from '../i18n';
 import { lectureCommandForKey, useAppStore } from '../store';
 import { uiCommandContextOf } from '../store/commands/command-hooks';
 import { toggleFullScreen } from '../ui/full-screen';
-import { announcedIndex, type LectureSession, type LectureState } from './lecture-session';
+import { announcedIndex, type LectureSession, type LectureState, shownIndex } from './lecture-session';
 import type { SlideStep } from './plan/lecture-plan';
 
 const SessionContext = createContext<LectureSession | null>(null);
@@ -30,7 +30,8 @@ interface CurrentStep {
   readonly isPast: boolean;
 }
 
-export function useCurrentStep(): CurrentStep {
+/** The step that playback has reached, which lags behind the caption during an animation. */
+function useCurrentStep(): CurrentStep {
   const { plan } = useLectureSession();
   const { place, side, improvised } = useLectureState();
   // While rewinding, treat the destination step as the current one.
@@ -40,6 +41,12 @@ export function useCurrentStep(): CurrentStep {
   return { step: isAhead ? null : plan.steps[place.index], reached: place.index + (isAhead ? 0 : 1), isPast: side > 0 };
 }
 
+/** Null unless playback is at a question's slide, so that its poll can be asked. */
+export function useReachedQuestion(): SlideStep | null {
+  const { step } = useCurrentStep();
+  return useNarratedSlideStep() === step && step.isQuestion ? step : null;
+}
+
 export function useStepOfShownCaption(): CurrentStep {
   const { steps } = useLectureSession().plan;
   const index = announcedIndex(steps, useLectureState().place);
@@ -47,12 +54,10 @@ export function useStepOfShownCaption(): CurrentStep {
   return index === null ? current : { step: steps[index], reached: index + 1, isPast: false };
 }
 
+export const useShownIndex = (): number => shownIndex(useLectureSession().plan.steps, useLectureState().place);
+
 /** The step that the slide is about, even if playback has not reached it yet. */
-export function useNarratedSlideStep(): SlideStep {
-  const { plan } = useLectureSession();
-  const { place } = useLectureState();
-  return plan.steps[announcedIndex(plan.steps, place) ?? place.index];
-}
+export const useNarratedSlideStep = (): SlideStep => useLectureSession().plan.steps[useShownIndex()];
 
 /** The props of the link that leaves the lecture. The audience sees it whenever the pointer moves. */
 export function useLeaveProps({ plan }: LectureSession) {

@@ -277,13 +277,15 @@ describe('the current step follows the play head', () => {
     expect([session.state().place, store.time()]).toEqual([{ index: 0, goal: null }, 200_000]);
   });
 
-  test('a crash on the way to a step stays', () => {
+  test('a crash on the way to a step stays, on the slide whose caption is showing', () => {
     const { session, store, page } = begin(plan, address);
     session.controls.next();
     for (let n = 0; n < 50; n++) page.pass(16);
     store.act({ type: 'crash', server: 3 });
     for (let n = 0; n < 600; n++) page.pass(16);
-    expect(session.state()).toMatchObject({ place: { index: 0, goal: null }, improvised: true });
+    expect(session.state()).toMatchObject({ place: { index: 1, goal: null }, improvised: true });
+    session.controls.undo();
+    expect(session.state()).toMatchObject({ place: { index: 1, goal: null }, side: 0, improvised: false });
   });
 
   test('when the lecture starts in the middle of the run', () => {

@@ -112,6 +112,10 @@ export const BROWSER_SERVICES: Pick<LectureEnvironment, 'hidden' | 'clock' | 'to
 export const announcedIndex = (steps: readonly SlideStep[], { index, goal }: StepPosition): number | null =>
   goal === null || (goal > index && steps[index].isQuestion) ? null : goal;
 
+/** The index of the slide whose caption is showing. The counter, the notes, and the presenter's changes go with it. */
+export const shownIndex = (steps: readonly SlideStep[], place: StepPosition): number =>
+  announcedIndex(steps, place) ?? place.index;
+
 export class LectureSession {
   readonly source: LectureAddress['source'];
   /** Exposed so that pictures can read the playback progress. Use `controls` to navigate. */
@@ -153,6 +157,7 @@ export class LectureSession {
     this.player = createStepPlayer(this.playback, plan.steps, {
       first: first.index,
       tracksPlayhead: true,
+      interruptedAt: shownIndex,
       drivesPlayback: () => (this.following?.drivesPlayback() ?? true) && (environment.drivesPlayback?.() ?? true),
     });
     if (first.now !== null) store.openRun(first.now, 0);
@@ -423,7 +428,7 @@ export class LectureSession {
   readonly stop = () => {
     const { place } = this.current;
     if (place.goal === null) this.store.pause();
-    else this.player.goTo(announcedIndex(this.plan.steps, place) ?? place.index, place.turn);
+    else this.player.goTo(shownIndex(this.plan.steps, place), place.turn);
   };
 
   readonly controls: LectureControls = {
@@ -461,7 +466,10 @@ export class LectureSession {
     this.store.undo();
     // A window without the undo history can only remove the move, which doesn't bring back the rest of the script.
     const start = move && runBefore(this.plan.steps[index].run, move.from);
-    if (start && this.runs.isSame(this.store.getState().session.run, start)) this.player.goTo(index, turn);
+    const isCutShort = start && this.runs.isSame(this.store.getState().session.run, start);
+    // A move that interrupted the slide's animation was made before the slide's own time.
+    const isEarly = !this.isImprovised() && this.store.time() < this.plan.steps[index].time;
+    if (isCutShort || isEarly) this.player.goTo(index, turn);
   }
 
   /** Opens the window for the presenter, or for the audience. */

@@ -61,7 +61,7 @@ export interface StepPlayer<S extends Step = Step> {
   dispose(): void;
 }
 
-export interface StepPlayerOptions {
+export interface StepPlayerOptions<S extends Step = Step> {
   /** The step to show immediately, which defaults to the first. Null leaves the play head where it is. */
   readonly first?: number | null;
   /** The state of the interactive question at that step. */
@@ -72,6 +72,8 @@ export interface StepPlayerOptions {
   readonly tracksPlayhead?: boolean;
   /** Whether this window decides when a step is reached, as opposed to waiting for another window. */
   readonly drivesPlayback?: () => boolean;
+  /** The step to stay at if the reader changes the run on the way to a step. It defaults to the one that was left. */
+  readonly interruptedAt?: (steps: readonly S[], position: StepPosition) => number;
 }
 
 /**
@@ -115,7 +117,7 @@ interface PlayerState<S extends Step> {
 export function createStepPlayer<S extends Step>(
   playback: StepPlayback,
   written: readonly S[],
-  { first = 0, turn, tracksPlayhead = false, drivesPlayback = () => true }: StepPlayerOptions = {},
+  { first = 0, turn, tracksPlayhead = false, drivesPlayback = () => true, interruptedAt }: StepPlayerOptions<S> = {},
 ): StepPlayer<S> {
   const firstSteps = stepsInTurn(written, turn);
   if (first !== null) playback.show(firstSteps[first]);
@@ -200,7 +202,7 @@ export function createStepPlayer<S extends Step>(
     if (position.goal !== null && !isOnStage) {
       // The reader has changed the run, so the player stops driving it.
       animator.stop();
-      setPosition(position.index, null);
+      setPosition(interruptedAt?.(steps, position) ?? position.index, null);
     } else if (position.goal === null && isOnStage && tracksPlayhead) {
       const reached = stepIndexAt(steps, position.index, time);
       if (reached !== position.index) setPosition(reached, null);

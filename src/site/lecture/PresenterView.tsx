@@ -3,10 +3,13 @@ import { EXPLANATION_TEXTS, LECTURE_TEXTS, useTexts } from '../../i18n';
 import { AskClassButtons } from '../../presenting/ClassPoll';
 import { LectureSlide } from '../../presenting/LectureSlide';
 import {
-  useCurrentStep,
   useLecturePermissions,
   useLectureSession,
   useLectureState,
+  useNarratedSlideStep,
+  useReachedQuestion,
+  useShownIndex,
+  useStepOfShownCaption,
 } from '../../presenting/lecture-hooks';
 import { formatElapsed } from '../../presenting/overlay-state';
 import { countLectureSteps } from '../../presenting/plan/lecture-plan';
@@ -46,9 +49,7 @@ const LatestEvent = lazyComponent(
 );
 
 function Explanation() {
-  const { plan } = useLectureSession();
-  const { place } = useLectureState();
-  const { together, heading } = plan.steps[place.index];
+  const { together, heading } = useNarratedSlideStep();
   return together === undefined && heading === undefined ? <LatestEvent /> : null;
 }
 
@@ -67,7 +68,7 @@ function Time() {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS).presenter;
   const { timer } = useLectureState();
-  const planned = plannedMinutesUntil(session.plan.steps, useCurrentStep().reached);
+  const planned = plannedMinutesUntil(session.plan.steps, useStepOfShownCaption().reached);
   const now = useNow();
   const { language } = useTexts();
   const clock = new Date(now).toLocaleTimeString(language, { hour: '2-digit', minute: '2-digit' });
@@ -108,8 +109,7 @@ function Next() {
 
 function Notes() {
   const words = useTexts(LECTURE_TEXTS).presenter;
-  const { step } = useCurrentStep();
-  const notes = step?.notes ?? '';
+  const { notes } = useNarratedSlideStep();
   return (
     // biome-ignore lint/a11y/noNoninteractiveTabindex: scrollable content must be reachable by keyboard.
     <section className="presenter__notes" aria-label={words.notes} tabIndex={0}>
@@ -121,8 +121,8 @@ function Notes() {
 
 /** Starts a class poll without switching to the audience window. */
 function Question() {
-  const { step } = useCurrentStep();
-  return step?.poll === undefined || !step.isQuestion ? null : <AskClassButtons key={step.id} poll={step.poll} />;
+  const step = useReachedQuestion();
+  return step?.poll === undefined ? null : <AskClassButtons key={step.id} poll={step.poll} />;
 }
 
 function Tools({ onEdit, onUndo }: EditingProps) {
@@ -186,20 +186,20 @@ function AudienceSyncStatus() {
 function AllSteps() {
   const session = useLectureSession();
   const words = useTexts(LECTURE_TEXTS);
-  const { place } = useLectureState();
+  const shown = useShownIndex();
   const list = useRef<HTMLElement>(null);
   // Track the list's size to keep the current step in view, because the list shrinks when a poll's buttons appear.
   const size = useSize(list);
   useEffect(() => {
-    if (size !== null) list.current?.querySelectorAll('li')[place.index]?.scrollIntoView({ block: 'nearest' });
-  }, [place.index, size]);
+    if (size !== null) list.current?.querySelectorAll('li')[shown]?.scrollIntoView({ block: 'nearest' });
+  }, [shown, size]);
   return (
     <nav ref={list} className="presenter__steps" aria-label={words.presenter.steps}>
       <h2>{words.presenter.steps}</h2>
       <ol>
         {session.plan.steps.map((step, i) => (
           <li key={step.id}>
-            <button type="button" aria-current={i === place.index ? 'step' : undefined} onClick={() => session.goTo(i)}>
+            <button type="button" aria-current={i === shown ? 'step' : undefined} onClick={() => session.goTo(i)}>
               <span>{step.continues ? '' : countLectureSteps(session.plan.steps.slice(0, i + 1))}</span>{' '}
               {step.isOptional && <em>{words.optional} </em>}
               {step.name}
