@@ -94,13 +94,26 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const rows = useRef<HTMLOListElement>(null);
   const slides = useSteps(lecture.steps);
   const change = (change: (lecture: Lecture) => Lecture) => getSavedLectureStore().change(id, change);
-  /** Applies an edit and offers Undo. The offer ends at the next edit, which restoring the old version would erase. */
+  /** Applies an edit and offers Undo, but only while the lecture is unchanged, since it restores the old version. */
   const changeWithUndo = (edit: (lecture: Lecture) => Lecture) =>
     change((before) => {
       const after = edit(before);
       addUndo((latest) => (isSame(latest, after) ? before : undefined));
       return after;
     });
+  /** Moves a step and offers Undo, which moves it back without undoing later edits. */
+  const moveWithUndo = (from: number, to: number, onMoved?: (moved: Lecture) => void) => {
+    const { id: stepId } = lecture.steps[from];
+    addUndo((latest) => {
+      const at = latest.steps.findIndex((step) => step.id === stepId);
+      return at < 0 ? undefined : moveLectureStep(latest, at, from);
+    });
+    change((one) => {
+      const moved = moveLectureStep(one, from, to);
+      onMoved?.(moved);
+      return moved;
+    });
+  };
   const address = savedLectureAddress({ id, lecture });
   const sourceOf = useSources();
   const push = useRef<LectureStepMove>(null);
@@ -109,11 +122,10 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     const at = from + by;
     if (at < 0 || at >= lecture.steps.length) return;
     flushSync(() => {
-      change((one) => {
-        const next = moveLectureStep(one, from, at);
-        push.current = { row, by, at, steps: next.steps };
-        return next;
+      moveWithUndo(from, at, ({ steps }) => {
+        push.current = { row, by, at, steps };
       });
+      tools.say(texts.moved(from + 1, at + 1));
       if (lecture.steps[from].id === openId) setPlace(at + 1);
       else closeRow();
     });
@@ -124,7 +136,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   };
   const moveTo = (from: number, to: number) => {
     if (from === to) return;
-    flushSync(() => changeWithUndo((one) => moveLectureStep(one, from, to)));
+    flushSync(() => moveWithUndo(from, to));
     tools.say(texts.moved(from + 1, to + 1));
     closeRow();
     rows.current?.children[to].querySelector<HTMLElement>('.editor__what')?.focus();
@@ -259,6 +271,12 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
           const { lecture: longer, at } = withInsertedSteps(lecture, wanted, steps, before);
           const added = longer.steps.slice(at, at + steps.length);
           change((one) => ({ ...one, steps: one.steps.toSpliced(at, 0, ...added) }));
+          addUndo((latest) => {
+            // Once a new step has been written in, Undo would throw those words away.
+            const rest = latest.steps.filter((step) => !added.some((one) => isSame(one, step)));
+            return rest.length + added.length === latest.steps.length ? { ...latest, steps: rest } : undefined;
+          });
+          tools.say('');
           if (place !== null) setPlace(at + steps.length);
           // Open a new text or scenario step right away, since the instructor still has to write it.
           if (steps.length === 1 && ['scenario', 'text'].includes(steps[0].type)) {

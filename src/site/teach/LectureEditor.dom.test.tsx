@@ -1,0 +1,51 @@
+import { act } from 'react';
+import { expect, onTestFinished, test } from 'vitest';
+import { createLecture } from '../../engine/share/lecture-file';
+import { TextsProvider } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { getSavedLectureStore } from '../../presenting/saved-lectures';
+import { StoreProvider } from '../../store/store-hooks';
+import { createFakeEnvironment } from '../../testing/fake-environment';
+import { enableReactAct } from '../../testing/react-act';
+import { createStrictRoot } from '../../testing/strict-root';
+import { en } from '../../testing/wording';
+import { LectureEditor } from './LectureEditor';
+
+enableReactAct();
+
+test('Ctrl+Z takes back removing, moving, and adding steps, the latest first', async () => {
+  const shelf = getSavedLectureStore();
+  const id = shelf.add(
+    createLecture(
+      '',
+      [...'ABC'].map((title) => ({ type: 'text', title })),
+    ),
+  );
+  const titles = () => shelf.getState()[0].lecture.steps.map((step) => ('title' in step ? step.title : ''));
+  const host = document.body.appendChild(document.createElement('div'));
+  const root = createStrictRoot(host);
+  onTestFinished(() => act(() => root.unmount()));
+  await act(async () =>
+    root.render(
+      <TextsProvider value={loadAllTextsSync('en')}>
+        <StoreProvider value={createFakeEnvironment().store}>
+          <LectureEditor id={id} />
+        </StoreProvider>
+      </TextsProvider>,
+    ),
+  );
+  const { removeStep, later, addText } = en.lectureEditor;
+  const history = [];
+  for (const name of [removeStep(1), later(1), addText]) {
+    history.push(titles());
+    const buttons = [...host.querySelectorAll('button')];
+    await act(async () =>
+      buttons.find((one) => [one.getAttribute('aria-label'), one.textContent].includes(name))!.click(),
+    );
+  }
+  expect(titles()).toEqual(['C', 'B', en.lectureEditor.newTitle]);
+  for (const before of history.reverse()) {
+    await act(async () => void window.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true })));
+    expect(titles()).toEqual(before);
+  }
+});
