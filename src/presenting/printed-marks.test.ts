@@ -21,7 +21,7 @@ describe.each(LANGUAGES)('on paper in %s', async (language) => {
     ]);
   });
 
-  test('every entry of a membership change has a label', async () => {
+  test('every entry of a membership change has a label, and no label is cut short', async () => {
     const second = (await loadStoryPlan('second-lecture-core', language))!.steps;
     for (const step of second.filter(({ id }) => /joint|both|new-list/.test(id))) {
       const still = stillOfStep(step, second);
@@ -35,6 +35,7 @@ describe.each(LANGUAGES)('on paper in %s', async (language) => {
         cells.filter(({ label }) => !label),
         step.id,
       ).toEqual([]);
+      expect(marks.filter((mark) => mark.type === 'text' && mark.text.endsWith('…'))).toEqual([]);
     }
   });
 

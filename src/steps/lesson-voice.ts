@@ -166,6 +166,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
       newOnly: () => '②',
     },
     halves: [`${members} ①`, `${members} ②`],
+    shortHalves: ['①', '②'],
     membersOf: (id) => (id === null ? members : `${members} (${server(id)})`),
     counted: (what, ids) => `${{ running: '✓', votes: vote }[what] ?? `${entry} ${what}`}: ${names(ids) || '–'}`,
     hold: (held) => held,

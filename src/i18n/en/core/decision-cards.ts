@@ -344,6 +344,7 @@ export const decisionCardTexts = {
   shortChange: { joint: 'joint', newOnly: 'new' },
   priority: (value: number): string => `priority ${value}`,
   halves: ['old config', 'new config'],
+  shortHalves: ['old', 'new'],
   membersOf: (id: number | null): string => (id === null ? 'members' : `${server(id)}’s config`),
   /** @param what what's being counted. A number means the acknowledgments of the entry at that index. */
   counted: (what: 'running' | 'votes' | number, ids: readonly number[]): string =>

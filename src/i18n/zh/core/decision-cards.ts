@@ -307,6 +307,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   shortChange: { joint: '联合', newOnly: '新' },
   priority: (value) => `优先级 ${value}`,
   halves: ['旧配置', '新配置'],
+  shortHalves: ['旧', '新'],
   membersOf: (id) => (id === null ? '成员' : `${server(id)} 的配置`),
   counted: (what, ids) =>
     `${typeof what === 'number' ? `确认条目 ${what}` : { running: '在运行', votes: '投了票' }[what]}：${ids.map(server).join(' ') || '无'}`,

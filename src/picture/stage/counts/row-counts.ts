@@ -73,6 +73,8 @@ function marksOfHalf(
   const say = (name: string, text: string, look: Words['look'], rank: number, font?: number): Statement => ({
     parts: [{ key: `${strip.key} ${name}`, text, look, font }],
     rank,
+    // A narrow strip has no room for a configuration's full name.
+    brief: verdicts.shortHalves[verdicts.halves.indexOf(text)],
   });
   const words = (grows: 'up' | 'down', statements: readonly Statement[]) => {
     const reach = MARGIN + 1 + sizes.line / 2;
