@@ -306,6 +306,9 @@ export const SLIDES_WITH_BACKGROUND: readonly string[] = [
   'tour-3-new-list',
 ];
 
+/** The text slides whose lines are steps, which the instructor refers to by number. */
+export const NUMBERED_LISTS: readonly string[] = ['proof-outline'];
+
 export const tourSectionsOf = (edition: LectureEdition): readonly TourSection[] =>
   LECTURE_OUTLINES[edition].filter((section) => 'tour' in section);
 

@@ -1,14 +1,12 @@
 import './text-slide.css';
 import { SentenceText, UnbrokenNumbers } from '../steps/SentenceText';
 import { ListingExcerpt } from '../tools/algorithm/ListingExcerpt';
-import { listItemsOf, type SlideStep } from './plan/lecture-plan';
+import type { SlideStep } from './plan/lecture-plan';
+import { SlideList } from './SlideList';
 
 /** A slide without a cluster. Its font size comes from its container. */
-export function TextSlide({
-  step: { heading, sentence, isList, isCode, ruleCode = [] },
-}: {
-  readonly step: SlideStep;
-}) {
+export function TextSlide({ step }: { readonly step: SlideStep }) {
+  const { heading, sentence, isList, isCode, ruleCode = [] } = step;
   return (
     <div className={`text-slide${isCode ? ' text-slide--code' : ''}`} data-excerpts={ruleCode.length || undefined}>
       {heading ? (
@@ -17,13 +15,7 @@ export function TextSlide({
         </h2>
       ) : null}
       {isList ? (
-        <ul>
-          {listItemsOf(sentence).map((line) => (
-            <li key={line.text}>
-              <SentenceText sentence={line} target="_blank" />
-            </li>
-          ))}
-        </ul>
+        <SlideList step={step} />
       ) : sentence.text ? (
         <p>
           <SentenceText sentence={sentence} target="_blank" />

@@ -149,6 +149,7 @@ export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' 
 /** A text slide that lists the lines of its sentence. */
 export interface DeckList extends Pick<Step, 'id' | 'sentence' | 'speech'> {
   readonly heading: string;
+  readonly isNumbered?: boolean;
   /** Makes the slide a section of its own, before the given step or after the last. Otherwise, it's a summary at the end. */
   readonly section?: { readonly before: string | undefined; readonly minutes: number };
 }

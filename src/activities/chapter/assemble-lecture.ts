@@ -1,6 +1,7 @@
 /** Assembles a ready-made lecture from the compiled tours, as a lesson in which the unused steps are skipped. */
 import {
   LECTURE_OUTLINES,
+  NUMBERED_LISTS,
   SLIDES_WITH_BACKGROUND,
   slideIdsOf,
   slidesOfSection,
@@ -64,7 +65,11 @@ export async function loadReadyLecture(language: Language, edition: LectureEditi
 }
 
 function listsOf(edition: LectureEdition, { textSections, summaries }: ReadyLectureText): DeckList[] {
-  const listOf = ({ lines, ...list }: ListSlideText) => ({ ...list, sentence: parseSentence(lines.join('\n')) });
+  const listOf = ({ lines, ...list }: ListSlideText) => ({
+    ...list,
+    isNumbered: NUMBERED_LISTS.includes(list.id),
+    sentence: parseSentence(lines.join('\n')),
+  });
   const interludes = LECTURE_OUTLINES[edition].flatMap((section, i, all) => {
     const list = 'text' in section && textSections.find(({ id }) => id === section.text);
     return list

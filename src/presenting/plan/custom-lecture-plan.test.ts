@@ -96,12 +96,15 @@ describe('a lecture with a name', () => {
     expect(new Set(slides.filter(({ isQuestion }) => isQuestion).map(({ notes }) => notes))).toEqual(new Set(['']));
   });
 
-  test('without solutions, leaves out how a question’s example ends, and resumes at the next example', async () => {
-    const place = parseLectureAddress('#lecture=45-minutes')!;
+  test.each([
+    ['45-minutes', [10, 25, 26, 50, 56, 57, 58]],
+    ['second-lecture', [8, 20, 30, 31, 32, 33, 41, 54, 55, 62, 75, 76]],
+  ])('without solutions, %s leaves out how a question’s example ends, but not the rules', async (id, outcomes) => {
+    const place = parseLectureAddress(`#lecture=${id}`)!;
     const all = (await loadLecturePlan(place, loadAllTextsSync('en'), { decodeRun: decodeAnyRun }))!.plan.steps;
     const kept = withoutSolutions(all).map((slide) => slideNumberOf(slide, all));
     const omitted = all.map((_, i) => i + 1).filter((number) => !kept.includes(number));
-    expect(omitted).toEqual([10, 11, 25, 26, 50, 56, 57, 58]);
+    expect(omitted).toEqual(outcomes);
   });
 
   test('can end with a section’s opening slide when its solutions are hidden', async () => {

@@ -21,6 +21,9 @@ export interface SlideStep extends Step {
   readonly ruleCode?: readonly RuleCode[];
   /** On a text slide, shows the lines of the sentence as a list. */
   readonly isList?: true;
+  readonly isNumbered?: true;
+  /** How many of the sentence's lines are the list's items, if the speech follows them. */
+  readonly listLength?: number;
   /** Marks a text slide of pseudocode or its notation, which is set in small type and keeps its indentation. */
   readonly isCode?: true;
   readonly notes: string;
@@ -52,6 +55,8 @@ export interface SlideStep extends Step {
   readonly isQuestion?: true;
   /** On a story's question, the ID of the story's slide that answers it. */
   readonly answerId?: string;
+  /** Marks a slide that teaches a rule, although it continues the example of a question before it. */
+  readonly isBackAtRules?: true;
   /** The index of the wrong option whose outcome this slide shows. */
   readonly played?: number;
   /** Counts as one step with the previous slide, as an answer does with its question. */
@@ -95,13 +100,13 @@ export const hasNothingToReveal = ({ hasNoCluster, poll }: SlideStep): boolean =
 
 /**
  * Removes each question's answer, the rest of its example, which shows how it turned out, and the notes that could give
- * it away.
+ * it away. The example ends with its cluster or its part, or at a slide that goes back to teaching a rule.
  */
 export function withoutSolutions(steps: readonly SlideStep[]): readonly SlideStep[] {
   let isOutcome = false;
   return steps.flatMap((step, i) => {
     const before = steps[i - 1];
-    if (hasNothingToReveal(step)) isOutcome = false;
+    if (hasNothingToReveal(step) || step.isBackAtRules) isOutcome = false;
     if (step.isQuestion || (opensPart(step) && steps[i + 1]?.isQuestion)) return { ...step, notes: '' };
     if (before?.isQuestion && !hasNothingToReveal(before)) {
       // An opinion poll has no outcome to give away.
@@ -134,7 +139,12 @@ export function withSpeechInCaption(step: SlideStep): SlideStep {
   if (speech === undefined) return step;
   // Chinese has no spaces between sentences.
   const text = (isList ? '\n' : /[。？！]$/.test(sentence.text) ? '' : ' ') + speech;
-  return { ...step, speech: undefined, sentence: { text: sentence.text + text, spans: [...sentence.spans, { text }] } };
+  return {
+    ...step,
+    ...(isList && { listLength: listItemsOf(sentence).length }),
+    speech: undefined,
+    sentence: { text: sentence.text + text, spans: [...sentence.spans, { text }] },
+  };
 }
 
 export function listItemsOf({ spans }: Sentence): Sentence[] {

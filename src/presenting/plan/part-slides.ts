@@ -27,10 +27,11 @@ const slide = (id: string, heading: string, text: string): SlideStep => ({
   sentence: plainSentence(text),
 });
 
-const listSlideOf = ({ id, heading, sentence, speech, section }: DeckList): SlideStep => ({
+const listSlideOf = ({ id, heading, sentence, speech, section, isNumbered }: DeckList): SlideStep => ({
   ...textSlideOf(id, heading),
   sentence,
   isList: true,
+  ...(isNumbered && { isNumbered }),
   ...(speech && { speech, notes: speech }),
   ...(section && { part: heading, minutes: section.minutes }),
 });

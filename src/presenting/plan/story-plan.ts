@@ -1,6 +1,7 @@
 /** Converts a story to a lecture, turning its steps into slides and its questions into polls. */
 
 import { loadStory } from '../../activities/chapter/load-story';
+import { STEPS_BACK_AT_RULES } from '../../content/rule-steps';
 import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 import { plainSentence, rightChoicesOf, type Step, type StepTurn, type Story, stepsWithWord } from '../../steps/step';
@@ -29,15 +30,19 @@ export async function planOfStory(story: Story, language: Language, word = store
     const section = step.teaching?.section;
     const source = step.source ?? (section === undefined ? undefined : { section, text: section });
     const notes = [step.speech, source?.text, step.notes, step.tryIt].filter(Boolean);
+    // A lesson's notes on a part are stored on its first step. A deck has already given each note to its own slide.
+    const partNotes = story.deck ? (source?.text ?? '') : notes.join('\n');
+    const tourStep = story.deck ? step.id : `${story.id}-${step.id}`;
     return {
       ...step,
+      ...(STEPS_BACK_AT_RULES.includes(tourStep) && { isBackAtRules: true }),
       sentence,
       name: sentence.text || formatInstant(step.time),
       source,
       task: (step as Partial<TextStep>).scene?.steps.find(({ goal }) => goal)?.sentence,
       minutes: step.teaching?.minutes,
       notes: [...notes, ...answer].join('\n'),
-      ...(step.part !== undefined && { inPart: { title: step.part, notes: notes.join('\n') } }),
+      ...(step.part !== undefined && { inPart: { title: step.part, notes: partNotes } }),
       showsFaults: story.lesson !== undefined,
       explains: isUnsaid && sentence.text === '',
       origin: { story: story.id, stepId: step.id, word },

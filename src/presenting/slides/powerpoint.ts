@@ -67,7 +67,8 @@ function wordsOf(step: SlideStep, lang: string): PptxGenJS.TextProps[] {
   const lineOf = (text: string, style: PptxGenJS.TextPropsOptions) =>
     paragraphOf({ text, spans: [{ text }] }, { lang, ...style });
   if (step.isList || step.isCode) {
-    const style = { fontSize: step.isCode ? 16 : 22, ...(step.isList ? { bullet: true } : { paraSpaceAfter: 0 }) };
+    const bullet = step.isNumbered ? { type: 'number' as const } : true;
+    const style = { fontSize: step.isCode ? 16 : 22, ...(step.isList ? { bullet } : { paraSpaceAfter: 0 }) };
     return listItemsOf(step.sentence).flatMap((line) => paragraphOf(line, { lang, ...style }));
   }
   const length = [step.sentence.text, step.asks?.text, step.lines].join().replace(/\p{sc=Han}/gu, '  ').length;

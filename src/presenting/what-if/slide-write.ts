@@ -26,7 +26,7 @@ export function quotedWrite({ command }: Entry, { picture }: Step): string {
 /**
  * The first write that the slide's caption quotes. Otherwise, this chooses among the writes that the picture outlines,
  * or among all writes if it outlines none. It prefers one that a caption has quoted since the last client request, and
- * then the newest.
+ * then the newest. After a read, it's always the newest, because a stale read's caption quotes the write before it.
  */
 export function writeOfSlide(slide: Step, slides: readonly Step[]): Entry | undefined {
   const { run, time, about } = slide;
@@ -44,7 +44,9 @@ export function writeOfSlide(slide: Step, slides: readonly Step[]): Entry | unde
     );
   const writes = writesIn(frame);
   const likely = writes.some(isOutlined) ? writes.filter(isOutlined) : writes;
-  const lastSent = run.actions.findLast(({ at, action }) => at <= time && action.type === 'clientRequest')?.at ?? 0;
+  const { at: lastSent = 0, action: request } =
+    run.actions.findLast(({ at, action }) => at <= time && action.type === 'clientRequest') ?? {};
+  if (request?.type === 'clientRequest' && ['get', 'read'].includes(request.operation.type)) return writes[0];
   const earlier = slides
     .slice(0, Math.max(0, slides.indexOf(slide)))
     .filter((one) => one.run === run && one.time >= lastSent);

@@ -26,6 +26,7 @@ import {
 } from '../../presenting/plan/lecture-plan';
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { printablePlanOf } from '../../presenting/plan/printable-plan';
+import { SlideList } from '../../presenting/SlideList';
 import { SlideWords } from '../../presenting/SlideWords';
 import { endsWithListing, listingSlidesOf } from '../../presenting/slides/listing-slides';
 import { SlidePicture } from '../../presenting/slides/SlidePicture';
@@ -130,10 +131,14 @@ function Handout(props: HandoutProps) {
   const stepOf = (step: SlideStep, i: number) => (
     <li key={step.id} className={classOf(step, steps[i - 1], isSmall)} lang={step.voice?.language}>
       <Picture step={step} still={stills[i]} isSmall={isSmall} />
-      <SlideWords
-        step={withSpeechInCaption(step)}
-        number={!step.continues && !step.heading && <b>{slideNumberOf(step, plan?.steps ?? [])} </b>}
-      />
+      {step.isList ? (
+        <SlideList step={withSpeechInCaption(step)} />
+      ) : (
+        <SlideWords
+          step={withSpeechInCaption(step)}
+          number={!step.continues && !step.heading && <b>{slideNumberOf(step, plan?.steps ?? [])} </b>}
+        />
+      )}
       {step.ruleCode && (
         <div className="handout__code">
           {step.ruleCode.map((code) => (

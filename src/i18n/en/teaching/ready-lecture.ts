@@ -549,7 +549,7 @@ const second: ReadyLectureText = {
     ],
     'tour-3-silent': [
       'S2 doesn’t hear from a majority, so it doesn’t answer.',
-      'The client will time out and try another server.',
+      'The client is left waiting, but it never sees a stale value.',
     ],
     'tour-3-fresh': [
       'S1 does hear from a majority, so it returns “{word}”.',

@@ -417,7 +417,7 @@ export const readyLectureTexts: typeof english = {
         '读请求到达后，S2 先发一轮心跳，确认自己仍是领导者。',
         '之前的心跳不算数，因为它可能在那之后被取代。',
       ],
-      'tour-3-silent': ['S2 得不到多数派的回复，就不回答。', '客户端超时后会换个节点再试。'],
+      'tour-3-silent': ['S2 得不到多数派的回复，就不回答。', '客户端只能等着，但不会读到过期的值。'],
       'tour-3-fresh': [
         'S1 得到了多数派的确认，于是回复“{word}”。',
         '它在发心跳之前记下 commitIndex，应用到那里才回答。这种做法叫 ReadIndex。',
