@@ -63,7 +63,9 @@ const WIDER = 1.08;
 /** Sites' names and round trips often reach the edge of the picture, where Arial would be cut off. */
 const isAtEdge = (mark: Mark): mark is TextMark => mark.type === 'text' && /site|trips/.test(mark.key);
 const boxesOf = (mark: Mark): Box[] =>
-  [boxOfMark(isAtEdge(mark) ? { ...mark, font: mark.font * WIDER ** 2 } : mark) ?? []].flat();
+  mark.type === 'path'
+    ? (mark.pieces ?? []).flat().map((point) => boxAround(point, 12))
+    : [boxOfMark(isAtEdge(mark) ? { ...mark, font: mark.font * WIDER ** 2 } : mark) ?? []].flat();
 
 export function around(boxes: readonly Box[], margin = MARGIN): Box {
   const x = Math.floor(Math.min(...boxes.map((box) => box.x))) - margin;
@@ -108,7 +110,10 @@ export function layOut(still: Still, { texts, width = USUAL_WIDTH, height: given
   const height = given ?? stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + moreHeight;
   // With sites, a step keeps its labels even without its caption, because they say how long its write took.
   const isTold = still.sentence || still.animation !== undefined || still.trace.run.config.sites;
-  const view = isTold ? still.view : { ...still.view, subject: undefined };
+  const { subject } = still.view;
+  const view = isTold
+    ? still.view
+    : { ...still.view, subject: subject && { untold: subject.untold }, isUncaptioned: true };
   const drawn = { ...still, view };
   const { marks, cuts } = stagePicture(drawn, still.animation ?? null, {
     size: { width, height },

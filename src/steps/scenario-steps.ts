@@ -38,7 +38,9 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
   const { words, inText, inSentence, inTeaching } = wordingWith(lesson, word);
   const keepsHues =
     hasHues || lesson.scenes.some(({ steps }) => steps.some(({ view }) => !view.hidden.includes('terms')));
-  const shared = { words, wording: stageWordingOf(voice), keepsHues };
+  const views = lesson.scenes.flatMap((scene) => [scene, ...scene.steps]).map(({ view }) => view);
+  const explainsOnlyRefusals = views.every(({ hidden, shown }) => ![...hidden, ...shown].includes('verdicts'));
+  const shared = { words, wording: stageWordingOf(voice), keepsHues, explainsOnlyRefusals };
   const scenes = lesson.scenes.filter(({ isSecondCase }) => !isSecondCase);
   const all = scenes.flatMap(({ steps }) => steps);
   const [asksForWord] = scenes.flatMap(({ run, steps }) =>
@@ -164,15 +166,17 @@ const asksFrom = ({ steps }: CompiledScenario, first: number): boolean =>
   steps.slice(first).some(({ prediction, options }) => prediction || options);
 
 function pictureIn(
-  { isTimed }: CompiledScenario,
+  { isTimed, run, start, end }: CompiledScenario,
   { arrangement, focus, hidden, shown }: ScenarioView,
   usual: StepPicture = { arrangement: 'rows' },
 ): StepPicture {
+  const areTimersStopped = run.config.timerStops?.some(({ from, to }) => from <= start && to >= end);
   return {
     ...usual,
     ...(focus && { focus }),
     ...(hidden.length > 0 && { isChosen: true }),
     ...(isTimed && { isTimed }),
+    ...(areTimersStopped && !isTimed && !shown.includes('timers') && { hasIdleTimers: true }),
     arrangement: arrangement ?? usual.arrangement,
     without: [...(usual.without ?? []).filter((part) => !shown.some((one) => one === part)), ...hidden],
   };

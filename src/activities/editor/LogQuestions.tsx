@@ -80,6 +80,7 @@ export function LogQuestions({ table, search, onPoint, onPlay }: LogQuestionsPro
         ) : (
           <Fates entries={answers.entries} onPoint={onPoint} proof={proof} />
         )}
+        {answers?.entries.some(({ fate }) => fate === 'safe') && <p className="quiet">{texts.safeOrCommitted}</p>}
       </section>
     </div>
   );

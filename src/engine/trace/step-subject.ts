@@ -8,6 +8,7 @@ export const STAGE_PARTS = [
   'roles',
   'captions',
   'messages',
+  'arrows',
   'tallies',
   'timers',
   'commit',

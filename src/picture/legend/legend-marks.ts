@@ -5,7 +5,8 @@ import type { LegendMessageExample } from '../../i18n/protocol-text-params';
 import type { EntryMark, Mark, PathMark, RimMark, ServerMark, StripSeat } from '../marks/mark-types';
 import { rimWidth, sizesFor } from '../marks/sizes';
 import type { QuadraticCurve } from '../primitives/geometry';
-import { arrowHeadPath, barPath, crossPath, curvePath, POINTER_PATH } from '../primitives/svg-paths';
+import { arrowHeadPath, barPath, crossPath, curvePath, POINTER_PATH, solidHeadPath } from '../primitives/svg-paths';
+import { BEFORE_CROSS, CROSS, HEAD } from '../stage/network/arrow-route';
 import { lookOfSymbol, pillMark } from '../stage/network/message-parts';
 import type { StageTexts } from '../stage/stage-types';
 import { NOOP_SIGN } from '../table/cell-words';
@@ -50,6 +51,11 @@ const entry = (own: Partial<EntryMark>): Mark => ({
 });
 
 const path = (look: PathMark['look'], d: string): Mark => ({ ...PLACE, type: 'path', key: look, look, d });
+
+function arrow(look: 'arrow' | 'refusal', short = 0): Mark {
+  const tip = { x: WAY.b.x - short, y: 0 };
+  return path(look, curvePath({ ...WAY, b: tip }) + solidHeadPath(tip, WAY.a, HEAD));
+}
 
 function strip(...votes: StripSeat['vote'][]): Mark {
   const seats = votes.map((vote, i) => ({ id: i + 1, name: String(i + 1), vote, x: (i - 2) * 20, y: 0 }));
@@ -164,6 +170,9 @@ export function legendGroups(
         ...messages,
         [legend.request, pill({ look: 'plain' }, 'x←1')],
         [legend.lost, path('fault', crossPath(6))],
+        [legend.arrow, arrow('arrow')],
+        [legend.refusal, arrow('refusal'), pill({ look: 'word', term: 0 }, verdicts.answers.denied)],
+        [legend.lostArrow, arrow('arrow', BEFORE_CROSS), { ...path('fault', crossPath(CROSS)), x: WAY.b.x }],
       ],
     },
     {
@@ -171,6 +180,7 @@ export function legendGroups(
       height: 32,
       items: [
         [legend.seats, strip('yes', 'open', 'no', 'yes', 'open')],
+        [legend.unheard, strip('yes', 'unheard', 'unheard', 'open', 'open')],
         [legend.twice, strip('yes', 'twice', 'yes', 'open', 'open')],
       ],
     },

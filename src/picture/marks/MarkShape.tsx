@@ -302,7 +302,7 @@ function Strip({ mark }: Of<StripMark>) {
       {line !== undefined && (
         <path className="strip__line" strokeWidth={tenth(1 + r / 12)} d={`M${tenth(line)} ${-reach}V${reach}`} />
       )}
-      {(['open', 'yes', 'twice', 'supposed', 'no'] as const).map((vote) => {
+      {(['open', 'unheard', 'yes', 'twice', 'supposed', 'no'] as const).map((vote) => {
         const alike = seats.filter((seat) => seat.vote === vote);
         const d = alike.map((seat) => (vote === 'no' ? crossPath(r * 0.55, seat) : circlePath(r - 0.5, seat))).join('');
         return d === '' ? null : <path key={vote} className={`strip__seats is-${vote}`} d={d} />;

@@ -108,9 +108,9 @@ export interface PillMark extends MarkBase, Size {
   readonly type: 'pill';
   /**
    * `echo` is a successful response that's drawn small, such as one to a heartbeat. `plain` is a message between a
-   * client and a server. `handled` is the message that the Algorithm pane is about.
+   * client and a server. `handled` is the message that the Algorithm pane is about, and `word` says what an arrow is.
    */
-  readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain' | 'handled';
+  readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain' | 'handled' | 'word';
   readonly lines: readonly string[];
   readonly font: number;
   /** Set on vote requests and responses. A pre-vote isn't binding, so it's dashed. */
@@ -122,9 +122,9 @@ export interface StripSeat extends Point {
   readonly id: ServerId;
   /**
    * `twice` means that the server also voted for another winner of the same term. A `supposed` seat belongs to a
-   * majority that a step only imagines.
+   * majority that a step only imagines. An `unheard` server stores the entry, but the leader doesn't know that.
    */
-  readonly vote: 'open' | 'yes' | 'no' | 'twice' | 'supposed';
+  readonly vote: 'open' | 'yes' | 'no' | 'twice' | 'supposed' | 'unheard';
   /**
    * The voter's name, or only its last character if the whole name doesn't fit. Empty if there's no room or no need for
    * it.
@@ -174,6 +174,8 @@ export interface PathMark extends MarkBase {
   readonly d: string;
   readonly look:
     | 'way'
+    | 'arrow'
+    | 'refusal'
     | 'rule'
     | 'taken'
     | 'cut'
@@ -186,6 +188,8 @@ export interface PathMark extends MarkBase {
     | 'distance';
   /** The width of the line, if its look doesn't have one. */
   readonly thickness?: number;
+  /** The points along each part of an arrow's line, from its tail to its tip. */
+  readonly pieces?: readonly (readonly Point[])[];
 }
 
 export type Mark =

@@ -1,5 +1,15 @@
 /** SVG paths for lines and small symbols. */
-import { angleOnCurve, type Point, pointOnCurve, polarPoint, type QuadraticCurve, roundToTenth, TAU } from './geometry';
+import {
+  angleOnCurve,
+  distance,
+  type Point,
+  pointOnCurve,
+  polarPoint,
+  type QuadraticCurve,
+  roundToTenth,
+  TAU,
+  toward,
+} from './geometry';
 
 export const formatSvgPoint = ({ x, y }: Point): string => `${roundToTenth(x)} ${roundToTenth(y)}`;
 
@@ -72,6 +82,24 @@ export function arrowHeadPath(curve: QuadraticCurve, size = 7): string {
 }
 
 export const arrowPath = (curve: QuadraticCurve): string => curvePath(curve) + arrowHeadPath(curve);
+
+/** A line through these points, with corners of this radius wherever there's room. */
+export const roundedPath = (points: readonly Point[], corner: number): string =>
+  points
+    .map((point, i) => {
+      const [a, b] = [points[i - 1], points[i + 1]];
+      if (!a || !b) return `${a ? 'L' : 'M'}${formatSvgPoint(point)}`;
+      const r = Math.min(corner, distance(point, a) / 2, distance(point, b) / 2);
+      return `L${formatSvgPoint(toward(point, a, r))}Q${formatSvgPoint(point)} ${formatSvgPoint(toward(point, b, r))}`;
+    })
+    .join('');
+
+/** A closed arrowhead. It's small enough for its own stroke to fill it. */
+export function solidHeadPath(tip: Point, behind: Point, size: number): string {
+  const angle = Math.atan2(behind.y - tip.y, behind.x - tip.x);
+  const [left, right] = [0.42, -0.42].map((turn) => polarPoint(tip, size, angle + turn));
+  return `M${[tip, left, toward(tip, behind, size * 0.7), right].map(formatSvgPoint).join('L')}Z`;
+}
 
 /** An arrow that leaves `from` to the right, runs up or down at `x`, and turns left to reach `to`. */
 export function bracketArrowPath(from: Point, x: number, to: Point): string {

@@ -24,7 +24,7 @@ import { divideStage, largestRing } from './ring-size';
 export function ringLayout(needs: LayoutNeeds): StageLayout {
   const { seating, entries } = needs;
   const sizes = sizesFor(needs);
-  const { note, trips, height } = noteAndHeight(needs, sizes);
+  const { note, countAboveNote, trips, height } = noteAndHeight(needs, sizes);
   const own = logsAtServers(needs, sizes);
   const { zone, box, scale = 1 } = divideStage(needs, sizes, height, entries !== 0 && own === null);
   const column = Math.max(MIN_COLUMN, scale * sizes.column);
@@ -69,6 +69,8 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
     logs,
     clients,
     note,
+    countAboveNote,
+    isCountBelow: needs.isCountBelow,
     trips,
     roomOf: (servers, shown) => [
       ...servers.flatMap((id) => roomOfServer(id, shown.labels)),

@@ -9,6 +9,8 @@ const PLAIN = {
   hasMainTally: false,
   /** Whether the picture plays to a known end, where messages come to rest and changes since `playedFrom` stay labeled. */
   comesToRest: false,
+  /** Whether the messages since `playedFrom` leave arrows behind, which replace the labels that would say the same. */
+  hasArrows: false,
   /** Whether the layout has room for the whole scene from the start, and zooms in on it. */
   fitsScene: false,
   /** Whether messages spell out what they are. If not, they lose their labels and shrink as they crowd each other. */
@@ -96,15 +98,18 @@ export interface LookChoice {
   readonly subject?: StepSubject;
   /** Whether the reader has to work out what happens. */
   readonly isQuestion?: boolean;
+  /** Whether a step is drawn without its caption. It keeps its arrows, but nothing is stressed or dimmed. */
+  readonly isUncaptioned?: boolean;
 }
 
 /** @param isSpoken whether the marks are for a screen reader, which gets the verdicts and whole commands in every look */
-export function lookOf({ look = 'plain', subject, isQuestion }: LookChoice, isSpoken = false): Look {
+export function lookOf({ look = 'plain', subject, isQuestion, isUncaptioned }: LookChoice, isSpoken = false): Look {
   const own = { ...PLAIN, ...LOOKS[look] };
   return {
     ...own,
     // Lessons explain retries themselves, but a page's narration doesn't.
-    ...(subject && { ...CAPTIONED, namesRetries: !own.hasVerdicts }),
+    ...(subject && !isUncaptioned && { ...CAPTIONED, namesRetries: !own.hasVerdicts }),
+    ...(subject && { hasArrows: true }),
     ...(isQuestion && { hidesAnswers: true, namesRetries: false }),
     ...(isSpoken && { hasVerdicts: true, hasTermsInCells: false }),
   };

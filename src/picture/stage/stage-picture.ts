@@ -20,6 +20,7 @@ import { groupColumns, hasGroupColumns } from './group-columns';
 import { blendBoxes } from './layout/framing';
 import { partitionGroups } from './layout/sides';
 import { lookOf } from './looks';
+import { withArrows } from './network/arrow-marks';
 import { clientMarks, replyMarks } from './network/client-marks';
 import { messageMarks } from './network/message-marks';
 import { networkMarks } from './network/network-marks';
@@ -140,7 +141,9 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
 /** The opacity of the messages in flight while the server whose code is shown (`running`) is outlined. */
 const OTHER_MESSAGES = 0.35;
 
-function marksOf(scene: StageScene): Mark[] {
+const marksOf = (scene: StageScene): Mark[] => withArrows(scene, marksWithoutArrows);
+
+function marksWithoutArrows(scene: StageScene): Mark[] {
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));
   const { roles } = scene.layout;
   if (roles !== undefined)
@@ -169,12 +172,12 @@ function marksOf(scene: StageScene): Mark[] {
     ...captionMarks(scene, clocks, place === null ? tallies : []),
     ...large.flatMap((tally) =>
       last.length > 1
-        ? rivalCountMarks(scene, tally, tally.owner === last[0].owner)
+        ? rivalCountMarks(scene, tally, place ?? 'hub', tally.owner === last[0].owner)
         : largeCountMarks(scene, tally, place ?? 'hub'),
     ),
     ...changes,
     ...stripsBesideRows(scene, tallies),
-    ...(place === 'below' ? [] : noteMarks(scene, isHarmMarked)),
+    ...(place === 'below' && !scene.layout.countAboveNote ? [] : noteMarks(scene, isHarmMarked)),
   ];
   const messages = messageMarks(scene);
   if (scene.options.isSpoken) return [...standing, ...messages];

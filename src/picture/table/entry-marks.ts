@@ -43,11 +43,12 @@ export function commitmentOf(scene: StageScene, holder: ServerView, entry: Entry
     const logs = [...scene.history.committed, ...scene.frame.servers.map(({ log }) => log)];
     return Number(logs.some(isSure));
   }
+  const forgotten = scene.view.findings?.committed;
   const wasCommitted =
     scene.subject.lost?.entry === entry ||
     scene.history.committed.some((log) => has(log, entry)) ||
     wasDeletedByItsCommitter(scene, entry) ||
-    scene.view.findings?.safe?.some(({ index, term }) => index === entry.index && term === entry.term);
+    (forgotten?.index === entry.index && forgotten.term === entry.term);
   return wasCommitted ? 1 : Math.max(...scene.frame.servers.map(knows));
 }
 

@@ -22,6 +22,7 @@ import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout
 /** On a stage narrower than this, clients are placed below the rows. */
 const WIDTH_FOR_CLIENTS = 600;
 const PHONE_WIDTH = 450;
+const MIN_LANE_FOR_ARROWS = 50;
 /** The margin between rows, in pixels. */
 const MARGIN = 2;
 /** The least space between a log and a caption that runs under it, which is where the commit bar goes. */
@@ -115,7 +116,9 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const hasClockAtLeft = needs.hasClock && needs.strips > 0 && headings.length > 0;
   const names = Math.max(hasClockAtLeft ? 5 * font : 0, ...headings.map(({ name }) => roomForName(name, width, sizes)));
   const nameFont = Math.min(...headings.map(({ name }) => fontOfName(name, names, sizes)));
-  const lane = needs.hasLane || clients.length > 0 ? Math.min(sizes.lane, width * SHARE.lane) / (names ? 2 : 1) : font;
+  const usualLane = Math.min(sizes.lane, width * SHARE.lane) / (names ? 2 : 1);
+  const lane =
+    needs.hasLane || clients.length > 0 ? Math.max(usualLane, needs.hasArrows ? MIN_LANE_FOR_ARROWS : 0) : font;
   // The distance from a server's disc to its log.
   const indent = (isTight ? font / 2 : font) + (hasWordsBeside ? sizes.label : 0);
   const margin = entries !== null && needs.width >= BESIDE.width ? line : 0;

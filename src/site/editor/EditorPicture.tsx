@@ -158,8 +158,6 @@ function Steps(props: StepsProps) {
   const marked =
     isAtTable && answers.isTyped && !isAsking && impossible !== null ? { cells: impossible.cells } : undefined;
   const subject = pointed ?? marked;
-  const fates = areQuestionsOpen && search?.phase === 'done' && !isOutdated && !isAsking ? search.answers.entries : [];
-  const safe = fates.filter(({ fate }) => fate === 'safe');
 
   // For one render after an edit, the player still has the old text's steps.
   const shown = preview.steps.find((one) => one === steps[narratedIndex]);
@@ -225,12 +223,13 @@ function Steps(props: StepsProps) {
   const carryOut = ({ label, action }: ScenarioButton) => {
     const found = continueRun(step.run, step.time, action);
     if (!found.ok) return setNote({ step, error: found.error });
-    const { run, end } = found.value;
+    const { run, end, unaskedLosses } = found.value;
     const after = {
       id: 'button',
       run,
       time: end,
       sentence: plainSentence(label),
+      about: { untold: unaskedLosses },
       scene: scenario,
       number: 0,
       line: null,
@@ -261,7 +260,6 @@ function Steps(props: StepsProps) {
           <LiveStage
             player={player}
             view={{
-              findings: { safe },
               ...(makeMove && !editsTable && { entries: longest + 1 }),
               ...(subject && { subject }),
               ...(steps.length === 1 && { without: ['tallies'] }),

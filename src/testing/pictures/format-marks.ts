@@ -1,7 +1,7 @@
 /** Formats a picture as one line of a golden file: its marks with their hue and state, but no positions or sizes. */
 import type { Mark } from '../../picture/marks/mark-types';
 
-const SEATS = { open: 'o', yes: '+', no: 'x', twice: '!', supposed: '?' };
+const SEATS = { open: 'o', yes: '+', no: 'x', twice: '!', supposed: '?', unheard: '~' };
 
 /** The parts of a mark's description, some of which may be empty. */
 function partsOf(mark: Mark): readonly (string | false | undefined)[] {

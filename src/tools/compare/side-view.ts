@@ -33,7 +33,7 @@ function isAboutLogs(runs: ComparedRuns, time: Microseconds): boolean {
 /** The marks for a side's harm, for as long as the picture still shows it. */
 function marksOf(harm: RunHarm, frame: Frame, sceneEnd = 0): Findings {
   // The stage draws a deleted entry in red if it was committed, but by now no server may remember that.
-  if (harm.type === 'lostWrite') return { safe: [{ index: harm.index, term: harm.term }] };
+  if (harm.type === 'lostWrite') return { committed: { index: harm.index, term: harm.term } };
   const place = placeOf(harm.type === 'violation' ? harmOf(harm.violation) : harm, frame);
   // The damage can be gone by the time the scene stops, for example if a leader has already stepped down.
   if (place === null || (place.servers.length === 0 && frame.time <= sceneEnd))

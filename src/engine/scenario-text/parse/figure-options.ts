@@ -17,6 +17,7 @@ export const FIGURE_MARKS = [
   'roles',
   'tallies',
   'messages',
+  'arrows',
 ] as const;
 
 /** The names that `show`, `hide`, and `without` accept. */

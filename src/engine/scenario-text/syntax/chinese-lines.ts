@@ -179,6 +179,7 @@ export const CHINESE_WORDS: Readonly<Record<string, string>> = {
   日志: 'logs',
   角色: 'roles',
   计票: 'tallies',
+  箭头: 'arrows',
   消息: 'messages',
   索引: 'indexes',
   键: 'keys',

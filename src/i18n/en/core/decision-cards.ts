@@ -7,6 +7,7 @@ import type {
 } from '../../../engine/trace/decision-evidence';
 import { formatDuration } from '../../format-numbers';
 import { serverName as server } from '../../server-display-names';
+import { arrowTexts } from './arrows';
 import { commonPhrases } from './common-phrases';
 import { stageDescriptionTexts } from './stage-description';
 
@@ -387,6 +388,7 @@ export const decisionCardTexts = {
   /** The long and short labels for older entries that don't have room to show their commands. */
   older: (count: number): string[] => [`${count} earlier`, `+${count}`],
   client: 'Client',
+  arrows: arrowTexts,
   spoken: stageDescriptionTexts,
   clientRedirect: (id: number | null): string => (id === null ? 'try later' : `ask ${server(id)}`),
 };

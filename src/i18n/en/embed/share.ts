@@ -58,6 +58,7 @@ export const shareTexts = {
       roles: 'Roles',
       tallies: 'Vote and replica counts',
       messages: 'Messages',
+      arrows: 'Arrows',
     },
     sandbox: 'Let readers control each server',
     reactHint: 'Install the raftarium package from its repository. You don’t need figure.js.',

@@ -268,6 +268,8 @@ export const answerTexts = {
     candidates: 'Who can win the next election?',
     entries: 'Which entries are safe?',
   },
+  safeOrCommitted:
+    'Safe isn’t the same as committed. A safe entry will be in every future leader’s log, but it’s committed only when a leader knows that a majority stores an entry from its own term at that index or later.',
   fateNames: { safe: 'safe', doomed: 'doomed', open: 'at risk', unknown: 'unknown' },
   possibility,
   candidate,

@@ -7,6 +7,7 @@ import type {
 import type { DecisionCardTexts } from '../../en/core/decision-cards';
 import { formatDuration } from '../../format-numbers';
 import { serverName as server } from '../../server-display-names';
+import { arrowTexts } from './arrows';
 import { stageDescriptionTexts } from './stage-description';
 
 const granted = ({ votes }: VoteTallyRow): number => votes.filter((vote) => vote === 'granted').length;
@@ -339,6 +340,7 @@ export const decisionCardTexts: DecisionCardTexts = {
   retry: (command) => [`${command} 重试`, '重试'],
   older: (count) => [`更早的 ${count} 条`, `+${count}`],
   client: '客户端',
+  arrows: arrowTexts,
   spoken: stageDescriptionTexts,
   clientRedirect: (id) => (id === null ? '稍后再试' : `去找 ${server(id)}`),
 };

@@ -55,6 +55,7 @@ export const shareTexts: typeof english = {
       roles: '角色',
       tallies: '计票',
       messages: '消息',
+      arrows: '箭头',
     },
     sandbox: '允许读者操作每个节点',
     reactHint: '安装 raftarium 包即可，不需要其他文件。',

@@ -178,6 +178,8 @@ export const answerTexts: typeof english = {
     what: happening,
   },
   questions: { possible: '这种情况可能出现吗？', candidates: '下一次选举谁能当选？', entries: '哪些条目是安全的？' },
+  safeOrCommitted:
+    '安全不等于已提交。安全的条目一定会出现在以后每个领导者的日志里；但只有领导者确认本任期的某个条目已在多数派上，它和它之前的条目才算提交。',
   fateNames: { safe: '安全', doomed: '注定丢失', open: '还说不准', unknown: '未能判定' },
   possibility(found) {
     if (found.answer === 'no') {

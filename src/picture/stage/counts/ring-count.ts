@@ -4,7 +4,7 @@ import { max, sort } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
 import { faded } from '../../marks/blend-marks';
-import { textMark } from '../../marks/label';
+import { type LabelPlace, textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
 import { boxMark, LAYER, type Mark, type StripMark } from '../../marks/mark-types';
 import { boxAround, boxesOverlap } from '../../primitives/geometry';
@@ -18,9 +18,9 @@ import { talliesOf } from './tallies';
 
 /**
  * The limits on a seat's radius, as shares of a server's radius, of the hub's radius, and (for all the seats' radii
- * together) of the hub's width. With two rival candidates, seats are scaled by `rival`.
+ * together) of the hub's width. With two rival candidates, seats are scaled by `rival`, or by `rivalBelow` below the ring.
  */
-const SHARE = { server: 0.4, hub: 0.26, width: 0.42, rival: 0.85 };
+const SHARE = { server: 0.4, hub: 0.26, width: 0.42, rival: 0.85, rivalBelow: 0.54 };
 
 /** A tally moves out of its server's label, or out of the hub, only if that makes its seats this much larger. */
 const LEAST_GAIN = 1.3;
@@ -33,10 +33,13 @@ const HALF_OFFSET = 0.62;
 /** The space between a shared server's seats and the frame around them. */
 const FRAME_MARGIN = 3;
 
-const seatRadiusBelow = ({ layout: { sizes, size, note }, viewBox }: StageScene, seats: number): number =>
+const seatRadiusBelow = (
+  { layout: { sizes, size, note, countAboveNote }, viewBox }: StageScene,
+  seats: number,
+): number =>
   Math.min(
     sizes.largeSeat,
-    (size.height - (note?.y ?? size.height) - 2) / 1.2,
+    countAboveNote ? Infinity : (size.height - (note?.y ?? size.height) - 2) / 1.2,
     (viewBox.width * (1 - SHARE_OF_WORDS)) / lengthOfStrip(seats),
   );
 
@@ -83,6 +86,11 @@ export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNot
   if (counts.some(({ rows }) => rows.length > 1)) return null;
   const isLarge = (radius: number) => radius > layout.sizes.seat * LEAST_GAIN;
   const seats = counts[0].rows[0].voters.length;
+  // Arrows cross the hub in most steps, so the tally stays below the ring for the whole scene.
+  if (layout.isCountBelow) {
+    const isFree = note !== null && (!isNoteTaken || (Boolean(layout.countAboveNote) && counts[0].owner !== undefined));
+    return isFree && isLarge(seatRadiusBelow(scene, seats)) ? 'below' : null;
+  }
   const r = seatRadius(scene, seats) * (areRivals ? SHARE.rival : 1);
   const inHub = isHubFree(scene) && (areRivals || !isUnderMessage(scene, r, seats)) ? r : 0;
   const below = areRivals || note === null || isNoteTaken ? 0 : seatRadiusBelow(scene, seats);
@@ -120,8 +128,38 @@ function inHalfOfHub({ layout: { hub, sizes } }: StageScene, strip: StripMark, t
   return [{ ...strip, x: hub.x, y, layer: LAYER.bodies }, words];
 }
 
+/** Where a tally below the ring begins, and how wide it is. Its text changes as the seats fill, so that's fixed. */
+function roomBelow(
+  { layout: { hub, sizes, countAboveNote = 0 }, viewBox }: StageScene,
+  note: LabelPlace,
+  strip: number,
+) {
+  const width = strip + Math.min(viewBox.width * SHARE_OF_WORDS, WIDTH_OF_WORDS * sizes.word);
+  const left = clamp((hub ?? note).x - width / 2, note.left, Math.max(note.left, note.right - width));
+  return { left, y: note.y - countAboveNote };
+}
+
+/** Two candidates' votes take the place of one tally, with a line for each. */
+function rivalBelow(scene: StageScene, count: Count, isUpper: boolean): readonly Mark[] {
+  const { note, layout, texts } = scene;
+  const [row] = count.rows;
+  if (note === null) return [];
+  const r = seatRadiusBelow(scene, row.voters.length);
+  const strip = stripInLine(scene, { ...count, key: `${count.key} @rival` }, 0, r * SHARE.rivalBelow);
+  const { left, y: middle } = roomBelow(scene, note, r * lengthOfStrip(row.voters.length));
+  const y = middle + (isUpper ? -1 : 1) * strip.height * HALF_OFFSET;
+  const text = texts.verdicts.withReason(count.longTitle ?? count.title, shareOf(scene, count, row));
+  const words = { key: `${strip.key} words`, text, look: isMajority(row) ? 'strong' : 'plain' } as const;
+  const marks = [
+    { ...strip, x: left + strip.width / 2, y, layer: LAYER.bodies },
+    textMark(words, left + strip.width + layout.sizes.note, y, layout.sizes.word, 'start'),
+  ];
+  return faded(marks, count.opacity);
+}
+
 /** The votes of one of two candidates. */
-export function rivalCountMarks(scene: StageScene, count: Count, isUpper: boolean): readonly Mark[] {
+export function rivalCountMarks(scene: StageScene, count: Count, place: CountPlace, isUpper: boolean): readonly Mark[] {
+  if (place === 'below') return rivalBelow(scene, count, isUpper);
   const [row] = count.rows;
   const key = `${count.key} @rival`;
   const strip = stripInLine(scene, { ...count, key }, 0, seatRadius(scene, row.voters.length) * SHARE.rival);
@@ -181,10 +219,8 @@ export function largeCountMarks(scene: StageScene, count: Count, place: CountPla
     return faded(marks, count.opacity);
   }
   if (note === null) return [];
-  // The text changes as the seats fill, so it gets a fixed width.
-  const width = strip.width + Math.min(scene.viewBox.width * SHARE_OF_WORDS, WIDTH_OF_WORDS * sizes.word);
-  const left = clamp((hub ?? note).x - width / 2, note.left, Math.max(note.left, note.right - width));
-  const [x, { y }] = [left + strip.width + sizes.note, note];
+  const { left, y } = roomBelow(scene, note, strip.width);
+  const x = left + strip.width + sizes.note;
   const marks = [
     textMark(title, x, y - sizes.line * 0.55, sizes.note, 'start'),
     { ...strip, x: left + strip.width / 2, y },

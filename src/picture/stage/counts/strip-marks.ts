@@ -37,6 +37,8 @@ export interface Count {
   readonly twice?: readonly ServerId[];
   /** The servers that are drawn as part of an imagined majority, whatever they really did. */
   readonly supposed?: readonly ServerId[];
+  /** The servers that store the entry, although the leader has no acknowledgment from them. */
+  readonly unheard?: readonly ServerId[];
   readonly opacity: number;
 }
 
@@ -46,11 +48,12 @@ const MAX_SEATS_IN_LINE = 5;
 export const isMajority = (row: VoteTallyRow) => grantedVotersIn(row).length >= row.majority;
 
 function voteOf(
-  { twice = [], supposed = [] }: Count,
+  { twice = [], supposed = [], unheard = [] }: Count,
   { voters, votes }: VoteTallyRow,
   id: ServerId,
 ): StripSeat['vote'] {
   if (supposed.includes(id)) return 'supposed';
+  if (unheard.includes(id)) return 'unheard';
   const vote = votes[voters.indexOf(id)];
   return vote === 'granted' ? (twice.includes(id) ? 'twice' : 'yes') : vote === 'refused' ? 'no' : 'open';
 }
@@ -63,7 +66,7 @@ export const shareOf = ({ texts }: StageScene, { share }: Count, row: VoteTallyR
 
 /** The smallest seat that has room for a whole name, and the smallest that has room for its last character. */
 const MIN_RADIUS_FOR = { name: MIN_FONT, character: MIN_FONT / 2 + 1 };
-const ORDER_OF_SEATS: readonly StripSeat['vote'][] = ['yes', 'twice', 'supposed', 'open', 'no'];
+const ORDER_OF_SEATS: readonly StripSeat['vote'][] = ['yes', 'twice', 'supposed', 'unheard', 'open', 'no'];
 
 export function seatOf(scene: StageScene, count: Count, row: VoteTallyRow, id: ServerId, r: number) {
   const vote = voteOf(count, row, id);

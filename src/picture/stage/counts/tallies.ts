@@ -14,6 +14,7 @@ import {
 import type { ServerView } from '../../../engine/trace/frame-types';
 import { entryAtIndex } from '../../logs/log-lookup';
 import { commitmentOf } from '../../table/entry-marks';
+import { arrowsOf } from '../scene/arrows';
 import { LINGER } from '../scene/effects';
 import type { Journey } from '../scene/recent-history';
 import type { StageScene } from '../scene/stage-scene';
@@ -54,6 +55,7 @@ function isSideshow(scene: StageScene, { id, role, term }: ServerView): boolean 
   const successor = scene.frame.servers.find((other) => other.role === 'leader' && other.term > term);
   if (role !== 'leader' || successor === undefined) return false;
   if (running !== undefined) return running.server !== id && running.from !== id;
+  if (isJustElected(scene, successor.id)) return true;
   const appendedAt = (server: ServerId) => scene.events('append', server).at(-1)?.at ?? -1;
   return scene.look.hasMainTally && !scene.look.stressesTallies && appendedAt(id) <= appendedAt(successor.id);
 }
@@ -86,6 +88,7 @@ export function talliesOf(scene: StageScene): Count[] {
     const needs = scene.kit.hasRoles || answer !== 'open' ? undefined : missing;
     const isHeldBack = terms !== undefined && isWaiting(scene, server, question);
     const { counts } = verdicts.spoken;
+    const unheard = question.type === 'commit' ? unheardOf(scene, server, question.index, count) : [];
     return {
       says: (ids) =>
         question.type === 'commit'
@@ -103,12 +106,51 @@ export function talliesOf(scene: StageScene): Count[] {
         basis: verdicts.confirmed,
       }),
       rows,
-      remark: isHeldBack ? verdicts.butTerm(terms.entry, terms.leader) : needs,
+      remark: isHeldBack
+        ? verdicts.butTerm(terms.entry, terms.leader)
+        : (needs ?? remarkOn(scene, server, count, unheard)),
+      unheard,
       isElection: of === 'votes' || of === 'prevotes',
       twice: of === 'votes' && answer === 'yes' ? rivals.flatMap((other) => grantedVotersIn(other.count.rows[0])) : [],
       opacity,
     };
   });
+}
+
+/** In a step, the followers that have an entry without the leader's knowing. */
+function unheardOf(scene: StageScene, leader: ServerView, index: LogIndex, { rows }: QuorumCount): ServerId[] {
+  if (!scene.look.hasArrows || !scene.kit.hasRoles || scene.isVeiled || scene.look.hidesAnswers) return [];
+  const term = entryAtIndex(leader.log, index)?.term;
+  const heard = rows.flatMap(grantedVotersIn);
+  return scene.servers.flatMap(({ id, log }) =>
+    id !== leader.id && !heard.includes(id) && log.index >= index && entryAtIndex(log, index)?.term === term ? id : [],
+  );
+}
+
+/** “No majority” would contradict the logs if the unacknowledged copies make one. */
+function remarkOn(
+  scene: StageScene,
+  leader: ServerView,
+  { rows: [row, joint] }: QuorumCount,
+  unheard: readonly ServerId[],
+) {
+  if (joint !== undefined || isMajority(row) || unheard.length === 0) return undefined;
+  const { verdicts } = scene.texts;
+  const lost = arrowsOf(scene).filter(
+    ({ kind, asker, other, fate, at }) =>
+      kind === 'ack' && asker === leader.id && unheard.includes(other) && fate !== 'arrived' && at <= scene.time,
+  );
+  if (lost.length > 0) return verdicts.arrows.acksLost(lost.length);
+  return grantedVotersIn(row).length + unheard.length >= row.majority ? verdicts.needs(row.majority) : undefined;
+}
+
+/** Whether a step elects this server and adds nothing but a no-op, so that its votes are what counts. */
+function isJustElected(scene: StageScene, id: ServerId): boolean {
+  if (!scene.look.comesToRest || scene.subject.cells !== undefined) return false;
+  const { log, term, commitIndex } = scene.atEnd().frame.servers[id - 1];
+  const hasNews = log.term === term && log.command.type !== 'noop';
+  const commitsOthers = commitIndex > 0 && scene.changes.some((one) => one.kind === 'committed' && one.server === id);
+  return !hasNews && !commitsOthers && scene.changes.some(({ kind, server }) => kind === 'leads' && server === id);
 }
 
 /** Whether the counted entry is still uncommitted. An earlier leader may have committed it without this one knowing. */
@@ -161,7 +203,14 @@ function raftCount(
 ): Counted | null {
   const { id, role, term, votes, configuration, log, commitIndex } = server;
   const isPreVote = role === 'precandidate';
-  const rows = voteTalliesPerVoterSet(configuration, (voter) => votes?.[voter - 1] ?? 'unknown');
+  // A leader ignores the answers that come after its win, but their arrows would then contradict its tally.
+  const late = (role === 'leader' ? arrowsOf(scene) : []).filter(
+    (one) => one.topic === 'votes' && one.isReply && one.asker === id && one.term === term && !one.isPreVote,
+  );
+  const rows = voteTalliesPerVoterSet(configuration, (voter) => {
+    const answer = late.find(({ other, fate, at }) => other === voter && fate === 'arrived' && at <= scene.time);
+    return answer ? (answer.kind === 'vote' ? 'granted' : 'refused') : (votes?.[voter - 1] ?? 'unknown');
+  });
   const election: ProtocolDecision = {
     question: { type: 'win', term, isPreVote },
     answer: role === 'leader' ? 'yes' : 'open',
@@ -175,6 +224,7 @@ function raftCount(
   // Two leaders of one term keep showing their votes, which explain the violation.
   if (scene.frame.servers.some((other) => other.id !== id && other.role === role && other.term === term))
     return { decision: election, opacity: 1 };
+  if (isJustElected(scene, id)) return { decision: election, opacity: 1 };
   const reading = readCount(scene, server);
   if (reading !== null) return reading;
   const acks = replies.filter(({ origin }) => origin?.question.type !== 'vote');

@@ -23,7 +23,7 @@ export function framingOf(
   servers: readonly ServerId[],
   hasClients: boolean,
 ): Framing {
-  const { size, sizes, note } = layout;
+  const { size, sizes, note, countAboveNote = 0 } = layout;
   const { view, subject } = scene;
   const whole = { viewBox: { x: 0, y: 0, ...size }, note };
   const isPart = Boolean(view.focus) && servers.length < layout.seating.length;
@@ -39,7 +39,10 @@ export function framingOf(
   });
   const [left = 0, right = 0] = extent(boxes.flatMap(({ x, width }) => [x, x + width]));
   const [top = 0, bottom = 0] = extent(boxes.flatMap(({ y, height }) => [y, y + height]));
-  const below = note === null ? 0 : 2 * (size.height - note.y);
+  const below =
+    note === null
+      ? 0
+      : size.height - note.y + Math.max(size.height - note.y, countAboveNote && countAboveNote + 1.2 * sizes.largeSeat);
   const hasClaim = subject.claim !== undefined || (!isPart && Boolean(view.room?.claims.length));
   const verdict = scene.shows('verdicts') || hasClaim ? WIDTH_OF_VERDICT * sizes.note : 0;
   const fit = Math.min(

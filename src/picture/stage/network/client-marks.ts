@@ -178,10 +178,10 @@ export function clientMarks(scene: StageScene): Mark[] {
   });
 }
 
-/** In a ring without logs, a reply's path stays visible until the step ends, to show which server answered. */
+/** In a ring without logs or arrows, a reply's path stays visible until the step ends, to show which server answered. */
 export function replyMarks(scene: StageScene): Mark[] {
   const { layout, frame } = scene;
-  if (layout.arrangement !== 'ring' || scene.shows('logs') || !scene.shows('roles')) return [];
+  if (layout.arrangement !== 'ring' || scene.shows('logs') || !scene.shows('roles') || scene.allowsArrows()) return [];
   return scene.clients.flatMap((id, i): Mark | [] => {
     const { recent, pending } = frame.clients[id - 1];
     const done = pending.length === 0 ? recent.at(-1) : undefined;

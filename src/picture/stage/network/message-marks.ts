@@ -16,6 +16,7 @@ import { arrowPath } from '../../primitives/svg-paths';
 import { boxOfSnapshot, outlineMarks } from '../../table/log-marks';
 import { hasCloseRows, wayBetweenLogEnds, wayThroughTable } from '../../table/table-ways';
 import { messageText } from '../../texts/message-text';
+import { arrowsOf } from '../scene/arrows';
 import type { LogCellPosition } from '../scene/decision-to-show';
 import type { Journey } from '../scene/recent-history';
 import { remember } from '../scene/remember';
@@ -49,7 +50,9 @@ export function messageMarks(scene: StageScene): Mark[] {
     const { packet } = flight;
     const crowding = isServerToServerPacket<AnyProtocolTypes>(packet) ? crowdingOf(scene, journey) : 0;
     if (isThinnedOut(scene, journey, crowding)) return [];
-    const left = scene.emphasis.atRest(journey);
+    // A lost message hands over to the arrow that stands for it.
+    const isReplaced = end?.isLost && arrowsOf(scene).some(({ key }) => key === flight.key);
+    const left = scene.emphasis.atRest(journey) * (isReplaced ? 1 - scene.effect(end.at) : 1);
     const light = crowding > 0 ? left : left && left * scene.emphasis.message(journey);
     if (light === 0) return [];
     if (!isServerToServerPacket<AnyProtocolTypes>(packet)) return clientMessageMarks(scene, journey, packet, light);

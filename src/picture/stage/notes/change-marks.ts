@@ -9,6 +9,7 @@ import { LAYER, type Mark } from '../../marks/mark-types';
 import { estimateTextWidth, type Point } from '../../primitives/geometry';
 import { dropOfBar } from '../../table/commit-bars';
 import { outlineMarks } from '../../table/log-marks';
+import { arrowsOf, hasArrow } from '../scene/arrows';
 import { EVENT_LABEL_DURATION, isDecisive, isInLog, type LabeledChange, SAME_EVENT } from '../scene/labeled-changes';
 import type { StageScene } from '../scene/stage-scene';
 import { isAboutPointers } from '../stage-view';
@@ -25,6 +26,19 @@ const hidesRole = (scene: StageScene, change: LabeledChange): boolean =>
 const votesOn = ({ history }: StageScene, id: ServerId) =>
   history.decisions.filter(({ question }) => question.type === 'vote' && question.candidate === id);
 
+/** Whether the step's arrows already say what the label would. A screen reader gets both. */
+function isToldByArrow(scene: StageScene, { kind, server }: LabeledChange): boolean {
+  const arrows = scene.options.isSpoken ? [] : arrowsOf(scene);
+  if (arrows.length === 0) return false;
+  if (kind === 'refuses')
+    return arrows.some((one) => (one.isReply && one.other === server) || (one.kind === 'vote' && one.asker === server));
+  if (kind === 'timesOut')
+    return !scene.subject.timers && arrows.some(({ asker, topic }) => asker === server && topic === 'votes');
+  return kind === 'copied'
+    ? hasArrow(scene, 'entries', server)
+    : kind === 'appended' && arrows.some((one) => one.kind === 'entries' && one.asker === server);
+}
+
 /**
  * An event's label disappears when its server changes state or a later event replaces it, if it hasn't timed out by
  * then. The label for an election win can be replaced only by another win. A timeout's label gives way to “Candidate”
@@ -32,6 +46,7 @@ const votesOn = ({ history }: StageScene, id: ServerId) =>
  */
 function opacityOf(scene: StageScene, labeledChange: LabeledChange): number {
   const { kind, server, at } = labeledChange;
+  if (isToldByArrow(scene, labeledChange)) return 0;
   const { role, status } = scene.frame.servers[server - 1];
   const changes = [
     ...scene.events('status', server),
@@ -118,7 +133,7 @@ export function changeMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
     const place = placeOf(scene, labeledChange, half);
     const says = sentenceOf(scene, labeledChange);
     const words = place ? [textMark({ key, text, says, look: 'strong' }, place.x, place.y, font)] : [];
-    if (place?.hasArrow)
+    if (place?.pointsBack)
       words.push({ ...words[0], key: `${key} arrow`, text: '←', says: '', x: place.x - half - font * 0.6 });
     const isNamed = scene.subject.cells?.some(({ servers }) => servers.includes(server));
     const outline =
@@ -144,7 +159,7 @@ function placeOf(
   scene: StageScene,
   { kind, server, index }: LabeledChange,
   half: number,
-): (Point & { hasArrow?: boolean }) | null {
+): (Point & { pointsBack?: boolean }) | null {
   const { layout, viewBox } = scene;
   const { logs, sizes } = layout;
   // A rejection needs no label when a cross in the log or the line below the picture can show it.
@@ -163,13 +178,13 @@ function placeOf(
   const [left, right] = [viewBox.x + half + EDGE, viewBox.x + viewBox.width - half - EDGE];
   const isRows = layout.arrangement === 'rows';
   const length = end.columnAt(log, log.index);
-  const hasArrow = isRows && index !== undefined && (length < end.lastSlot || layout.machines !== undefined);
+  const pointsBack = isRows && index !== undefined && (length < end.lastSlot || layout.machines !== undefined);
   const after = end.endOf(server, isRows && index === undefined ? Math.max(length, end.lastSlot) : undefined);
-  const start = after.x + MARGIN + (hasArrow ? sizes.word * 0.7 : 0);
+  const start = after.x + MARGIN + (pointsBack ? sizes.word * 0.7 : 0);
   const isLast = index === undefined || index === log.index;
-  const hasRoomAfter = start + 2 * half <= Math.min(right + half, end.limitOfRow(server));
-  const inRow = isLast && hasRoomAfter && seat.log.align === 0 ? { x: start + half, y: after.y, hasArrow } : null;
-  if (inRow && !hasArrow) return inRow;
+  const hasRoomAfter = start + 2 * half <= Math.min(right + half, end.limitOfRow(server) - EDGE);
+  const inRow = isLast && hasRoomAfter && seat.log.align === 0 ? { x: start + half, y: after.y, pointsBack } : null;
+  if (inRow && !pointsBack) return inRow;
   // The gap between rows that the label needs, in lines. A decisive event's label may cover the next row's term
   // numbers, so it needs less, unless it also fits at the end of its own row.
   const lines = inRow || (logs.table?.hasTermsAbove && !isDecisive({ kind })) ? 2.4 : 1.25;

@@ -35,9 +35,11 @@ function decisionsToTell(scene: StageScene): DecisionView[] {
   const { selection } = scene.options;
   const named = look.offersDetails && selection?.type === 'server' ? [selection.id] : (subject.servers ?? []);
   const recent = named.length === 0 && look.comesToRest ? LAST_EVENT : LINGER;
+  const isBrief = scene.view.explainsOnlyRefusals && look.hasArrows && scene.allowsArrows() && !scene.options.isSpoken;
   return scene.toldDecisions().filter((decision) => {
     const { server, at, question, answer, evidence, isRoutine } = decision;
     if (isRoutine || (named.length > 0 && !named.includes(server))) return false;
+    if (isBrief && answer !== 'no') return false;
     if (evidence?.type === 'committed' && !scene.shows('logs')) return false;
     // A decision from before the step's event is shown only if it is the reason for that event.
     const isReason = named.length > 0 && question.type !== 'stand';

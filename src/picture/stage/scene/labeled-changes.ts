@@ -88,8 +88,11 @@ export function labeledChangesBetween(
   // A failed consistency check that the same step repairs matters only if the step is about backing up.
   const isRepaired = (server: ServerId, at: Microseconds) =>
     all.some((one) => one.server === server && one.at > at && (one.kind === 'copied' || one.kind === 'deleted'));
+  // A winner's no-op would take attention from its election, unless the caption is about that entry.
+  const isNamed = (index = 0) => subject.cells?.some(({ from, to }) => from <= index && index <= to);
   const seen = all.filter(
-    ({ kind, server, at, isEmpty, isMismatch }) =>
+    ({ kind, server, at, index, isEmpty, isMismatch }) =>
+      !(isEmpty && at >= won && !isNamed(index)) &&
       !(isMismatch && !isAboutPointers(view) && isRepaired(server, at)) &&
       !(kind === 'refuses' && at > won) &&
       !(kind === 'timesOut' && won < Infinity) &&

@@ -183,6 +183,12 @@ export class StageInstant {
     return without?.includes(part) !== true && (arrangement !== 'roles' || !NOT_AMONG_ROLES.includes(part));
   }
 
+  /** Whether messages may leave arrows in this kind of picture. Only Raft's kit says enough about its messages. */
+  allowsArrows(): boolean {
+    const isAlone = this.options.keyPrefix === undefined;
+    return this.kit.hasRoles && !this.isFromLogFiles && isAlone && this.shows('arrows') && this.shows('messages');
+  }
+
   /** A server's recent events of one type, oldest first. */
   events<Type extends ServerEvent['type']>(type: Type, id: ServerId) {
     return (this.history.events[id - 1]?.filter((event) => event.type === type) ?? []) as ServerEvent<Type>[];

@@ -14,6 +14,7 @@ import { serverStateText, specialStandingText } from '../../texts/server-labels'
 import { type Count, countStatements } from '../counts/strip-marks';
 import { groupsLedBy } from '../group-columns';
 import { changeStatement } from '../notes/change-marks';
+import { arrowsOf, hasArrow } from '../scene/arrows';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { isSilent } from '../scene/veil';
@@ -70,7 +71,10 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
   if (you === undefined || !scene.isSeated(you) || !isYouAtLeft(scene, you)) return captions;
   const { x, y } = layout.seats[you - 1];
   const words = { key: `you ${you} @left`, text: scene.texts.verdicts.you, look: 'strong' } as const;
-  return [...captions, textMark(words, x - layout.r - 4, y, layout.sizes.note, 'end')];
+  // Arrows meet a disc on its left, so the label moves up to its shoulder.
+  const [left, up] = arrowsOf(scene).length > 0 ? [layout.r * 0.6, layout.r + 4] : [layout.r + 4, 0];
+  const key = up > 0 ? `${words.key} up` : words.key;
+  return [...captions, textMark({ ...words, key }, x - left, y - up, layout.sizes.note, 'end')];
 }
 
 /**
@@ -125,7 +129,14 @@ function standingStatements(scene: StageScene, server: ServerView, hasChange: bo
     scene.look.offersDetails &&
     frame.servers.filter((one) => one.term === term && one.votes?.[id - 1]?.startsWith('grant')).length > 1;
   const cast = (candidate: number) => (hasVotedTwice() ? texts.verdicts.votedTwice : texts.voted(candidate));
-  const vote = !tellsVote ? '' : votedFor !== null ? cast(votedFor) : mayHaveForgotten ? texts.noVote : '';
+  const vote =
+    !tellsVote || hasArrow(scene, 'vote', id)
+      ? ''
+      : votedFor !== null
+        ? cast(votedFor)
+        : mayHaveForgotten
+          ? texts.noVote
+          : '';
   // In rows, or when a step asks for its own tallies (`claim`), the tallies already show which half of a joint
   // configuration a server is in.
   // “Crashed” and “in both” would read as one phrase.

@@ -24,6 +24,8 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
     max(clocks.filter(hasElectionTimer), ({ timer }) => timer?.total) ?? 0,
   );
   const sinceStep = scene.time % Math.round((longest * STEP) / (TAU * layout.r));
+  const isIdle = view.hasIdleTimers && scene.look.hasArrows && !subject.timers && !view.room?.subject.timers;
+  const showsTimers = scene.shows('timers') && !isIdle;
   const marks = clocks.flatMap((clock): Mark[] => {
     const { server, timer, writing } = clock;
     const { id, role, term } = server;
@@ -49,7 +51,7 @@ export function timerMarks(scene: StageScene, clocks: readonly ServerClocks[]): 
     const r = Math.max(6, radius * 0.24);
     const disk = { ...polarPoint({ x, y }, radius + r, 0.7), r, fraction: writing ?? 1 };
     return [
-      ...(scene.shows('timers') && hasElectionTimer(clock) ? [rim('timer', edge, width, timer?.remaining ?? 0)] : []),
+      ...(showsTimers && hasElectionTimer(clock) ? [rim('timer', edge, width, timer?.remaining ?? 0)] : []),
       ...(left > 0 ? [rim('lease', radius - width * 1.4, width * 0.6, left)] : []),
       ...(hasDisk ? [{ ...disk, type: 'disk', key: `disk ${id}`, layer: LAYER.signs, opacity: 1 } as const] : []),
     ];

@@ -1,0 +1,29 @@
+/** The words on the arrows that messages leave behind, and what a screen reader says about them. */
+import { commonPhrases } from './common-phrases';
+
+const { list, capital } = commonPhrases;
+
+type Names = readonly string[];
+
+export const arrowTexts = {
+  words: {
+    preVote: 'pre-vote',
+    ack: 'ack',
+    entries: (count: number): string => `${count} entries`,
+    handover: 'TimeoutNow',
+    readIndex: 'read index',
+    request: 'request',
+    answer: 'answer',
+  },
+  acksLost: (count: number): string => `${count} ${count === 1 ? 'ack' : 'acks'} lost`,
+  says: (from: Names, to: Names, word: string, fate: 'arrived' | 'lost' | 'cut' | 'down'): string => {
+    const were = from.length + to.length > 2 ? 'the messages were' : 'the message was';
+    const ending = {
+      arrived: '',
+      lost: `, but ${were} lost`,
+      cut: `, but ${were} blocked`,
+      down: `, which ${to.length > 1 ? 'are' : 'is'} down`,
+    };
+    return `${capital(list(from))} sent “${word}” to ${list(to).replace(/^The /, 'the ')}${ending[fate]}.`;
+  },
+};

@@ -1,0 +1,17 @@
+import type { arrowTexts as english } from '../../en/core/arrows';
+
+const ENDINGS = { arrived: '', lost: '，但消息丢失了', cut: '，但消息被阻断了', down: '，但对方已宕机' };
+
+export const arrowTexts: typeof english = {
+  words: {
+    preVote: '预投票',
+    ack: '确认',
+    entries: (count) => `${count} 个条目`,
+    handover: 'TimeoutNow',
+    readIndex: '读索引',
+    request: '请求',
+    answer: '回复',
+  },
+  acksLost: (count) => `${count} 个确认丢失`,
+  says: (from, to, word, fate) => `${from.join('、')} 向 ${to.join('、')} 发送了“${word}”${ENDINGS[fate]}。`,
+};

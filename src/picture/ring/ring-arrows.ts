@@ -1,0 +1,95 @@
+/** Routes arrows inside the ring, each near the path that its message took. */
+import { greatest, range } from 'd3';
+import type { ServerId } from '../../engine/cluster-model';
+import { crownHeight } from '../marks/sizes';
+import {
+  distance,
+  interpolatePoint,
+  type Point,
+  pointOnCurve,
+  type QuadraticCurve,
+  subCurve,
+  toward,
+} from '../primitives/geometry';
+import { curvePath } from '../primitives/svg-paths';
+import { BEFORE_CROSS, type Route } from '../stage/network/arrow-route';
+import { BLOCKED_AT, shareAtCut } from '../stage/network/network-marks';
+import { type Arrow, exchangeOf, fanOf, receiverOf, senderOf } from '../stage/scene/exchanges';
+import type { StageScene } from '../stage/scene/stage-scene';
+
+/** How far a lost reply gets: this share of its path, but no more than this many of a server's radii. */
+const LOST = { share: 0.45, radii: 2 };
+/** With more arrows than this, a lost reply stands for its request too. */
+const MAX_ARROWS = 7;
+/** Where a word may stand, as shares of the path. Near the server that was asked, a fan's arrows are far apart. */
+const SPOTS = [0.45, 0.28, 0.62];
+const PIECES = 16;
+const GAP = 4;
+/** With more servers than this, a straighter arrow would graze the discs between its ends. */
+const MAX_STRAIGHTENED = 6;
+
+/** A message keeps to its right. Its arrow takes the middle of the way, unless another one comes toward it. */
+function curveOf({ layout, clients, frame }: StageScene, arrow: Arrow, all: readonly Arrow[]): QuadraticCurve {
+  if (arrow.topic === 'client')
+    return layout.wayOfClient(layout.clients[clients.indexOf(arrow.asker)], arrow.other, !arrow.isReply);
+  const [from, to] = [senderOf(arrow), receiverOf(arrow)];
+  const there = layout.wayBetween(from, to);
+  const isOpposed = all.some((one) => one.topic !== 'client' && senderOf(one) === to && receiverOf(one) === from);
+  if (isOpposed) return there;
+  const [a, b] = [from, to].map((id) => layout.seats[id - 1]);
+  // An arrow needs less room than a message, so it bends less.
+  const bend = interpolatePoint(there.control, layout.wayBetween(to, from).control);
+  const control = interpolatePoint(interpolatePoint(a, b), bend, layout.seating.length > MAX_STRAIGHTENED ? 1 : 0.45);
+  const edge = (id: ServerId, seat: Point) => {
+    const isCrowned =
+      frame.servers[id - 1].role !== 'follower' && seat.y - control.y > 1.6 * Math.abs(control.x - seat.x);
+    return toward(seat, control, layout.r + GAP + (isCrowned ? crownHeight(layout.r) : 0));
+  };
+  return { a: edge(from, a), control, b: edge(to, b) };
+}
+
+/** The share of a curve that's this many pixels before the share `t`. */
+const before = (curve: QuadraticCurve, t: number, pixels: number): number =>
+  range(t, 0, -0.01).find((s) => distance(pointOnCurve(curve, s), pointOnCurve(curve, t)) >= pixels) ?? 0;
+
+/** How far along its path a message got, or null if it arrived. */
+function shareReached({ cuts, layout }: StageScene, { fate, isReply }: Arrow, curve: QuadraticCurve): number | null {
+  if (fate === 'arrived') return null;
+  if (fate === 'cut') return before(curve, shareAtCut(curve, cuts) ?? BLOCKED_AT.broken, BEFORE_CROSS);
+  // A lost request gets near its receiver, so that the reader can tell whom it was for.
+  return isReply
+    ? Math.min(LOST.share, (LOST.radii * layout.r) / distance(curve.a, curve.b))
+    : before(curve, 1, BEFORE_CROSS);
+}
+
+export function ringRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
+  const isImplied = (arrow: Arrow) =>
+    !arrow.isReply &&
+    (arrow.topic === 'client' || all.length > MAX_ARROWS) &&
+    all.some((one) => one.isReply && exchangeOf(one) === exchangeOf(arrow));
+  const arrows = all.filter((arrow) => !isImplied(arrow));
+  const routes = arrows.map((arrow): Route => {
+    const whole = curveOf(scene, arrow, arrows);
+    const reached = shareReached(scene, arrow, whole);
+    const curve = reached === null ? whole : subCurve(whole, 0, Math.max(0.02, before(whole, reached, BEFORE_CROSS)));
+    const at = (t: number) => pointOnCurve(curve, t);
+    return {
+      arrow,
+      d: curvePath(curve),
+      points: range(PIECES + 1).map((i) => at(i / PIECES)),
+      cross: reached === null ? undefined : pointOnCurve(whole, reached),
+      spots: SPOTS.map((t) => at(arrow.isReply ? t : 1 - t)),
+    };
+  });
+  const lengthOf = ({ points }: Route) => distance(points[0], points[PIECES]);
+  // Crosses that would run together at the partition line are drawn as one.
+  return routes.filter((route) => {
+    const { arrow, cross } = route;
+    if (arrow.fate !== 'cut' || cross === undefined) return true;
+    const isNear = (one: Route) =>
+      one.arrow.fate === 'cut' &&
+      fanOf(one.arrow) === fanOf(arrow) &&
+      distance(one.cross ?? cross, cross) < 1.5 * BEFORE_CROSS;
+    return route === greatest(routes.filter(isNear), lengthOf);
+  });
+}
