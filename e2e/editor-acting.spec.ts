@@ -51,7 +51,7 @@ test('a change in the middle marks a later caption, and a later line that fails 
   const story = 'servers 3\nelect S1\n> Calm.\n> Severed.\ncut S1\n> Stuck.\nwrite x=1 at S1\n> Down.\ncrash S1';
   await openPage(page, editorAddress(story));
   const goTo = (words: string) => page.locator('.cm-line', { hasText: words }).click();
-  const mark = page.getByText(matching(caption.changed(ANY_TEXT)));
+  const mark = page.getByText(matching(caption.changed(ANY_TEXT, false)));
   await goTo('Severed.');
   await expect(page).toHaveURL(/run=/);
   const before = page.url();

@@ -9,6 +9,7 @@ import { boxOfMark } from '../picture/marks/mark-box';
 import type { Mark, TextMark } from '../picture/marks/mark-types';
 import { type Box, boxAround, estimateTextWidth, type Size } from '../picture/primitives/geometry';
 import { describeInLines } from '../picture/stage/describe-marks';
+import { heightOfFootnotes } from '../picture/stage/points/footnotes';
 import { stagePicture } from '../picture/stage/stage-picture';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { StageAnimation, StageMoment } from '../picture/stage/stage-view';
@@ -107,13 +108,14 @@ function warningAt(x: number, y: number, still: Still, width: number): TextMark[
 
 /** @param moreHeight the height to add to a figure's usual height */
 export function layOut(still: Still, { texts, width = USUAL_WIDTH, height: given }: DrawingOptions, moreHeight = 0) {
-  const height = given ?? stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + moreHeight;
+  const below = heightOfFootnotes(still.view.room?.labels ?? [], width);
+  const height = given ?? stageHeightOf(still.trace.run.config.servers, still.view.arrangement) + below + moreHeight;
   // With sites, a step keeps its labels even without its caption, because they say how long its write took.
   const isTold = still.sentence || still.animation !== undefined || still.trace.run.config.sites;
   const { subject } = still.view;
   const view = isTold
     ? still.view
-    : { ...still.view, subject: subject && { untold: subject.untold }, isUncaptioned: true };
+    : { ...still.view, subject: subject && { untold: subject.untold, points: subject.points }, isUncaptioned: true };
   const drawn = { ...still, view };
   const { marks, cuts } = stagePicture(drawn, still.animation ?? null, {
     size: { width, height },

@@ -1,18 +1,21 @@
 import type { CompiledScenario, Lesson } from '../engine/scenario-text';
 import { figureTextsIn, type ScenarioFigureTexts } from '../i18n/figure-texts';
+import { heightOfFootnotes } from '../picture/stage/points/footnotes';
 import type { StageTexts } from '../picture/stage/stage-types';
 import type { Arrangement } from '../picture/stage/stage-view';
 import { voiceOf } from '../steps/lesson-voice';
 import { withOpenings } from '../steps/parts';
 import { stepsOfLesson, type TextStep } from '../steps/scenario-steps';
 import { SILENCE, type StepPicture } from '../steps/step';
-import { stillOfStep } from '../steps/step-stage';
+import { labelsOfSteps, stillOfStep } from '../steps/step-stage';
 import { warningOfStep } from '../steps/step-warning';
 import { stepsBehindTurn } from '../steps/turns';
 import { violationAt } from '../steps/violation-at';
 
 /** The width to assume when a figure can't be measured, as on a server or in a file. */
 export const USUAL_WIDTH = 680;
+/** Labels below the picture take the most lines on a phone. */
+const PHONE_WIDTH = 340;
 
 function usualPictureOf({ figure: { arrangement, without, sandbox }, buttons }: CompiledScenario): StepPicture {
   const expectsClient = sandbox || buttons.some(({ action }) => /^(?:write|read)\b/i.test(action));
@@ -47,11 +50,12 @@ export function stageHeightOf(servers: number, arrangement: Arrangement): number
 /** Leaves room for the tallest scene among these steps and the outcomes of their questions. */
 export function stageHeightOfSteps(steps: readonly TextStep[]): number {
   const possible = steps.flatMap((one, i) => [one, ...stepsBehindTurn(steps, i).map(({ step }) => step as TextStep)]);
-  return Math.max(
+  const height = Math.max(
     ...possible.map(({ scene: { table, figure }, picture }) =>
-      stageHeightOf(table.rows.length, picture?.arrangement === 'roles' ? 'roles' : figure.arrangement),
+      stageHeightOf(table.rows.length, picture?.arrangement ?? figure.arrangement),
     ),
   );
+  return height + heightOfFootnotes(labelsOfSteps(possible), PHONE_WIDTH);
 }
 
 export function stillOfFigure(step: TextStep, steps: readonly TextStep[], texts: StageTexts) {

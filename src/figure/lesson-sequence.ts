@@ -15,11 +15,18 @@ import { warningOfStep } from '../steps/step-warning';
 import { violationAt } from '../steps/violation-at';
 import { stepsOfFigure } from './figure-content';
 
+/** A diagram has no picture at rest to put a label on, so the label follows the caption, after its target. */
+function captionOf({ sentence, scene, line }: TextStep): string {
+  const points = scene.steps.find((one) => one.line === line)?.points ?? [];
+  const labels = points.flatMap(({ target, text, words }) => (target && words ? `(${text}: ${words})` : []));
+  return [sentence.text, ...labels].join(' ').trim();
+}
+
 /** The steps of a scene that its author wrote, each with the time after which it plays. */
 export function writtenStepsOf(steps: readonly TextStep[], scene: TextStep['scene']) {
   return steps
     .filter((step) => step.scene === scene && step.line !== null && !step.standsAt)
-    .map((step, i, all) => ({ step, after: all[i - 1]?.time ?? scene.start, text: step.sentence.text.trim() }));
+    .map((step, i, all) => ({ step, after: all[i - 1]?.time ?? scene.start, text: captionOf(step) }));
 }
 
 type WrittenStep = ReturnType<typeof writtenStepsOf>[number];

@@ -59,6 +59,11 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
     const step = scene.steps[i];
     const { line, part, teaching, invites, chapter, prediction, isSkipped, isKey } = step;
     const options = prediction?.options ?? step.options;
+    const { points } = step.subject;
+    const { about, picture } = sightOf(scene, step, {
+      ...pictureOf(scene, step.view),
+      ...(turn?.server && { you: turn.server }),
+    });
     return {
       run: scene.run,
       scene,
@@ -88,7 +93,8 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
       next: step.next && inText(step.next),
       notes: step.note && inText(step.note),
       usualWord: (step === asksForWord && lesson.word) || undefined,
-      ...sightOf(scene, step, { ...pictureOf(scene, step.view), ...(turn?.server && { you: turn.server }) }),
+      picture,
+      about: points ? { ...about, points: points.map((one) => ({ ...one, words: inText(one.words) })) } : about,
     };
   };
   const turnOf = (scene: CompiledScenario, i: number, number: number): StepTurn | undefined => {
@@ -197,7 +203,7 @@ function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture
   };
   if (told === step) return { about, picture };
   return {
-    about: { ...about, servers: undefined, cells: undefined, claim: undefined, ...step.subject },
+    about: { ...about, servers: undefined, cells: undefined, claim: undefined, points: undefined, ...step.subject },
     picture: { ...picture, without: [...(picture.without ?? []), 'verdicts', 'tallies'] },
   };
 }

@@ -117,6 +117,10 @@ function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefine
 
 const pictureOf = ({ picture, run }: Step): StepPicture => picture ?? pictureOfRun(run);
 
+/** The author's labels in each step that has any. */
+export const labelsOfSteps = (steps: readonly Step[]): string[][] =>
+  steps.map(({ about }) => about?.points?.flatMap(({ words }) => words || []) ?? []).filter(({ length }) => length > 0);
+
 /** @param scene the steps that share this step's run */
 function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
   const { arrangement, without = [] } = pictureOf(step);
@@ -138,6 +142,7 @@ function roomOf(step: Step, scene: readonly Step[]): SceneRoom {
       value: isAbout('value'),
       variables: alike.find(({ about }) => about?.variables)?.about?.variables,
     },
+    labels: labelsOfSteps(scene),
     you: alike.find(({ picture }) => picture?.you)?.picture?.you,
   };
 }

@@ -7,6 +7,7 @@ import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { subjectOf } from '../../engine/scenario-text/syntax/sentences';
 import { advanceCluster, createRaftCluster } from '../../engine/sim';
 import { deletedEntries } from '../../engine/trace/harm';
+import { keyOfTarget } from '../../engine/trace/step-subject';
 import type { DraftTexts } from '../../i18n';
 import { captionLine } from '../../steps/drafts/run-scenario';
 import { draftCaption } from '../../steps/drafts/run-steps';
@@ -19,7 +20,11 @@ interface Basis {
   /** What its step did then. It's null if only the author can remove the mark, as after opening or a rename. */
   readonly effect: string | null;
   readonly isDraft: boolean;
+  readonly labeled: Labeled;
 }
+
+/** What each of a step's labels is about, by its target. */
+type Labeled = ReadonlyMap<string, string>;
 
 /** A text whose captions have been checked against its steps. */
 export interface CheckedText {
@@ -51,8 +56,8 @@ function effectOf(before: ClusterFacts, after: ClusterFacts, answers: unknown, d
   return JSON.stringify([servers, was !== is && is, answers, draft]);
 }
 
-export const draftOf = ({ run }: CompiledScenario, { from, at }: ScenarioStep, texts: DraftTexts): string =>
-  captionLine(draftCaption({ run, from, at }, texts)).slice('> '.length);
+export const draftOf = ({ run, unaskedLosses }: CompiledScenario, { from, at }: ScenarioStep, texts: DraftTexts): string =>
+  captionLine(draftCaption({ run, from, at, untold: unaskedLosses }, texts)).slice('> '.length);
 
 /** The entries at the indexes that a sentence names. */
 const entriesNamedIn = (sentence: string, { servers }: ClusterFacts) =>
@@ -62,9 +67,20 @@ const entriesNamedIn = (sentence: string, { servers }: ClusterFacts) =>
     ),
   );
 
+const labeledIn = ({ subject }: ScenarioStep, { servers }: ClusterFacts): Labeled =>
+  new Map(
+    subject.points?.flatMap(({ target, words }) => {
+      const log = target.type === 'entry' && servers[target.server - 1]?.log;
+      const entries = log && target.index <= log.index ? entriesBetween(log, target.index, target.index) : [];
+      return words
+        ? [[keyOfTarget(target), JSON.stringify(entries.map((one) => [one.term, operationOf(one)]))] as const]
+        : [];
+    }),
+  );
+
 /** The effect and the draft caption of each step in these scenes, by its line. */
 function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts) {
-  const effects = new Map<number, { readonly effect: string; readonly draft: string }>();
+  const effects = new Map<number, { readonly effect: string; readonly draft: string; readonly labeled: Labeled }>();
   for (const scene of scenes) {
     const cluster = createRaftCluster(scene.run);
     advanceCluster(cluster, scene.run, scene.start);
@@ -79,13 +95,13 @@ function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts) {
       const effect = effectOf(before, after, answers, draft);
       const named = [before, after].map((facts) => entriesNamedIn(step.sentence.text, facts));
       before = after;
-      return { effect, draft, named };
+      return { effect, draft, named, labeled: labeledIn(step, after) };
     });
     for (const [i, { line, options, prediction }] of scene.steps.entries()) {
-      const { effect, draft, named } = played[i];
+      const { effect, draft, named, labeled } = played[i];
       // The step after a question is its answer.
       const answer = (options || prediction) && played[i + 1]?.effect;
-      effects.set(line, { effect: JSON.stringify([effect, named, answer]), draft });
+      effects.set(line, { effect: JSON.stringify([effect, named, answer]), draft, labeled });
     }
   }
   return effects;
@@ -135,7 +151,8 @@ export function checkCaptions(old: CheckedText, revision: Revision, texts: Draft
     const played = was.get(line);
     if (old.bases.has(line) || played === undefined) return old.bases.get(line);
     const isKnown = !isMarkLine(before[line] ?? '') && line !== wasInterrupted;
-    return { effect: isKnown ? played.effect : null, isDraft: typedCaptionAt(before, line) === played.draft };
+    const isDraft = typedCaptionAt(before, line) === played.draft;
+    return { effect: isKnown ? played.effect : null, isDraft, labeled: played.labeled };
   };
   const steps = (previewOf(text).preview?.lesson.scenes ?? []).flatMap((scene) => scene.steps.map(({ line }) => line));
   /** Whether lines were added to a step, and none was changed or removed. */
@@ -162,23 +179,26 @@ export function checkCaptions(old: CheckedText, revision: Revision, texts: Draft
     // Deleting a mark accepts the caption.
     const basis = parts && matches[i] >= 0 && (isMarked || !hadMark) ? basisAt(matches[i] + 1) : undefined;
     const isWhole = played !== undefined && line !== isInterrupted;
-    if (parts && played && (line === drafted || (isWhole && basis?.isDraft))) {
-      checked.push(parts.caption === played.draft ? source : printCaptionLine({ ...parts, caption: played.draft }));
-      dropsMark = true;
-      continue;
-    }
-    checked.push(source);
-    if (!parts?.caption) continue;
-    if (withOldName !== undefined) {
+    const isRedrafted = parts && played && (line === drafted || (isWhole && basis?.isDraft));
+    checked.push(
+      isRedrafted && parts.caption !== played.draft ? printCaptionLine({ ...parts, caption: played.draft }) : source,
+    );
+    // A label is the author's even where the caption is ours.
+    if (!(played ?? basis)?.labeled.size && (isRedrafted || !parts?.caption)) {
+      dropsMark = parts !== null;
+    } else if (withOldName !== undefined) {
       // Effects include a draft, and so the names. No later edit can bring back the one that a marked caption had.
       const isOutdated = isMarked || withOldName.includes(line);
-      if (isOutdated) bases.set(checked.length, { effect: null, isDraft: false });
+      if (isOutdated) bases.set(checked.length, { effect: null, isDraft: Boolean(isRedrafted), labeled: new Map() });
       if (isOutdated && !isMarked) checked.push(spellingOf(texts.language).mark);
     } else if (basis === undefined) {
       dropsMark = isTyped && matches[i] < 0 && isMarked && matches[line] >= 0;
     } else if (played === undefined || (!isWhole && (isTyped || basis.isDraft))) {
       bases.set(checked.length, basis);
-    } else if (played.effect === basis.effect) {
+    } else if (
+      played.effect === basis.effect &&
+      [...played.labeled].every(([key, is]) => (basis.labeled.get(key) ?? is) === is)
+    ) {
       dropsMark = true;
     } else if (isMarked || !(isTyped && hasGrown(line))) {
       bases.set(checked.length, basis);

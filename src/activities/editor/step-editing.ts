@@ -1,10 +1,11 @@
 /** What the picture can do to the selected step of a story. Every edit is a new text. */
 import type { ServerId } from '../../engine/cluster-model';
-import { linesOf, type ParsedStep, parseLesson, type ScenarioError } from '../../engine/scenario-text';
+import { linesOf, type ParsedStep, parseLesson, SCENARIO_LIMITS, type ScenarioError } from '../../engine/scenario-text';
 import { isAnswer } from '../../engine/scenario-text/compile/line-ends';
 import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { type Action, isServerToServerPacket } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
+import type { PointTarget } from '../../engine/trace/step-subject';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { DraftTexts } from '../../i18n';
@@ -12,6 +13,7 @@ import { traceOfStep } from '../../steps/step-stage';
 import { linesOfMoveAt } from './move-lines';
 import { lineOfStep, type PreviewStep, previewOf, type ScenarioPreview } from './preview';
 import { type NameFault, withServerRenamed } from './rename-server';
+import { isChosen, type PictureChoice, pointAt, spellTarget, withChoice, withPoint } from './picture-edits';
 import { stepInText, typedCaptionAt } from './step-lines';
 import {
   draftAt,
@@ -139,8 +141,32 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
       },
       preview.steps.filter(({ isTable }) => !isTable).length > 1 && !parsed?.turn,
     ),
+    labels: step.isTable
+      ? undefined
+      : {
+          points: step.about?.points ?? [],
+          /** Undefined if the step doesn't point at this yet. */
+          wordsOf: (target: PointTarget) => pointAt(place, target)?.words,
+          isFull: (parsed?.points?.length ?? 0) >= SCENARIO_LIMITS.points,
+          set(target: PointTarget, words: string) {
+            const names = frame.servers.map(({ name }) => name);
+            edit(withPoint(text, place, target, spelling.point.line(spellTarget(target, names, spelling), words)));
+          },
+          remove(target: PointTarget) {
+            const gone = pointAt(place, target)?.line;
+            edit({
+              text: linesOf(text)
+                .filter((_, i) => i + 1 !== gone)
+                .join('\n'),
+              line: line ?? 1,
+            });
+          },
+        },
+    isChosen: (choice: PictureChoice) => isChosen(step.picture, choice),
+    choose: (choice: PictureChoice, isOn: boolean) => edit(withChoice(text, step, place, [choice, isOn], spelling)),
     caption: ofStep((at) => ({
       typed: typedCaptionAt(linesOf(text), at),
+      hasLabels: Boolean(parsed?.points?.some(({ words }) => words)),
       /** Set if the caption is marked. A question has no draft. */
       draft: isMarked(text, place) ? ((parsed?.options ? null : draftAt(text, at, texts)) ?? '') : null,
       set: (caption?: string) => edit(withCaption(text, place, at, caption)),

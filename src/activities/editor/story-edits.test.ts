@@ -277,3 +277,48 @@ describe('renaming a server', () => {
     expect(add(rename(story, 'Cy'), 'One wins', 'write y←2')).toContain(`> S3 fails.\n${MARK}`);
   });
 });
+
+describe('a label', () => {
+  const entry = { type: 'entry', server: 2, index: 1 } as const;
+  const label = (text: string, words: string) => edit(text, 'A write', (step) => step.labels?.set(entry, words));
+  const labeled = label(STORY, 'It’s "mine"');
+
+  it('is written below its step’s actions, and is edited and removed there', () => {
+    expect(labeled).toBe(STORY.replace('x←1\n', 'x←1\npoint at S2 entry 1 "It’s \\"mine\\""\n'));
+    expect(label(labeled.replace('""\n', '"" // Why.\n'), '')).toContain('x←1\npoint at S2 entry 1 // Why.\n');
+    expect(edit(labeled, 'A write', (step) => step.labels?.remove(entry))).toBe(STORY);
+    expect(remove(labeled, 'A write')).not.toContain('point at');
+  });
+
+  it('is marked when its step changes, even below a draft caption', () => {
+    const drafted = add('servers 3\n\n> One wins.\nelect S1\n', 'One wins', 'write x←1');
+    const caption = drafted.split('\n')[5].slice(2);
+    const text = edit(drafted, caption, (step) => step.labels?.set(entry, 'Mine'));
+    expect(text).not.toContain(MARK);
+    const changed = loseReplies(text, caption);
+    expect(changed).not.toContain(caption);
+    expect(changed).toContain(MARK);
+  });
+
+  it('is marked when another entry takes its index', () => {
+    const text = 'servers 3\n\n> One wins.\nelect S1\n\n> A write.\nwrite x←1\n\n> Look.\npoint at S2 entry 1 "Mine"\n';
+    expect(add(text, 'One wins', 'write y←2')).toContain(`> Look.\n${MARK}`);
+  });
+});
+
+describe('the picture’s menu', () => {
+  const choose = (text: string, ...choice: Parameters<StoryEditing['choose']>) =>
+    edit(text, 'A write', (step) => step.choose(...choice));
+
+  it('writes a line for the whole scene, and takes it back', () => {
+    const hidden = choose(choose(STORY, 'terms', false), 'ring', true);
+    expect(hidden).toBe(STORY.replace('servers 5\n', 'servers 5\nhide terms\nas ring\n'));
+    expect(choose(choose(hidden, 'terms', true), 'ring', false)).toBe(STORY);
+    expect(choose(STORY, 'timers', true)).toContain('servers 5\nshow timers\n');
+  });
+
+  it('overrides the author’s own line where that decides', () => {
+    const text = STORY.replace('elect S1', 'elect S1\nhide logs terms');
+    expect(choose(text, 'logs', true)).toContain('hide logs terms\nshow logs\n');
+  });
+});

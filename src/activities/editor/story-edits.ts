@@ -92,10 +92,14 @@ export const linesThatCanHold = ({ instructions }: ParsedStep, server: ServerId)
     'lost' in instruction && !instruction.heldFor?.includes(server) ? line : [],
   );
 
+const splitAtComments = (source: string) => splitOutsideQuotes(source, /(?=\s*(?:\/\/|／／)| # )/);
+
+export const commentsOf = (source: string): string => splitAtComments(source).slice(1).join('').replace(/^\s*(?=\S)/, ' ');
+
 /** Adds suffixes to these lines, each in its own language and before any comment. */
 export function withSuffixes(text: string, at: readonly number[], suffixes: Suffixes): string {
   const withSuffix = (source: string) => {
-    const [typed, ...comments] = splitOutsideQuotes(source, /(?=\s*(?:\/\/|／／)| # )/);
+    const [typed, ...comments] = splitAtComments(source);
     const line = normalize(typed);
     const spelling = spellingOf(inEnglish(line) === line ? 'en' : 'zh');
     return spelling.with(typed.replace(/[.。]?\s*$/, ''), suffixes) + comments.join('');

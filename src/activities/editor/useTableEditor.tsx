@@ -5,6 +5,7 @@
 import './table-editor.css';
 import { type KeyboardEvent, type ReactNode, useEffect, useRef, useState } from 'react';
 import { type LogTable, SCENARIO_LIMITS, termsOf } from '../../engine/scenario-text';
+import type { PointTarget } from '../../engine/trace/step-subject';
 import { clamp } from '../../engine/utils';
 import { EDITOR_TEXTS, type EditorTexts, useTexts } from '../../i18n';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
@@ -35,7 +36,7 @@ const ARROWS: Readonly<Record<string, readonly [rows: number, columns: number]>>
 /**
  * @param table null disables editing
  * @param options.servers if false, only the logs can be edited
- * @param options.menuItemsOf returns extra menu items for the server with this ID
+ * @param options.menuItemsOf returns extra menu items for a server or an entry
  */
 export function useTableEditor(
   table: LogTable | null,
@@ -43,7 +44,7 @@ export function useTableEditor(
   {
     servers = true,
     menuItemsOf,
-  }: { readonly servers?: boolean; readonly menuItemsOf?: (id: number) => MenuItem[] } = {},
+  }: { readonly servers?: boolean; readonly menuItemsOf?: (target: PointTarget) => readonly MenuItem[] } = {},
 ): TableEditor {
   const words = useTexts(EDITOR_TEXTS).table;
   const [wanted, setWanted] = useState<Place>({ row: 0, column: -1 });
@@ -138,7 +139,9 @@ export function useTableEditor(
   };
 
   const isThere = open !== null && open.column < (rows[open.row]?.log.length ?? -1);
-  const moves = isThere && open.column < 0 ? (menuItemsOf?.(open.row + 1) ?? []) : [];
+  const targetAt = ({ row, column }: Place): PointTarget =>
+    column < 0 ? { type: 'server', id: row + 1 } : { type: 'entry', server: row + 1, index: firstIndex + column };
+  const moves = (isThere && menuItemsOf?.(targetAt(open))) || [];
   const menu = isThere ? (
     <Menu
       titled

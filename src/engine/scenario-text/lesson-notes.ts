@@ -3,6 +3,7 @@ import { closestSpelling } from '../spelling-suggestions';
 import { arithmeticNotesIn } from './compile/arithmetic-notes';
 import { notesOfReplay } from './compile/compile-scenario';
 import { harmlessOptionsIn } from './compile/harmless-options';
+import { notesOfPoints } from './compile/point-notes';
 import { endlessElections, keysNamedLikeServers, lateCaptions } from './compile/story-notes';
 import { notesOfScene } from './compile/unsynced-disks';
 import { linesOfScene, markedLinesOf, readLesson } from './parse/parse-lesson';
@@ -77,6 +78,7 @@ export function notesOfLesson(lesson: Lesson, chapters: StepIds): ReadingNote[] 
     ...lateCaptions(scene),
     ...endlessElections(linesOfScene(scene), scenes[i]),
     ...harmlessOptionsIn(scenes[i]),
+    ...notesOfPoints(scenes[i]),
   ]);
   const lines = markedLinesOf(text);
   const ofText = [...wrappedSentencesIn(lines), ...visibleCommentsIn(lines), ...strayPlaceholdersIn(lines, word)];

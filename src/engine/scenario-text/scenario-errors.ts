@@ -11,6 +11,9 @@ export const SCENARIO_LIMITS = {
   entries: 100,
   /** The count in `S3 times out 4 times`. */
   repeats: 100,
+  /** The `point at` lines in one step, and the characters in each one's label. */
+  points: 3,
+  label: 60,
   term: 9999,
   firstIndex: 1_000_000,
   name: RUN_LIMITS.name,

@@ -3,7 +3,7 @@ import type { LogIndex, Operation, ServerId, Term } from '../cluster-model';
 import type { PropertyId } from '../invariants/safety-property';
 import type { DecisionAnswer, RaftOptions, RuleSwitch } from '../raft';
 import type { DurationRange, Microseconds, ProbabilityPpm, RoundTrip, Run, Site } from '../sim';
-import type { StepSubject } from '../trace/step-subject';
+import type { PointTarget, StepSubject } from '../trace/step-subject';
 import type { ARRANGEMENTS, FigureOptions, ViewMark } from './parse/figure-options';
 import type { LessonLabel } from './syntax/lesson-words';
 
@@ -96,6 +96,10 @@ export interface ReadingNote {
     | 'placeholder'
     | 'harmless'
     | 'unknownEntry'
+    | 'unknownTarget'
+    | 'absentTarget'
+    | 'noSuchArrow'
+    | 'hiddenTarget'
     | 'unknownChapter'
     | 'unknownStep';
   readonly line: number;
@@ -287,6 +291,15 @@ export type PuzzleGoal = PropertyId | 'anything';
 /** The moves that a puzzle can allow in addition to messages and writes. */
 export type ServerAction = 'restart' | 'read' | 'wipe';
 
+/** A `point at` line. A figure plays without it if it names no server, so that's a note instead of an error. */
+export interface ParsedPoint {
+  readonly line: number;
+  /** The target as it was typed. */
+  readonly text: string;
+  readonly target: PointTarget | null;
+  readonly words: string;
+}
+
 /** The optional annotations on a lesson's step. */
 export interface StepDetails {
   /** Identifies the step in URLs. */
@@ -304,6 +317,7 @@ export interface StepDetails {
   readonly teaching?: PartTeaching;
   /** What to highlight instead of the servers and entries that the step's sentence names. */
   readonly about?: StepSubject;
+  readonly points?: readonly ParsedPoint[];
   /** The action that begins the next step, which the reader is invited to do by hand. */
   readonly invites?: 'write' | 'crash' | 'cut';
   /** The label of the button that goes to the next step. */

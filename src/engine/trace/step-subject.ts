@@ -40,11 +40,49 @@ export interface LogCellRange {
   readonly to: LogIndex;
 }
 
+export interface Party {
+  readonly type: 'server' | 'client';
+  readonly id: number;
+}
+
+/** What an author can point at. An arrow is the last message from one party to the other. */
+export type PointTarget =
+  | Party
+  | { readonly type: 'entry'; readonly server: ServerId; readonly index: LogIndex }
+  | { readonly type: 'arrow'; readonly from: Party; readonly to: Party };
+
+export interface StepPoint {
+  readonly target: PointTarget;
+  /** The author's label, which may be empty. */
+  readonly words: string;
+}
+
+/** Equal for equal targets. */
+export const keyOfTarget = (target: PointTarget): string =>
+  target.type === 'arrow'
+    ? `${keyOfTarget(target.from)} to ${keyOfTarget(target.to)}`
+    : target.type === 'entry'
+      ? `entry ${target.server} ${target.index}`
+      : `${target.type} ${target.id}`;
+
+/** Who sends a message and who gets it. */
+export const partiesOf = ({ type, from, to }: { readonly type: string; readonly from: number; readonly to: number }) =>
+  ({
+    type: 'arrow',
+    from: { type: type === 'ClientRequest' ? 'client' : 'server', id: from },
+    to: { type: type === 'ClientResponse' ? 'client' : 'server', id: to },
+  }) as const;
+
+export const goesBetween = (packet: Parameters<typeof partiesOf>[0], target: PointTarget): boolean =>
+  keyOfTarget(partiesOf(packet)) === keyOfTarget(target);
+
 /** The parts of a frame that a step is about, so that the picture can highlight them. */
 export interface StepSubject {
   readonly servers?: readonly ServerId[];
   /** Exactly these cells are highlighted in pictures that show the logs. */
   readonly cells?: readonly LogCellRange[];
+  /** What stands out once the step is at rest, while everything else recedes. */
+  readonly points?: readonly StepPoint[];
   /** The server that the step elects. Its votes stay in the picture until a majority has acknowledged its entries. */
   readonly elected?: ServerId;
   /** Draws the disks of `servers`, or of every server if `servers` is absent. */

@@ -45,3 +45,14 @@ export function breakLines(text: string, width: number, font: number): string[] 
 /** Like `breakLines`, but truncates any word that's too wide for a line. */
 export const wrapText = (text: string, width: number, font: number): string[] =>
   breakLines(text, width, font).map((line) => fitText(line, width, font));
+
+/** Like `breakLines`, but continues a word that's too wide on the next line, so that nothing is lost. */
+export const wrapWhole = (text: string, width: number, font: number): string[] =>
+  breakLines(text, width, font).flatMap((line) => {
+    const parts = [''];
+    for (const { segment } of new Intl.Segmenter().segment(line)) {
+      if (parts.at(-1) !== '' && estimateTextWidth(parts.at(-1) + segment, font) > width) parts.push('');
+      parts[parts.length - 1] += segment;
+    }
+    return parts;
+  });

@@ -1,5 +1,6 @@
 /** Fits text and tallies into the rectangle that the layout reserves for them, leaving out whatever doesn't fit. */
 import { least, sum } from 'd3';
+import { keyOfTarget, type PointTarget } from '../../engine/trace/step-subject';
 import { clamp } from '../../engine/utils';
 import { estimateTextWidth } from '../primitives/geometry';
 import { fitText, wrapText } from './fit-text';
@@ -158,3 +159,6 @@ export const textMark = (
   anchor,
   opacity: 1,
 });
+
+export const asLabelOf = (target: PointTarget, marks: readonly Mark[]): Mark[] =>
+  marks.map((mark) => ({ ...mark, labelOf: keyOfTarget(target) }));

@@ -4,6 +4,7 @@
  */
 import type { ServerId } from '../../engine/cluster-model';
 import type { HostStatus } from '../../engine/sim';
+import type { PointTarget } from '../../engine/trace/step-subject';
 import type { Point, Size } from '../primitives/geometry';
 
 /** The drawing layers, from back to front. */
@@ -26,6 +27,8 @@ interface MarkBase extends Point {
    * them.
    */
   readonly says?: string;
+  /** The key of the server, client, or entry that this mark labels. An author's own label takes its place. */
+  readonly labelOf?: string;
   /** The key of the in-flight message that this mark is part of. */
   readonly flight?: number;
   /** The message that the reader selects by clicking this mark. */
@@ -109,8 +112,20 @@ export interface PillMark extends MarkBase, Size {
   /**
    * `echo` is a successful response that's drawn small, such as one to a heartbeat. `plain` is a message between a
    * client and a server. `handled` is the message that the Algorithm pane is about, and `word` says what an arrow is.
+   * `label` holds an author's words on an arrow, and `badge` the number of a label that's below the picture.
    */
-  readonly look: 'heartbeat' | 'echo' | 'ask' | 'yes' | 'no' | 'snapshot' | 'plain' | 'handled' | 'word';
+  readonly look:
+    | 'heartbeat'
+    | 'echo'
+    | 'ask'
+    | 'yes'
+    | 'no'
+    | 'snapshot'
+    | 'plain'
+    | 'handled'
+    | 'word'
+    | 'label'
+    | 'badge';
   readonly lines: readonly string[];
   readonly font: number;
   /** Set on vote requests and responses. A pre-vote isn't binding, so it's dashed. */
@@ -190,6 +205,9 @@ export interface PathMark extends MarkBase {
   readonly thickness?: number;
   /** The points along each part of an arrow's line, from its tail to its tip. */
   readonly pieces?: readonly (readonly Point[])[];
+  /** Whom an arrow joins, in each direction that it points, and the places for a word on it. */
+  readonly ways?: readonly PointTarget[];
+  readonly spots?: readonly (Point & { readonly isLeft?: boolean })[];
 }
 
 export type Mark =

@@ -65,6 +65,7 @@ function shareReached({ cuts, layout }: StageScene, { fate, isReply }: Arrow, cu
 export function ringRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
   const isImplied = (arrow: Arrow) =>
     !arrow.isReply &&
+    !arrow.isPointed &&
     (arrow.topic === 'client' || all.length > MAX_ARROWS) &&
     all.some((one) => one.isReply && exchangeOf(one) === exchangeOf(arrow));
   const arrows = all.filter((arrow) => !isImplied(arrow));
@@ -85,7 +86,7 @@ export function ringRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
   // Crosses that would run together at the partition line are drawn as one.
   return routes.filter((route) => {
     const { arrow, cross } = route;
-    if (arrow.fate !== 'cut' || cross === undefined) return true;
+    if (arrow.fate !== 'cut' || cross === undefined || arrow.isPointed) return true;
     const isNear = (one: Route) =>
       one.arrow.fate === 'cut' &&
       fanOf(one.arrow) === fanOf(arrow) &&

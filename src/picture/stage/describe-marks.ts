@@ -103,6 +103,7 @@ const subjectOf = (marks: readonly Mark[], spoken: Spoken): string[] =>
     marks,
     spoken,
     /^(violation|harm)/,
+    /^point \d/,
     /^arrow \d/,
     /^(change \w+|deleted) \d/,
     /^cause /,

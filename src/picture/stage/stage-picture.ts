@@ -29,6 +29,8 @@ import { changeMarks } from './notes/change-marks';
 import { endsWithNote, noteMarks } from './notes/note-marks';
 import { runningMarks } from './notes/running-marks';
 import { withVeil } from './notes/veil-marks';
+import { heightOfFootnotes } from './points/footnotes';
+import { withPoints } from './points/point-marks';
 import { atRest, type SceneProgress } from './scene/effects';
 import { remember } from './scene/remember';
 import { type StageOptions, sceneId } from './scene/stage-instant';
@@ -125,7 +127,10 @@ function progressOf(
   };
 }
 
-function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageOptions): StagePicture {
+function pictureOf(moment: StageMoment, progress: SceneProgress, whole: StageOptions): StagePicture {
+  const { width, height } = whole.size;
+  const below = heightOfFootnotes(moment.view.room?.labels ?? [], width);
+  const options = below === 0 ? whole : { ...whole, size: { width, height: height - below } };
   const scene = new StageScene(moment, progress, options);
   const { layout, viewBox, columns, cuts, history, frame } = scene;
   const change = history.networkChange;
@@ -135,13 +140,14 @@ function pictureOf(moment: StageMoment, progress: SceneProgress, options: StageO
     change === undefined || changed === 1
       ? withVeil(scene, marksOf(scene))
       : blendMarks(marksOf(new StageScene(moment, progress, options, change.before())), marksOf(scene), changed);
-  return { marks: stacked(marks), layout, viewBox, columns, cuts, sides: partitionGroups(frame.network) };
+  const shown = below === 0 ? viewBox : { ...viewBox, height: viewBox.height + (below * viewBox.width) / width };
+  return { marks: stacked(marks), layout, viewBox: shown, columns, cuts, sides: partitionGroups(frame.network) };
 }
 
 /** The opacity of the messages in flight while the server whose code is shown (`running`) is outlined. */
 const OTHER_MESSAGES = 0.35;
 
-const marksOf = (scene: StageScene): Mark[] => withArrows(scene, marksWithoutArrows);
+const marksOf = (scene: StageScene): Mark[] => withPoints(scene, (one) => withArrows(one, marksWithoutArrows));
 
 function marksWithoutArrows(scene: StageScene): Mark[] {
   const clocks = scene.clocks().filter(({ server }) => scene.isSeated(server.id));

@@ -59,7 +59,11 @@ export function laneRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
   const { layout, cuts, network } = scene;
   // A single broken link has a mark of its own in the lane, which an arrow would run across.
   const arrows = all.filter(
-    (one) => one.fate !== 'cut' || isOfClient(one) || !network.cuts[directedLinkIndex(senderOf(one), receiverOf(one))],
+    (one) =>
+      one.fate !== 'cut' ||
+      one.isPointed ||
+      isOfClient(one) ||
+      !network.cuts[directedLinkIndex(senderOf(one), receiverOf(one))],
   );
   if (arrows.length === 0) return [];
   const { seats, r, lane, sizes } = layout;
@@ -132,7 +136,7 @@ export function laneRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
     if (cut !== undefined) {
       // One cross at the partition line stands for all of a sender's messages that it blocked.
       const key = `${isReply ? other : asker} ${fanOf(arrow)} ${side}`;
-      if (blocked.has(key)) return [];
+      if (blocked.has(key) && !arrow.isPointed) return [];
       blocked.add(key);
       const end = { x: track, y: from.y + side * (cut - BEFORE_CROSS) };
       return routeAlong(

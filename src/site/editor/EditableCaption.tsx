@@ -60,8 +60,8 @@ export function EditableCaption({ sentence, language, caption }: EditableCaption
       </div>
       {caption?.draft != null && (
         <div className="story-editor__mark wrap">
-          <span>{words.changed(caption.draft === caption.typed ? '' : caption.draft)}</span>
-          <Button onClick={() => caption.set()}>{words.accept}</Button>
+          <span>{words.changed(caption.draft === caption.typed ? '' : caption.draft, caption.hasLabels)}</span>
+          <Button onClick={() => caption.set()}>{caption.hasLabels ? words.acceptAll : words.accept}</Button>
           {caption.draft !== '' && caption.draft !== caption.typed && (
             <Button onClick={() => caption.set(caption.draft ?? undefined)}>{words.redraft}</Button>
           )}

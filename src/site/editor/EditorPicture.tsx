@@ -10,17 +10,20 @@ import { useTableEditor } from '../../activities/editor/useTableEditor';
 import type { ServerId } from '../../engine/cluster-model';
 import { continueRun, type LogTable, type ScenarioButton, type ScenarioError } from '../../engine/scenario-text';
 import { handOver } from '../../engine/sim';
-import type { StepSubject } from '../../engine/trace/step-subject';
+import type { PointTarget, StepSubject } from '../../engine/trace/step-subject';
+import { USUAL_WIDTH } from '../../figure/figure-content';
 import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
+import { heightOfFootnotes } from '../../picture/stage/points/footnotes';
 import { StepQuestion } from '../../steps/StepQuestion';
 import { narratedStepIndex, plainSentence } from '../../steps/step';
 import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import { labelsOfSteps } from '../../steps/step-stage';
 import { sequelOf } from '../../steps/turns';
 import { useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { storePlayback } from '../../store/playback/store-playback';
-import { Button, Icon, Menu } from '../../ui';
+import { Button, Icon, joinMenus, Menu } from '../../ui';
 import { announceChangesRef } from '../../ui/announcer';
 import { useEventListener } from '../../ui/useEventListener';
 import { useLatest } from '../../ui/useLatest';
@@ -31,8 +34,10 @@ import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge'
 import { useSandboxContext } from '../../views/useSandboxContext';
 import { EditableCaption } from './EditableCaption';
 import { Happenings } from './Happenings';
+import { PictureMenu } from './PictureMenu';
 import { OutdatedAnswers, StepAnswers, useStepAnswers } from './StepAnswers';
 import { StoryControls, serverItemsOf } from './StoryControls';
+import { useLabelEditor } from './useLabelEditor';
 import { useStoryEditing } from './useStoryEditing';
 
 interface EditorPictureProps {
@@ -177,12 +182,19 @@ function Steps(props: StepsProps) {
   const selected = chosen !== null && chosen <= (editing?.frame.servers.length ?? 0) ? chosen : null;
   const [menu, setMenu] = useState<{ readonly id: ServerId; readonly anchor: DOMRect } | null>(null);
   const editsTable = isAtTable && onTable !== null && detour === null;
+  const box = useRef<HTMLElement>(null);
+  const labels = useLabelEditor(editing, () => box.current?.focus({ preventScroll: true }));
+  const itemsOf = (target: PointTarget) =>
+    target.type === 'server'
+      ? joinMenus(labels.itemsOf(target), serverItemsOf(editing, target.id, texts))
+      : labels.itemsOf(target);
   const editor = useTableEditor(
     editsTable ? scenario.table : null,
     (table) => onTable?.(table, lesson.scenes.indexOf(scenario)),
-    { menuItemsOf: (id) => serverItemsOf(editing, id, texts) },
+    { menuItemsOf: itemsOf },
   );
   const makeMove = editing?.makeMove;
+  const hasTableMenus = editsTable && step.picture?.arrangement === 'rows';
   const longest = Math.max(0, ...(editing?.frame.servers ?? []).map(({ log }) => log.index));
   const takeOver = useTakeOver(steps[steps.length - 1]);
   const offersTakeOver = isLast && !step.hasNoCluster;
@@ -202,7 +214,6 @@ function Steps(props: StepsProps) {
     action();
   });
   const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
-  const box = useRef<HTMLElement>(null);
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit or New may have removed the focused button.
   useEffect(() => {
     if (document.activeElement === document.body && navigator.userActivation?.isActive)
@@ -238,14 +249,23 @@ function Steps(props: StepsProps) {
   };
   const { sentence } = steps[narratedIndex];
   const isPlain = !isOutdated && !isAsking && detour === null;
-  const moveHint = editing?.isTiedToNext ? words.step.tied : makeMove && steps.length < 3 ? words.step.hint : null;
+  const moveHint = editing?.isTiedToNext
+    ? words.step.tied
+    : makeMove && steps.length < 3
+      ? words.step.hint
+      : editing?.labels?.points.length === 0
+        ? words.labels.hint
+        : null;
   const hint = editsTable && longest > 0 ? words.table.hint : moveHint;
   const [number, count] = [countUpTo(narratedIndex + 1), countUpTo(steps.length)];
   const place = steps[narratedIndex].isTable ? words.table.name : words.step.place(number, count);
   return (
     <div
       className="story-editor__picture column"
-      style={{ ['--servers' as string]: Math.max(...lesson.scenes.map(({ run }) => run.config.servers)) }}
+      style={{
+        ['--servers' as string]: Math.max(...lesson.scenes.map(({ run }) => run.config.servers)),
+        ['--footnotes' as string]: `${heightOfFootnotes(labelsOfSteps(steps), USUAL_WIDTH)}px`,
+      }}
     >
       {detour === null ? null : (
         <div className="wrap">
@@ -266,14 +286,15 @@ function Steps(props: StepsProps) {
             }}
             selection={selected === null ? null : { type: 'server', id: selected }}
             onSelect={
-              makeMove && !editsTable
+              editing && !hasTableMenus
                 ? (target) => setSelected(target?.type === 'server' ? target.id : null)
                 : undefined
             }
-            onMenu={(target, anchor) => target.type === 'server' && makeMove && setMenu({ id: target.id, anchor })}
+            onMenu={(target, anchor) => target.type === 'server' && editing && setMenu({ id: target.id, anchor })}
             onDragCut={makeMove && ((groups) => makeMove([{ type: 'partition', groups }]))}
             overlay={(layout, columns, marks) => (
               <>
+                {position.goal === null && labels.overlay(marks, hasTableMenus)}
                 {editor.overlay(layout, columns)}
                 {editing && makeMove && (
                   <HandOverlay
@@ -291,12 +312,14 @@ function Steps(props: StepsProps) {
         </div>
       )}
       {editor.menu}
+      {labels.menu}
+      {labels.field}
       {menu && (
         <Menu
           titled
           label={editing?.frame.servers[menu.id - 1]?.name ?? ''}
           anchor={menu.anchor}
-          items={serverItemsOf(editing, menu.id, texts)}
+          items={itemsOf({ type: 'server', id: menu.id })}
           onClose={() => setMenu(null)}
         />
       )}
@@ -340,7 +363,13 @@ function Steps(props: StepsProps) {
         )}
       </div>
       {hint && !step.hasNoCluster && <p className="story-editor__hint quiet">{hint}</p>}
-      {editing && <StoryControls editing={editing} selected={selected} hasCluster={!step.hasNoCluster} />}
+      {editing && (
+        <StoryControls
+          {...{ editing, selected }}
+          hasCluster={!step.hasNoCluster}
+          offered={selected === null ? [] : labels.itemsOf({ type: 'server', id: selected })}
+        />
+      )}
       <div className="story-editor__steps wrap">
         {steps.length === 1 ? null : (
           <>
@@ -363,6 +392,7 @@ function Steps(props: StepsProps) {
             {button.label}
           </Button>
         ))}
+        {editing && !step.hasNoCluster && <PictureMenu editing={editing} />}
         {detour === null && (
           <Button variant="plain" disabled={onUndo === null} onClick={() => onUndo?.()}>
             {words.undo}

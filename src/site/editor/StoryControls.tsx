@@ -48,9 +48,11 @@ interface StoryControlsProps {
   readonly editing: PictureEditing;
   readonly selected: ServerId | null;
   readonly hasCluster: boolean;
+  /** What else can be done with the selected server, without opening its menu. */
+  readonly offered: readonly MenuItem[];
 }
 
-export function StoryControls({ editing, selected, hasCluster }: StoryControlsProps) {
+export function StoryControls({ editing, selected, hasCluster, offered }: StoryControlsProps) {
   const texts = useTexts();
   const words = useTexts(EDITOR_TEXTS);
   const { trace, frame, makeMove, hasLine } = editing;
@@ -92,6 +94,14 @@ export function StoryControls({ editing, selected, hasCluster }: StoryControlsPr
   return (
     <>
       <div className="story-editor__shortcuts wrap">
+        {offered.map(
+          (item) =>
+            item.type === 'item' && (
+              <Button key={item.id} disabled={item.disabled} onClick={item.onSelect}>
+                {item.label}
+              </Button>
+            ),
+        )}
         {shortcuts.map(
           ([label, select]) =>
             select && (

@@ -47,7 +47,7 @@ import { IdleLines } from './idle-lines';
 import { judgeOption } from './judge-turn';
 import { COMPILER_VERSIONS, type CompilerVersion, RunRecorder } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
-import { highestIndexIn } from './step-subject';
+import { highestIndexIn, withPoints } from './step-subject';
 import { unsettledEnding } from './story-notes';
 import { isLuckyScene } from './unsynced-disks';
 
@@ -300,7 +300,12 @@ function compileScene(
     const present = names.slice(0, recorder.cluster.hosts.length);
     const named = subjectOf(step.sentence.text, present);
     const elected = named.cells ? undefined : idleLeaders().find((one) => !termsBefore.includes(one.currentTerm))?.id;
-    const subject = about ?? { ...named, ...(heartbeats && { heartbeats }), ...(elected && { elected }) };
+    // What the author points at takes the place of the servers and entries that the sentence names.
+    const outlined = step.points?.some(({ target }) => target)
+      ? { ...named, servers: undefined, cells: undefined }
+      : named;
+    const said = about ?? { ...outlined, ...(heartbeats && { heartbeats }), ...(elected && { elected }) };
+    const subject = step.points ? withPoints(said, step.points) : said;
     const sentSince =
       recorder.now > from || (instructions.length > 0 && runner.exchanges.halfWay !== null)
         ? runner.exchanges.sentSince

@@ -154,7 +154,9 @@ class LessonReader {
       const [, key, words] = LABEL.exec(value) ?? refuseLine(statement);
       const text = excerpt(key).toLowerCase();
       const hint = closestSpelling(text, LESSON_LABELS) ?? LESSON_LABELS.join(', ');
-      const label = LESSON_LABELS.find((one) => one === text) ?? refuse({ type: 'unknownOption', text, hint });
+      // `label S2 "…"` is meant for the picture, so `refuseLine` suggests `point at`.
+      const label =
+        LESSON_LABELS.find((one) => one === text) ?? refuseLine(statement, { type: 'unknownOption', text, hint });
       this.labels[label] = commandText(unquote(words));
     } else {
       const word = /^"?([\p{L}\p{M}\p{N}]+)"?$/u.exec(value)?.[1];

@@ -36,6 +36,7 @@ import { checkedFirstIndex, isTableLine, parseTable, type ReadTable } from '../t
 import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tables/table-layout';
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
 import { isInstruction, namesAfter, parseInstruction, repetitionIn } from './parse-instruction';
+import { POINT_LINE, parsePoint } from './parse-point';
 import { parseSites, SITE_LINE } from './parse-sites';
 import { detailsOf, KEY_STEP_LINE, SKIP_LINE, teachingWith } from './parse-step';
 import { isTimingLine } from './parse-timing';
@@ -87,6 +88,7 @@ interface DraftStep {
   readonly lines: SourceLine[];
   readonly views: SourceLine[];
   readonly details: SourceLine[];
+  readonly points: SourceLine[];
   note?: string;
   hints?: readonly string[];
   next?: string;
@@ -188,6 +190,13 @@ export class SceneReader {
   }
 
   private addStatement({ line, text: typed }: SourceLine): void {
+    if (POINT_LINE.test(typed)) {
+      // A single picture needs no caption.
+      if (this.step === undefined) this.beginStep(line, '', null);
+      this.step?.points.push({ line, text: typed });
+      this.stepLines.add(line);
+      return;
+    }
     const english = inEnglish(typed);
     if (this.isSiteLine(english)) {
       if (this.hasBegun) refuse({ type: 'lateSetup' });
@@ -334,7 +343,7 @@ export class SceneReader {
     const timing = this.timing.map(read);
     const setup = this.setup.flatMap(readRepeated);
     const view = viewAfter(this.views);
-    const stepOf = ({ lines, views, details, turn, ...step }: DraftStep): ParsedStep => {
+    const stepOf = ({ lines, views, details, points, turn, ...step }: DraftStep): ParsedStep => {
       const choices = step.prediction?.options ?? step.options;
       if (choices !== null && choices.length < 2) atLine(step.line, () => refuse({ type: 'fewOptions' }));
       const instructions = lines.flatMap(readRepeated);
@@ -348,6 +357,7 @@ export class SceneReader {
       const parsed = {
         ...step,
         ...said,
+        ...(points.length > 0 && { points: points.map((one, i) => atLine(one.line, () => parsePoint(one, i, names))) }),
         detailLines,
         instructions,
         view: viewAfter(views),
@@ -407,6 +417,7 @@ const draftStep = (line: number, sentence: string, options: DraftStep['options']
   lines: [],
   views: [],
   details: [],
+  points: [],
 });
 
 function addDetail(step: DraftStep, { keyword, rest }: StepLine, source: SourceLine): void {

@@ -92,6 +92,7 @@ export const LESSON_EXAMPLES = examples([
   ['name first-vote', '名称 first-vote'],
   ['note Ask the class.', '备注 先问问大家。'],
   ['about S1, entry 2, client', '关于 S1，条目 2，客户端'],
+  ['point at S2 to S1 "This reply is lost"', '指向 S2 到 S1 "这条回复丢了"'],
   ['invite crash', '请读者 宕机'],
   ['next "Send"', '下一步 "发送"'],
   ['predict Who wins?', '预测 谁会当选？'],

@@ -1,4 +1,10 @@
 /** How the lines that we write for an author are spelled, in English and in Chinese. */
+import { quote } from './quotes';
+
+/** The parts of the picture that the editor's menu can hide, and their names in Chinese lines. */
+export const MENU_PARTS = { terms: '任期', logs: '日志', tallies: '计票', timers: '定时器', arrows: '箭头' };
+
+export type MenuPart = keyof typeof MENU_PARTS;
 
 /** The suffixes of a line that sends messages. Without `sentTo` or `only`, they go to every server. */
 export interface Suffixes {
@@ -80,6 +86,14 @@ const ENGLISH = {
   /** The comment that the editor puts below the caption of a step that has changed. */
   mark: '// ⚠ This step has changed. Check its caption.',
   note: (text: string) => `note ${text}`,
+  point: {
+    line: (target: string, words: string) => joined(' ', ['point at', target, words && quote(words)]),
+    client: (id: number): string => (id > 1 ? `client ${id}` : 'client'),
+    entry: (server: string, index: number) => `${server} entry ${index}`,
+    arrow: (from: string, to: string) => `${from} to ${to}`,
+  },
+  arrangement: (name: 'ring' | 'rows'): string => `as ${name}`,
+  part: (name: MenuPart, isShown: boolean): string => `${isShown ? 'show' : 'hide'} ${name}`,
 };
 
 export type Spelling = typeof ENGLISH;
@@ -144,6 +158,14 @@ const CHINESE: Spelling = {
   client: (isShown) => (isShown ? '显示 客户端' : '隐藏 客户端'),
   mark: '// ⚠ 这一步变了，请检查它的说明文字。',
   note: (text) => `备注 ${text}`,
+  point: {
+    line: (target, words) => joined(' ', ['指向', target, words && quote(words)]),
+    client: (id) => (id > 1 ? `客户端 ${id}` : '客户端'),
+    entry: (server, index) => `${server} 的条目 ${index}`,
+    arrow: (from, to) => `${from} 到 ${to}`,
+  },
+  arrangement: (name) => (name === 'ring' ? '排成环' : '排成行'),
+  part: (name, isShown) => `${isShown ? '显示' : '隐藏'} ${MENU_PARTS[name]}`,
 };
 
 /** The spelling in the language with this tag. */

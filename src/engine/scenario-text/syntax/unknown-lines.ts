@@ -88,6 +88,15 @@ export const REWORDINGS = Object.entries({
   '(?:down MANY|MANY down)': 'crash $1$2',
   'heal all': 'heal',
   '(?:partition|split) [[{(]MANY[\\]})][ ,|]*[[{(]MANY[\\]})]': 'cut $1 | $2',
+  '(?:arrow (?:from )?|point (?:to|at) the arrow from )ONE(?: to | ?-+> ?| ?→ ?| )ONE[ :,]*("[^"]*")?':
+    'point at $1 to $2 $3',
+  '(?:highlight|label|annotate|emphasize|point(?: to)?|mark) (ONE(?: entry \\d+| to ONE)?|(?:the )?client)[ :,]*("[^"]*")?':
+    'point at $1 $4',
+  '(?:highlight|label|annotate) ONE[ :,]+([^"]+)': 'point at $1 "$2"',
+  'ONE says:? ("[^"]*")': 'point at $1 $2',
+  '(?:高亮|突出|标注|标记|标签) ?(ONE(?: ?的? ?条目 ?\\d+| ?到 ?ONE)?|客户端)[ :,]*("[^"]*")?': '指向 $1 $4',
+  '箭头 ?ONE ?(?:到|-+>|→) ?ONE[ :,]*("[^"]*")?': '指向 $1 到 $2 $3',
+  'ONE ?说:? ?("[^"]*")': '指向 $1 $2',
   'title:? (.+)': '# $1',
   '(?:caption|say|step \\d+):? (.+)': '> $1',
   '(?:%%|--) (.+)': '// $1',
@@ -214,7 +223,10 @@ export function suggestionFor(text: string): string | null {
   if (!pattern || !line) return serversLineFor(text) ?? withoutTypo(text) ?? null;
   // In “cut between”, the word “and” separates the two sides, so it can't also join the servers on one side.
   const listed = line.startsWith('cut between') ? text.replace(/,? and |, ?| ?和 ?/gi, ' ') : text;
-  return listed.replace(pattern, line).replace(/2×([\d.]+)/, (_, value) => `${2 * value}`);
+  return listed
+    .replace(pattern, line)
+    .replace(/2×([\d.]+)/, (_, value) => `${2 * value}`)
+    .trimEnd();
 }
 
 /** Examples of the lines that start with the same keyword, about these servers. */

@@ -1,4 +1,4 @@
-/** The words on the arrows that messages leave behind, and what a screen reader says about them. */
+/** The words on the arrows that messages leave behind, and what a screen reader says about them and about labels. */
 import { commonPhrases } from './common-phrases';
 
 const { list, capital } = commonPhrases;
@@ -15,6 +15,14 @@ export const arrowTexts = {
     request: 'request',
     answer: 'answer',
   },
+  /** The things that an author can point at, in the middle of a sentence. */
+  targets: {
+    client: (id: number): string => (id > 1 ? `client ${id}` : 'the client'),
+    entry: (server: string, index: number): string => `entry ${index} on ${server}`,
+    arrow: (from: string, to: string): string => `the arrow from ${from} to ${to}`,
+  },
+  points: (target: string, words: string): string =>
+    words === '' ? `The picture points at ${target}.` : `The label on ${target} says “${words}”.`,
   acksLost: (count: number): string => `${count} ${count === 1 ? 'ack' : 'acks'} lost`,
   says: (from: Names, to: Names, word: string, fate: 'arrived' | 'lost' | 'cut' | 'down'): string => {
     const were = from.length + to.length > 2 ? 'the messages were' : 'the message was';

@@ -28,6 +28,8 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: string) => string>> = {
   wait: (most) => `A time can be at most ${most} seconds.`,
   priority: (most) => `A priority can be at most ${most}.`,
   percent: (most) => `A loss or duplication rate can be at most ${most}%.`,
+  points: (most) => `A step can point at ${most} things at most. Move this line to a step of its own.`,
+  label: (most) => `A label can have ${most} characters at most. Put the rest in the caption.`,
   events: () => 'The simulation reaches its event limit here. Use shorter waits or fewer actions.',
 };
 
@@ -520,6 +522,11 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
     `“${text}” will appear exactly as typed. The only placeholder is {word}, and it needs a line like “word tea” above it.`,
   harmless: (text) =>
     `The wrong choice “${text}” ends the same way as the correct one. Add actions that show what goes wrong.`,
+  unknownTarget: (text) =>
+    `There’s no “${text}” to point at, so this line is left out. Name a server (S2), an entry (S2 entry 3), the client, or an arrow (S2 to S1).`,
+  absentTarget: (text) => `“${text}” doesn’t exist at the end of this step, so this line is left out.`,
+  noSuchArrow: (text) => `No message goes from ${text} in this step, so this line is left out.`,
+  hiddenTarget: (text) => `This step doesn’t show “${text}”, so this line is left out.`,
   unknownEntry: (text) => `No server has entry ${text} in this step.`,
   unknownChapter: (text, hint) =>
     `There’s no chapter named “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,

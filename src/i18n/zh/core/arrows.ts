@@ -12,6 +12,12 @@ export const arrowTexts: typeof english = {
     request: '请求',
     answer: '回复',
   },
+  targets: {
+    client: (id) => (id > 1 ? `客户端 ${id}` : '客户端'),
+    entry: (server, index) => `${server} 的条目 ${index}`,
+    arrow: (from, to) => `${from} 到 ${to} 的箭头`,
+  },
+  points: (target, words) => (words === '' ? `画面突出了：${target}。` : `${target}，标注为“${words}”。`),
   acksLost: (count) => `${count} 个确认丢失`,
   says: (from, to, word, fate) => `${from.join('、')} 向 ${to.join('、')} 发送了“${word}”${ENDINGS[fate]}。`,
 };

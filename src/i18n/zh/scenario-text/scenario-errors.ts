@@ -19,6 +19,8 @@ const LIMITS: Readonly<Record<ScenarioLimit, (most: number) => string>> = {
   wait: (most) => `时间最长是 ${most} 秒。`,
   priority: (most) => `优先级最大是 ${most}。`,
   percent: (most) => `消息的比例最多是 ${most}%。`,
+  points: (most) => `一步里最多指向 ${most} 处。请把这一行移到单独的一步。`,
+  label: (most) => `标注最多 ${most} 个字符，其余的话请写进说明文字。`,
   events: () => '到这一行为止发生的事太多了，请把场景写短一些。',
 };
 
@@ -493,6 +495,11 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   wrapped: describeWrapped,
   placeholder: (text) => `“${text}”会原样显示。只有句子和命令里的 {word} 会被替换，而且前面要有“读者的词 茶”这样一行。`,
   harmless: (text) => `错误选项“${text}”的结局和正确选项一模一样。请接着往下演，直到看得出它的害处。`,
+  unknownTarget: (text) =>
+    `找不到“${text}”，所以这一行不起作用。可以指向节点（S2）、条目（S2 的条目 3）、客户端或箭头（S2 到 S1）。`,
+  absentTarget: (text) => `这一步结束时并没有“${text}”，所以这一行不起作用。`,
+  noSuchArrow: (text) => `这一步里没有从 ${text} 的消息，所以这一行不起作用。`,
+  hiddenTarget: (text) => `这一步的画面不显示“${text}”，所以这一行不起作用。`,
   unknownEntry: (text) => `到这一步，还没有哪个节点有条目 ${text}。`,
   unknownChapter: (text, hint) => `没有“${text}”这一章。${hint === undefined ? '' : `是不是 ${hint}？`}`,
 };

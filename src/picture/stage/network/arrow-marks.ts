@@ -16,7 +16,7 @@ import { crossPath, solidHeadPath } from '../../primitives/svg-paths';
 import { ringRoutes } from '../../ring/ring-arrows';
 import { laneRoutes } from '../../table/lane-arrows';
 import { arrowsOf } from '../scene/arrows';
-import { type Arrow, fanOf, senderOf } from '../scene/exchanges';
+import { type Arrow, fanOf, senderOf, waysOf } from '../scene/exchanges';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { dotsOn, holds, isSolid, type OpenRoute, touchTest, withGaps } from './arrow-gaps';
@@ -26,13 +26,18 @@ import { spokenArrowMarks, wordsOfArrow } from './arrow-words';
 /** The boxes of the marks that a word must not touch. */
 const boxesOf = (marks: readonly Mark[]): Box[] => marks.filter(isSolid).flatMap((mark) => boxOfMark(mark) ?? []);
 
-function lineMarks(scene: StageScene, { arrow, d, points, pieces, cross }: OpenRoute): Mark[] {
+function lineMarks(scene: StageScene, { arrow, d, points, pieces, cross, spots }: OpenRoute): Mark[] {
   const key = `arrow ${arrow.key}`;
   const headAt = ([tip, behind]: readonly Point[]) => solidHeadPath(tip, behind, HEAD);
   const hasHead = cross === undefined || distance(points[0], points[points.length - 1]) > 1.5 * HEAD;
   const heads = (hasHead ? headAt(points.toReversed()) : '') + (arrow.isMutual ? headAt(points) : '');
   return [
-    pathMark(key, arrow.kind === 'no' ? 'refusal' : 'arrow', d + heads, { term: hueOf(scene, arrow), pieces }),
+    pathMark(key, arrow.kind === 'no' ? 'refusal' : 'arrow', d + heads, {
+      term: hueOf(scene, arrow),
+      pieces,
+      spots,
+      ways: waysOf(arrow),
+    }),
     ...(cross
       ? [pathMark(`${key} cross`, 'fault', crossPath(CROSS), { ...cross, layer: LAYER.signs, thickness: 2.3 })]
       : []),
@@ -119,7 +124,10 @@ function drawArrows(scene: StageScene, arrows: readonly Arrow[], others: readonl
   // A client's arrow comes from outside, past the labels. If it arrived, the client's own label says as much.
   const routes = whole
     .flatMap((route) => withGaps(route, touches) ?? [])
-    .filter(({ arrow, pieces }) => arrow.topic !== 'client' || arrow.fate !== 'arrived' || pieces.length === 1);
+    .filter(
+      ({ arrow, pieces }) =>
+        arrow.topic !== 'client' || arrow.fate !== 'arrived' || arrow.isPointed || pieces.length === 1,
+    );
   const words = wordMarks(scene, routes, boxesOf(standing));
   const drawn = routes.map((route) => ({
     at: route.arrow.at,

@@ -3,7 +3,7 @@
 import { groups } from 'd3';
 import { entriesBetween, type Operation } from '../../../engine/cluster-model';
 import type { Frame } from '../../../engine/trace/frame-types';
-import { labelMarks, type Statement, type Words } from '../../marks/label';
+import { asLabelOf, labelMarks, type Statement, type Words } from '../../marks/label';
 import { LAYER, type Mark, pathMark } from '../../marks/mark-types';
 import { arrowPath } from '../../primitives/svg-paths';
 import { isReading } from '../scene/stage-instant';
@@ -173,7 +173,7 @@ export function clientMarks(scene: StageScene): Mark[] {
         isDown: crashed,
         opacity: 1,
       },
-      ...labelMarks(label, statements, layout.sizes),
+      ...asLabelOf({ type: 'client', id }, labelMarks(label, statements, layout.sizes)),
     ];
   });
 }

@@ -4,7 +4,7 @@ import { min } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
 import { faded } from '../../marks/blend-marks';
-import { type Statement, textMark } from '../../marks/label';
+import { asLabelOf, type Statement, textMark } from '../../marks/label';
 import { LAYER, type Mark } from '../../marks/mark-types';
 import { estimateTextWidth, type Point } from '../../primitives/geometry';
 import { dropOfBar } from '../../table/commit-bars';
@@ -140,11 +140,9 @@ export function changeMarks(scene: StageScene, isHarmMarked: boolean): Mark[] {
       index === undefined || isNamed || !isDecisive(labeledChange)
         ? []
         : outlineMarks(scene, 'outline', { server, index }, 'named');
+    const label = words.map((word) => ({ ...word, layer: isDecisive(labeledChange) ? LAYER.messages : LAYER.notes }));
     return faded(
-      [
-        ...outline,
-        ...words.map((word) => ({ ...word, layer: isDecisive(labeledChange) ? LAYER.messages : LAYER.notes })),
-      ],
+      [...outline, ...(index === undefined ? label : asLabelOf({ type: 'entry', server, index }, label))],
       opacity,
     );
   });

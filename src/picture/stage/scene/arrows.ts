@@ -3,10 +3,20 @@ import { groups, max, sort } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { type AnyTransition, type Microseconds, SECOND } from '../../../engine/sim';
 import { BY_HAND_ACTION_TYPES } from '../../../engine/sim/by-hand';
+import { goesBetween, keyOfTarget } from '../../../engine/trace/step-subject';
 import { transitionsBetween } from '../../../engine/trace/trace-operations';
 import { sidesAmong } from '../layout/sides';
 import { isRoutine } from './emphasis';
-import { type Arrow, exchangeOf, fanOf, messagesEndedBy, outcomesOf, placeOfMessage, receiverOf } from './exchanges';
+import {
+  type Arrow,
+  exchangeOf,
+  fanOf,
+  messagesEndedBy,
+  outcomesOf,
+  placeOfMessage,
+  receiverOf,
+  waysOf,
+} from './exchanges';
 import { remember } from './remember';
 import type { StageScene } from './stage-scene';
 
@@ -96,7 +106,7 @@ function betweenServers(scene: StageScene, all: readonly Arrow[], from: Microsec
 
 function readArrows(scene: StageScene, from: Microseconds): readonly Arrow[] {
   const { trace, kit, time, subject, history, emphasis, clients, look, layout } = scene;
-  const transitions = transitionsBetween(trace, Math.max(from, time - LONGEST), time);
+  const transitions = transitionsBetween(trace, subject.points ? from : Math.max(from, time - LONGEST), time);
   const untold = new Set(subject.untold);
   const ended = transitions
     .flatMap((transition) => messagesEndedBy(kit, transition))
@@ -144,7 +154,13 @@ function readArrows(scene: StageScene, from: Microseconds): readonly Arrow[] {
     ((history.networkChange?.at ?? from) > from && look.isQuiet);
   // Two majorities fill the ring's hub.
   const isHubTaken = subject.claim?.type === 'overlap' && layout.arrangement === 'ring';
-  return [...(isHubTaken ? [] : betweenServers(scene, ofServers, from, isEventful)), ...ofClients];
+  const chosen = [...(isHubTaken ? [] : betweenServers(scene, ofServers, from, isEventful)), ...ofClients];
+  return (subject.points ?? []).reduce((arrows, { target }) => {
+    const isMeant = (one: Arrow) => waysOf(one).some((way) => keyOfTarget(way) === keyOfTarget(target));
+    const isInFlight = flying.some(({ flight }) => goesBetween(flight.packet, target));
+    const meant = arrows.findLast(isMeant) ?? (isInFlight ? undefined : ended.findLast(isMeant));
+    return meant ? [{ ...meant, isPointed: true }, ...arrows.filter((one) => one !== meant)] : arrows;
+  }, chosen);
 }
 
 /** The arrows that the step ends with. The labels that they replace are left out for the whole step. */

@@ -9,6 +9,7 @@ import {
   type Microseconds,
 } from '../../../engine/sim';
 import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
+import type { PointTarget } from '../../../engine/trace/step-subject';
 
 const KINDS = {
   vote: 'ask',
@@ -58,10 +59,23 @@ export interface Arrow {
   readonly isNewer?: boolean;
   /** Whether it stands for the opposite direction too, and so has two heads. */
   readonly isMutual?: boolean;
+  /** Whether the author points at it, so that it's never left out. */
+  readonly isPointed?: boolean;
 }
 
 export const senderOf = ({ asker, other, isReply }: Arrow): number => (isReply ? other : asker);
 export const receiverOf = ({ asker, other, isReply }: Arrow): number => (isReply ? asker : other);
+
+/** Whom an arrow joins, in each direction that it points. */
+export function waysOf({ topic, asker, other, isReply, isMutual }: Arrow): PointTarget[] {
+  const first = { type: topic === 'client' ? 'client' : 'server', id: asker } as const;
+  const second = { type: 'server', id: other } as const;
+  const [there, back] = [
+    { from: first, to: second },
+    { from: second, to: first },
+  ];
+  return (isMutual ? [there, back] : [isReply ? back : there]).map((way) => ({ type: 'arrow', ...way }));
+}
 
 /** Arrows that share an asker and a direction read as one gesture, such as "S1 sends to everyone." */
 export const fanOf = ({ asker, isReply, topic }: Arrow): string => `${asker} ${isReply} ${topic === 'client'}`;

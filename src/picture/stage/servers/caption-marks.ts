@@ -4,7 +4,7 @@ import type { ServerId } from '../../../engine/cluster-model';
 import { MILLISECOND } from '../../../engine/sim';
 import type { ServerClocks } from '../../../engine/trace/frame-at';
 import type { ServerView } from '../../../engine/trace/frame-types';
-import { type LabelPlace, labelMarks, type Statement, textMark, type Words } from '../../marks/label';
+import { asLabelOf, type LabelPlace, labelMarks, type Statement, textMark, type Words } from '../../marks/label';
 import { termInDisc } from '../../marks/MarkShape';
 import type { Mark } from '../../marks/mark-types';
 import { crownHeight } from '../../marks/sizes';
@@ -27,6 +27,17 @@ import { valueStatements } from './value-marks';
 /** If room is short, the lowest rank is dropped first. A role ranks lowest, because the disc shows it. */
 const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, change: 5 };
 
+/** How far a label above a disc moves down while there's no crown. */
+const dropOf = (scene: StageScene, server: ServerView): number =>
+  scene.layout.seats[server.id - 1].isOverCrown && !(server.role !== 'follower' && showsRole(scene, server))
+    ? crownHeight(scene.layout.r) - 3
+    : 0;
+
+export function placeOfCaption(scene: StageScene, server: ServerView): LabelPlace | null {
+  const { label } = scene.layout.seats[server.id - 1];
+  return label && moved(label, label.grows === 'both' ? -scene.slack : 0, dropOf(scene, server));
+}
+
 export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[], tallies: readonly Count[]): Mark[] {
   if (!scene.shows('captions')) return [];
   const { layout, frame } = scene;
@@ -41,11 +52,8 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     }
     const tally = layout.logs?.table?.strips ? undefined : tallies.find(({ owner }) => owner === server.id);
     const change = changeStatement(scene, server.id, RANK.change);
-    const place = seat.label;
-    const hasCrown = server.role !== 'follower' && showsRole(scene, server);
-    const drop = seat.isOverCrown && !hasCrown ? crownHeight(layout.r) - 3 : 0;
     const moving = [
-      ...waitingStatements(scene, clock, first, drop > 0),
+      ...waitingStatements(scene, clock, first, dropOf(scene, server) > 0),
       ...variableStatements(scene, server, RANK.own),
       ...(tally === undefined ? [] : countStatements(scene, tally, RANK.count)),
     ];
@@ -55,11 +63,12 @@ export function captionMarks(scene: StageScene, clocks: readonly ServerClocks[],
     const draw = () => {
       const standing = standingStatements(scene, server, change !== null && !isNewCandidate);
       const statements = [...(change === null ? [] : [change]), ...standing, ...moving];
-      const label = place && moved(place, place.grows === 'both' ? -scene.slack : 0, drop);
+      const label = placeOfCaption(scene, server);
+      const own = (all: Statement[]) => asLabelOf({ type: 'server', id: server.id }, labelMarks(label, all, sizes));
       const end = seat.values && moved(seat.values, -scene.slack, 0);
       return end === null || seat.values === seat.label
-        ? labelMarks(label, [...statements, ...values], sizes)
-        : [...labelMarks(label, statements, sizes), ...labelMarks(end, values, layout.sizes)];
+        ? own([...statements, ...values])
+        : [...own(statements), ...labelMarks(end, values, layout.sizes)];
     };
     return remember(
       frame,
