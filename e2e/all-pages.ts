@@ -42,7 +42,7 @@ export const PAGES: Readonly<Record<Route['page'], readonly (readonly [address: 
   ],
   lab: [['#lab', `main:has(.opening ${STAGE}) a[href^="#lab="]`]],
   embed: [
-    ['#embed', '.builder__figure'],
+    ['#embed', '.share__figure'],
     ['#embed&scenario=split-vote', 'iframe'],
   ],
   lecture: [['#lecture=tour&cue=asks', STAGE]],

@@ -113,6 +113,26 @@ test('Share loads on request, works by keyboard, and writes a figure’s options
   await expect(page.getByRole('textbox', { name: en.editor.editor })).toContainText('figure loop');
 });
 
+test('a link opens the reader’s view at the start, and a figure opens on the step that was chosen', async ({ page }) => {
+  await emulateReducedMotion(page);
+  await openPage(page, editorAddress('# Mine\nservers 3\n> One.\nelect S1\n> Two.\ncrash S1\n> Three.\nrestart S1'));
+  await page.locator('.cm-line', { hasText: 'Two.' }).click();
+  await button(page, en.editor.actions.share).click();
+  const link = (await code(page).textContent()) ?? '';
+  await page.getByRole('radio', { name: en.share.destinations.page }).check();
+  const caption = page.locator('.share__figure .figure__caption');
+  await expect(caption).toHaveText('Two.');
+  await expect(code(page)).toContainText('crash S1\nposter');
+  await page.getByLabel(en.share.page.poster).selectOption({ index: 3 });
+  await expect(caption).toHaveText('Three.');
+  await button(page, en.figure.fromStart).click();
+  await expect(caption).toHaveText('One.');
+
+  await goTo(page, new URL(link).hash);
+  await expect(page.locator('.reader__place')).toHaveText('Mine');
+  await expect(page).not.toHaveURL(/cue=[1-9]/);
+});
+
 test('a tour shares the part that it’s in, also by way of the iframe builder', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=rival');
@@ -141,7 +161,7 @@ test('a strip for phones is one narrow column', async ({ page }) => {
     return readFileSync(await file.path()).readUInt32BE(16);
   };
   const usual = await widthOfStrip();
-  await page.getByRole('checkbox', { name: en.download.narrow }).check();
+  await page.getByRole('radio', { name: en.share.preview.widths.phone }).check();
   expect(await widthOfStrip()).toBeLessThan(usual / 2);
 });
 

@@ -26,6 +26,6 @@ export async function drawLessonAnimation(lesson: Lesson, options: AnimationOpti
     if (process.stderr.isTTY) process.stderr.write(`\r\x1b[K${part < 1 ? `draw: ${Math.floor(part * 100)}%` : ''}`);
     return true;
   };
-  const drawing = await drawAnimation(filmOfLesson(lesson, options), progress, options.theme);
+  const drawing = await drawAnimation(filmOfLesson(lesson, options), progress, options);
   return drawing!.svg;
 }

@@ -35,11 +35,13 @@ export function FigureButtons(props: FigureButtonsProps) {
     <div className="figure__buttons">
       {play === 'steps' && (
         <>
-          <Button isOff={state.index === 0 && !hasActed} onClick={() => player.back()}>
-            {texts.back}
-          </Button>
-          <Button isMain={goesOn} onClick={() => player.next()}>
-            {goesOn ? next : texts.again}
+          {!state.isOnPoster && (
+            <Button isOff={state.index === 0 && !hasActed} onClick={() => player.back()}>
+              {texts.back}
+            </Button>
+          )}
+          <Button isMain={goesOn || state.isOnPoster} onClick={() => player.next()}>
+            {state.isOnPoster ? texts.fromStart : goesOn ? next : texts.again}
           </Button>
           <Button isOff={state.index === 0 && !hasActed} label={texts.replay} onClick={() => player.again()}>
             <svg className="figure__icon" viewBox="0 0 16 16" aria-hidden="true">

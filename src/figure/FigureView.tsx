@@ -133,7 +133,7 @@ function PlayerFigure({ player, texts, title = null, language, ...site }: Player
     event.preventDefault();
     event.stopPropagation();
     if (event.key === 'ArrowLeft') player.back();
-    else if (state.index < player.steps.length - 1 || state.sequel) player.next();
+    else if (state.index < player.steps.length - 1 || state.sequel || state.isOnPoster) player.next();
   };
   const height = useMemo(() => stageHeightOfSteps(player.steps), [player]);
   const { step, isLooping, refusal } = state;

@@ -11,6 +11,7 @@ const filmOf = (draw: (n: number) => ReturnType<FilmFrames['contentOf']>['drawn'
   height: 100,
   count: 40,
   frameMs: 100,
+  poster: 39,
   name: '',
   described: [],
   isRepeat: (n) => n > 20,
@@ -24,6 +25,16 @@ test('Figure 8 is light, and needs no script, font, or endless animation', async
   expect(gzipSync(svg).length).toBeLessThan(35_000);
   expect(svg).not.toMatch(/<script|font-face|href|indefinite|undefined|NaN/);
 }, 60_000);
+
+test('an animation counts its steps, wraps a long word, and stands still on its poster', async () => {
+  const word = 'W'.repeat(80);
+  const svg = await drawLessonAnimation(lessonIn(`servers 3\n> One.\nposter\n> ${word}\ncrash S1`, {}));
+  const [still, film] = svg.split('id="still"')[1].split('id="film"');
+  const countersIn = (part: string) => part.match(/\d \/ \d/g)?.sort();
+  expect([still, film].map(countersIn)).toEqual([['1 / 2'], ['1 / 2', '2 / 2']]);
+  const pieces = film.match(/W{2,}/g) ?? [];
+  expect([pieces.length > 2, pieces.join('')]).toEqual([true, word]);
+});
 
 test('a steady motion keeps only its turning points', async () => {
   const svg = await movingPartOf(filmOf((n) => <rect x={n <= 10 ? 2 * n : 30 - n} />));

@@ -1,15 +1,17 @@
 /** Draws a film as one SVG file that plays without scripts. */
 import type { ReactNode } from 'react';
 import { roundToTenth, type Size } from '../picture/primitives/geometry';
-import { type Drawing, fileOfTree } from './draw-stills';
+import { type Drawing, type DrawingOptions, fileOfTree } from './draw-stills';
 import { animatedTreeOf } from './smil';
-import { type DrawingTheme, type SvgElement, type SvgNode, svgTree } from './svg-markup';
+import { type SvgElement, type SvgNode, svgTree } from './svg-markup';
 import { addFrame, type Track } from './svg-tracks';
 
 /** Frames of the same size that end in a pause, such as those from `drawFilm`. */
 export interface FilmFrames extends Size {
   readonly count: number;
   readonly frameMs: number;
+  /** The frame to show where the animation doesn't play. */
+  readonly poster: number;
   /** The title and the description, for screen readers. */
   readonly name: string;
   readonly described: readonly string[];
@@ -26,7 +28,7 @@ export const ANIMATION_FRAME_MS = 40;
 const SLICE_MS = 50;
 
 /**
- * The last still is the default, so it's what print, office apps, and readers who prefer reduced motion get. As in
+ * The poster is the default, so it's what office apps and readers who prefer reduced motion get. As in
  * `svgMarkup`, `:is()` hides the rules from LibreOffice.
  */
 const PLAYS =
@@ -40,7 +42,7 @@ const PLAYS =
 export async function drawAnimation(
   film: FilmFrames,
   progress: (part: number) => boolean,
-  theme: DrawingTheme = 'auto',
+  { theme = 'auto', hasBackground }: Partial<Pick<DrawingOptions, 'theme' | 'hasBackground'>> = {},
 ): Promise<Drawing | null> {
   const tracks: Track[] = [];
   let still: readonly SvgNode[] = [];
@@ -48,8 +50,9 @@ export async function drawAnimation(
   for (let from = 0, to = 1; from < film.count; from = to++) {
     while (to < film.count && film.isRepeat(to)) to++;
     const { drawn, classes } = film.contentOf(from);
-    still = svgTree(drawn, { classes });
-    addFrame(tracks, still.map(withDashedRims), from, to);
+    const nodes = svgTree(drawn, { classes });
+    if (from <= film.poster) still = nodes;
+    addFrame(tracks, nodes.map(withDashedRims), from, to);
     if (performance.now() - reported < SLICE_MS) continue;
     if (!progress(to / film.count)) return null;
     await new Promise((done) => setTimeout(done));
@@ -60,7 +63,7 @@ export async function drawAnimation(
     { tag: 'g', attributes: { id: 'still' }, children: still },
     { tag: 'g', attributes: { id: 'film', display: 'none' }, children: animatedTreeOf(tracks, film) },
   ];
-  return progress(1) ? fileOfTree(tree, film, { theme }) : null;
+  return progress(1) ? fileOfTree(tree, film, { theme, hasBackground }) : null;
 }
 
 /** A timer's arc can't be interpolated, but the length of a circle's dash changes at a steady rate. */

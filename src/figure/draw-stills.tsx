@@ -3,6 +3,7 @@
 import type { ReactNode } from 'react';
 import type { Violation } from '../engine/invariants/safety-property';
 import { rulesOffUntil } from '../engine/trace/rules-off';
+import { splitToFit } from '../picture/marks/fit-text';
 import { textMark } from '../picture/marks/label';
 import { MarkView } from '../picture/marks/MarkView';
 import { boxOfMark } from '../picture/marks/mark-box';
@@ -76,13 +77,17 @@ export function around(boxes: readonly Box[], margin = MARGIN): Box {
   return { x, y, width: right - x, height: bottom - y };
 }
 
-/** Wraps a caption. Lines can break at a space, unless a number follows it, and before any Chinese character. */
+/**
+ * Wraps a caption. Lines can break at a space, unless a number follows it, before any Chinese character, and inside a
+ * word that's too long for a line.
+ */
 export function linesOf(sentence: string, width: number): string[] {
   const lines: string[] = [];
   for (const paragraph of sentence.match(/.+/g) ?? []) {
     lines.push('');
-    for (const word of paragraph.split(/(?<= )(?!\d)|(?=\p{sc=Han})/u)) {
-      if (estimateTextWidth((lines.at(-1) + word).trim(), SENTENCE.font) * WIDER > width) lines.push('');
+    const words = paragraph.split(/(?<= )(?!\d)|(?=\p{sc=Han})/u);
+    for (const word of words.flatMap((one) => splitToFit(one, width / WIDER, SENTENCE.font))) {
+      if (lines.at(-1) !== '' && estimateTextWidth((lines.at(-1) + word).trim(), SENTENCE.font) * WIDER > width) lines.push('');
       lines[lines.length - 1] += word;
     }
   }

@@ -84,6 +84,6 @@ export function figureTextsFor(lesson: Lesson, usual: ScenarioFigureTexts): Scen
     back,
     right,
     wrong,
-    ...(isForeign && { again: '⇤', takeBack: '↶', play: '▶', pause: '❚❚' }),
+    ...(isForeign && { again: '⇤', fromStart: '⇤ ▶', takeBack: '↶', play: '▶', pause: '❚❚' }),
   };
 }

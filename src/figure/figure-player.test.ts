@@ -332,3 +332,16 @@ test('a live cluster stops at the simulator’s budget, until the reader starts 
   player.reset();
   expect([player.isOverBudget(), player.state().isLooping]).toEqual([false, true]);
 });
+
+test('a figure opens on its poster, and then plays from the start', () => {
+  const text = STEPS.replace('write x←1', 'write x←1\nposter');
+  const { player, run } = figureOf(text);
+  expect(player.state()).toMatchObject({ index: 2, isOnPoster: true });
+  player.next();
+  expect(run()).toEqual(['1']);
+  expect(player.state().isOnPoster).toBe(false);
+
+  const onSlide = figureOf(text).player;
+  onSlide.leavePoster();
+  expect(onSlide.state().index).toBe(0);
+});

@@ -29,6 +29,8 @@ export interface FigureState {
   readonly sequel?: ReturnType<typeof sequelOf>;
   /** Whether the figure is playing automatically, as a loop or as a live cluster. */
   readonly isLooping: boolean;
+  /** Whether the figure still shows the step that it opened on, so that going on means starting from the beginning. */
+  readonly isOnPoster?: boolean;
   /** Why the reader's last action was impossible. */
   readonly refusal: ScenarioError | null;
 }
@@ -64,9 +66,10 @@ export class FigurePlayer {
     this.isLive = play === 'live';
     this.steps = this.isLive ? [liveStepOf(steps[steps.length - 1])] : steps;
     this.speed = speed;
-    const index = play === 'still' ? this.steps.length - 1 : 0;
+    const poster = this.steps.findIndex(({ isPoster }) => isPoster);
+    const index = poster >= 0 ? poster : this.usualStart();
     const step = this.steps[index];
-    this.currentState = { index, step, isLooping: false, refusal: null };
+    this.currentState = { index, step, isLooping: false, refusal: null, isOnPoster: poster > 0 };
     this.playback = createStandalonePlayback(step, {
       ...environment,
       now: () => environment.now() * speed,
@@ -81,6 +84,17 @@ export class FigurePlayer {
       if (this.isOverBudget()) this.update({ isLooping: false });
     });
     this.player = this.playerOf(this.steps, index);
+  }
+
+  private usualStart(): number {
+    return this.steps[0].scene.figure.play === 'still' ? this.steps.length - 1 : 0;
+  }
+
+  /** Goes to the step that the figure would open on without a poster. Returns whether it was on its poster. */
+  leavePoster(): boolean {
+    if (!this.currentState.isOnPoster) return false;
+    this.change(this.steps, this.usualStart());
+    return true;
   }
 
   readonly subscribe = (listener: () => void) => {
@@ -135,6 +149,8 @@ export class FigurePlayer {
   /** Goes to the next step, wrapping around after the last. If the reader has acted, it only undoes that. */
   next(): void {
     if (this.reset()) return;
+    // Unless the start has something to say, the story begins with the step after it.
+    if (this.leavePoster() && wordsOf(this.steps[0]) !== '') return;
     if (!this.player.next()) this.player.goTo(0);
   }
 
@@ -146,7 +162,7 @@ export class FigurePlayer {
   }
 
   back(): void {
-    if (!this.reset()) this.player.back();
+    if (!this.reset() && !this.leavePoster()) this.player.back();
   }
 
   /** Replays the current step. */
@@ -261,7 +277,7 @@ export class FigurePlayer {
     const step = narratedStep(steps, position);
     const tried = position.turn && steps[position.turn.index] === step ? position.turn.tried : undefined;
     const sequel = sequelOf(steps, position);
-    this.update({ step, tried, sequel, ...(written === this.steps && { index: narratedIndex }) });
+    this.update({ step, tried, sequel, isOnPoster: false, ...(written === this.steps && { index: narratedIndex }) });
   }
 
   private update(changes: Partial<FigureState>): void {

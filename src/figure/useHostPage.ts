@@ -44,6 +44,8 @@ export function useHostPage(
     setOnSlide(slide !== null);
     host.toggleAttribute('data-raft-slide', slide !== null);
 
+    // An audience sees a slide's story from its beginning.
+    if (slide !== null) player.leavePoster();
     const stopPlaying = playWhileVisible(player, element);
 
     const sheet = element.querySelector('.figure__sheet') as HTMLElement;

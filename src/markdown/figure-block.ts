@@ -63,8 +63,9 @@ export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
   }
   const [{ figure, title }] = compiled.value.scenes;
   const all = stepsOfFigure(compiled.value);
-  const steps = figure.play === 'still' || figure.play === 'live' ? all.slice(-1) : all;
-  const svg = draw(text, { step: steps[0].number, language });
+  const poster = figure.play === 'live' ? undefined : all.find(({ isPoster }) => isPoster);
+  const steps = figure.play === 'still' || figure.play === 'live' ? [poster ?? all[all.length - 1]] : all;
+  const svg = draw(text, { step: (poster ?? steps[0]).number, language });
   // An <img> is used, because feeds and Vue's templates drop the styles of an inline SVG.
   const still = element('img', {
     src: `data:image/svg+xml,${encodeURIComponent(svg)}`,

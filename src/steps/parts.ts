@@ -51,6 +51,7 @@ export function stepSaying<S extends Step>({ type, id, title, text, at, shown = 
     playsFrom: undefined,
     proof: undefined,
     isSteady: undefined,
+    isPoster: undefined,
   };
 }
 

@@ -57,7 +57,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
     turn = scene.steps[i].turn ?? scene.steps[i - 1]?.turn,
   ): TextStep => {
     const step = scene.steps[i];
-    const { line, part, teaching, invites, chapter, prediction, isSkipped, isKey } = step;
+    const { line, part, teaching, invites, chapter, prediction, isSkipped, isKey, isPoster } = step;
     const options = prediction?.options ?? step.options;
     const { points } = step.subject;
     const { about, picture } = sightOf(scene, step, {
@@ -79,6 +79,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
       chapter,
       isSkipped,
       isKey,
+      isPoster,
       hasNoCluster: step.hasNoCluster,
       id: step.name ?? String(number),
       time: step.at,

@@ -9,7 +9,7 @@ interface DialogProps {
   readonly closeLabel: string;
   readonly onClose: () => void;
   readonly children: ReactNode;
-  readonly shape?: 'usual' | 'wide' | 'top';
+  readonly shape?: 'usual' | 'wide' | 'top' | 'panes';
   /** Hides the title visually, and leaves out the close button and the scrolling body. */
   readonly quiet?: boolean;
 }

@@ -2,17 +2,17 @@ import { renderToStaticMarkup } from 'react-dom/server';
 import { expect, test } from 'vitest';
 import { scenarioExamples } from '../../i18n/en/scenario-text/examples';
 import { en } from '../../testing/wording';
-import { drawPoster, posterStepOf } from './scenario-poster';
+import { drawPoster, posterOf } from './scenario-poster';
 
 const STORY = 'servers 5\n> One.\nelect S1\n> Two.\ncrash S1';
 const serversIn = (text: string) => renderToStaticMarkup(drawPoster(text, en.stage)).match(/data-server=/g)?.length;
 
 test('the poster is the last step', () => {
-  expect(posterStepOf(STORY).sentence.text).toBe('Two.');
+  expect(posterOf(STORY).step.sentence.text).toBe('Two.');
 });
 
 test.each(['oops oops', 'crash S9', 'oops oops\n> Three.\noops again'])('the poster stops before “%s”', (error) => {
-  expect(posterStepOf(`${STORY}\n${error}`).sentence.text).toBe('Two.');
+  expect(posterOf(`${STORY}\n${error}`).step.sentence.text).toBe('Two.');
   expect(serversIn(`${STORY}\n${error}`)).toBe(5);
 });
 

@@ -17,22 +17,26 @@ const SIZES = { ringWithLogs: { width: 1000, height: 520 }, other: { width: 480,
 /** The parts of the picture that would be too small to read. */
 const LEFT_OUT: readonly StagePart[] = ['indexes', 'clock', 'verdicts', 'client', 'captions'];
 
-/** The step that says the most about a scenario, which is the last one with a cluster. */
-const posterAmong = (steps: readonly TextStep[]) => steps.findLast(({ hasNoCluster }) => !hasNoCluster);
-
-/** The step to draw. A text with an error is read up to the line before it. */
-export function posterStepOf(text: string): TextStep {
+/**
+ * The author's poster, or else the last step with a cluster, among all the steps. A text with an error is read up to the
+ * line before it.
+ */
+export function posterOf(text: string): { readonly step: TextStep; readonly steps: readonly TextStep[] } {
   const lesson = compileLesson(text);
-  if (lesson.ok) return posterAmong(stepsOfLesson(lesson.value)) ?? posterStepOf(BLANK);
+  if (lesson.ok) {
+    const steps = stepsOfLesson(lesson.value).filter(({ hasNoCluster }) => !hasNoCluster);
+    const step = steps.find(({ isPoster }) => isPoster) ?? steps.at(-1);
+    return step ? { step, steps } : posterOf(BLANK);
+  }
   const lines = linesOf(text);
   const before = lines.slice(0, Math.max(0, Math.min(lesson.error.line, lines.length) - 1));
-  return posterStepOf(before.join('\n') || BLANK);
+  return posterOf(before.join('\n') || BLANK);
 }
 
 /** Lays the picture out at once instead of while rendering, so that one scenario can't take down a whole list. */
 export function drawPoster(text: string, texts: StageTexts) {
-  const step = { ...posterStepOf(text), about: undefined };
-  const still = stillOfStep(step, [step]);
+  const { step, steps } = posterOf(text);
+  const still = stillOfStep(step, steps);
   const without = [...(still.view.without ?? []), ...LEFT_OUT];
   const view = { ...still.view, without, focus: null };
   const size = view.arrangement === 'ring' && !without.includes('logs') ? SIZES.ringWithLogs : SIZES.other;

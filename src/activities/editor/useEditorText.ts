@@ -2,11 +2,12 @@
 
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import { type Lesson, parseLesson } from '../../engine/scenario-text';
+import { hasPuzzle, type Lesson, parseLesson } from '../../engine/scenario-text';
 import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { withoutNoteLines } from '../../engine/share/note-lines';
+import { handOver } from '../../engine/sim';
 import type { DraftTexts } from '../../i18n';
 import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { type EditorLink, editorAddress } from '../../store/route';
@@ -152,6 +153,14 @@ export const runFieldOf = ({ scenes: [{ run }] }: Lesson, isForAudience = false)
 export function addressOfScenario(text: string, whole: Lesson | null, isForAudience = false): string {
   if (whole === null) return editorAddress(!isForAudience ? text : parseLesson(text).ok ? withoutNoteLines(text) : '');
   return `#example&${runFieldOf(whole, isForAudience)}&t=${formatLinkTime(whole.scenes[0].end)}`;
+}
+
+/** Where a shared link leads: the reader's view at its start, a puzzle's board, or a live cluster in the sandbox. */
+export function addressForReaders(lesson: Lesson): string {
+  const { run, end } = lesson.scenes[lesson.scenes.length - 1];
+  if (lesson.scenes[0].figure.play !== 'live') return `#${hasPuzzle(lesson) ? 'puzzle' : 'story'}=own&${runFieldOf(lesson, true)}`;
+  const live = handOver(run, end);
+  return `#run=${encodeAnyRun(forAudience(live.run))}&t=${formatLinkTime(live.time)}&live`;
 }
 
 /** Keeps the URL in sync with the text. Pass null to leave the URL alone. */

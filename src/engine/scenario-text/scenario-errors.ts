@@ -145,6 +145,8 @@ export type ScenarioProblem =
         | 'strayOption'
         | 'strayDetail'
         | 'twoQuestions'
+        | 'twoPosters'
+        | 'latePoster'
         | 'unansweredPrediction'
         | 'emptyInvitation'
         | 'unansweredTurn'

@@ -308,6 +308,8 @@ export interface StepDetails {
   readonly isSkipped?: true;
   /** Set if the step is included in short handouts and decks. */
   readonly isKey?: true;
+  /** Set on the step that a figure opens on. */
+  readonly isPoster?: true;
   /** Set in a scene that's only a poll and lists no servers. */
   readonly hasNoCluster?: true;
   /** The title of the part that starts at this step. */

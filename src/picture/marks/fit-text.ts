@@ -46,13 +46,17 @@ export function breakLines(text: string, width: number, font: number): string[] 
 export const wrapText = (text: string, width: number, font: number): string[] =>
   breakLines(text, width, font).map((line) => fitText(line, width, font));
 
+/** Splits a text that has no place for a line break into pieces that fit. */
+export function splitToFit(text: string, width: number, font: number): string[] {
+  if (estimateTextWidth(text.trim(), font) <= width) return [text];
+  const parts = [''];
+  for (const { segment } of new Intl.Segmenter().segment(text)) {
+    if (parts.at(-1) !== '' && estimateTextWidth(parts.at(-1) + segment, font) > width) parts.push('');
+    parts[parts.length - 1] += segment;
+  }
+  return parts;
+}
+
 /** Like `breakLines`, but continues a word that's too wide on the next line, so that nothing is lost. */
 export const wrapWhole = (text: string, width: number, font: number): string[] =>
-  breakLines(text, width, font).flatMap((line) => {
-    const parts = [''];
-    for (const { segment } of new Intl.Segmenter().segment(line)) {
-      if (parts.at(-1) !== '' && estimateTextWidth(parts.at(-1) + segment, font) > width) parts.push('');
-      parts[parts.length - 1] += segment;
-    }
-    return parts;
-  });
+  breakLines(text, width, font).flatMap((line) => splitToFit(line, width, font));

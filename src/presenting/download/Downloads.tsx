@@ -1,33 +1,39 @@
 import './download.css';
 import { Activity, useState } from 'react';
 import type { Lesson } from '../../engine/scenario-text';
-import { DOWNLOAD_TEXTS, PLAYBACK_TOOL_TEXTS, SEQUENCE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { DOWNLOAD_TEXTS, PLAYBACK_TOOL_TEXTS, SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { handoutAddress, sheetAddress, slidesAddress } from '../../store/route';
 import { Button } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
-import { loadDownloadPlans } from './load-download-plans';
+import { defaultPartOf, type PostPart } from '../post/post-steps';
+import type { PostChoices } from '../share/PageSteps';
+import { Panes } from '../share/Panes';
+import { fileNameOf } from './file-name';
+import type { DownloadPlans } from './load-download-plans';
 import { PostDownloads } from './PostDownloads';
-import { SlideDownloads } from './SlideDownloads';
+import { SlideDownloads, SlidePreview } from './SlideDownloads';
 
-const SequenceDownloads = lazyComponent<{ readonly lesson: Lesson }>(async (language) => {
+const SequenceDownloads = lazyComponent<{ readonly lesson: Lesson; readonly name: string }>(async (language) => {
   const texts = [SEQUENCE_TEXTS, PLAYBACK_TOOL_TEXTS].map((bundle) => bundle.load(language));
   return (await Promise.all([import('./SequenceDownloads'), ...texts]))[0].SequenceDownloads;
 });
 
-interface DownloadsProps {
+interface DownloadsProps extends PostChoices {
   readonly kind: 'image' | 'slides';
   /** The URL hash of the lecture. */
   readonly address: string;
-  /** The step whose part is selected by default for exporting as an image or video. */
-  readonly stepId?: string | null;
+  readonly loaded: { readonly data?: DownloadPlans; readonly failed: boolean; readonly retry: () => void };
+  /** Without one, the slides are those of the whole lecture. */
+  readonly part?: PostPart;
+  readonly identity?: string;
   readonly hasOurNotes?: boolean;
 }
 
-export function Downloads({ kind, address, stepId, hasOurNotes }: DownloadsProps) {
+export function Downloads({ kind, address, loaded, part, identity = address, hasOurNotes, ...choices }: DownloadsProps) {
   const { app } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
-  const { data: plans, failed, retry } = useLocalizedResource(loadDownloadPlans, address);
+  const { data: plans, failed, retry } = loaded;
   const [hasDiagram, setHasDiagram] = useState(false);
   if (plans === undefined)
     return (
@@ -36,6 +42,10 @@ export function Downloads({ kind, address, stepId, hasOurNotes }: DownloadsProps
         {failed && <Button onClick={retry}>{texts.retry}</Button>}
       </div>
     );
+  const isPart = part !== undefined && plans.parts.length > 1;
+  const lecture = isPart ? { ...plans.lecture, title: part.title, steps: part.slides ?? part.steps } : plans.lecture;
+  const nameOf = (title: string) => fileNameOf(title, plans.isOurs ? null : identity);
+  const imagePart = part ?? defaultPartOf(plans.parts);
   return (
     <>
       {/* A finished image's Markdown line has to survive a look at the slides. */}
@@ -43,20 +53,20 @@ export function Downloads({ kind, address, stepId, hasOurNotes }: DownloadsProps
         {plans.parts.length === 0 ? (
           <p>{texts.noPictures}</p>
         ) : (
-          <PostDownloads key={`${address} ${stepId}`} parts={plans.parts} stepId={stepId} />
+          <PostDownloads key={`${address} ${imagePart.steps[0].id}`} part={imagePart} name={nameOf(imagePart.title)} {...choices} />
         )}
         {plans.lesson && (
           <details open={hasDiagram} onToggle={({ currentTarget }) => setHasDiagram(currentTarget.open)}>
             <summary>{texts.diagram}</summary>
-            {hasDiagram && <SequenceDownloads key={address} lesson={plans.lesson} />}
+            {hasDiagram && <SequenceDownloads key={address} lesson={plans.lesson} name={nameOf(plans.lesson.title ?? '')} />}
           </details>
         )}
       </Activity>
       {kind === 'slides' && (
-        <>
-          <SlideDownloads plan={plans.lecture} hasOurNotes={hasOurNotes || plans.isOurs} />
+        <Panes preview={<SlidePreview plan={lecture} />}>
+          <SlideDownloads plan={lecture} name={nameOf(lecture.title)} hasOurNotes={hasOurNotes || plans.isOurs} />
           <section className="download">
-            <h3>{texts.paper}</h3>
+            <h3>{isPart ? texts.wholeOnPaper : texts.paper}</h3>
             <div className="wrap">
               <PrivateLink className="button" href={handoutAddress(address)}>
                 {texts.handout}
@@ -71,7 +81,7 @@ export function Downloads({ kind, address, stepId, hasOurNotes }: DownloadsProps
               )}
             </div>
           </section>
-        </>
+        </Panes>
       )}
     </>
   );

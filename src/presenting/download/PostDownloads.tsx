@@ -2,37 +2,41 @@
 import { useMemo, useState } from 'react';
 import { PHONE_WIDTH } from '../../figure/draw-sequence';
 import { DOWNLOAD_TEXTS, useTexts } from '../../i18n';
-import { markdownImageOf } from '../../tools/export/clipboard-formats';
 import { useExportJob } from '../../tools/export/useExportJob';
-import { Button, Checkbox, SelectField, TextField } from '../../ui';
+import { Button, SelectField, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
-import { type PostFormat, postFile, secondsOfPost } from '../post/post-file';
-import { centralStepsOf, defaultPartOf, keyStepsOfPost, type PostPart } from '../post/post-steps';
+import { type PostFormat, postFile, previewOfPost, secondsOfPost } from '../post/post-file';
+import { centralStepsOf, keyStepsOfPost, type PostPart } from '../post/post-steps';
 import { altTextOf } from '../post/post-stills';
-import { CodeToCopy } from '../share/CodeToCopy';
+import type { PostChoices } from '../share/PageSteps';
+import { Panes } from '../share/Panes';
+import { MarkdownSteps } from './MarkdownSteps';
 
-interface PostDownloadsProps {
-  readonly parts: readonly PostPart[];
-  readonly stepId?: string | null;
+interface PostDownloadsProps extends PostChoices {
+  readonly part: PostPart;
+  /** The files' name, without an extension. */
+  readonly name: string;
 }
+
+const THEMES = ['auto', 'light', 'dark'] as const;
 
 /** The indexes of the first and last step to export. */
 type StepRange = readonly [first: number, last: number];
 
-export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
+export function PostDownloads({ part, name, tool, width }: PostDownloadsProps) {
   const { stage } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
-  const [part, setPart] = useState(() => defaultPartOf(parts, stepId));
   const [choice, setChoice] = useState<StepRange | 'central' | 'key'>('central');
-  const [isNarrow, setNarrow] = useState(false);
+  const [theme, setTheme] = useState<(typeof THEMES)[number]>('auto');
+  const isNarrow = width.isPhone;
   const range = typeof choice === 'string' ? null : choice;
   const hasCentral = centralStepsOf(part).length > 0;
-  const { image, film, seconds } = useMemo(() => {
+  const { image, film, seconds, preview } = useMemo(() => {
     const steps = range === null ? keyStepsOfPost(part) : part.steps.slice(range[0], range[1] + 1);
-    const image = { part, steps, texts: stage, isClip: false, width: isNarrow ? PHONE_WIDTH : undefined };
+    const image = { part, steps, texts: stage, theme, isClip: false, width: isNarrow ? PHONE_WIDTH : undefined };
     const film = choice === 'central' && hasCentral ? { ...image, steps: centralStepsOf(part), isClip: true } : image;
-    return { image, film, seconds: secondsOfPost(film) };
-  }, [part, choice, range, hasCentral, stage, isNarrow]);
+    return { image, film, seconds: secondsOfPost(film), preview: previewOfPost(film) };
+  }, [part, choice, range, hasCentral, stage, isNarrow, theme]);
   const [altText, setAltText] = useState('');
   /** The name of the last image that was downloaded. */
   const [imageName, setImageName] = useState('');
@@ -45,28 +49,17 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
       const post = format === 'picture' ? image : film;
       const file = await postFile(post, format, progress);
       if (file === null || !progress(1)) return;
-      const name = downloadBlobWithSafeName(file.blob, part.title || 'raftarium', file.ending);
-      setOutcome(texts.fileMade(name));
+      const saved = downloadBlobWithSafeName(file.blob, name, file.ending);
+      setOutcome(texts.fileMade(saved));
       setAltText(altTextOf(post));
-      setImageName(format === 'video' ? '' : name);
+      setImageName(format === 'video' ? '' : saved);
     };
     return start(format, make, () => setOutcome(texts.notMade));
   };
   return (
+    <Panes width={width} preview={<img src={`data:image/svg+xml,${encodeURIComponent(preview)}`} alt={texts.previewAlt} />}>
     <section className="download">
       <div className="download__choices">
-        {parts.length > 1 && (
-          <SelectField
-            quiet
-            label={texts.part}
-            value={parts.indexOf(part)}
-            choices={parts.map(({ title }, i) => ({ value: i, label: title }))}
-            onChange={(i) => {
-              setPart(parts[i]);
-              if (range !== null) setChoice('central');
-            }}
-          />
-        )}
         <SelectField
           quiet
           label={texts.steps}
@@ -80,7 +73,13 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
         />
       </div>
       {range !== null && <RangeFields part={part} range={range} onChange={setChoice} />}
-      <Checkbox label={texts.narrow} checked={isNarrow} onChange={setNarrow} />
+      <SelectField
+        quiet
+        label={texts.theme}
+        value={theme}
+        choices={THEMES.map((value) => ({ value, label: texts.themes[value] }))}
+        onChange={setTheme}
+      />
       <div className="wrap">
         {(['animation', 'picture', 'gif', 'video'] as const).map((format) => (
           <Button
@@ -95,12 +94,7 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
       </div>
       <p>{texts.postAbout(seconds, film.isClip)}</p>
       <p role="status">{outcome}</p>
-      {imageName !== '' && (
-        <>
-          <h3>{texts.markdown}</h3>
-          <CodeToCopy key={imageName} text={markdownImageOf(imageName, altText)} autoFocus />
-        </>
-      )}
+      {imageName !== '' && <MarkdownSteps file={imageName} altText={altText} tool={tool} />}
       {altText !== '' && (
         <TextField
           label={texts.altText}
@@ -113,6 +107,7 @@ export function PostDownloads({ parts, stepId }: PostDownloadsProps) {
         />
       )}
     </section>
+    </Panes>
   );
 }
 

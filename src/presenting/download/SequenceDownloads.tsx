@@ -22,7 +22,7 @@ function placesOf(steps: readonly TextStep[]): Place[] {
   });
 }
 
-export function SequenceDownloads({ lesson }: { readonly lesson: Lesson }) {
+export function SequenceDownloads({ lesson, name }: { readonly lesson: Lesson; readonly name: string }) {
   const { stage } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
   const words = useTexts(SEQUENCE_TEXTS);
@@ -59,6 +59,7 @@ export function SequenceDownloads({ lesson }: { readonly lesson: Lesson }) {
         sequence={sequence}
         warning={warningOfScene(places[last].step, stage)}
         title={lesson.title || words.title}
+        fileName={name}
       />
     </section>
   );

@@ -41,10 +41,18 @@ const SETTLED = 40;
 
 interface SlideDownloadsProps {
   readonly plan: LecturePlan;
+  /** The files' name, without an extension. */
+  readonly name: string;
   readonly hasOurNotes: boolean;
 }
 
-export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsProps) {
+/** The first slide on which something has happened. */
+export function SlidePreview({ plan: { steps } }: { readonly plan: LecturePlan }) {
+  const step = steps.find((one) => showsStage(one) && one.time > steps[0].time) ?? steps.at(0);
+  return step && <SlidePicture step={step} still={stillOfSlide(step, steps)} />;
+}
+
+export function SlideDownloads({ plan: lecture, name, hasOurNotes }: SlideDownloadsProps) {
   const all = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
   const studio = useRef<HTMLDivElement>(null);
@@ -64,7 +72,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
     if (studio.current === null) throw new Error('The page was left.');
     return pngOfElement(studio.current, scale);
   };
-  const film = async ({ title, steps }: LecturePlan, progress: VideoJob['progress']) => {
+  const film = async ({ steps }: LecturePlan, progress: VideoJob['progress']) => {
     const shots = lectureVideoClipsOf(steps);
     const frames = shots.flatMap(({ frames }, i) => Array<number>(frames).fill(i));
     let drawn: { readonly shot: number; readonly picture: Uint8Array } | null = null;
@@ -81,7 +89,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
       },
       progress,
     });
-    if (made !== null) downloadBlobWithSafeName(made.blob, title, made.ending);
+    if (made !== null) downloadBlobWithSafeName(made.blob, name, made.ending);
     say(made === null ? '' : made.ending.endsWith('zip') ? texts.framesMade(VIDEO_FRAME_MS) : texts.filmMade);
   };
   const descriptionOf = (step: SlideStep, still: StepStill) => {
@@ -110,7 +118,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
       withNotes,
       linkLabel: texts.liveLink,
     });
-    downloadBlobWithSafeName(new Blob([file as BlobPart]), title, 'pptx');
+    downloadBlobWithSafeName(new Blob([file as BlobPart]), name, 'pptx');
     say(`${texts.powerPointMade} ${aboutNotes}`);
   };
   const make = async (what: Download, progress: VideoJob['progress']) => {
@@ -126,7 +134,7 @@ export function SlideDownloads({ plan: lecture, hasOurNotes }: SlideDownloadsPro
     const deck =
       what === 'slides' ? await zipRevealDeck(withNotes ? plan : withoutAnyNotes(plan), pictures, all.language) : null;
     const zip = deck?.zip ?? zipSlideImages(pictures);
-    downloadBlobWithSafeName(new Blob([zip as BlobPart], { type: 'application/zip' }), plan.title, `${what}.zip`);
+    downloadBlobWithSafeName(new Blob([zip as BlobPart], { type: 'application/zip' }), name, `${what}.zip`);
     say(deck === null ? texts.picturesMade : `${deck.isLive ? texts.slidesMade : texts.slidesStill} ${aboutNotes}`);
   };
   const begin = (what: Download) => {

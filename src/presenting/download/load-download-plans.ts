@@ -9,6 +9,8 @@ import { loadLecturePlan } from '../plan/load-plan';
 import { printablePlanOf } from '../plan/printable-plan';
 import { postPartsOf } from '../post/post-steps';
 
+export type DownloadPlans = Awaited<ReturnType<typeof loadDownloadPlans>>;
+
 /** Rejects if the lecture does not exist, or cannot be loaded. */
 export async function loadDownloadPlans(language: Language, address: string) {
   const place = parseLectureAddress(address);
@@ -33,8 +35,9 @@ export async function loadDownloadPlans(language: Language, address: string) {
 function asFigure(plan: LecturePlan, lesson: Lesson): LecturePlan {
   const figure = stepsOfFigure(lesson);
   const steps = plan.steps.map((step) => {
-    const { arrangement, without } = figure.find(({ id }) => id === step.origin?.stepId)?.picture ?? {};
-    return arrangement === undefined ? step : { ...step, picture: { ...step.picture, arrangement, without } };
+    const { picture, isPoster } = figure.find(({ id }) => id === step.origin?.stepId) ?? {};
+    const { arrangement, without } = picture ?? {};
+    return arrangement === undefined ? step : { ...step, isPoster, picture: { ...step.picture, arrangement, without } };
   });
   return { title: lesson.title ?? '', steps };
 }

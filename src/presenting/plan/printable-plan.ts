@@ -1,5 +1,8 @@
 import { extendInSlices } from '../../engine/trace/within-budget';
+import { groupBy } from '../../engine/utils';
+import { labelsBeside } from '../../figure/caption-language';
 import { type Language, LECTURE_TEXTS } from '../../i18n';
+import { figureTextsIn } from '../../i18n/figure-texts';
 import { showsStage } from '../../steps/step';
 import { groupTracesOf, traceOfStep } from '../../steps/step-stage';
 import { watchSafety } from '../../steps/violation-at';
@@ -8,7 +11,8 @@ import { type LecturePlan, printsViolation, type SlideStep, textSlideOf } from '
 
 /**
  * Simulates every step in slices, because a handout or a download draws them all at once. A step that's beyond the
- * simulator's budget becomes a text slide that says so.
+ * simulator's budget becomes a text slide that says so. A file travels without the page, so a scenario's labels take
+ * the language of its captions.
  */
 export async function printablePlanOf(plan: LecturePlan, language: Language): Promise<LecturePlan> {
   const { missing } = await LECTURE_TEXTS.load(language);
@@ -20,5 +24,14 @@ export async function printablePlanOf(plan: LecturePlan, language: Language): Pr
     const limits = await Promise.all(traces.map((trace) => extendInSlices(trace, time, nextTurn)));
     steps.push(limits.some(Boolean) ? { ...textSlideOf(id, missing.overBudget), sentence, notes } : step);
   }
-  return { ...plan, steps };
+  const usual = figureTextsIn(language).stage;
+  const lessons = groupBy(steps, ({ run }) => run.text);
+  const labels = new Map([...lessons].map(([text, own]) => [text, labelsBeside(own, usual)]));
+  const inOwnLanguage = (step: SlideStep): SlideStep => {
+    const [own = usual, { picture }] = [labels.get(step.run.text), step];
+    if (own === usual || picture === undefined) return step;
+    const worded = picture.wording?.(own) ?? own;
+    return { ...step, picture: { ...picture, wording: () => worded } };
+  };
+  return { ...plan, steps: steps.map(inOwnLanguage) };
 }

@@ -27,6 +27,8 @@ const WIDTH = { alone: 520, paired: 440 };
 const HARM_ROOM = 110;
 /** With more steps than this, the picture has two columns. */
 const MAX_IN_ONE_COLUMN = 3;
+/** The room for “2 / 6” at the right of an animation's title. */
+const COUNTER = { width: 72, height: 25 };
 const MARGIN = 20;
 const GAP = 32;
 const INDENT = 30;
@@ -112,7 +114,7 @@ function sheetOf({ drawn, height }: Block, width: number, still: PostStill, post
   const size = { width: width + 2 * MARGIN, height: Math.ceil(height) + 2 * MARGIN };
   const options = {
     texts: labelsOf(post),
-    theme: 'light',
+    theme: post.theme === 'dark' ? 'dark' : 'light',
     hasBackground: true,
     title: post.part.title,
     fontFaces,
@@ -182,13 +184,20 @@ export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
     const height = Math.max(...held.map((still) => blockOf(still).height));
     return (still: PostStill) => ({ ...blockOf(still), height });
   };
-  const title = labelOf(post.part.title, width, 18, 'strong');
+  const { length } = post.steps;
+  const title = labelOf(post.part.title, width - (length > 1 ? COUNTER.width : 0), 18, 'strong');
+  const headOf = ({ place }: PostStill): Block => {
+    if (length === 1) return title;
+    const counter = lineAt(width, 18, `${place + 1} / ${length}`, { key: 'counter', look: 'quiet', anchor: 'end' });
+    return { height: Math.max(title.height, COUNTER.height), drawn: [title.drawn, place >= 0 && viewsOf([counter])] };
+  };
+  const poster = post.steps.findIndex(({ isPoster }) => isPoster);
   const [warning, words] = [
     tallest((one) => warningOf(one, width)),
     tallest(({ spans }) => wordsOf(spans, width, fontFaces)),
   ];
   const blockOf = (still: PostStill) =>
-    stacked([title, warning(still), stageOf(laidOut(still, post, WIDTH.alone), box, width), space(8), words(still)]);
+    stacked([headOf(still), warning(still), stageOf(laidOut(still, post, WIDTH.alone), box, width), space(8), words(still)]);
   const draw = (still: PostStill) => sheetOf(blockOf(still), width, still, post, fontFaces);
   let drawn = { still: frames[0], ...draw(frames[0]) };
   const frame = (n: number) => {
@@ -200,6 +209,7 @@ export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
     height: drawn.height,
     count: frames.length,
     frameMs,
+    poster: frames.findLastIndex(({ place }) => poster < 0 || place === poster),
     name: post.part.title || labelsOf(post).name,
     described: [altTextOf(post)],
     isRepeat: (n) => frames[n] === frames[n - 1],

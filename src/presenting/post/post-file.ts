@@ -1,4 +1,4 @@
-/** Exports a post as a file for sites that don't allow scripts. Bitmaps are light, as most of those sites are. */
+/** Exports a post as a file for sites that don't allow scripts. */
 import { escapeXml } from '../../figure/svg-markup';
 import { fontFacesOfPage } from '../../tools/export/page-styles';
 import { renderGif } from '../../tools/export/render-gif';
@@ -14,6 +14,12 @@ const FILMS = { gif: { frameMs: 100, scale: 1.5 }, video: { frameMs: 40, scale: 
 
 export const secondsOfPost = (post: Post): number =>
   Math.round((framesOfPost(post, FILMS.gif.frameMs).length * FILMS.gif.frameMs) / 1000);
+
+/** The frame that stands for an animation, as SVG. Its motion takes too long to draw for a preview. */
+export function previewOfPost(post: Post): string {
+  const film = drawFilm(post, Number.MAX_SAFE_INTEGER, '');
+  return film.frame(film.poster);
+}
 
 const FONT_LOAD_MS = 200;
 
@@ -40,7 +46,7 @@ export async function postFile(
 ): Promise<{ readonly blob: Blob; readonly ending: string } | null> {
   if (format === 'animation') {
     const { ANIMATION_FRAME_MS, drawAnimation } = await import('../../figure/draw-animation');
-    const drawing = await drawAnimation(drawFilm(post, ANIMATION_FRAME_MS, ''), progress);
+    const drawing = await drawAnimation(drawFilm(post, ANIMATION_FRAME_MS, ''), progress, { theme: post.theme, hasBackground: true });
     return drawing && { blob: new Blob([drawing.svg], { type: 'image/svg+xml' }), ending: 'svg' };
   }
   const fontFaces = await fontFacesOfPage();

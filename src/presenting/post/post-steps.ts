@@ -14,6 +14,8 @@ export interface PostPart {
   readonly rule: string;
   /** The part's steps that show a cluster. */
   readonly steps: readonly SlideStep[];
+  /** All of its slides, if it comes from a lecture. */
+  readonly slides?: readonly SlideStep[];
 }
 
 /**
@@ -26,7 +28,7 @@ export function postPartsOf({ title, steps: all }: LecturePlan): readonly PostPa
   return [{ title, steps: before }, ...named].flatMap(({ title, steps }) => {
     const { opening = '', rule = '' } = steps.find(({ teaching }) => teaching)?.teaching ?? {};
     const shown = steps.filter(showsStage);
-    return shown.length === 0 ? [] : { title, opening, rule, steps: shown };
+    return shown.length === 0 ? [] : { title, opening, rule, steps: shown, slides: steps };
   });
 }
 
@@ -35,7 +37,7 @@ export function postPartsOf({ title, steps: all }: LecturePlan): readonly PostPa
  * yet.
  */
 export const defaultPartOf = (parts: readonly PostPart[], stepId?: string | null): PostPart =>
-  parts.find(({ steps }) => steps.some(({ id }) => id === stepId)) ??
+  parts.find(({ steps }) => steps.some(({ id, origin }) => id === stepId || (stepId && origin?.stepId === stepId))) ??
   parts.find(({ steps }) => steps.some(({ picture }) => !picture?.without?.includes('roles'))) ??
   parts[0];
 
@@ -53,7 +55,7 @@ const toldStepsOf = ({ steps }: PostPart) =>
   });
 
 export const keyStepsOfPost = (part: PostPart): readonly SlideStep[] =>
-  orAll(toldStepsOf(part), ({ isMinor }) => !isMinor);
+  orAll(toldStepsOf(part), ({ isMinor, isPoster }) => !isMinor || isPoster === true);
 
 /**
  * The steps that `CENTRAL_MOMENTS` lists for this part, or none if the part has fewer than two of them. If a lecture

@@ -2,6 +2,7 @@ import type { SentenceSpan } from '../../engine/scenario-text';
 import { memoize } from '../../engine/utils';
 import { labelsBeside } from '../../figure/caption-language';
 import type { Still } from '../../figure/draw-stills';
+import type { DrawingTheme } from '../../figure/svg-markup';
 import { describeInLines } from '../../picture/stage/describe-marks';
 import type { StageTexts } from '../../picture/stage/stage-types';
 import { readingTimeOf } from '../../steps/pacing';
@@ -23,6 +24,8 @@ export interface Post {
   readonly isClip?: boolean;
   /** The maximum width in pixels, such as `PHONE_WIDTH`. With one, a numbered picture has a single column. */
   readonly width?: number;
+  /** `auto` follows the viewer, which only an animated SVG can do. Other files are then light. */
+  readonly theme?: DrawingTheme;
 }
 
 /** A lesson's captions needn't be in the language of the page that exports it. */
@@ -34,6 +37,8 @@ export interface PostStill extends Still {
   readonly sentence: string;
   /** The caption, split into bold and regular spans. */
   readonly spans: readonly SentenceSpan[];
+  /** The index of its step in the post, or -1 for the introduction. */
+  readonly place: number;
 }
 
 /** A prediction interrupts the story, so its question is included only if the post has all of the part's steps. */
@@ -51,6 +56,7 @@ function stillOf(step: SlideStep, among: readonly SlideStep[], post: Post, hides
     warning: step.showsFaults ? warningOfStep({ ...step, hidesRules }, labelsOf(post), violationOf(step)) : '',
     sentence: spans.map(({ text }) => text).join(''),
     spans,
+    place: post.steps.indexOf(step),
     animation: null,
   };
 }
@@ -88,6 +94,7 @@ export function framesOfPost(post: Post, frameMs: number): PostStill[] {
   const text = openingOf(post);
   const opening = Array<PostStill>(text === '' ? 0 : Math.ceil(readingTimeOf(text) / frameMs)).fill({
     ...stillOf(among[0], among, post),
+    place: -1,
     sentence: text,
     spans: [{ text }],
   });

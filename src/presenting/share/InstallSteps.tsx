@@ -9,9 +9,11 @@ interface InstallStepsProps {
   /** The URL that the author entered for the folder of `figure.js`, or null if there's no valid one. */
   readonly base: string | null;
   readonly code: string;
+  /** The kinds of line in the code that an older `figure.js` can't read. */
+  readonly newerLines: readonly string[];
 }
 
-export function InstallSteps({ kind, base, code }: InstallStepsProps) {
+export function InstallSteps({ kind, base, code, newerLines }: InstallStepsProps) {
   const { page: texts } = useTexts(SHARE_TEXTS);
   const setting = kind === 'React' ? undefined : BLOG_TOOLS[kind].setting;
   const hints: Partial<Record<FigureCodeKind, string>> = texts.toolHints;
@@ -24,6 +26,7 @@ export function InstallSteps({ kind, base, code }: InstallStepsProps) {
       ) : (
         <FileStep name={kind} base={base} />
       )}
+      {newerLines.length > 0 && <p className="share__hint">{texts.needsNewer(newerLines, kind === 'React')}</p>}
       {setting && (
         <Step number={2} title={texts.configure(setting.file)}>
           <p className="share__hint">{hints[kind]}</p>

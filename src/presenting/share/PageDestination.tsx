@@ -1,10 +1,13 @@
-import { useState } from 'react';
+import { useMemo } from 'react';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
+import { compileLesson } from '../../engine/scenario-text';
+import { joinExcerpts } from '../../engine/scenario-text/excerpt';
 import { SHARE_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { stepsOfLesson } from '../../steps/scenario-steps';
 import { LoadErrorFallback } from '../../store/loading/LoadBoundary';
-import { SelectField } from '../../ui';
 import { PrivateLink } from '../../views/PrivateLink';
-import { PageSteps, type SharedFigure } from './PageSteps';
+import type { PostPart } from '../post/post-steps';
+import { PageSteps, type PostChoices, type SharedFigure } from './PageSteps';
 import { iframeAddressOfPart, partOfTour, textOfPart } from './tour-figures';
 
 export interface SharedPage {
@@ -16,33 +19,42 @@ export interface SharedPage {
   readonly iframe: string;
 }
 
-export function PageDestination({ figure, tour, iframe, stepId }: SharedPage & { readonly stepId?: string | null }) {
+interface PageDestinationProps extends SharedPage, PostChoices {
+  /** The part to share. Without one, it's the whole scenario, or the tour's part that has the step `stepId`. */
+  readonly part?: PostPart;
+  readonly stepId?: string | null;
+}
+
+export function PageDestination({ figure, tour, iframe, part, stepId, ...choices }: PageDestinationProps) {
   const { page: texts } = useTexts(SHARE_TEXTS);
-  if (tour !== undefined) return <TourPartSteps tour={tour} stepId={stepId} />;
+  const whole = figure?.text;
+  const excerpt = useMemo(() => whole && part && excerptOf(whole, part), [whole, part]);
+  if (tour !== undefined) return <TourPartSteps tour={tour} stepId={part?.steps[0].origin?.stepId ?? stepId} {...choices} />;
+  const toIframe = <PrivateLink href={iframe}>{figure ? texts.toIframe : texts.iframeOnly}</PrivateLink>;
+  if (figure === undefined)
+    return (
+      <>
+        <p>{texts.needsIframe}</p>
+        {toIframe}
+      </>
+    );
   return (
-    <>
-      {figure ? <PageSteps {...figure} /> : <p>{texts.needsIframe}</p>}
-      <PrivateLink href={iframe}>{figure ? texts.toIframe : texts.iframeOnly}</PrivateLink>
-    </>
+    <PageSteps key={part?.steps[0].id ?? iframe.match(/cue=[^&]*/)?.[0]} {...(excerpt ? { text: excerpt } : figure)} {...choices}>
+      {toIframe}
+    </PageSteps>
   );
 }
 
-function TourPartSteps({ tour, stepId }: { readonly tour: string; readonly stepId?: string | null }) {
-  const { page: texts } = useTexts(SHARE_TEXTS);
+function excerptOf(text: string, { title, steps }: PostPart): string {
+  const lesson = compileLesson(text);
+  const own = (lesson.ok ? stepsOfLesson(lesson.value) : []).filter(({ id }) => steps.some(({ origin }) => origin?.stepId === id));
+  return joinExcerpts(title, [{ text, steps: own.flatMap(({ line }) => line ?? []) }]);
+}
+
+function TourPartSteps({ tour, stepId, ...choices }: PostChoices & { readonly tour: string; readonly stepId?: string | null }) {
   const { loading } = useTexts().app.missing;
   const { data: all = [], failed, retry } = useLocalizedResource(TOUR_PARTS);
-  const [chosen, choose] = useState(stepId);
-  const part = partOfTour(all, tour, chosen);
+  const part = partOfTour(all, tour, stepId);
   if (part === undefined) return failed ? <LoadErrorFallback onRetry={retry} /> : <p role="status">{loading}</p>;
-  return (
-    <>
-      <SelectField
-        label={texts.part}
-        value={part.id}
-        choices={all.flatMap(({ tour: { id: of }, id, title }) => (of === tour ? { value: id, label: title } : []))}
-        onChange={choose}
-      />
-      <PageDestination figure={{ text: textOfPart(part) }} iframe={iframeAddressOfPart(part)} />
-    </>
-  );
+  return <PageDestination figure={{ text: textOfPart(part) }} iframe={iframeAddressOfPart(part)} {...choices} />;
 }

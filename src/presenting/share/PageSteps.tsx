@@ -1,15 +1,22 @@
 /** The steps that put a figure in an author's page. */
-import { useMemo } from 'react';
+import { type PropsWithChildren, useMemo, useState } from 'react';
 import { compileLesson, type FigureOptions, parseScenario } from '../../engine/scenario-text';
-import { SHARE_TEXTS, useTexts } from '../../i18n';
+import { posterChoicesOf, withPoster } from '../../engine/scenario-text/poster-line';
+import { FIGURE_TEXTS, SHARE_TEXTS, useTexts } from '../../i18n';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { SelectField, TextField } from '../../ui';
 import { BLOG_TOOLS } from './blog-tools';
 import { FigureOptionFields } from './FigureOptionFields';
-import { estimateFigureHeight, FIGURE_CODE_KINDS, figureCode } from './figure-code';
+import { estimateFigureHeight, figureCode, newerLinesIn } from './figure-code';
 import { folderAddressOf } from './folder-address';
 import { InstallSteps } from './InstallSteps';
-import { useDraft } from './useDraft';
+import { Panes, type PreviewWidth } from './Panes';
+import type { ChosenTool } from './useBlogTool';
 import { useTypedFolder } from './useTypedFolder';
+
+const FigurePreview = lazyComponent<{ readonly text: string }>(
+  async (language) => (await Promise.all([import('./FigurePreview'), FIGURE_TEXTS.load(language)]))[0].FigurePreview,
+);
 
 export interface SharedFigure {
   readonly text: string;
@@ -17,18 +24,59 @@ export interface SharedFigure {
   readonly plays?: readonly FigureOptions['play'][];
   /** Without this, the figure's options can't be changed. */
   readonly onOptions?: (options: FigureOptions) => void;
+  /** The line of the step to open on if the text has no poster. By default, it's the last step that may be one. */
+  readonly selectedLine?: number | null;
+  /** Keeps the author's choice of a poster. Without this, the choice only goes into the code. */
+  readonly onText?: (text: string) => void;
 }
 
-export function PageSteps({ text, plays = ['steps', 'loop', 'still', 'live'], onOptions }: SharedFigure) {
+/** The choices that stay the same from one destination to the next. */
+export interface PostChoices {
+  readonly tool: ChosenTool;
+  readonly width: PreviewWidth;
+}
+
+/** The text with the step that its figure opens on, and the menu that chooses that step. */
+function usePoster({ text, selectedLine, onText }: SharedFigure, isLive: boolean) {
+  const { page: texts } = useTexts(SHARE_TEXTS);
+  const steps = useMemo(() => (isLive ? [] : posterChoicesOf(text)), [text, isLive]);
+  /** The index of a step, -1 for none, or undefined for the usual one. */
+  const [chosen, choose] = useState(() =>
+    [steps.findIndex(({ isPoster }) => isPoster), steps.findIndex(({ line }) => line === selectedLine)].find((i) => i >= 0),
+  );
+  // A single picture has nowhere else to open.
+  if (steps.length < 2 && !steps[0]?.instructions.length) return { text, field: null };
+  const index = chosen ?? steps.length - 1;
+  const field = (
+    <SelectField
+      quiet
+      label={texts.poster}
+      value={index}
+      choices={[
+        { value: -1, label: texts.noPoster },
+        ...steps.map(({ sentence }, i) => ({ value: i, label: `${i + 1}. ${sentence.text}` })),
+      ]}
+      onChange={(i) => {
+        choose(i);
+        onText?.(withPoster(text, steps[i]));
+      }}
+    />
+  );
+  return { text: withPoster(text, steps[index]), field };
+}
+
+export function PageSteps({ tool, width, children, ...figure }: SharedFigure & PostChoices & PropsWithChildren) {
+  const { plays = ['steps', 'loop', 'still', 'live'], onOptions } = figure;
   const { page: texts } = useTexts(SHARE_TEXTS);
   const { language } = useTexts();
-  const [{ kind }, setTool] = useDraft('tool', () => ({ kind: FIGURE_CODE_KINDS[0] }));
+  const { kind } = tool;
   const [typed, type] = useTypedFolder();
   const folder = folderAddressOf(typed);
   const isFolderWrong = folder === null && typed.trim() !== '';
   const hasFolder = kind === 'React' || BLOG_TOOLS[kind].base !== undefined;
-  const parsed = useMemo(() => parseScenario(text), [text]);
+  const parsed = useMemo(() => parseScenario(figure.text), [figure.text]);
   const options = parsed.ok ? parsed.value.figure : null;
+  const { text, field } = usePoster(figure, options?.play === 'live');
   const [height, isArrangedByStep] = useMemo(() => {
     const lesson = compileLesson(text);
     const scenes = lesson.ok ? lesson.value.scenes : [];
@@ -37,14 +85,9 @@ export function PageSteps({ text, plays = ['steps', 'loop', 'still', 'live'], on
   const sandbox = options?.sandbox === true;
   const code = figureCode(kind, { text, base: folder ?? '', language, sandbox, height, notice: texts.notice });
   return (
-    <>
-      <SelectField
-        label={texts.tool}
-        value={kind}
-        choices={FIGURE_CODE_KINDS.map((value, i) => ({ value, label: i === 0 ? texts.plainHtml : value }))}
-        onChange={(kind) => setTool({ kind })}
-      />
-      <InstallSteps kind={kind} base={folder} code={code} />
+    <Panes width={width} choice={field} preview={<FigurePreview text={text} />}>
+      {tool.field}
+      <InstallSteps kind={kind} base={folder} code={code} newerLines={newerLinesIn(text)} />
       <details hidden={!hasFolder && !onOptions}>
         <summary>{texts.options}</summary>
         <div className="share">
@@ -73,6 +116,7 @@ export function PageSteps({ text, plays = ['steps', 'loop', 'still', 'live'], on
           )}
         </div>
       </details>
-    </>
+      {children}
+    </Panes>
   );
 }

@@ -9,17 +9,26 @@ export interface BlogTool {
   readonly base?: string;
   /** Returns the code that loads `figure.js` from a post, given its folder's URL. Absent if `setting` loads it. */
   readonly loader?: (base: string) => string;
+  /** Where an image goes and how a post refers to it, for a tool that doesn't publish the files next to a post. */
+  readonly images?: {
+    readonly folder: string;
+    readonly url: (file: string, base: string) => string;
+    readonly setting?: BlogTool['setting'];
+  };
   /** The post's syntax, if plain HTML won't work. MDX needs JSX, and templates would interpret a scenario's braces. */
   readonly syntax?: 'mdx' | 'shortcode' | 'template' | 'vue';
 }
 
 const scriptTag = (base: string) => `<script src="${base}figure.js" defer></script>`;
 
+const below = (path: string) => (file: string, base: string) => `${base}${path}${file}`;
+
 const TOOLS = {
   'HTML / Markdown': { folder: null, base: '', loader: scriptTag },
   Jekyll: {
     folder: 'assets/',
     loader: () => `<script src="{{ '/assets/figure.js' | relative_url }}" defer></script>`,
+    images: { folder: 'assets/', url: (file: string) => `{{ '/assets/${file}' | relative_url }}` },
     syntax: 'template',
   },
   Hugo: {
@@ -28,6 +37,7 @@ const TOOLS = {
       file: 'layouts/shortcodes/raft.html',
       line: '<script src="{{ relURL "figure.js" }}" defer></script><pre class="raft" {{ with .Get "lang" }}lang="{{ . }}"{{ end }} style="height: {{ .Get "height" }}px; overflow: auto">{{ .Inner }}</pre>',
     },
+    images: { folder: 'static/', url: below('') },
     syntax: 'shortcode',
   },
   MkDocs: { folder: 'docs/', setting: { file: 'mkdocs.yml', line: 'extra_javascript: [figure.js]' } },
@@ -39,12 +49,17 @@ const TOOLS = {
       "<script setup>\nimport { onMounted } from 'vue';\nonMounted(() => import('./figure.js'));\n</script>",
     syntax: 'vue',
   },
-  Astro: { folder: 'public/', base: '/', loader: scriptTag },
+  Astro: { folder: 'public/', base: '/', loader: scriptTag, images: { folder: 'public/', url: below('') } },
   Eleventy: {
     folder: 'js/',
     setting: {
       file: 'eleventy.config.js',
       line: "eleventyConfig.addPassthroughCopy({ 'js/figure.js': 'figure.js' });",
+    },
+    images: {
+      folder: 'img/',
+      url: below('img/'),
+      setting: { file: 'eleventy.config.js', line: "eleventyConfig.addPassthroughCopy('img');" },
     },
     base: '/',
     loader: scriptTag,
@@ -53,6 +68,7 @@ const TOOLS = {
   Hexo: {
     folder: 'source/',
     setting: { file: '_config.yml', line: 'skip_render: figure.js' },
+    images: { folder: 'source/images/', url: below('images/') },
     base: '/',
     loader: scriptTag,
     syntax: 'template',

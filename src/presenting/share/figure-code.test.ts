@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { parseScenario } from '../../engine/scenario-text';
 import { withFigureLine } from '../../engine/scenario-text/figure-line';
 import { DEFAULT_FIGURE_OPTIONS, type FigureOptions } from '../../engine/scenario-text/parse/figure-options';
-import { FIGURE_CODE_KINDS, figureCode } from './figure-code';
+import { FIGURE_CODE_KINDS, figureCode, newerLinesIn } from './figure-code';
 
 test('options become one line below the title, which reads as the same options', () => {
   const options: FigureOptions = { arrangement: 'ring', play: 'loop', sandbox: true, without: ['timers', 'terms'] };
@@ -58,4 +58,14 @@ test('the code spells out symbols that another encoding would garble, but not le
   const text = 'servers 3\n> 写入。\nwrite x←1';
   const code = figureCode('HTML / Markdown', { text, base: '', language: 'en', sandbox: false, height: 400 });
   expect(code).toContain('> 写入。\nwrite x&#8592;1');
+});
+
+test('the lines that need a newer figure.js are named, in either language', () => {
+  expect(newerLinesIn('servers 3\n> A poster, not sent.\nelect S1\nnote point at S1')).toEqual([]);
+  expect(newerLinesIn('servers 3\n隐藏 箭头\n> A.\n向 S1 写入 x←1，暂不发送\n指向 S1\n封面')).toEqual([
+    'poster',
+    'point at',
+    'not sent',
+    'arrows',
+  ]);
 });

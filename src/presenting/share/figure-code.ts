@@ -1,6 +1,10 @@
 /** Generates the code that embeds a figure in a page. */
 
-import { compileLesson } from '../../engine/scenario-text';
+import { compileLesson, linesOf } from '../../engine/scenario-text';
+import { POINT_LINE } from '../../engine/scenario-text/parse/parse-point';
+import { inEnglish } from '../../engine/scenario-text/syntax/chinese-lines';
+import { POSTER_LINE } from '../../engine/scenario-text/syntax/line-kinds';
+import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { forAudience } from '../../engine/share/for-audience';
 import { BLOCK_MARKER } from '../../engine/share/note-lines';
 import { escapeSymbols } from '../../engine/share/text-encoding';
@@ -74,4 +78,22 @@ export function estimateFigureHeight(text: string): number {
   const linesIn = (words: string) =>
     words.split('\n').reduce((sum, line) => sum + Math.ceil(line.length / CHARACTERS_PER_LINE), 0);
   return stage + HEIGHTS.buttons + HEIGHTS.line * Math.max(...steps.map((step) => linesIn(wordsOf(step))));
+}
+
+/** The lines that the last release's `figure.js` can't read, each with a pattern that finds it in English. */
+const NEWER_LINES = {
+  poster: POSTER_LINE,
+  'point at': POINT_LINE,
+  'sent only to': /, sent only to /i,
+  'not sent': /, not sent\b/i,
+  'held for': /, held for /i,
+  arrows: /^(?:show|hide|figure)\b.*\barrows\b/i,
+  'servers A B C': /^(?:servers|节点)[ :]+\p{L}[^:]*$/iu,
+};
+
+export function newerLinesIn(text: string): string[] {
+  const lines = linesOf(forAudience({ text }).text).map((line) => inEnglish(normalize(line)));
+  return Object.entries(NEWER_LINES).flatMap(([name, pattern]) =>
+    lines.some((line) => !/^[>?#-]/.test(line) && pattern.test(line)) ? name : [],
+  );
 }

@@ -98,7 +98,7 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
       <ReaderMenu player={player} autoplay={autoplay} items={items} />
       {dialog === 'share' && (
         <LazyShareDialog
-          link={address}
+          link={link.run ? chapterAddress({ ...link, stepId: null, from: undefined }) : address}
           page={steps[0].together ? undefined : page}
           lecture={chapterLectureAddress({ ...link, stepId: null })}
           stepId={steps.find(({ id }) => id === link.stepId)?.standsAt ?? link.stepId}

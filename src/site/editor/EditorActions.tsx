@@ -1,11 +1,12 @@
 /** The end of the editor's header: Present, Share, and one menu for everything else. */
 import { useState } from 'react';
 import { isMarkLine } from '../../activities/editor/step-lines';
-import { addressOfScenario, runFieldOf } from '../../activities/editor/useEditorText';
+import { addressForReaders, addressOfScenario, runFieldOf } from '../../activities/editor/useEditorText';
 import { type FigureOptions, hasPuzzle, type Lesson, linesOf } from '../../engine/scenario-text';
 import { withFigureLine } from '../../engine/scenario-text/figure-line';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddScenarioToLecture, LazyClassDialog, LazyShareDialog } from '../../presenting/lazy-lecture-components';
+import type { TextStep } from '../../steps/scenario-steps';
 import { navigate } from '../../store/address/url-writer';
 import { protectSavedWork } from '../../store/lasting-storage';
 import { hasLecture } from '../../store/stored-keys';
@@ -20,14 +21,16 @@ interface EditorActionsProps {
   readonly text: string;
   /** The compiled lesson, or null while the text has an error. */
   readonly whole: Lesson | null;
-  /** The step that a copied link opens at, if it isn't the first. */
-  readonly stepId: string | null;
+  /** The step that's selected. */
+  readonly step: Pick<TextStep, 'id' | 'line'>;
+  /** The scenario's key, if it's saved. */
+  readonly savedAs: string | undefined;
   readonly onText: (text: string) => void;
   /** The page's own items, which come first in the menu. */
   readonly items: () => readonly MenuItem[];
 }
 
-export function EditorActions({ text, whole, stepId, onText, items }: EditorActionsProps) {
+export function EditorActions({ text, whole, step, savedAs, onText, items }: EditorActionsProps) {
   const { stage, language } = useTexts();
   const [isSharing, setSharing] = useState(false);
   const words = useTexts(EDITOR_TEXTS).actions;
@@ -36,20 +39,17 @@ export function EditorActions({ text, whole, stepId, onText, items }: EditorActi
   const isPhone = usePageLayout().form === 'narrow';
   const siteItems = useSiteMenuItems();
   const isPuzzle = whole !== null && hasPuzzle(whole);
-  const go =
-    (addressOf: (run: string) => string, isForAudience = false) =>
-    () => {
-      if (whole !== null) navigate(addressOf(runFieldOf(whole, isForAudience)));
-    };
+  const go = (addressOf: (run: string) => string) => () => {
+    if (whole !== null) navigate(addressOf(runFieldOf(whole)));
+  };
   const lectureOf = (run: string) => `#lecture=own&${run}`;
   usePageShortcuts({ lecture: go(lectureOf) });
   const item = (label: string, onSelect: () => void) => menuItem(label, onSelect, { disabled: whole === null });
-  const read = go((run) => `#${isPuzzle ? 'puzzle' : 'story'}=own&${run}`, true);
+  const read = () => whole && navigate(addressForReaders(whole));
   const save = () => {
     downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), whole?.title || 'example', 'raft');
     protectSavedWork();
   };
-  const cue = stepId === null ? '' : `&cue=${encodeURIComponent(stepId)}`;
   const onOptions = (options: FigureOptions) => onText(withFigureLine(text, options));
   const others = () => [
     ...(isPhone ? [item(words.present, go(lectureOf))] : []),
@@ -72,10 +72,11 @@ export function EditorActions({ text, whole, stepId, onText, items }: EditorActi
       <IconMenuButton label={words.menu} items={() => [items(), others(), siteItems()].reduce(joinMenus)} />
       {isSharing && (
         <LazyShareDialog
-          link={addressOfScenario(text, whole, true) + cue}
-          page={{ figure: { text, onOptions }, iframe: `#embed&${whole && runFieldOf(whole, true)}` }}
+          link={whole ? addressForReaders(whole) : addressOfScenario(text, null, true)}
+          page={{ figure: { text, onOptions, onText, selectedLine: step.line }, iframe: `#embed&${whole && runFieldOf(whole, true)}` }}
           lecture={whole && lectureOf(runFieldOf(whole))}
-          stepId={stepId}
+          stepId={step.id}
+          identity={savedAs}
           markedCaptions={linesOf(text).filter(isMarkLine).length}
           onClose={() => setSharing(false)}
         />

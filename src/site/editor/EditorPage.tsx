@@ -196,7 +196,8 @@ function Editor({ draft }: { readonly draft: EditorText }) {
         <EditorActions
           text={draft.text}
           whole={whole}
-          stepId={index === 0 ? null : steps[index].id}
+          step={steps[index]}
+          savedAs={draft.saved?.key}
           onText={replace}
           items={items}
         />

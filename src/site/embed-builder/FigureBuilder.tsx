@@ -1,15 +1,13 @@
 import { useMemo, useState } from 'react';
-import { createPortal } from 'react-dom';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { idOfKey, latestText } from '../../activities/editor/saved-texts';
-import { addressOfScenario } from '../../activities/editor/useEditorText';
+import { addressForReaders, addressOfScenario } from '../../activities/editor/useEditorText';
 import { encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions } from '../../engine/scenario-text';
 import { withFigureLine } from '../../engine/scenario-text/figure-line';
 import { forAudience } from '../../engine/share/for-audience';
 import { LIVE_CLUSTER, threeSites } from '../../figure/live-cluster';
-import { ShadowFigure } from '../../figure/ShadowFigure';
-import { EMBED_BUILDER_TEXTS, FIGURE_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
+import { EMBED_BUILDER_TEXTS, languageSuffix, useLocalizedResource, useTexts } from '../../i18n';
 import { Share } from '../../presenting/share/Share';
 import { iframeAddressOfPart, partOfTour, textOfPart } from '../../presenting/share/tour-figures';
 import { useDraft } from '../../presenting/share/useDraft';
@@ -41,7 +39,6 @@ interface FigureBuilderProps {
 
 export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
   const { figure: texts, part: partLabel } = useTexts(EMBED_BUILDER_TEXTS);
-  const figureTexts = useTexts(FIGURE_TEXTS);
   const { language, stage } = useTexts();
   const { examples } = stage.sites;
   const [draft, setDraft] = useDraft<FigureDraft>(`figure.${given ?? (tour ? `${tour}/${stepId}` : '')}`, () => ({
@@ -107,19 +104,17 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
             {texts.edit}
           </PrivateLink>
         )}
-        {text !== '' && (
-          <ShadowFigure portal={createPortal} className="builder__figure" text={text} texts={figureTexts} />
-        )}
         {source === 'live' && <p className="share__hint">{texts.aboutLive}</p>}
-        <a href={`article${languageSuffix(language)}.html`}>{texts.article}</a>
       </div>
       {text !== '' && (
         <Share
           first="page"
+          isPartChosen={source !== 'own'}
+          identity={source === 'own' ? saved?.key : source}
           link={
             part && !run
               ? chapterAddress({ chapter, stepId: part.id })
-              : addressOfScenario(text, lesson.ok ? lesson.value : null, true)
+              : lesson.ok ? addressForReaders(lesson.value) : addressOfScenario(text, null, true)
           }
           page={{
             figure:
@@ -133,6 +128,7 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
           downloadNote={source === 'live' && texts.liveStandIn}
         />
       )}
+      <a href={`article${languageSuffix(language)}.html`}>{texts.article}</a>
     </section>
   );
 }

@@ -8,7 +8,7 @@ import { canShowAlgorithm } from '../app-state';
 import { type AppStore, createAppStoreWithEnvironment } from '../app-store';
 import { compareWithLinkedBranch, openComparison } from '../comparison-actions';
 import type { ResolvedScenario, StoreEnvironment } from '../environment-types';
-import { pause, pauseAt, pauseAtScenarioClimax, playIntoClimax } from '../playback/playback';
+import { isMotionReduced, pause, pauseAt, pauseAtScenarioClimax, play, playIntoClimax } from '../playback/playback';
 import { movePlayheadTo } from '../playback/playhead';
 import { showRaftGroup } from '../raft-groups';
 import { ALGORITHM_ADDRESS, SANDBOX_ADDRESS } from '../route';
@@ -78,6 +78,7 @@ function openAddress(core: StoreInternals): void {
       } else if (isScenario) openScenario(core, found, time, scenario);
       else replaceRun(core, run, time, startedAs);
       showRaftGroup(core, group);
+      if (/&live\b/.test(hash) && !isMotionReduced(core)) play(core);
       break;
     }
     case 'fresh':

@@ -10,12 +10,13 @@ interface SequenceFormatsProps {
   readonly sequence: Sequence;
   /** Names the rules that are off. */
   readonly warning: string;
-  /** A lesson's title, which names its file. Without one, the file is named after the page's run. */
   readonly title?: string;
+  /** Without this, the file is named after the page's run. */
+  readonly fileName?: string;
 }
 
 /** Previews and saves a sequence diagram as an image, or shows it as Mermaid text. */
-export function SequenceFormats({ sequence, warning, title }: SequenceFormatsProps) {
+export function SequenceFormats({ sequence, warning, title, fileName }: SequenceFormatsProps) {
   const texts = sequence.texts.export;
   const [format, setFormat] = useState('image');
   const draw = useCallback(
@@ -33,7 +34,7 @@ export function SequenceFormats({ sequence, warning, title }: SequenceFormatsPro
     <>
       <SegmentedControl label={texts.format} value={format} choices={formats} onChange={setFormat} />
       {mermaid === null ? (
-        <ImageExport draw={draw} name="sequence" fileName={title} />
+        <ImageExport draw={draw} name="sequence" fileName={fileName} />
       ) : (
         <>
           <p>{mermaid.length > MAX_MERMAID_LENGTH ? texts.tooLong : texts.mermaidHint}</p>

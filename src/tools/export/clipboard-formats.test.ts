@@ -32,7 +32,7 @@ test('the text says what happened and describes the cluster', () => {
 });
 
 test('an image is one line of Markdown, whatever its name and captions are', () => {
-  expect(markdownImageOf('选举-#1-(50%).svg', 'A vote\n1. S1 has [2] <b>')).toBe(
-    '![A vote 1. S1 has \\[2\\] \\<b\\>](选举-%231-%2850%25%29.svg)',
+  expect(markdownImageOf('/img/选举.svg', 'A vote\n1. S1 has [2] <b> {{ x }} &amp;')).toBe(
+    '![A vote 1. S1 has \\[2\\] \\<b\\> &#123;&#123; x }} &amp;amp;](/img/选举.svg)',
   );
 });

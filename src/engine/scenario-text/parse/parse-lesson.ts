@@ -187,12 +187,24 @@ class LessonReader {
       return { ...scene, title, steps };
     });
     checkTurns(scenes);
+    checkPoster(scenes.flatMap(({ steps }) => steps.flatMap((step) => [step, ...(step.turn?.detours ?? [])])));
     const [last] = scenes[scenes.length - 1].steps.slice(-1);
     if (last?.prediction) atLine(last.line, () => refuse({ type: 'unansweredPrediction' }));
     for (const { steps } of scenes) checkInvitations(steps);
     return { title, language, labels, word, ...(this.hasTricks && { hasTricks: true }), scenes };
   }
 }
+
+/** A figure that opened after a question would give away its answer. */
+function checkPoster(steps: readonly ParsedStep[]): void {
+  for (const [i, { isPoster, detailLines, line }] of steps.entries()) {
+    const before = isPoster ? steps.slice(0, i) : [];
+    const type = before.some((one) => one.isPoster) ? 'twoPosters' : before.some(asksQuestion) && 'latePoster';
+    if (type) atLine(detailLines.isPoster ?? line, () => refuse({ type }));
+  }
+}
+
+export const asksQuestion = ({ options, prediction }: ParsedStep): boolean => Boolean(options || prediction);
 
 /** An invitation lets the reader do the next step's action by hand, so that step must contain such an action. */
 function checkInvitations(steps: readonly ParsedStep[]): void {

@@ -15,7 +15,7 @@ import type {
 } from '../scenario-types';
 import { inEnglish } from '../syntax/chinese-lines';
 import { WORD_PLACEHOLDER } from '../syntax/lesson-words';
-import { BULLETS, beginsStep, isLabelAsTyped, LIST_MARK, type StepLine, stepLineOf } from '../syntax/line-kinds';
+import { BULLETS, beginsStep, isLabelAsTyped, LIST_MARK, POSTER_LINE, type StepLine, stepLineOf } from '../syntax/line-kinds';
 import { QUOTED } from '../syntax/quotes';
 import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
@@ -152,6 +152,8 @@ export class SceneReader {
       turn.detours.push({ ...draftStep(line, detour.sentence, null), option: detour.option });
     } else if (SKIP_LINE.test(typed)) {
       (step ?? refuse({ type: 'strayDetail' })).isSkipped = true;
+    } else if (POSTER_LINE.test(typed)) {
+      (step ?? refuse({ type: 'strayDetail' })).details.push({ line, text: 'poster' });
     } else if (KEY_STEP_LINE.test(typed)) {
       (step ?? refuse({ type: 'strayDetail' })).isKey = true;
     } else if (option !== null) {

@@ -4,7 +4,7 @@ import { closestSpelling } from '../../spelling-suggestions';
 import type { StepClaim, StepSubject } from '../../trace/step-subject';
 import { excerpt, refuse } from '../scenario-errors';
 import type { PartTeaching, PuzzleGoal, StepDetails } from '../scenario-types';
-import { keyOf, type StepLine, stepLineOf } from '../syntax/line-kinds';
+import { keyOf, POSTER_LINE, type StepLine, stepLineOf } from '../syntax/line-kinds';
 import { refuseLine } from '../syntax/unknown-lines';
 import { findServer, namesIn, serverNamed, unquote } from '../syntax/words';
 
@@ -61,6 +61,7 @@ export const KEY_STEP_LINE = /^\s*(?:key step|关键步骤)\s*$/i;
 
 /** @param text the normalized line */
 export function detailsOf(text: string, names: readonly string[]): StepDetails {
+  if (POSTER_LINE.test(text)) return { isPoster: true };
   const { keyword, rest } = stepLineOf(text) ?? refuseLine(text);
   switch (keyword) {
     case 'name':

@@ -98,6 +98,7 @@ export const LESSON_EXAMPLES = examples([
   ['predict Who wins?', '预测 谁会当选？'],
   ['chapter partition', '章节 partition'],
   ['skip', '跳过'],
+  ['poster', '封面'],
   ['key step', '关键步骤'],
   ['turn S1: Do you vote for S2?', '轮到 S1：你投给 S2 吗？'],
   ['if Yes: S2 wins without your entry.', '如果 投：S2 缺着你的条目当选了。'],

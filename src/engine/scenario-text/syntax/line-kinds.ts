@@ -38,6 +38,7 @@ export const beginsStep = (line: string): boolean => /^[>?]/.test(line);
 export const HEADING = /^(?![#＃](?:\t| 1 2 3[ \d]*$))([#＃]+)(.*)$/;
 
 export const SCENE_LINE = /^(?:scene|场景)$/i;
+export const POSTER_LINE = /^\s*(?:poster|封面)\s*(?:$|\/\/|／／)/i;
 export const SECOND_CASE_LINE = /^(?:scene,? after a miss|场景[,，]? ?答错之后)$/i;
 
 const KEYWORDS = {

@@ -12,6 +12,7 @@ export const figureTexts = {
   back: 'Back',
   next: 'Next',
   again: 'Start over',
+  fromStart: 'Play from the start',
   takeBack: 'Try again',
   replay: 'Replay this step',
   play: 'Play',

@@ -12,8 +12,16 @@ export const shareTexts = {
     count === 1
       ? 'A step has changed, so its caption may be wrong. Check the caption marked ⚠ before you share, because your audience won’t see the mark.'
       : `${count} steps have changed, so their captions may be wrong. Check the captions marked ⚠ before you share, because your audience won’t see the marks.`,
+  tryLink: 'See what the link opens',
+  part: 'Part',
+  allParts: 'All parts',
+  firstPart: 'The beginning',
+  preview: { name: 'Preview', width: 'Width', widths: { post: 'In a post', phone: 'On a phone' } },
   page: {
-    part: 'Part',
+    poster: 'Opens on',
+    noPoster: 'The start',
+    needsNewer: (lines: readonly string[], isPackage: boolean) =>
+      `This figure uses “${lines.join('”, “')}”, which the last release can’t read. If your site has ${isPackage ? 'an older package, update it' : 'an older figure.js, replace it with this one'}.`,
     needsIframe: 'This can’t be a single-file figure, but an iframe can show it in your page.',
     iframeOnly: 'Embed it with an iframe',
     wrongFolder: 'Enter a folder’s URL, such as https://blog.example/raftarium/ or /raftarium/.',

@@ -260,6 +260,10 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
       return 'This answer choice has no question. Add a line that starts with “?” above it.';
     case 'strayDetail':
       return 'This line describes a step, but no step has started. Add a caption that starts with “>” above it.';
+    case 'twoPosters':
+      return 'A figure opens on one step, and an earlier step already says “poster”. Remove one of the two lines.';
+    case 'latePoster':
+      return 'A figure that opened here would give away the answer to an earlier question. Move “poster” to that question or above it.';
     case 'twoQuestions':
       return 'A step can ask only one question. Start a new step with “>”.';
     case 'unansweredPrediction':

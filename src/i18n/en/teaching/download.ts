@@ -27,13 +27,13 @@ export const downloadTexts = {
   liveLink: 'Watch the animation in Raftarium',
 
   paper: 'For printing',
+  wholeOnPaper: 'For printing, with all parts',
   handout: 'Handout',
   pdf: 'Slides as PDF',
   sheet: 'Exercise sheet',
 
   noPictures: 'None of these slides shows a cluster, so there’s nothing to draw.',
   diagram: 'Sequence diagram',
-  part: 'Part',
   steps: 'Steps',
   central: 'The central moment',
   keySteps: 'Key steps',
@@ -41,11 +41,14 @@ export const downloadTexts = {
   firstStep: 'First step',
   lastStep: 'Last step',
   setup: 'The lines above the first caption',
-  narrow: 'Narrow, for phones',
+  theme: 'Theme',
+  themes: { auto: 'The reader’s (SVG only)', light: 'Light', dark: 'Dark' },
+  previewAlt: 'One frame of the animation',
   formats: { animation: 'Animated SVG', picture: 'Strip (PNG)', gif: 'GIF', video: 'Video' },
   postAbout: (seconds: number, isClip: boolean) =>
     `The animation runs for ${seconds} seconds and needs no scripts. If a site refuses SVG, use the GIF or the video. The strip shows ${isClip ? 'all the key steps' : 'the same steps'} as still pictures.`,
-  markdown: 'Put the file next to your Markdown file, and paste this line',
+  markdown: (folder: string | null) =>
+    `Put the file ${folder === null ? 'next to your Markdown file' : `in ${folder}`}, and paste this line`,
   altText: 'Alt text',
   altTextHint: 'For a site that asks for it separately',
 };

@@ -12,6 +12,7 @@ export const figureTexts: typeof en = {
   back: '上一步',
   next: '下一步',
   again: '从头再看',
+  fromStart: '从头播放',
   takeBack: '再试一次',
   replay: '重放这一步',
   play: '播放',

@@ -11,8 +11,16 @@ export const shareTexts: typeof english = {
   aboutLink: '要展示的内容都在链接里，但不含你的备注和注释。',
   markedCaptions: (count) =>
     `有 ${count} 步变了，说明文字可能已经不对。观众看不到 ⚠ 标记，请在分享前检查带标记的步骤。`,
+  tryLink: '看看链接打开的样子',
+  part: '小节',
+  allParts: '所有小节',
+  firstPart: '开头',
+  preview: { name: '预览', width: '宽度', widths: { post: '文章里', phone: '手机上' } },
   page: {
-    part: '小节',
+    poster: '封面',
+    noPoster: '从头开始',
+    needsNewer: (lines, isPackage) =>
+      `这张插图用到了“${lines.join('”“')}”，上一个版本读不懂。如果你的网站${isPackage ? '装的是旧版软件包，请先升级' : '已经有旧的 figure.js，请换成这个'}。`,
     needsIframe: '这些内容做不成单文件的插图，但可以用 iframe 放进你的页面。',
     iframeOnly: '用 iframe 嵌入',
     wrongFolder: '请填文件夹的地址，比如 https://blog.example/raftarium/ 或 /raftarium/。',

@@ -256,6 +256,10 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
       return '选项要紧跟在以“?”开头的问题下面。';
     case 'strayDetail':
       return '这一行是用来说明某一步的，要写在以“>”开头的句子下面。';
+    case 'twoPosters':
+      return '插图只能有一个封面，前面已经有一步写了“封面”。请删掉其中一行。';
+    case 'latePoster':
+      return '用这一步做封面会泄露前面问题的答案。请把“封面”移到那个问题或它之前的步骤。';
     case 'twoQuestions':
       return '一步只能问一个问题。请用“>”另起一步。';
     case 'unansweredPrediction':

@@ -27,13 +27,13 @@ export const downloadTexts: typeof english = {
   liveLink: '到 Raftarium 看动画',
 
   paper: '打印出来',
+  wholeOnPaper: '打印出来（包含所有小节）',
   handout: '讲义',
   pdf: 'PDF 幻灯片',
   sheet: '练习卷',
 
   noPictures: '这些幻灯片里没有集群，所以没有可画的图。',
   diagram: '时序图',
-  part: '小节',
   steps: '步骤',
   central: '核心片段',
   keySteps: '关键步骤',
@@ -41,11 +41,13 @@ export const downloadTexts: typeof english = {
   firstStep: '起始步骤',
   lastStep: '结束步骤',
   setup: '第一条说明之前的各行',
-  narrow: '窄版，适合手机',
+  theme: '配色',
+  themes: { auto: '跟随读者（仅 SVG）', light: '浅色', dark: '深色' },
+  previewAlt: '动画中的一帧',
   formats: { animation: 'SVG 动画', picture: '分步图（PNG）', gif: 'GIF', video: '视频' },
   postAbout: (seconds, isClip) =>
     `动画时长 ${seconds} 秒，不需要脚本。知乎、公众号等不接受 SVG 的地方，请用 GIF 或视频。分步图用静止的画面列出${isClip ? '全部关键步骤' : '同样的步骤'}。`,
-  markdown: '把文件和 Markdown 文件放在一起，再粘贴这一行',
+  markdown: (folder) => `${folder === null ? '把文件和 Markdown 文件放在一起' : `把文件放进 ${folder}`}，再粘贴这一行`,
   altText: '替代文字',
   altTextHint: '供单独填写替代文字的网站使用',
 };
