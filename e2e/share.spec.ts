@@ -113,7 +113,9 @@ test('Share loads on request, works by keyboard, and writes a figure’s options
   await expect(page.getByRole('textbox', { name: en.editor.editor })).toContainText('figure loop');
 });
 
-test('a link opens the reader’s view at the start, and a figure opens on the step that was chosen', async ({ page }) => {
+test('a link opens the reader’s view at the start, and a figure opens on the step that was chosen', async ({
+  page,
+}) => {
   await emulateReducedMotion(page);
   await openPage(page, editorAddress('# Mine\nservers 3\n> One.\nelect S1\n> Two.\ncrash S1\n> Three.\nrestart S1'));
   await page.locator('.cm-line', { hasText: 'Two.' }).click();

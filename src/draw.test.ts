@@ -55,7 +55,7 @@ test.each(['src/content/example-post/post.en.md', 'src/content/example-post/post
 );
 
 test.each(FIGURE_MARKS)('"without %s" leaves them out', (mark) => {
-  const busy = `${TEXT}\nwrite x←2 at S1, only to nobody\nS2 times out, until S1 answers`;
+  const busy = `${TEXT}\nwrite x←2 at S1, only to nobody\nwait 1 ms\nS2 times out, until S1 answers`;
   const stills = (text: string) => [1, 2].map((step) => draw(text, { step })).join();
   expect(stills(`figure without ${mark}\n${busy}`).length).toBeLessThan(stills(busy).length);
 });

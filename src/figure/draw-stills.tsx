@@ -87,7 +87,8 @@ export function linesOf(sentence: string, width: number): string[] {
     lines.push('');
     const words = paragraph.split(/(?<= )(?!\d)|(?=\p{sc=Han})/u);
     for (const word of words.flatMap((one) => splitToFit(one, width / WIDER, SENTENCE.font))) {
-      if (lines.at(-1) !== '' && estimateTextWidth((lines.at(-1) + word).trim(), SENTENCE.font) * WIDER > width) lines.push('');
+      if (lines.at(-1) !== '' && estimateTextWidth((lines.at(-1) + word).trim(), SENTENCE.font) * WIDER > width)
+        lines.push('');
       lines[lines.length - 1] += word;
     }
   }

@@ -18,7 +18,7 @@ import { stepsOfFigure } from './figure-content';
 /** A diagram has no picture at rest to put a label on, so the label follows the caption, after its target. */
 function captionOf({ sentence, scene, line }: TextStep): string {
   const points = scene.steps.find((one) => one.line === line)?.points ?? [];
-  const labels = points.flatMap(({ target, text, words }) => (target && words ? `(${text}: ${words})` : []));
+  const labels = points.flatMap(({ target, name, words }) => (target && words ? `(${name}: ${words})` : []));
   return [sentence.text, ...labels].join(' ').trim();
 }
 

@@ -138,6 +138,19 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
     slowDisk: (time) => `💾 ${time}`,
     asksVote: `${vote}?`,
     answers: { granted: '', denied: '' },
+    arrows: {
+      ...usual.arrows,
+      words: {
+        preVote: `(${vote})`,
+        ack: '✓',
+        entries: (count) => `${count} × ${entry}`,
+        handover: `→ ${leader}`,
+        readIndex: 'readIndex',
+        request: '?',
+        answer: `→ ${client}`,
+      },
+      acksLost: (count) => `${count} × ✓ ✕`,
+    },
     asks: (what) => `${what}?`,
     endsAt: (last) => (last.index === 0 ? `${log}: ∅` : `${entry} ${last.index}, ${term} ${last.term}`),
     messageLabels: {

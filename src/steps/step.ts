@@ -81,7 +81,8 @@ export type StepFigure =
       readonly captions: ChapterCaptions;
     };
 
-export interface Step extends Pick<StepDetails, 'part' | 'teaching' | 'invites' | 'next' | 'chapter' | 'isKey' | 'isPoster'> {
+export interface Step
+  extends Pick<StepDetails, 'part' | 'teaching' | 'invites' | 'next' | 'chapter' | 'isKey' | 'isPoster'> {
   /** Identifies the step in links. */
   readonly id: string;
   readonly run: AnyRun;

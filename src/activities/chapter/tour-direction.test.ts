@@ -122,7 +122,9 @@ test.each(['asks', 'replicate'])('the messages of tour/%s are first seen at thei
   const frames = Array.from({ length: animation.duration / 20 }, (_, i) => film(i * 20));
   const marks = frames.find((frame) => frame.some(({ message }) => message)) ?? [];
   const [message, sender] = [marks.find((mark) => mark.message), marks.find(({ key }) => key === 'server 1')];
-  expect(message && sender?.type === 'server' && distance(message, sender) / sender.r).toBeLessThan(1.6);
+  if (!message || !('width' in message) || sender?.type !== 'server') return expect.unreachable();
+  const gap = distance(message, sender) - sender.r - message.width / 2;
+  expect(gap).toBeLessThan(8);
 });
 
 test.each([

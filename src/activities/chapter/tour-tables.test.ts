@@ -1,8 +1,10 @@
 /** What the log table must get right in the steps where Raft gets hard. */
 import { describe, expect, test } from 'vitest';
+import { keyOfTarget } from '../../engine/trace/step-subject';
 import type { Mark } from '../../picture/marks/mark-types';
 import { crownHeight } from '../../picture/marks/sizes';
 import { distance } from '../../picture/primitives/geometry';
+import { targetsOfMark } from '../../picture/stage/points/targets';
 import { withRules } from '../../steps/parts';
 import { viewOfStep } from '../../steps/step-stage';
 import {
@@ -130,7 +132,9 @@ describe.each([LAPTOP_STAGE, PHONE_STAGE])('at a width of $width', (size) => {
   });
 
   test('a stale read shows which client asked and which server answered', async () => {
-    expect(matching(await marksAt('tour-3', 'stale'), /^(client name 2|reply 2 from 2)/)).toHaveLength(2);
+    const marks = await marksAt('tour-3', 'stale');
+    expect(matching(marks, /^client name 2/)).toHaveLength(1);
+    expect(marks.flatMap(targetsOfMark).map(keyOfTarget)).toContain('server 2 to client 2');
   });
 
   test('two clients of the top server are equally close to it', async () => {

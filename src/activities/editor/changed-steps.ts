@@ -56,8 +56,11 @@ function effectOf(before: ClusterFacts, after: ClusterFacts, answers: unknown, d
   return JSON.stringify([servers, was !== is && is, answers, draft]);
 }
 
-export const draftOf = ({ run, unaskedLosses }: CompiledScenario, { from, at }: ScenarioStep, texts: DraftTexts): string =>
-  captionLine(draftCaption({ run, from, at, untold: unaskedLosses }, texts)).slice('> '.length);
+export const draftOf = (
+  { run, unaskedLosses }: CompiledScenario,
+  { from, at }: ScenarioStep,
+  texts: DraftTexts,
+): string => captionLine(draftCaption({ run, from, at, untold: unaskedLosses }, texts)).slice('> '.length);
 
 /** The entries at the indexes that a sentence names. */
 const entriesNamedIn = (sentence: string, { servers }: ClusterFacts) =>

@@ -81,9 +81,11 @@ function scenesOf(text: string): readonly ParsedScenario[] {
   return parsed.ok ? parsed.value.scenes : [];
 }
 
-function usesName({ sentence, options, prediction, hints = [], turn }: ParsedStep, name: string): boolean {
+function usesName({ sentence, options, prediction, hints = [], points = [], turn }: ParsedStep, name: string): boolean {
   const sentences = [sentence, prediction?.question ?? [], prediction?.options ?? options ?? []].flat();
-  const isNamed = [...sentences.map(({ text }) => text), ...hints].some((one) => subjectOf(one, [name]).servers);
+  const isNamed = [...sentences.map(({ text }) => text), ...hints, ...points.map(({ words }) => words)].some(
+    (one) => subjectOf(one, [name]).servers,
+  );
   return isNamed || (turn?.detours.some((detour) => usesName(detour, name)) ?? false);
 }
 

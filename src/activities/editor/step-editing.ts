@@ -11,9 +11,9 @@ import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { DraftTexts } from '../../i18n';
 import { traceOfStep } from '../../steps/step-stage';
 import { linesOfMoveAt } from './move-lines';
+import { isChosen, type PictureChoice, pointAt, spellTarget, withChoice, withPoint } from './picture-edits';
 import { lineOfStep, type PreviewStep, previewOf, type ScenarioPreview } from './preview';
 import { type NameFault, withServerRenamed } from './rename-server';
-import { isChosen, type PictureChoice, pointAt, spellTarget, withChoice, withPoint } from './picture-edits';
 import { stepInText, typedCaptionAt } from './step-lines';
 import {
   draftAt,

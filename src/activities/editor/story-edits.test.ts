@@ -273,6 +273,11 @@ describe('renaming a server', () => {
     expect(rename(STORY, 'Cy')).not.toContain(MARK);
   });
 
+  it('changes what a label points at, and marks its step if its words use the old name', () => {
+    const labeled = STORY.replace('x←1\n', 'x←1\npoint at S3 to S1 "From S3"\n');
+    expect(rename(labeled, 'Cy')).toContain(`${MARK}\nwrite x←1\npoint at Cy to S1 "From S3"`);
+  });
+
   it('keeps the mark through later edits', () => {
     expect(add(rename(story, 'Cy'), 'One wins', 'write y←2')).toContain(`> S3 fails.\n${MARK}`);
   });

@@ -94,7 +94,11 @@ export const linesThatCanHold = ({ instructions }: ParsedStep, server: ServerId)
 
 const splitAtComments = (source: string) => splitOutsideQuotes(source, /(?=\s*(?:\/\/|／／)| # )/);
 
-export const commentsOf = (source: string): string => splitAtComments(source).slice(1).join('').replace(/^\s*(?=\S)/, ' ');
+export const commentsOf = (source: string): string =>
+  splitAtComments(source)
+    .slice(1)
+    .join('')
+    .replace(/^\s*(?=\S)/, ' ');
 
 /** Adds suffixes to these lines, each in its own language and before any comment. */
 export function withSuffixes(text: string, at: readonly number[], suffixes: Suffixes): string {

@@ -158,7 +158,8 @@ export function addressOfScenario(text: string, whole: Lesson | null, isForAudie
 /** Where a shared link leads: the reader's view at its start, a puzzle's board, or a live cluster in the sandbox. */
 export function addressForReaders(lesson: Lesson): string {
   const { run, end } = lesson.scenes[lesson.scenes.length - 1];
-  if (lesson.scenes[0].figure.play !== 'live') return `#${hasPuzzle(lesson) ? 'puzzle' : 'story'}=own&${runFieldOf(lesson, true)}`;
+  if (lesson.scenes[0].figure.play !== 'live')
+    return `#${hasPuzzle(lesson) ? 'puzzle' : 'story'}=own&${runFieldOf(lesson, true)}`;
   const live = handOver(run, end);
   return `#run=${encodeAnyRun(forAudience(live.run))}&t=${formatLinkTime(live.time)}&live`;
 }

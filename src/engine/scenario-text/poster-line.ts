@@ -19,5 +19,7 @@ export function withPoster(text: string, step: ParsedStep | undefined): string {
   // A changed step's mark has to stay right below its caption.
   const after = last + Number(last === step?.line && /^\s*\/\/ ⚠/.test(lines[last] ?? ''));
   const { poster } = spellingOf(/\p{sc=Han}/u.test(lines[last - 1] ?? '') ? 'zh' : 'en');
-  return lines.flatMap((line, i) => [...(POSTER_LINE.test(line) ? [] : [line]), ...(i + 1 === after ? [poster] : [])]).join('\n');
+  return lines
+    .flatMap((line, i) => [...(POSTER_LINE.test(line) ? [] : [line]), ...(i + 1 === after ? [poster] : [])])
+    .join('\n');
 }

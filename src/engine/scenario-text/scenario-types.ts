@@ -295,7 +295,7 @@ export type ServerAction = 'restart' | 'read' | 'wipe';
 export interface ParsedPoint {
   readonly line: number;
   /** The target as it was typed. */
-  readonly text: string;
+  readonly name: string;
   readonly target: PointTarget | null;
   readonly words: string;
 }

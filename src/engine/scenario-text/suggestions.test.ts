@@ -106,6 +106,13 @@ const OF_TEXT = [
   ['caption S1 wins', '> S1 wins'],
   ['%% for later', '// for later'],
   ['enable pre-vote', 'with pre-vote'],
+  ['arrow S2 -> S1 "Late"', 'point at S2 to S1 "Late"'],
+  ['highlight S2 entry 1', 'point at S2 entry 1'],
+  ['annotate S2 too late', 'point at S2 "too late"'],
+  ['S2 says "Late"', 'point at S2 "Late"'],
+  ['高亮 S2', '指向 S2'],
+  ['箭头 S2 到 S1', '指向 S2 到 S1'],
+  ['S2 说 "太晚了"', '指向 S2 "太晚了"'],
 ];
 
 test.each(OF_TEXT)('the suggestion for %j is %j', (line, hint) =>

@@ -9,7 +9,7 @@ function shownOf(text: string): string {
   const parsed = parseLesson(text);
   if (!parsed.ok) return expect.fail(JSON.stringify(parsed.error));
   const shown = (key: string, value: unknown) => {
-    if (['note', 'marking', 'detailLines'].includes(key)) return undefined;
+    if (['note', 'marking', 'detailLines', 'stepLines'].includes(key)) return undefined;
     return isRecord(value) ? Object.fromEntries(Object.entries(value).sort(([a], [b]) => a.localeCompare(b))) : value;
   };
   return JSON.stringify({ ...parsed.value, text: '' }, shown).replaceAll(',"teaching":{}', '');

@@ -12,7 +12,7 @@ import {
   toward,
 } from '../primitives/geometry';
 import { curvePath } from '../primitives/svg-paths';
-import { BEFORE_CROSS, type Route } from '../stage/network/arrow-route';
+import { type ArrowRoute, BEFORE_CROSS } from '../stage/network/arrow-route';
 import { BLOCKED_AT, shareAtCut } from '../stage/network/network-marks';
 import { type Arrow, exchangeOf, fanOf, receiverOf, senderOf } from '../stage/scene/exchanges';
 import type { StageScene } from '../stage/scene/stage-scene';
@@ -48,6 +48,15 @@ function curveOf({ layout, clients, frame }: StageScene, arrow: Arrow, all: read
   return { a: edge(from, a), control, b: edge(to, b) };
 }
 
+/** In a crowded ring, a message that arrived bends away from a partition line that it would seem to cross. */
+function besideCuts({ cuts }: StageScene, { topic, fate }: Arrow, curve: QuadraticCurve): QuadraticCurve | undefined {
+  if (topic === 'client' || fate !== 'arrived') return curve;
+  const middle = interpolatePoint(curve.a, curve.b);
+  return [1, 0, -1]
+    .map((bend) => ({ ...curve, control: interpolatePoint(middle, curve.control, bend) }))
+    .find((one) => shareAtCut(one, cuts) === null);
+}
+
 /** The share of a curve that's this many pixels before the share `t`. */
 const before = (curve: QuadraticCurve, t: number, pixels: number): number =>
   range(t, 0, -0.01).find((s) => distance(pointOnCurve(curve, s), pointOnCurve(curve, t)) >= pixels) ?? 0;
@@ -62,15 +71,16 @@ function shareReached({ cuts, layout }: StageScene, { fate, isReply }: Arrow, cu
     : before(curve, 1, BEFORE_CROSS);
 }
 
-export function ringRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
+export function ringRoutes(scene: StageScene, all: readonly Arrow[]): ArrowRoute[] {
   const isImplied = (arrow: Arrow) =>
     !arrow.isReply &&
     !arrow.isPointed &&
     (arrow.topic === 'client' || all.length > MAX_ARROWS) &&
     all.some((one) => one.isReply && exchangeOf(one) === exchangeOf(arrow));
   const arrows = all.filter((arrow) => !isImplied(arrow));
-  const routes = arrows.map((arrow): Route => {
-    const whole = curveOf(scene, arrow, arrows);
+  const routes = arrows.flatMap((arrow): ArrowRoute | [] => {
+    const whole = besideCuts(scene, arrow, curveOf(scene, arrow, arrows));
+    if (whole === undefined) return [];
     const reached = shareReached(scene, arrow, whole);
     const curve = reached === null ? whole : subCurve(whole, 0, Math.max(0.02, before(whole, reached, BEFORE_CROSS)));
     const at = (t: number) => pointOnCurve(curve, t);
@@ -82,12 +92,12 @@ export function ringRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
       spots: SPOTS.map((t) => at(arrow.isReply ? t : 1 - t)),
     };
   });
-  const lengthOf = ({ points }: Route) => distance(points[0], points[PIECES]);
+  const lengthOf = ({ points }: ArrowRoute) => distance(points[0], points[PIECES]);
   // Crosses that would run together at the partition line are drawn as one.
   return routes.filter((route) => {
     const { arrow, cross } = route;
     if (arrow.fate !== 'cut' || cross === undefined || arrow.isPointed) return true;
-    const isNear = (one: Route) =>
+    const isNear = (one: ArrowRoute) =>
       one.arrow.fate === 'cut' &&
       fanOf(one.arrow) === fanOf(arrow) &&
       distance(one.cross ?? cross, cross) < 1.5 * BEFORE_CROSS;

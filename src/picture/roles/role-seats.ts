@@ -8,7 +8,7 @@ import type { Seat, StageLayout } from '../stage/layout/stage-layout';
 import { effectAt } from '../stage/scene/effects';
 import type { StageInstant } from '../stage/scene/stage-instant';
 import { type RoleChange, roleChangesBetween, stationOf } from './role-changes';
-import type { Arrow, Disc, RolesDiagram, Station } from './roles-diagram';
+import type { Disc, RoleArrow, RolesDiagram, Station } from './roles-diagram';
 import { discsIn, floorOf } from './roles-layout';
 
 /** How far back the diagram looks for changes. */
@@ -54,7 +54,7 @@ const between = (from: Disc, to: Disc, t: number): Disc => ({
   r: mix(from.r, to.r, t),
 });
 
-const pointsOn = ({ curve: [a, b, c, d] }: Arrow): Point[] =>
+const pointsOn = ({ curve: [a, b, c, d] }: RoleArrow): Point[] =>
   range(SAMPLES + 1).map((i) => {
     const t = i / SAMPLES;
     return interpolatePoint(pointOnCurve({ a, control: b, b: c }, t), pointOnCurve({ a: b, control: c, b: d }, t), t);

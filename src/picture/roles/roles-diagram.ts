@@ -9,7 +9,7 @@ export type Station = (typeof ROLES)[number] | 'crashed';
 
 export type ArrowName = 'timesOut' | 'again' | 'wins' | 'yields' | 'stepsDown' | 'restarts';
 
-export interface Arrow {
+export interface RoleArrow {
   /** A cubic curve. */
   readonly curve: readonly [Point, Point, Point, Point];
   readonly label: LabelPlace;
@@ -17,7 +17,7 @@ export interface Arrow {
 
 export interface RolesDiagram {
   readonly boxes: Readonly<Record<Station, Box>>;
-  readonly arrows: Readonly<Record<ArrowName, Arrow>>;
+  readonly arrows: Readonly<Record<ArrowName, RoleArrow>>;
   /** The height of a role's name, at the top of its box. */
   readonly title: number;
   /** The radius of a server on an arrow, which is also the largest radius of a crashed one. */

@@ -4,7 +4,7 @@ import type { LabelPlace } from '../marks/label';
 import { crownHeight, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
 import { type Box, interpolatePoint, type Point } from '../primitives/geometry';
 import { byServer, type LayoutNeeds, noteAndHeight, type StageLayout } from '../stage/layout/stage-layout';
-import type { Arrow, Disc, ROLES, RolesDiagram } from './roles-diagram';
+import type { Disc, ROLES, RoleArrow, RolesDiagram } from './roles-diagram';
 
 /** On a narrower stage, the diagram runs from top to bottom. */
 const MIN_WIDTH_ACROSS = 480;
@@ -46,7 +46,7 @@ export function floorOf({ boxes, title }: RolesDiagram, role: (typeof ROLES)[num
 
 const at = (x: number, y: number): Point => ({ x, y });
 
-const straight = (a: Point, b: Point): Arrow['curve'] => [
+const straight = (a: Point, b: Point): RoleArrow['curve'] => [
   a,
   interpolatePoint(a, b, 1 / 3),
   interpolatePoint(a, b, 2 / 3),
@@ -57,7 +57,7 @@ const straight = (a: Point, b: Point): Arrow['curve'] => [
  * An arch from `a` to `b` whose control points are offset from its ends by `dx` and `dy`. Its peak is three quarters as
  * far out.
  */
-const bow = (a: Point, b: Point, dx: number, dy: number): Arrow['curve'] => [
+const bow = (a: Point, b: Point, dx: number, dy: number): RoleArrow['curve'] => [
   a,
   at(a.x + dx, a.y + dy),
   at(b.x + dx, b.y + dy),

@@ -7,7 +7,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import { directedLinkIndex } from '../../engine/sim/cluster-state';
 import { distance, type Point, toward } from '../primitives/geometry';
 import { roundedPath } from '../primitives/svg-paths';
-import { BEFORE_CROSS, CROSS, HEAD, type Route } from '../stage/network/arrow-route';
+import { type ArrowRoute, BEFORE_CROSS, CROSS, HEAD } from '../stage/network/arrow-route';
 import { type Arrow, fanOf, receiverOf, senderOf } from '../stage/scene/exchanges';
 import type { StageScene } from '../stage/scene/stage-scene';
 
@@ -24,7 +24,7 @@ const isOfClient = ({ topic }: Arrow) => topic === 'client';
 /** A lost reply never reaches a track. It ends beside its request. */
 const isStub = ({ isReply, fate }: Arrow) => isReply && (fate === 'lost' || fate === 'down');
 
-function routeAlong(arrow: Arrow, corners: readonly Point[], spots: Route['spots']): Route {
+function routeAlong(arrow: Arrow, corners: readonly Point[], spots: ArrowRoute['spots']): ArrowRoute {
   const all = corners.filter((point, i) => i === 0 || distance(point, corners[i - 1]) > 0.5);
   const [behind, last] = all.slice(-2);
   const isLost = arrow.fate !== 'arrived';
@@ -55,7 +55,7 @@ function tracksOf(arrows: readonly Arrow[], yOf: (id: ServerId) => number): (arr
   return (arrow) => (isOfClient(arrow) ? outside : (tracks.get(fanOf(arrow)) ?? 0));
 }
 
-export function laneRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
+export function laneRoutes(scene: StageScene, all: readonly Arrow[]): ArrowRoute[] {
   const { layout, cuts, network } = scene;
   // A single broken link has a mark of its own in the lane, which an arrow would run across.
   const arrows = all.filter(
@@ -96,7 +96,7 @@ export function laneRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
   const besideLine = (from: Point, toX: number) =>
     [-BESIDE, BESIDE].map((dy) => ({ x: (from.x + toX) / 2, y: from.y + dy }));
 
-  const ofClient = (arrow: Arrow): Route => {
+  const ofClient = (arrow: Arrow): ArrowRoute => {
     const client = layout.clients[scene.clients.indexOf(arrow.asker)];
     const [far, track] = [portOf(arrow, arrow.other), trackX(arrow)];
     const isBelow = client.label.grows === 'both';
@@ -116,7 +116,7 @@ export function laneRoutes(scene: StageScene, all: readonly Arrow[]): Route[] {
   };
 
   const blocked = new Set<string>();
-  return arrows.flatMap((arrow): Route | [] => {
+  return arrows.flatMap((arrow): ArrowRoute | [] => {
     if (isOfClient(arrow)) return ofClient(arrow);
     const { asker, other, isReply, fate } = arrow;
     const [near, far, track] = [portOf(arrow, asker), portOf(arrow, other), trackX(arrow)];

@@ -22,7 +22,8 @@ import { placeAtEnd, rowHeights, valuesBox, widthOfColumn } from './table-layout
 /** On a stage narrower than this, clients are placed below the rows. */
 const WIDTH_FOR_CLIENTS = 600;
 const PHONE_WIDTH = 450;
-const MIN_LANE_FOR_ARROWS = 50;
+/** A phone gives arrows less room, or a label such as “committed but lost” wouldn't fit beside the logs. */
+const MIN_LANE_FOR_ARROWS = { usual: 50, phone: 42 };
 /** The margin between rows, in pixels. */
 const MARGIN = 2;
 /** The least space between a log and a caption that runs under it, which is where the commit bar goes. */
@@ -118,7 +119,9 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   const nameFont = Math.min(...headings.map(({ name }) => fontOfName(name, names, sizes)));
   const usualLane = Math.min(sizes.lane, width * SHARE.lane) / (names ? 2 : 1);
   const lane =
-    needs.hasLane || clients.length > 0 ? Math.max(usualLane, needs.hasArrows ? MIN_LANE_FOR_ARROWS : 0) : font;
+    needs.hasLane || clients.length > 0
+      ? Math.max(usualLane, needs.hasArrows ? MIN_LANE_FOR_ARROWS[needs.width < PHONE_WIDTH ? 'phone' : 'usual'] : 0)
+      : font;
   // The distance from a server's disc to its log.
   const indent = (isTight ? font / 2 : font) + (hasWordsBeside ? sizes.label : 0);
   const margin = entries !== null && needs.width >= BESIDE.width ? line : 0;

@@ -30,7 +30,15 @@ interface DownloadsProps extends PostChoices {
   readonly hasOurNotes?: boolean;
 }
 
-export function Downloads({ kind, address, loaded, part, identity = address, hasOurNotes, ...choices }: DownloadsProps) {
+export function Downloads({
+  kind,
+  address,
+  loaded,
+  part,
+  identity = address,
+  hasOurNotes,
+  ...choices
+}: DownloadsProps) {
   const { app } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
   const { data: plans, failed, retry } = loaded;
@@ -53,12 +61,19 @@ export function Downloads({ kind, address, loaded, part, identity = address, has
         {plans.parts.length === 0 ? (
           <p>{texts.noPictures}</p>
         ) : (
-          <PostDownloads key={`${address} ${imagePart.steps[0].id}`} part={imagePart} name={nameOf(imagePart.title)} {...choices} />
+          <PostDownloads
+            key={`${address} ${imagePart.steps[0].id}`}
+            part={imagePart}
+            name={nameOf(imagePart.title)}
+            {...choices}
+          />
         )}
         {plans.lesson && (
           <details open={hasDiagram} onToggle={({ currentTarget }) => setHasDiagram(currentTarget.open)}>
             <summary>{texts.diagram}</summary>
-            {hasDiagram && <SequenceDownloads key={address} lesson={plans.lesson} name={nameOf(plans.lesson.title ?? '')} />}
+            {hasDiagram && (
+              <SequenceDownloads key={address} lesson={plans.lesson} name={nameOf(plans.lesson.title ?? '')} />
+            )}
           </details>
         )}
       </Activity>

@@ -57,56 +57,59 @@ export function PostDownloads({ part, name, tool, width }: PostDownloadsProps) {
     return start(format, make, () => setOutcome(texts.notMade));
   };
   return (
-    <Panes width={width} preview={<img src={`data:image/svg+xml,${encodeURIComponent(preview)}`} alt={texts.previewAlt} />}>
-    <section className="download">
-      <div className="download__choices">
+    <Panes
+      width={width}
+      preview={<img src={`data:image/svg+xml,${encodeURIComponent(preview)}`} alt={texts.previewAlt} />}
+    >
+      <section className="download">
+        <div className="download__choices">
+          <SelectField
+            quiet
+            label={texts.steps}
+            value={film.isClip ? 'central' : range === null ? 'key' : 'range'}
+            choices={[
+              ...(hasCentral ? [{ value: 'central', label: texts.central }] : []),
+              { value: 'key', label: texts.keySteps },
+              { value: 'range', label: texts.range },
+            ]}
+            onChange={(value) => setChoice(value === 'key' || value === 'central' ? value : [0, part.steps.length - 1])}
+          />
+        </div>
+        {range !== null && <RangeFields part={part} range={range} onChange={setChoice} />}
         <SelectField
           quiet
-          label={texts.steps}
-          value={film.isClip ? 'central' : range === null ? 'key' : 'range'}
-          choices={[
-            ...(hasCentral ? [{ value: 'central', label: texts.central }] : []),
-            { value: 'key', label: texts.keySteps },
-            { value: 'range', label: texts.range },
-          ]}
-          onChange={(value) => setChoice(value === 'key' || value === 'central' ? value : [0, part.steps.length - 1])}
+          label={texts.theme}
+          value={theme}
+          choices={THEMES.map((value) => ({ value, label: texts.themes[value] }))}
+          onChange={setTheme}
         />
-      </div>
-      {range !== null && <RangeFields part={part} range={range} onChange={setChoice} />}
-      <SelectField
-        quiet
-        label={texts.theme}
-        value={theme}
-        choices={THEMES.map((value) => ({ value, label: texts.themes[value] }))}
-        onChange={setTheme}
-      />
-      <div className="wrap">
-        {(['animation', 'picture', 'gif', 'video'] as const).map((format) => (
-          <Button
-            key={format}
-            variant={format === 'animation' && altText === '' ? 'primary' : undefined}
-            onClick={() => download(format)}
-          >
-            {running?.kind === format ? texts.cancel : texts.formats[format]}
-          </Button>
-        ))}
-        {running && <progress aria-label={texts.formats[running.kind]} max={1} value={running.part} />}
-      </div>
-      <p>{texts.postAbout(seconds, film.isClip)}</p>
-      <p role="status">{outcome}</p>
-      {imageName !== '' && <MarkdownSteps file={imageName} altText={altText} tool={tool} />}
-      {altText !== '' && (
-        <TextField
-          label={texts.altText}
-          hint={texts.altTextHint}
-          rows={2}
-          value={altText}
-          autoFocus={imageName === ''}
-          onFocus={(event) => event.target.select()}
-          onChange={setAltText}
-        />
-      )}
-    </section>
+        <div className="wrap">
+          {(['animation', 'picture', 'gif', 'video'] as const).map((format) => (
+            <Button
+              key={format}
+              variant={format === 'animation' && altText === '' ? 'primary' : undefined}
+              onClick={() => download(format)}
+            >
+              {running?.kind === format ? texts.cancel : texts.formats[format]}
+            </Button>
+          ))}
+          {running && <progress aria-label={texts.formats[running.kind]} max={1} value={running.part} />}
+        </div>
+        <p>{texts.postAbout(seconds, film.isClip)}</p>
+        <p role="status">{outcome}</p>
+        {imageName !== '' && <MarkdownSteps file={imageName} altText={altText} tool={tool} />}
+        {altText !== '' && (
+          <TextField
+            label={texts.altText}
+            hint={texts.altTextHint}
+            rows={2}
+            value={altText}
+            autoFocus={imageName === ''}
+            onFocus={(event) => event.target.select()}
+            onChange={setAltText}
+          />
+        )}
+      </section>
     </Panes>
   );
 }

@@ -9,6 +9,9 @@ const MAX_LENGTH = 48;
  * our own lessons, whose titles are enough.
  */
 export function fileNameOf(title: string, identity: string | null): string {
-  const words = [...title.toLowerCase().replace(/['’]/g, '')].slice(0, MAX_LENGTH).join('').match(/[\p{L}\p{M}\p{N}]+/gu);
+  const words = [...title.toLowerCase().replace(/['’]/g, '')]
+    .slice(0, MAX_LENGTH)
+    .join('')
+    .match(/[\p{L}\p{M}\p{N}]+/gu);
   return [...(words ?? ['raft']), ...(identity === null ? [] : [hashText(identity).slice(0, 5)])].join('-');
 }

@@ -197,7 +197,13 @@ export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
     tallest(({ spans }) => wordsOf(spans, width, fontFaces)),
   ];
   const blockOf = (still: PostStill) =>
-    stacked([headOf(still), warning(still), stageOf(laidOut(still, post, WIDTH.alone), box, width), space(8), words(still)]);
+    stacked([
+      headOf(still),
+      warning(still),
+      stageOf(laidOut(still, post, WIDTH.alone), box, width),
+      space(8),
+      words(still),
+    ]);
   const draw = (still: PostStill) => sheetOf(blockOf(still), width, still, post, fontFaces);
   let drawn = { still: frames[0], ...draw(frames[0]) };
   const frame = (n: number) => {

@@ -46,7 +46,10 @@ export async function postFile(
 ): Promise<{ readonly blob: Blob; readonly ending: string } | null> {
   if (format === 'animation') {
     const { ANIMATION_FRAME_MS, drawAnimation } = await import('../../figure/draw-animation');
-    const drawing = await drawAnimation(drawFilm(post, ANIMATION_FRAME_MS, ''), progress, { theme: post.theme, hasBackground: true });
+    const drawing = await drawAnimation(drawFilm(post, ANIMATION_FRAME_MS, ''), progress, {
+      theme: post.theme,
+      hasBackground: true,
+    });
     return drawing && { blob: new Blob([drawing.svg], { type: 'image/svg+xml' }), ending: 'svg' };
   }
   const fontFaces = await fontFacesOfPage();

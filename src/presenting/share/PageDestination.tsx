@@ -29,7 +29,8 @@ export function PageDestination({ figure, tour, iframe, part, stepId, ...choices
   const { page: texts } = useTexts(SHARE_TEXTS);
   const whole = figure?.text;
   const excerpt = useMemo(() => whole && part && excerptOf(whole, part), [whole, part]);
-  if (tour !== undefined) return <TourPartSteps tour={tour} stepId={part?.steps[0].origin?.stepId ?? stepId} {...choices} />;
+  if (tour !== undefined)
+    return <TourPartSteps tour={tour} stepId={part?.steps[0].origin?.stepId ?? stepId} {...choices} />;
   const toIframe = <PrivateLink href={iframe}>{figure ? texts.toIframe : texts.iframeOnly}</PrivateLink>;
   if (figure === undefined)
     return (
@@ -39,7 +40,11 @@ export function PageDestination({ figure, tour, iframe, part, stepId, ...choices
       </>
     );
   return (
-    <PageSteps key={part?.steps[0].id ?? iframe.match(/cue=[^&]*/)?.[0]} {...(excerpt ? { text: excerpt } : figure)} {...choices}>
+    <PageSteps
+      key={part?.steps[0].id ?? iframe.match(/cue=[^&]*/)?.[0]}
+      {...(excerpt ? { text: excerpt } : figure)}
+      {...choices}
+    >
       {toIframe}
     </PageSteps>
   );
@@ -47,11 +52,17 @@ export function PageDestination({ figure, tour, iframe, part, stepId, ...choices
 
 function excerptOf(text: string, { title, steps }: PostPart): string {
   const lesson = compileLesson(text);
-  const own = (lesson.ok ? stepsOfLesson(lesson.value) : []).filter(({ id }) => steps.some(({ origin }) => origin?.stepId === id));
+  const own = (lesson.ok ? stepsOfLesson(lesson.value) : []).filter(({ id }) =>
+    steps.some(({ origin }) => origin?.stepId === id),
+  );
   return joinExcerpts(title, [{ text, steps: own.flatMap(({ line }) => line ?? []) }]);
 }
 
-function TourPartSteps({ tour, stepId, ...choices }: PostChoices & { readonly tour: string; readonly stepId?: string | null }) {
+function TourPartSteps({
+  tour,
+  stepId,
+  ...choices
+}: PostChoices & { readonly tour: string; readonly stepId?: string | null }) {
   const { loading } = useTexts().app.missing;
   const { data: all = [], failed, retry } = useLocalizedResource(TOUR_PARTS);
   const part = partOfTour(all, tour, stepId);

@@ -42,7 +42,9 @@ function usePoster({ text, selectedLine, onText }: SharedFigure, isLive: boolean
   const steps = useMemo(() => (isLive ? [] : posterChoicesOf(text)), [text, isLive]);
   /** The index of a step, -1 for none, or undefined for the usual one. */
   const [chosen, choose] = useState(() =>
-    [steps.findIndex(({ isPoster }) => isPoster), steps.findIndex(({ line }) => line === selectedLine)].find((i) => i >= 0),
+    [steps.findIndex(({ isPoster }) => isPoster), steps.findIndex(({ line }) => line === selectedLine)].find(
+      (i) => i >= 0,
+    ),
   );
   // A single picture has nowhere else to open.
   if (steps.length < 2 && !steps[0]?.instructions.length) return { text, field: null };

@@ -106,7 +106,13 @@ export function Share(props: ShareProps) {
       ) : (
         <>
           {downloadNote && <p className="share__hint">{downloadNote}</p>}
-          <Downloads kind={where} address={lecture} identity={props.identity} {...{ loaded, part, hasOurNotes }} {...choices} />
+          <Downloads
+            kind={where}
+            address={lecture}
+            identity={props.identity}
+            {...{ loaded, part, hasOurNotes }}
+            {...choices}
+          />
         </>
       )}
     </div>

@@ -73,7 +73,10 @@ export function EditorActions({ text, whole, step, savedAs, onText, items }: Edi
       {isSharing && (
         <LazyShareDialog
           link={whole ? addressForReaders(whole) : addressOfScenario(text, null, true)}
-          page={{ figure: { text, onOptions, onText, selectedLine: step.line }, iframe: `#embed&${whole && runFieldOf(whole, true)}` }}
+          page={{
+            figure: { text, onOptions, onText, selectedLine: step.line },
+            iframe: `#embed&${whole && runFieldOf(whole, true)}`,
+          }}
           lecture={whole && lectureOf(runFieldOf(whole))}
           stepId={step.id}
           identity={savedAs}

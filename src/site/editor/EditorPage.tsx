@@ -13,6 +13,7 @@ import {
   stepIndexOfLine,
 } from '../../activities/editor/preview';
 import { ReadingNotes } from '../../activities/editor/StepReading';
+import { hasBackupLabel } from '../../activities/editor/saved-texts';
 import type { StoryEdit } from '../../activities/editor/story-edits';
 import { type EditorText, useEditorAddress, useEditorText } from '../../activities/editor/useEditorText';
 import { usePreview } from '../../activities/editor/usePreview';
@@ -41,7 +42,6 @@ import { OriginalNotice } from './OriginalNotice';
 import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
 import { SyntaxReference } from './SyntaxReference';
-import { hasBackupLabel } from '../../activities/editor/saved-texts';
 import { TitleField } from './TitleField';
 import { useBeforeLeaving } from './useBeforeLeaving';
 

@@ -26,7 +26,7 @@ async function openControls(text: string): Promise<string[]> {
       onEdit: (edit) => edits.push(edit.text),
       onRefused: ({ type }) => expect.unreachable(type),
     });
-    return editing && <StoryControls editing={editing} selected={null} hasCluster />;
+    return editing && <StoryControls offered={[]} editing={editing} selected={null} hasCluster />;
   }
   const element = document.body.appendChild(document.createElement('div'));
   const root = createStrictRoot(element);

@@ -1,5 +1,5 @@
 /** Lets an author click a thing in the picture and type a label for it. */
-import { useRef, useState } from 'react';
+import { useEffect, useRef, useState } from 'react';
 import type { StoryEditing } from '../../activities/editor/step-editing';
 import { SCENARIO_LIMITS } from '../../engine/scenario-text';
 import { keyOfTarget, type PointTarget } from '../../engine/trace/step-subject';
@@ -82,6 +82,8 @@ function LabelField({ name, typed, onDone }: LabelFieldProps) {
   // Leaving a new label's field empty adds nothing, while Enter points at the target without words.
   const leave = () => finish(read() || (typed === undefined ? undefined : ''), false);
   useBeforeLeaving(leave);
+  // The menu that opened this field gives the focus back as it closes, which would undo `autoFocus`.
+  useEffect(() => field.current?.focus(), []);
   return (
     <form
       className="story-editor__label wrap"
@@ -100,8 +102,6 @@ function LabelField({ name, typed, onDone }: LabelFieldProps) {
           ref={field}
           className="input"
           autoComplete="off"
-          // biome-ignore lint/a11y/noAutofocus: the author has just asked to type here.
-          autoFocus
           onFocus={({ target }) => target.select()}
           defaultValue={typed}
           maxLength={SCENARIO_LIMITS.label}

@@ -114,7 +114,9 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
           link={
             part && !run
               ? chapterAddress({ chapter, stepId: part.id })
-              : lesson.ok ? addressForReaders(lesson.value) : addressOfScenario(text, null, true)
+              : lesson.ok
+                ? addressForReaders(lesson.value)
+                : addressOfScenario(text, null, true)
           }
           page={{
             figure:

@@ -9,7 +9,7 @@ import { withServerNames } from '../../i18n/server-display-names';
 import { type Situation, situationSentence } from '../../i18n/situation-text-params';
 import { traceOfStep } from '../step-stage';
 import type { SummaryPart } from './step-moves';
-import { type Sentence, summaryOfStep } from './step-summary';
+import { type DraftSentence, summaryOfStep } from './step-summary';
 
 export interface CaptionedSteps {
   /** The time of the picture that the first step starts from. */
@@ -31,7 +31,7 @@ export const whyNoSteps = ({ protocol, config }: AnyRun) =>
   protocol !== undefined ? 'protocol' : (config.groups ?? 1) > 1 ? 'groups' : null;
 
 /** @param outlined the step of the original run, which knows what went on in the background */
-export function summaryOfStretch({ run, from, at, untold = [] }: Stretch, outlined?: OutlineStep): Sentence[] {
+export function summaryOfStretch({ run, from, at, untold = [] }: Stretch, outlined?: OutlineStep): DraftSentence[] {
   const automatic = outlined ? appendsIn(outlined).filter(({ isAutomatic }) => isAutomatic) : [];
   const isBackground = ({ index, term }: Entry) =>
     automatic.some(({ entry }) => entry.index === index && entry.term === term);

@@ -24,7 +24,7 @@ import { delaysIn, releasedIn } from './late-facts';
 import { movesAmong, type SummaryPart, summaryOfActions } from './step-moves';
 
 /** A sentence, with the part of its step that it's about. It speaks of the cluster as it is at the end of that part. */
-export interface Sentence {
+export interface DraftSentence {
   readonly part: SummaryPart;
   readonly from: Microseconds;
   readonly at: Microseconds;
@@ -398,7 +398,7 @@ export function summaryOfStep(
   from: Microseconds,
   at: Microseconds,
   unmentioned: Unmentioned,
-): Sentence[] {
+): DraftSentence[] {
   const between = (start: Microseconds, end: Microseconds): Step => ({
     ...unmentioned,
     trace,
@@ -415,7 +415,7 @@ export function summaryOfStep(
     return entry !== undefined && (unmentioned.isBackground(entry) || writeOf(entry) === NOOP_TEXT);
   });
   const starts = [from, ...moves.map((move) => move.at - 1)];
-  const sentences: Sentence[] = [];
+  const sentences: DraftSentence[] = [];
   // Faults or repairs of one type share a sentence if nothing comes between them.
   let waiting: { readonly action: FaultOrRepair; readonly at: Microseconds }[] = [];
   for (const [i, start] of starts.entries()) {

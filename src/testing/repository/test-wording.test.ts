@@ -25,6 +25,7 @@ const OWN_TEXT: Readonly<Record<string, readonly string[]>> = {
   'embed-challenge.spec.ts': ['S4 .*leader in term 1'],
   'embeds.spec.ts': ['A Raft cluster', 'An election', 'S4 .*leader in term 1'],
   'editor.spec.ts': ['No'],
+  'editor-labels.spec.ts': ['Lost.', 'Waits'],
   'figure.spec.ts': ['Crash the leader', 'An election', 'Election', 'More', 'two of three', '^Who is next', 'Yes'],
   'follow.spec.ts': ['An election'],
   'iphone.spec.ts': ['it has no 0'],

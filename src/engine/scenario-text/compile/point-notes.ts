@@ -34,7 +34,9 @@ function exists(target: PointTarget, trace: Trace, { unaskedLosses }: CompiledSc
       ]);
       const unseen = new Set([...gone, ...unaskedLosses]);
       return eventsUntil(step.at).some(({ events }) =>
-        events.some((one) => one.type === 'send' && !unseen.has(one.flight.key) && goesBetween(one.flight.packet, target)),
+        events.some(
+          (one) => one.type === 'send' && !unseen.has(one.flight.key) && goesBetween(one.flight.packet, target),
+        ),
       );
     }
   }
@@ -62,8 +64,8 @@ export function notesOfPoints(scene: CompiledScenario): ReadingNote[] {
   if (steps.length === 0) return [];
   const trace = createTrace(scene.run);
   return steps.flatMap((step) =>
-    (step.points ?? []).flatMap(({ line, text, target }): ReadingNote | [] => {
-      const note = { line, text: excerpt(text) };
+    (step.points ?? []).flatMap(({ line, name, target }): ReadingNote | [] => {
+      const note = { line, text: excerpt(name) };
       if (target === null) return { ...note, type: 'unknownTarget' };
       if (!exists(target, trace, scene, step))
         return { ...note, type: target.type === 'arrow' ? 'noSuchArrow' : 'absentTarget' };

@@ -48,5 +48,5 @@ export function parsePoint({ line, text: typed }: SourceLine, place: number, nam
   withinLimit('label', [...words].length);
   const target = targetOf(text, names);
   if (target === null && quoted === '') refuseBareWords(keyword, text, names);
-  return { line, text, target, words };
+  return { line, name: text, target, words };
 }

@@ -15,7 +15,15 @@ import type {
 } from '../scenario-types';
 import { inEnglish } from '../syntax/chinese-lines';
 import { WORD_PLACEHOLDER } from '../syntax/lesson-words';
-import { BULLETS, beginsStep, isLabelAsTyped, LIST_MARK, POSTER_LINE, type StepLine, stepLineOf } from '../syntax/line-kinds';
+import {
+  BULLETS,
+  beginsStep,
+  isLabelAsTyped,
+  LIST_MARK,
+  POSTER_LINE,
+  type StepLine,
+  stepLineOf,
+} from '../syntax/line-kinds';
 import { QUOTED } from '../syntax/quotes';
 import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';

@@ -4,6 +4,7 @@ import { max, sort } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { clamp } from '../../../engine/utils';
 import { faded } from '../../marks/blend-marks';
+import { firstThatFits } from '../../marks/fit-text';
 import { type LabelPlace, textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
 import { boxMark, LAYER, type Mark, type StripMark } from '../../marks/mark-types';
@@ -222,7 +223,13 @@ export function largeCountMarks(scene: StageScene, count: Count, place: CountPla
   const { left, y } = roomBelow(scene, note, strip.width);
   const x = left + strip.width + sizes.note;
   const marks = [
-    textMark(title, x, y - sizes.line * 0.55, sizes.note, 'start'),
+    textMark(
+      { ...title, text: firstThatFits([title.text], note.right - x, sizes.note) || count.title },
+      x,
+      y - sizes.line * 0.55,
+      sizes.note,
+      'start',
+    ),
     { ...strip, x: left + strip.width / 2, y },
     textMark(result, x, y + sizes.line * 0.5, sizes.word, 'start'),
   ];

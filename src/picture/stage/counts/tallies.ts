@@ -146,7 +146,7 @@ function remarkOn(
 
 /** Whether a step elects this server and adds nothing but a no-op, so that its votes are what counts. */
 function isJustElected(scene: StageScene, id: ServerId): boolean {
-  if (!scene.look.comesToRest || scene.subject.cells !== undefined) return false;
+  if (!scene.look.comesToRest || scene.subject.cells !== undefined || scene.subject.heartbeats) return false;
   const { log, term, commitIndex } = scene.atEnd().frame.servers[id - 1];
   const hasNews = log.term === term && log.command.type !== 'noop';
   const commitsOthers = commitIndex > 0 && scene.changes.some((one) => one.kind === 'committed' && one.server === id);

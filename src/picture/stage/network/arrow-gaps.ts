@@ -4,7 +4,7 @@ import { boxOfMark } from '../../marks/mark-box';
 import type { Mark } from '../../marks/mark-types';
 import { type Box, distance, interpolatePoint, type Point } from '../../primitives/geometry';
 import { formatSvgPoint } from '../../primitives/svg-paths';
-import { BEFORE_CROSS, CROSS, type Route } from './arrow-route';
+import { type ArrowRoute, BEFORE_CROSS, CROSS } from './arrow-route';
 
 /** The distance between the dots that stand for a line. */
 const STEP = 2;
@@ -31,13 +31,13 @@ export function touchTest(marks: readonly Mark[]): (point: Point, margin?: numbe
     boxes.some((box) => holds(box, point, margin)) || discs.some((disc) => distance(disc, point) < disc.r + margin);
 }
 
-export interface OpenRoute extends Route {
+export interface OpenArrowRoute extends ArrowRoute {
   /** The parts of the line that are drawn. */
   readonly pieces: readonly (readonly Point[])[];
 }
 
 /** Leaves gaps in a route where it touches something, and moves its cross back until that's clear. Null if it never is. */
-export function withGaps(route: Route, touches: ReturnType<typeof touchTest>): OpenRoute | null {
+export function withGaps(route: ArrowRoute, touches: ReturnType<typeof touchTest>): OpenArrowRoute | null {
   const whole = dotsOn(route.points);
   const isCrossClear = route.cross === undefined || !touches(route.cross, CROSS);
   if (isCrossClear && !whole.some((dot) => touches(dot))) return { ...route, pieces: [route.points] };

@@ -19,14 +19,14 @@ import { arrowsOf } from '../scene/arrows';
 import { type Arrow, fanOf, senderOf, waysOf } from '../scene/exchanges';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
-import { dotsOn, holds, isSolid, type OpenRoute, touchTest, withGaps } from './arrow-gaps';
-import { CROSS, HEAD, type Route } from './arrow-route';
+import { dotsOn, holds, isSolid, type OpenArrowRoute, touchTest, withGaps } from './arrow-gaps';
+import { type ArrowRoute, CROSS, HEAD } from './arrow-route';
 import { spokenArrowMarks, wordsOfArrow } from './arrow-words';
 
 /** The boxes of the marks that a word must not touch. */
 const boxesOf = (marks: readonly Mark[]): Box[] => marks.filter(isSolid).flatMap((mark) => boxOfMark(mark) ?? []);
 
-function lineMarks(scene: StageScene, { arrow, d, points, pieces, cross, spots }: OpenRoute): Mark[] {
+function lineMarks(scene: StageScene, { arrow, d, points, pieces, cross, spots }: OpenArrowRoute): Mark[] {
   const key = `arrow ${arrow.key}`;
   const headAt = ([tip, behind]: readonly Point[]) => solidHeadPath(tip, behind, HEAD);
   const hasHead = cross === undefined || distance(points[0], points[points.length - 1]) > 1.5 * HEAD;
@@ -54,24 +54,24 @@ const hueOf = (scene: StageScene, arrow: Arrow): number =>
  * Gives a word to the first arrow of each group that has room for it at one of its fixed places. Where a fan mixes
  * words, every arrow is its own group.
  */
-function wordMarks(scene: StageScene, routes: readonly Route[], taken: Box[]): Map<Route, Mark> {
+function wordMarks(scene: StageScene, routes: readonly ArrowRoute[], taken: Box[]): Map<ArrowRoute, Mark> {
   const { viewBox, layout, cuts } = scene;
   const lines = routes.map(({ points }) => dotsOn(points));
   const cutLines = cuts.flatMap((cut) => dotsOn(range(0, 1.01, 0.1).map((t) => pointOnCurve(cut, t))));
-  const wordOf = (route: Route) => wordsOfArrow(scene, route.arrow)[0];
-  const isMixed = (route: Route) =>
+  const wordOf = (route: ArrowRoute) => wordsOfArrow(scene, route.arrow)[0];
+  const isMixed = (route: ArrowRoute) =>
     routes.some(
       (one) =>
         fanOf(one.arrow) === fanOf(route.arrow) &&
         wordOf(one) !== wordOf(route) &&
         [one, route].every(({ arrow }) => arrow.fate === 'arrived'),
     );
-  const placed = new Map<Route, Mark>();
-  const fits = (route: Route, word: PillMark) => {
+  const placed = new Map<ArrowRoute, Mark>();
+  const fits = (route: ArrowRoute, word: PillMark) => {
     const box = boxAround(word, word.width, word.height);
     const { arrow, points } = route;
     // In rows, the arrows of a fan are one line. Anywhere else, a word may only stand on its own.
-    const isOwn = (other: Route) =>
+    const isOwn = (other: ArrowRoute) =>
       other === route || (layout.arrangement === 'rows' && fanOf(other.arrow) === fanOf(arrow));
     const ends = routes.flatMap((one) => [one.points[one.points.length - 1], one.cross ?? []].flat());
     return (

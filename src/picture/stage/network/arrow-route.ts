@@ -2,7 +2,7 @@
 import type { Point } from '../../primitives/geometry';
 import type { Arrow } from '../scene/exchanges';
 
-export interface Route {
+export interface ArrowRoute {
   readonly arrow: Arrow;
   readonly d: string;
   /** The line as straight pieces, from its tail to its tip. */

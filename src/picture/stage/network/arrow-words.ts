@@ -13,7 +13,7 @@ export function wordsOfArrow(scene: StageScene, { kind, entries, isPreVote, isNe
     case 'request':
       return [];
     case 'no':
-      return [...(isNewer && scene.shows('terms') ? [verdicts.newerTerm(term)] : []), verdicts.answers.denied];
+      return [...(isNewer && scene.shows('terms') ? [verdicts.newerTerm(term)] : []), verdicts.answers.denied || '✕'];
     case 'ask':
       return [isPreVote ? verdicts.asks(words.preVote) : verdicts.asksVote];
     case 'vote':

@@ -6,6 +6,7 @@ import type { Frame } from '../../../engine/trace/frame-types';
 import { asLabelOf, labelMarks, type Statement, type Words } from '../../marks/label';
 import { LAYER, type Mark, pathMark } from '../../marks/mark-types';
 import { arrowPath } from '../../primitives/svg-paths';
+import { arrowsOf } from '../scene/arrows';
 import { isReading } from '../scene/stage-instant';
 import type { StageScene } from '../scene/stage-scene';
 
@@ -178,13 +179,14 @@ export function clientMarks(scene: StageScene): Mark[] {
   });
 }
 
-/** In a ring without logs or arrows, a reply's path stays visible until the step ends, to show which server answered. */
+/** In a ring without logs, a reply that left no arrow keeps its path, to show which server answered. */
 export function replyMarks(scene: StageScene): Mark[] {
   const { layout, frame } = scene;
-  if (layout.arrangement !== 'ring' || scene.shows('logs') || !scene.shows('roles') || scene.allowsArrows()) return [];
+  if (layout.arrangement !== 'ring' || scene.shows('logs') || !scene.shows('roles')) return [];
   return scene.clients.flatMap((id, i): Mark | [] => {
     const { recent, pending } = frame.clients[id - 1];
     const done = pending.length === 0 ? recent.at(-1) : undefined;
+    if (arrowsOf(scene).some(({ topic, asker }) => topic === 'client' && asker === id)) return [];
     if (done?.status !== 'ok' || !isResultOfStep(scene, done) || !scene.isSeated(done.target)) return [];
     const d = arrowPath(layout.wayOfClient(layout.clients[i], done.target, false));
     const term = scene.hueOf(frame.servers[done.target - 1].term);

@@ -1,5 +1,4 @@
 /** The few fixed places where an author's words or their badge may stand, in order of preference. */
-import { range } from 'd3';
 import type { PointTarget } from '../../../engine/trace/step-subject';
 import { type LabelPlace, labelMarks, textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
@@ -13,6 +12,15 @@ import { BADGE, WIDER } from './footnotes';
 
 /** The distance from a cell to its label, which leaves room for its outline. */
 const GAP = 7;
+
+/** The offsets of a badge from its arrow's line, in badges. */
+const BESIDE = [
+  [0, -0.8],
+  [0, 0.8],
+  [-0.8, 0],
+  [0.8, 0],
+  [-1.3, 0],
+];
 
 function ownPlaceOf(scene: StageScene, target: PointTarget): LabelPlace | null {
   if (target.type === 'server') return placeOfCaption(scene, scene.frame.servers[target.id - 1]);
@@ -38,8 +46,14 @@ export function wordChoices(scene: StageScene, target: PointTarget, mark: Mark, 
     const isWhole = lettersOf(lines.flatMap((line) => (line.type === 'text' ? line.text : []))) === lettersOf([text]);
     if (!isWhole) return [];
     // Below a disc in the rows, a long label would otherwise reach into the arrows' lane.
-    const isUnder = scene.layout.arrangement === 'rows' && mark.type === 'server' && lines.length === 1 && lines[0].x < mark.x + width;
-    const indented = isUnder ? [[textMark({ key, text, look: 'strong' }, mark.x - mark.r, lines[0].y, font, 'start')]] : [];
+    const isUnder =
+      scene.layout.arrangement === 'rows' &&
+      mark.type === 'server' &&
+      lines.length === 1 &&
+      lines[0].x < mark.x + width;
+    const indented = isUnder
+      ? [[textMark({ key, text, look: 'strong' }, mark.x - mark.r, lines[0].y, font, 'start')]]
+      : [];
     return [lines.map((line) => ({ ...line, font })), ...indented];
   }
   const box = boxOfMark(mark) as Box;
@@ -63,7 +77,7 @@ function alongArrow({ pieces = [], spots = [] }: PathMark): Point[] {
   const dots = pieces.flatMap(dotsOn);
   const along = [0.5, 0.3, 0.7, 0.9, 0.1].flatMap((share) => dots[Math.floor(share * dots.length)] ?? []);
   const beside = along.flatMap(({ x, y }) =>
-    range(4).map((i) => ({ x: x + [0, 0, -1, 1][i] * BADGE * 0.8, y: y + [-1, 1, 0, 0][i] * BADGE * 0.8 })),
+    BESIDE.map(([right, down]) => ({ x: x + right * BADGE, y: y + down * BADGE })),
   );
   const usual = spots.map(({ x, y, isLeft }) => ({ x: x - (isLeft ? BADGE / 2 : 0), y }));
   // A badge would hide most of a short arrow.
@@ -88,5 +102,7 @@ export function badgeChoices(scene: StageScene, target: PointTarget, mark: Mark)
   return [
     ...[-dy, dy].flatMap((down) => [dx - 2, 0, 2 - dx].map((right) => ({ x: x + right, y: y + down }))),
     ...[1, -1].map((side) => ({ x: x + side * (dx + BADGE * 0.4), y })),
+    // A crowded table has no room between its cells, and the entry's outline says which one is meant.
+    ...(target.type === 'entry' ? [{ x: scene.endOf(target.server).x + BADGE * 0.7, y }] : []),
   ];
 }

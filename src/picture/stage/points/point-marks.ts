@@ -1,6 +1,7 @@
 /** Makes what an author points at stand out, labels it in the author's words, and lets the rest recede. */
 import { least, range, sum } from 'd3';
 import { keyOfTarget, type PointTarget, type StepPoint } from '../../../engine/trace/step-subject';
+import { clamp } from '../../../engine/utils';
 import { faded } from '../../marks/blend-marks';
 import { textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
@@ -12,7 +13,7 @@ import { arrowsOf } from '../scene/arrows';
 import { waysOf } from '../scene/exchanges';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
-import { badgeMark, type Footnote, footnoteMarks, WIDER } from './footnotes';
+import { BADGE, badgeMark, type Footnote, footnoteMarks, WIDER } from './footnotes';
 import { badgeChoices, wordChoices } from './label-places';
 import { markOfTarget, nameOfTarget, targetsOfMark } from './targets';
 
@@ -21,6 +22,7 @@ const RECEDED = 0.5;
 /** A word on an arrow stays nearly opaque, or its line would show through. */
 const RECEDED_WORD = 0.85;
 const POINTED_LINE = 2.8;
+const MIN_BADGE_SCALE = 0.85;
 
 const isWord = (mark: Mark) => mark.type === 'pill' && mark.look === 'word';
 
@@ -42,7 +44,10 @@ const isInTheWay = (mark: Mark): boolean =>
 const lineOf = (mark: Mark): Point[] => (mark.type === 'path' ? (mark.pieces ?? []).flatMap(dotsOn) : []);
 
 /** A badge has to go somewhere, so it hides what matters least. */
-const weightOf = ({ type }: Mark): number => (type === 'box' ? 0.25 : type === 'text' || type === 'pill' ? 6 : 3);
+const weightOf = (mark: Mark): number => (mark.type === 'box' ? 0.25 : givesWay(mark) ? 2 : 6);
+
+/** Our own words make way for a badge that has no other place. */
+const givesWay = ({ type, key }: Mark): boolean => type === 'text' && !key.startsWith('point ');
 
 /** Returns a measure of how much a box would hide. It may hide part of its own arrow, but neither end. */
 function coverTest({ viewBox, cuts }: StageScene, own: Mark, others: readonly Mark[]): (box: Box) => number {
@@ -90,6 +95,8 @@ function drawPoints(scene: StageScene, points: readonly StepPoint[], marks: read
     return own ? { ...point, own, key: `point ${i}` } : [];
   });
   const [labels, replaced, notes] = [[] as Mark[], new Set<Mark>(), [] as Footnote[]];
+  // A badge is no taller than the rows of a crowded table.
+  const scale = clamp((scene.layout.logs?.cellHeight ?? BADGE) / BADGE, MIN_BADGE_SCALE, 1);
   for (const { target, words, own, key } of found.filter((one) => one.words !== '')) {
     const ours = marks.filter((mark) => isLabelOf(mark, target, own));
     const others = [...marks, ...labels].filter((mark) => isInTheWay(mark) && mark !== own && !replaced.has(mark));
@@ -101,17 +108,24 @@ function drawPoints(scene: StageScene, points: readonly StepPoint[], marks: read
     const fitting = wordChoices(scene, target, own, key, words).find((lines) =>
       lines.every((line) => covered(roomOf(line) as Box) === 0),
     );
-    const badges = badgeChoices(scene, target, own).map((at) => badgeMark(`${key} badge`, notes.length + 1, at));
+    const badges = badgeChoices(scene, target, own).map((at) => badgeMark(`${key} badge`, notes.length + 1, at, scale));
     const coversOurs = (badge: Mark) => ours.some((mark) => boxesOverlap(roomOf(mark) as Box, roomOf(badge) as Box));
-    const badge = least(badges, (one) => 2 * covered(roomOf(one) as Box) + Number(coversOurs(one))) as Mark;
+    const badge = least(
+      badges,
+      (one) => 2 * covered(roomOf(one) as Box) + 9 * covered(boxAround(one, one.width / 2)) + Number(coversOurs(one)),
+    ) as Mark;
     labels.push(...(fitting ?? [badge]));
     if (!fitting) notes.push({ key, words });
+    for (const mark of fitting ? [] : others.filter(givesWay))
+      if (boxesOverlap(roomOf(mark) as Box, roomOf(badge) as Box)) replaced.add(mark);
     if (fitting || coversOurs(badge)) for (const mark of ours) replaced.add(mark);
   }
   const stays = (mark: Mark) => found.length === 0 || found.some(({ target, own }) => isPartOf(mark, target, own));
   return {
     labels: [...labels, ...footnoteMarks(notes, scene.viewBox, scene.layout.size.width)],
-    shares: new Map(marks.map((mark) => [mark.key, replaced.has(mark) ? 0 : stays(mark) ? 1 : isWord(mark) ? RECEDED_WORD : RECEDED])),
+    shares: new Map(
+      marks.map((mark) => [mark.key, replaced.has(mark) ? 0 : stays(mark) ? 1 : isWord(mark) ? RECEDED_WORD : RECEDED]),
+    ),
     lines: found.flatMap(({ own }) => (own.type === 'path' ? own.key : [])),
   };
 }
