@@ -2,7 +2,7 @@
 import type { Action, Flight, Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { SummaryPart } from '../../steps/drafts/step-moves';
-import type { Sentence } from '../../steps/drafts/step-summary';
+import type { DraftSentence } from '../../steps/drafts/step-summary';
 import { deletedIn, isWin, textOf } from './facts';
 import type { RunPast } from './history';
 
@@ -12,7 +12,7 @@ export interface Told {
   readonly events: readonly Transition[];
 }
 
-export const toldIn = (sentences: readonly Sentence[], { steps }: RunPast): Told[] =>
+export const toldIn = (sentences: readonly DraftSentence[], { steps }: RunPast): Told[] =>
   sentences.map(({ part, from, at }) => ({ part, events: steps.filter((one) => from < one.at && one.at <= at) }));
 
 const isAppend = ({ rules }: Transition) => rules.includes('acceptCommand');
