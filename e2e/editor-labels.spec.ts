@@ -45,6 +45,9 @@ test('an author labels an arrow by mouse, an entry by keyboard, and a server', a
       ]),
     );
 
+  await button(page, en.editor.undo).click();
+  await expect(page.locator('.stage-svg')).toContainText('Never <arrives>');
+
   for (const name of [picture.ring, picture.parts.terms]) {
     await button(page, picture.menu).click();
     await page.getByRole('menu').getByText(name, { exact: true }).click();

@@ -56,7 +56,7 @@ function usePoster({ text, selectedLine, onText }: SharedFigure, isLive: boolean
       value={index}
       choices={[
         { value: -1, label: texts.noPoster },
-        ...steps.map(({ sentence }, i) => ({ value: i, label: `${i + 1}. ${sentence.text}` })),
+        ...steps.map(({ sentence }, i) => ({ value: i, label: texts.opensOn(i + 1, sentence.text) })),
       ]}
       onChange={(i) => {
         choose(i);

@@ -16,16 +16,16 @@ export function useLabelEditor(editing: StoryEditing | null, onClosed: () => voi
   const words = useTexts(EDITOR_TEXTS).labels;
   const [offered, setOffered] = useState<{ readonly target: PointTarget; readonly anchor: DOMRect } | null>(null);
   /** The field belongs to the step and the text that it was opened for. */
-  const [opened, setOpened] = useState<{ readonly target: PointTarget; readonly editing: StoryEditing } | null>(null);
+  const [opened, setOpened] = useState<{ readonly target: PointTarget; readonly labels: StoryEditing['labels'] } | null>(null);
   const labels = editing?.labels;
   if (!editing || !labels) return { itemsOf: (): MenuItem[] => [], overlay: () => null, menu: null, field: null };
   const nameOf = (target: PointTarget) => nameOfTarget(target, (id) => editing.frame.servers[id - 1].name, stage);
-  const open = (target: PointTarget) => setOpened({ target, editing });
+  const open = (target: PointTarget) => setOpened({ target, labels });
   const itemsOf = (target: PointTarget): MenuItem[] =>
     labels.wordsOf(target) !== undefined
       ? [menuItem(words.edit, () => open(target)), menuItem(words.remove, () => labels.remove(target))]
       : [menuItem(labels.isFull ? words.full : words.add, () => open(target), { disabled: labels.isFull })];
-  const target = opened?.editing === editing ? opened.target : null;
+  const target = opened?.labels === labels ? opened.target : null;
   return {
     itemsOf,
     overlay: (marks: readonly Mark[], skipsEntries: boolean) => (

@@ -18,8 +18,9 @@ export const shareTexts = {
   firstPart: 'The beginning',
   preview: { name: 'Preview', width: 'Width', widths: { post: 'In a post', phone: 'On a phone' } },
   page: {
-    poster: 'Opens on',
-    noPoster: 'The start',
+    poster: 'First picture',
+    noPoster: 'Opens at the start',
+    opensOn: (number: number, caption: string) => `Opens on step ${number}${caption && `: ${caption}`}`,
     needsNewer: (lines: readonly string[], isPackage: boolean) =>
       `This figure uses “${lines.join('”, “')}”, which the last release can’t read. If your site has ${isPackage ? 'an older package, update it' : 'an older figure.js, replace it with this one'}.`,
     needsIframe: 'This can’t be a single-file figure, but an iframe can show it in your page.',

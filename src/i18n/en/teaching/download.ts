@@ -42,7 +42,7 @@ export const downloadTexts = {
   lastStep: 'Last step',
   setup: 'The lines above the first caption',
   theme: 'Theme',
-  themes: { auto: 'The reader’s (SVG only)', light: 'Light', dark: 'Dark' },
+  themes: { auto: 'The reader’s theme (SVG only)', light: 'Light theme', dark: 'Dark theme' },
   previewAlt: 'One frame of the animation',
   formats: { animation: 'Animated SVG', picture: 'Strip (PNG)', gif: 'GIF', video: 'Video' },
   postAbout: (seconds: number, isClip: boolean) =>

@@ -18,7 +18,8 @@ export const shareTexts: typeof english = {
   preview: { name: '预览', width: '宽度', widths: { post: '文章里', phone: '手机上' } },
   page: {
     poster: '封面',
-    noPoster: '从头开始',
+    noPoster: '不设封面，从头开始',
+    opensOn: (number, caption) => `封面用第 ${number} 步${caption && `：${caption}`}`,
     needsNewer: (lines, isPackage) =>
       `这张插图用到了“${lines.join('”“')}”，上一个版本读不懂。如果你的网站${isPackage ? '装的是旧版软件包，请先升级' : '已经有旧的 figure.js，请换成这个'}。`,
     needsIframe: '这些内容做不成单文件的插图，但可以用 iframe 放进你的页面。',

@@ -42,7 +42,7 @@ export const downloadTexts: typeof english = {
   lastStep: '结束步骤',
   setup: '第一条说明之前的各行',
   theme: '配色',
-  themes: { auto: '跟随读者（仅 SVG）', light: '浅色', dark: '深色' },
+  themes: { auto: '跟随读者的配色（仅 SVG）', light: '浅色', dark: '深色' },
   previewAlt: '动画中的一帧',
   formats: { animation: 'SVG 动画', picture: '分步图（PNG）', gif: 'GIF', video: '视频' },
   postAbout: (seconds, isClip) =>
