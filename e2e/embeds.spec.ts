@@ -624,7 +624,7 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await page.goto(`${baseURL}#embed&scenario=split-vote`);
   const preview = embedIn(page, '.builder__frame');
   const code = page.locator('.share__code');
-  await expect(preview.getByRole('button', { name: serverLabel(1, 'crashed') })).toBeVisible();
+  await expect(preview.getByRole('button', { name: inState('leader') })).toBeVisible();
   await expect(page.getByText(en.embedBuilder.previewSize(640, 470))).toBeVisible();
   await expect(code).toContainText('<iframe src="');
   // The warning comes before the copy button, so that it's read first.
@@ -634,7 +634,8 @@ test('the page that makes embeds shows the embed, its size and its text, and tak
   await expect(page.getByText(en.embedBuilder.frameTheme)).toBeVisible();
   // A different scenario starts at its own time. The code updates without waiting for the preview.
   await page.getByLabel(en.embedBuilder.scenario).selectOption('two-leaders');
-  await expect(code).toContainText('#scenario=two-leaders');
+  await expect(code).toContainText('#scenario=two-leaders&amp;t=115');
+  await page.getByLabel(en.embedBuilder.instant).fill('970');
   await expect(preview.getByRole('button', { name: inState('leader') })).toHaveCount(2);
   await expect(code).toContainText('height="470"');
   await page.getByLabel(en.embedBuilder.height).fill('520');

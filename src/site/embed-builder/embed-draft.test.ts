@@ -1,6 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { loadStory } from '../../activities/chapter/load-story';
-import { resolveScenarioByName } from '../../content/scenario-registry';
+import { listedScenariosOf, resolveScenarioByName } from '../../content/scenario-registry';
 import { emptyRun } from '../../engine/protocols/default-config';
 import { loadAllProtocols, loadProtocol } from '../../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../../engine/protocols/protocol-registry';
@@ -8,7 +8,7 @@ import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileScenario } from '../../engine/scenario-text';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
-import { createRaftRun, SECOND, withBookmarks } from '../../engine/sim';
+import { createRaftRun, movesOf, SECOND, withBookmarks } from '../../engine/sim';
 import { clusterAt, createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import { createNewClusterRun } from '../../store';
 import { loadAllScenarios } from '../../store/loading/preload-for-address';
@@ -123,17 +123,13 @@ test('the code of an embed links to the same on the full page, from the first mo
 });
 
 test('a scenario begins where it is to be watched from, and a new cluster at 500 ms', async () => {
-  const climaxOf = (id: string) => formatLinkTime(resolveScenarioByName(id)?.climax ?? 0);
-  expect(embedOf('#scenario=split-vote')).toBe(`scenario=split-vote&t=${climaxOf('split-vote')}`);
-  expect(embedOf('#scenario=figure-8')).toBe(`scenario=figure-8&t=${climaxOf('figure-8')}`);
+  expect(embedOf('#scenario=split-vote')).toBe('scenario=split-vote&t=95');
   const leaders = updateEmbedDraft(draftFromPageLink(DEFAULT_EMBED_DRAFT, '#scenario=figure-8&t=320'), {
     scenario: 'two-leaders',
   });
-  expect(leaders.instant).toBe(climaxOf('two-leaders'));
+  expect(leaders.instant).toBe('115');
   await loadProtocol('paxos');
-  expect(updateEmbedDraft(leaders, { scenario: 'paxos/duel' }).instant).toBe(
-    formatLinkTime(resolveScenarioByName('paxos/duel')?.start ?? -1),
-  );
+  expect(updateEmbedDraft(leaders, { scenario: 'paxos/duel' }).instant).toBe('25');
   expect(updateEmbedDraft(leaders, { content: 'story' }).instant).toBe('');
   expect(updateEmbedDraft(leaders, { content: 'fresh' }).instant).toBe('500');
   expect(updateEmbedDraft(leaders, { instant: '12' }).instant).toBe('12');
@@ -195,4 +191,29 @@ test('a typed lesson links to its step in the reader without its notes', () => {
   const { options } = draftToEmbedOptions(draft);
   expect(draftFullPageAddress(options)).toBe(`#story=own&run=${options.run}&cue=2`);
   expect(decodeAnyRun(options.run ?? '')).toMatchObject({ value: { text: expect.not.stringContaining('secret') } });
+});
+
+test('every scenario starts before the moves that lead to its climax, and skips only an election that’s over', async () => {
+  await loadAllProtocols();
+  for (const { id, open } of BUILT_IN_PROTOCOL_IDS.flatMap(listedScenariosOf)) {
+    const { run, climax, start } = open();
+    const { t } = draftToEmbedOptions(updateEmbedDraft(DEFAULT_EMBED_DRAFT, { scenario: id })).options;
+    const time = (t?.type === 'time' && t.at) || (start ?? 0);
+    expect(time, id).toBeLessThan(climax ?? 1);
+    const missed = movesOf(run).filter(({ at }) => at > 0 && at <= time);
+    if (missed.length === 0) continue;
+    const trace = createTrace(run);
+    extendTrace(trace, time);
+    expect([missed.length, missed[0].actions[0].action.type], id).toEqual([1, 'expireTimer']);
+    expect(
+      trace.marks.filter(({ type, at }) => type === 'leader' && at <= time),
+      id,
+    ).toHaveLength(1);
+  }
+});
+
+test('a scenario’s link from where the sandbox stops starts over, and 0 is the very beginning', () => {
+  const end = formatLinkTime(resolveScenarioByName('paxos/duel')!.until);
+  expect(embedOf(`#protocol=paxos&scenario=duel&t=${end}`)).toBe('protocol=paxos&scenario=duel&t=25');
+  expect(embedOf('#protocol=paxos&scenario=duel&t=0')).toBe('protocol=paxos&scenario=duel&t=0.001');
 });

@@ -15,7 +15,7 @@ import { defaultEmbedSize } from '../../engine/share/embed-size';
 import { EMBED_SNIPPET_KINDS, type EmbedSnippetKind } from '../../engine/share/embed-snippet';
 import { formatLinkTime, parseLinkTime } from '../../engine/share/link-time-format';
 import { linkFragmentOf } from '../../engine/share/parse-run-text';
-import { MILLISECOND } from '../../engine/sim';
+import { type AnyRun, MILLISECOND, type Microseconds } from '../../engine/sim';
 import { movesOf } from '../../engine/sim/moves';
 import type { Story } from '../../steps/step';
 import { createNewClusterRun, DEFAULT_CLIENT_INTERVAL, SERVER_COUNT_RANGE } from '../../store';
@@ -105,13 +105,31 @@ export function updateEmbedDraft(draft: EmbedDraft, fields: Partial<EmbedDraft>)
   return isOther ? { ...next, from: '', to: '', instant: fields.instant ?? startOf(next) } : next;
 }
 
-/** The default start time. A scenario uses its `start`, or else its `climax`, so it must be loaded first. */
+/** The default start time. Load the draft's scenario first. */
 function startOf({ content, scenario }: EmbedDraft): string {
   if (content === 'story') return '';
   if (content !== 'scenario') return DEFAULT_EMBED_DRAFT.instant;
   const found = loadedScenario(scenario);
-  return formatLinkTime(found?.start ?? found?.climax ?? 0);
+  return formatLinkTime(found === null ? 0 : startOfScenario(found.run, found.climax ?? 0));
 }
+
+/** How long a scenario plays before its first move. It can be short, because playback waits for the narration. */
+const SCENARIO_LEAD_IN = 5 * MILLISECOND;
+/** An election that nothing disturbs is over after this long. */
+const ELECTION_TIME = 60 * MILLISECOND;
+
+/** Just before the first move that leads to the climax. An election that only provides a leader is skipped. */
+function startOfScenario(run: AnyRun, climax: Microseconds): Microseconds {
+  const [first, second] = movesOf(run).filter(({ at }) => at <= climax);
+  if (first === undefined) return 0;
+  const opensWithElection = run.protocol === undefined && first.actions[0].action.type === 'expireTimer';
+  const { from } = opensWithElection && second?.from > first.to + ELECTION_TIME ? second : first;
+  return Math.max(0, from - (from % MILLISECOND) - SCENARIO_LEAD_IN);
+}
+
+/** A link to a scenario usually names its climax, where the sandbox pauses, and which a reader would then miss. */
+const missesClimax = (scenario: string, instant: string): boolean =>
+  (parseLinkTime(instant) ?? 0) >= (loadedScenario(scenario)?.climax ?? Number.POSITIVE_INFINITY);
 
 interface EmbedResult {
   readonly options: Partial<EmbedOptions>;
@@ -159,7 +177,10 @@ export function draftToEmbedOptions(draft: EmbedDraft, views = EMBED_DEFAULTS.vi
     }
     case 'scenario': {
       const { protocol, scenario } = parseScenarioName(draft.scenario);
-      return { options: { ...common, protocol: read('protocol', protocol, 'protocol'), scenario, t }, faults };
+      // In a published embed, a time of 0 means the scenario's own `start`, so the very beginning is 1 µs.
+      const isBeginning = t?.type === 'time' && t.at === 0 && Boolean(loadedScenario(draft.scenario)?.start);
+      const what = { protocol: read('protocol', protocol, 'protocol'), scenario };
+      return { options: { ...common, ...what, t: isBeginning ? { ...t, at: 1 } : t }, faults };
     }
     case 'story':
       return { options: { ...common, ...steps }, faults };
@@ -315,7 +336,8 @@ export function draftFromPageLink(draft: EmbedDraft, link: string): EmbedDraft {
   const protocol = fields.get('protocol');
   if (scenario !== null) {
     const chosen = { content: 'scenario', scenario: qualifiedScenarioName(protocol, scenario) } as const;
-    return updateEmbedDraft(draft, fields.has('t') ? { ...chosen, instant } : chosen);
+    const hasStart = fields.has('t') && !missesClimax(chosen.scenario, instant);
+    return updateEmbedDraft(draft, hasStart ? { ...chosen, instant } : chosen);
   }
   if (fields.has('seed') || fields.has('servers') || protocol !== null) {
     const [servers, seed] = [fields.get('servers') ?? DEFAULT_EMBED_DRAFT.servers, fields.get('seed') ?? ''];
