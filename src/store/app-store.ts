@@ -106,6 +106,10 @@ const COMMANDS = {
     core.findHit = find;
     patchAppState(core, 'playback', { breakpoints });
   },
+  /** Lets the caller make playback wait, without pausing it. */
+  gatePlayback: (core: StoreInternals, gate: StoreInternals['gate']) => {
+    core.gate = gate;
+  },
   storage: (core: StoreInternals) => core.environment.storage,
   setRate: playback.setPlaybackRate,
   setLoop: setPlaybackLoop,

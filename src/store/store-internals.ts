@@ -115,6 +115,8 @@ export function createStoreInternals(environment: StoreEnvironment, run: AnyRun,
     showsOutcomes: null as boolean | null,
     /** Finds where a breakpoint pauses playback. It's set along with the breakpoints. */
     findHit: undefined as typeof firstBreakpointHit | undefined,
+    /** Returns how far a frame of `elapsed` real milliseconds advances, which is either `usual()` or 0 to wait. */
+    gate: null as ((elapsed: number, usual: () => number) => number) | null,
     /** Whether playback was paused with `hold`, usually by the reader, in which case an action doesn't resume it. */
     isHeld: false,
     /** The time at which selecting a message paused playback. Playback resumes once the reader acts on the message. */

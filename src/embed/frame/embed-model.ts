@@ -194,9 +194,11 @@ export function createEmbedModel(visibility: EmbedVisibility, options: EmbedOpti
   return embed;
 }
 
-const showsCaptions = ({ narration, views }: EmbedOptions, { steps }: StepPlayer): boolean =>
-  (views.includes('why') || (views.includes('cluster') && narration !== 'off')) &&
-  steps.some(({ sentence }) => sentence.text !== '');
+export const showsNarration = ({ narration, views }: EmbedOptions): boolean =>
+  views.includes('why') || (views.includes('cluster') && narration !== 'off');
+
+const showsCaptions = (options: EmbedOptions, { steps }: StepPlayer): boolean =>
+  showsNarration(options) && steps.some(({ sentence }) => sentence.text !== '');
 
 /** Creates the player for the chapter or the bookmarks, at the step or time that the options specify. */
 function startStepPlayer(

@@ -84,7 +84,9 @@ function advance(core: StoreInternals, elapsed: number, usual: number): void {
   const isNear = toClimax !== null && before >= toClimax.until - LEAD;
   const most = isNear && auto ? elapsed * INTO_CLIMAX * MILLISECOND : Number.POSITIVE_INFINITY;
   const left = Math.max(0, (loop?.to ?? Number.POSITIVE_INFINITY) - before - playhead.carry);
-  const length = playRequest?.pace?.(elapsed) ?? Math.min(most, left, auto ? lengthAtAutoSpeed(core, elapsed) : usual);
+  const wanted = () =>
+    playRequest?.pace?.(elapsed) ?? Math.min(most, left, auto ? lengthAtAutoSpeed(core, elapsed) : usual);
+  const length = core.gate?.(elapsed, wanted) ?? wanted();
   playhead.speed = Math.abs(length) / MILLISECOND / elapsed;
   advancePlayhead(playhead, length, length >= 0 && isMotionReduced(core));
   const arrives = playRequest !== null && hasArrived(playRequest, playhead.time);

@@ -2,10 +2,24 @@
  * Starts playback automatically, but only if the embed is visible, reduced motion is off, and no other embed holds the
  * autoplay lock.
  */
-import type { EmbedModel } from '../embed-model';
+import { movesOf } from '../../../engine/sim';
+import { type EmbedModel, showsNarration } from '../embed-model';
 
 /** Without controls, automatic motion must stop within five seconds (WCAG 2.2.2). */
 const MAX_AUTOPLAY_MS = 5000;
+
+/**
+ * Loads what makes playback wait for the narration, if the embed tells a story that way. Steps have their own pacing, a
+ * new cluster has no story, and without controls, five seconds leave no time to wait.
+ */
+function prepareNarration(embed: EmbedModel): Promise<void> | null {
+  const { options, content, player } = embed.state();
+  const { run, scenario, challenge } = content;
+  const hasStory = scenario !== null || (run !== null && movesOf(run).length > 0);
+  if (!hasStory || player !== null || challenge !== null || options.controls === 'none' || !showsNarration(options))
+    return null;
+  return import('./hold-narration').then(({ holdNarration }) => holdNarration(embed)).catch(embed.fail);
+}
 
 export function beginAutoplay(embed: EmbedModel): void {
   const { store, visibility } = embed;
@@ -59,8 +73,12 @@ export function beginAutoplay(embed: EmbedModel): void {
     clearTimeout(timer);
     endTurn();
   };
+  let loading = prepareNarration(embed)?.then(() => {
+    loading = undefined;
+    look();
+  });
   const look = () => {
-    if (over) return;
+    if (over || loading) return;
     if (!visibility.isVisible()) {
       // Synced copies keep playing and follow one another.
       if (!embed.copies?.hasOthers()) halt();
