@@ -1,5 +1,14 @@
 import { execFile, spawnSync } from 'node:child_process';
-import { appendFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  globSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
@@ -7,6 +16,16 @@ import { expect, onTestFinished, test } from 'vitest';
 
 const LAUNCHER: string = JSON.parse(readFileSync('package.json', 'utf8')).bin.raftarium;
 const SCRIPTS = [LAUNCHER, ...['package-build', 'prepare', 'check-node'].map((name) => `src/build/${name}.mjs`)];
+
+const LOCK = 'node_modules/.cache/raftarium/build.pid';
+/** The files outside `src` that the source imports, such as a guide. */
+const IMPORTED = globSync('src/**/*.{ts,tsx}', { exclude: ['**/*.test.*', 'src/testing'] })
+  .flatMap((file) =>
+    [...readFileSync(file, 'utf8').matchAll(/(?:from |import\()'((?:\.\.\/)+[^'?]+)/g)].map(([, path]) =>
+      join(dirname(file), path),
+    ),
+  )
+  .filter((path) => !/^(src|node_modules)\b/.test(path));
 
 /** A clone with the real scripts, whose build makes a command that prints `src/greeting.txt`. */
 function createClone() {
@@ -19,6 +38,7 @@ function createClone() {
   for (const file of SCRIPTS) write(file, readFileSync(file, 'utf8'));
   for (const file of ['index.html', 'embed.html', 'vite.config.ts', 'tsconfig.json', 'LICENSE', 'public/a', 'builds'])
     write(file, '');
+  for (const file of IMPORTED) write(file, '');
   write('package.json', '{}');
   write('node_modules/.package-lock.json', '{}');
   write('src/greeting.txt', 'one');
@@ -64,6 +84,33 @@ test.each<[string, (clone: Clone) => void, string]>([
   clone.launch();
   change(clone);
   expect([clone.launch().stdout, clone.builds()]).toEqual([expected, 2]);
+});
+
+test.each([...new Set(IMPORTED)])('the command builds again after an edit of %s', (file) => {
+  const { launch, write, builds } = createClone();
+  launch();
+  write(file, '{ }');
+  launch();
+  expect(builds()).toBe(2);
+});
+
+test.each([
+  ['is empty', ''],
+  ['names an ID that another process has now', String(process.pid)],
+])('an old lock that %s is removed at once', (_, pid) => {
+  const { root, launch, write } = createClone();
+  write(LOCK, pid);
+  utimesSync(join(root, LOCK), 1, 1);
+  expect(launch()).toMatchObject({ stdout: 'one', stderr: expect.not.stringContaining('Waiting') });
+});
+
+test('a command that waits says what it’s waiting for', async () => {
+  const { root, write, remove } = createClone();
+  write(LOCK, String(process.pid));
+  const command = promisify(execFile)(process.execPath, [join(root, LAUNCHER)]);
+  command.child.stderr?.once('data', () => remove(LOCK));
+  const waiting = `Waiting for another build of Raftarium (process ${process.pid})`;
+  expect(await command).toMatchObject({ stdout: 'one', stderr: expect.stringContaining(waiting) });
 });
 
 test('a failed build never runs the old one, and its lock doesn’t block the next try', () => {
