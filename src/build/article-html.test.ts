@@ -44,6 +44,12 @@ describe.each(['en', 'zh-CN'])('the article in %s', async (language) => {
     );
   });
 
+  test('each exercise leads back to its own section', () => {
+    const sections = html.split('<section id="').filter((section) => section.includes('class="article__links"'));
+    expect(sections.length).toBeGreaterThan(15);
+    for (const section of sections) expect(section).toContain(`&amp;from=article/${section.split('"')[0]}"`);
+  });
+
   test('shows which entries are safe without running a script', () => {
     expect(html).toContain('term-2" data-fate="safe"');
   });

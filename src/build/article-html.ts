@@ -6,11 +6,11 @@ import { type ArticleSection, articleSectionsIn, NOTE_START } from '../activitie
 import { loadTour } from '../activities/chapter/load-lesson';
 import { ruleCodeOf } from '../activities/chapter/rule-code';
 import { exerciseAddress } from '../activities/progress/way-on';
-import { placeAfter, writtenKeyOf } from '../content/course';
+import { writtenKeyOf } from '../content/course';
 import { escapeHtml } from '../engine/share/text-encoding';
 import { ARTICLE_TEXTS, LANGUAGES, type Language, LISTING_TEXTS, languageInfo, loadTexts } from '../i18n';
 import { languageFolder } from '../i18n/language';
-import { stepAddress } from '../store/route';
+import { originOfArticle, stepAddress } from '../store/route';
 import { articleAddress } from '../store/texts/article-address';
 import { Listing } from '../tools/algorithm/Listing';
 import { ListingExcerpt } from '../tools/algorithm/ListingExcerpt';
@@ -86,7 +86,7 @@ async function renderSection({ markdown, part }: ArticleSection, language: Langu
   const [exercise = writtenKeyOf(part)] = part.exercises;
   return `<p class="article__links"><span>${escapeHtml(words.inPaper(section))}</span>
 ${link(inSite(language, stepAddress(part.key)), words.stepThrough)}
-${link(inSite(language, exerciseAddress(exercise, placeAfter(part) ?? 'summary')), exercise.startsWith('puzzle/') ? words.puzzle : words.exercise)}</p>
+${link(inSite(language, exerciseAddress(exercise, originOfArticle(part.anchor))), exercise.startsWith('puzzle/') ? words.puzzle : words.exercise)}</p>
 ${html.replace(RULE_BOX, () => box)}`;
 }
 

@@ -35,7 +35,7 @@ export interface PuzzleLink {
   readonly run?: string | undefined;
   /** The moves played so far, which are parsed in engine/board/move-list-format.ts. */
   readonly moves?: string | undefined;
-  /** Where the reader continues afterward: `STORY/STEP`, `summary`, or `rule-ID` for a rule's exercises. */
+  /** Where the reader continues afterward: `STORY/STEP`, `summary`, `article/ANCHOR`, or `rule-ID` for a rule's exercises. */
   readonly from?: string | undefined;
 }
 
@@ -242,6 +242,11 @@ export const originOfRule = (rule: string): string => `rule-${rule}`;
 
 /** The Practice rule that a link's `from` names, if any. */
 export const ruleOfOrigin = (from = ''): string | undefined => /^rule-([\w-]+)$/.exec(from)?.[1];
+
+export const originOfArticle = (anchor: string): string => `article/${anchor}`;
+
+/** The article's section that a link's `from` names, if any. */
+export const articleSectionOfOrigin = (from = ''): string | undefined => /^article\/([\w-]+)$/.exec(from)?.[1];
 
 export const fromField = (from: string | undefined) => (from === undefined ? '' : `&from=${from}`);
 

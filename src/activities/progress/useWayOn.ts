@@ -2,7 +2,8 @@ import type { MouseEvent } from 'react';
 import { findPart, partWithStep } from '../../content/course';
 import { PROGRESS_TEXTS, useTexts } from '../../i18n';
 import { navigate } from '../../store/address/url-writer';
-import { placeAddress, ruleOfOrigin } from '../../store/route';
+import { articleSectionOfOrigin, placeAddress, ruleOfOrigin } from '../../store/route';
+import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { titleOfPart } from '../../store/texts/part-title';
 import { onSingleClick } from '../../ui';
 
@@ -15,7 +16,7 @@ export interface WayOnLink {
 
 /** Replaces the exercise in the browser's history, so that Back stays in the course. */
 function leavingTo(label: string, address: string): WayOnLink {
-  const go = () => navigate(address, { replace: true });
+  const go = () => (address.startsWith('#') ? navigate(address, { replace: true }) : location.replace(address));
   const onClick = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();
@@ -24,11 +25,16 @@ function leavingTo(label: string, address: string): WayOnLink {
   return { label, address, go, onClick: onSingleClick(onClick) };
 }
 
-/** The links for finishing or skipping an exercise; null unless `from` is a place in the course. */
+/** The links for finishing or skipping an exercise; null unless `from` is a place in the course or the article. */
 export function useWayOn(from: string | undefined): Readonly<Record<'end' | 'skip', WayOnLink>> | null {
   const { language, pages } = useTexts();
   const words = useTexts(PROGRESS_TEXTS).next;
   if (from === undefined || ruleOfOrigin(from)) return null;
+  const section = articleSectionOfOrigin(from);
+  if (section !== undefined) {
+    const toArticle = leavingTo(words.backToArticle, articleAddress(language, section));
+    return hasArticle() ? { end: toArticle, skip: toArticle } : null;
+  }
   const [story, stepId] = from.split('/');
   const part = partWithStep(story, stepId);
   // The reader returns to where they left off, unless `from` is the start of a part or the summary.

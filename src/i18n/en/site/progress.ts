@@ -112,6 +112,7 @@ export const progressTexts = {
     begin: 'Start',
     goOn: (place: string) => `Continue: ${place}`,
     backTo: (part: string) => `Back to “${part}”`,
+    backToArticle: 'Back to the article',
     skip: 'Skip',
     review: 'Review your mistakes',
     puzzles: 'Break it yourself',

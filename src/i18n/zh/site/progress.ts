@@ -69,6 +69,7 @@ export const progressTexts: typeof en = {
     begin: '开始',
     goOn: (place) => `继续：${place}`,
     backTo: (part) => `回到“${part}”`,
+    backToArticle: '回到文章',
     skip: '跳过',
     review: '回顾错题',
     puzzles: '亲手让它出错',

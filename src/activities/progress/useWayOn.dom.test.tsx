@@ -1,0 +1,22 @@
+import { renderToStaticMarkup } from 'react-dom/server';
+import { expect, test } from 'vitest';
+import { PROGRESS_TEXTS, TextsProvider } from '../../i18n';
+import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { useWayOn } from './useWayOn';
+
+function Links({ from }: { readonly from: string }) {
+  return Object.values(useWayOn(from) ?? {}).map(({ label, address }) => `${label} ${address};`);
+}
+
+test.each([
+  ['en', 'Back to the article book.html#log-repair;'],
+  ['zh-CN', '回到文章 book.zh.html#log-repair;'],
+] as const)('in %s, finishing or skipping the article’s exercise returns to its section', async (language, link) => {
+  await PROGRESS_TEXTS.load(language);
+  const page = (
+    <TextsProvider value={loadAllTextsSync(language)}>
+      <Links from="article/log-repair" />
+    </TextsProvider>
+  );
+  expect(renderToStaticMarkup(page)).toBe(link.repeat(2));
+});
