@@ -32,15 +32,15 @@ test('the sequence diagram: a link, the keyboard, a fold, the exports, and a pho
   expect(svg).toMatch(folded);
   expect(svg).not.toContain(texts.note.timesOut);
   await page.getByRole('radio', { name: 'Mermaid' }).press('Space');
-  await expect(page.getByRole('textbox', { name: 'Mermaid' })).toHaveValue(/^```mermaid\nsequenceDiagram\n/);
+  await expect(page.getByRole('group', { name: 'Mermaid' })).toHaveText(/^```mermaid\ssequenceDiagram\s/);
   await page.goto('./#run=AQFX8BgArH8&t=1500&g=2&view=diagram');
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await page.getByRole('button', { name: texts.export.open }).click();
   await page.getByRole('radio', { name: 'Mermaid' }).press('Space');
-  await expect(page.getByRole('textbox', { name: 'Mermaid' })).toHaveValue(new RegExp(texts.band.group('β')));
+  await expect(page.getByRole('group', { name: 'Mermaid' })).toHaveText(new RegExp(texts.band.group('β')));
   await page.setViewportSize({ width: 640, height: 400 });
   await expect(page.locator('.stage-svg')).toHaveCount(0);
-  await expect(page.getByRole('textbox', { name: 'Mermaid' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Mermaid' })).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(page.locator('.sandbox__words')).toBeInViewport({ ratio: 0.99 });
   await expect(page.locator('.sandbox__words')).toHaveText(/S\d/);

@@ -3,7 +3,6 @@ import type { Page } from '@playwright/test';
 import { draftTexts } from '../src/i18n/en/scenario-text/drafts.ts';
 import { en } from '../src/testing/wording';
 import {
-  chooseFromMenu,
   emulateReducedMotion,
   expect,
   goTo,
@@ -87,10 +86,14 @@ test('a pasted link becomes a scenario that says where it stops, unless it is pa
 test('a run with several groups is offered an iframe', async ({ page }) => {
   const run = quietRun();
   await openAt(page, { ...run, config: { ...run.config, groups: 2 } }, 900);
-  await chooseFromMenu(page, en.app.header.menu, label);
-  await expect(page.getByRole('alert')).toContainText(draftTexts.refusals.groups);
-  await page.getByRole('link', { name: en.panels.makeFigure.iframe }).click();
+  await page.getByRole('button', { name: en.app.header.menu }).click();
+  const share = page.getByRole('menuitem', { name: en.commands.share.label });
+  await expect(share).toBeVisible();
+  await expect(page.getByRole('menuitem', { name: label })).toHaveCount(0);
+  await share.click();
+  await page.getByRole('link', { name: en.panels.share.embed }).click();
   await expect(page.locator('iframe')).toBeVisible();
+  await expect(page.getByRole('button', { name: en.embedBuilder.toFigure })).toHaveCount(0);
 });
 
 test('the button leaves room for the menu in a crowded header', async ({ page }) => {

@@ -81,12 +81,12 @@ test('one file contains the whole page: pictures, story, lab and all languages, 
   await page.keyboard.press('Control+k');
   await page.getByRole('combobox', { name: en.search.field }).fill(en.commands.share.label);
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('textbox', { name: en.panels.share.address, exact: true })).toHaveValue(
+  await expect(page.getByRole('group', { name: en.panels.share.address, exact: true })).toHaveText(
     /raftarium\.html#run=/,
   );
   // Pages that exist only on the website are not offered.
   await expect(page.locator('a[href*="#embed"]')).toHaveCount(0);
-  await expect(page.getByRole('textbox', { name: en.panels.share.preview })).toHaveCount(0);
+  await expect(page.getByRole('group', { name: en.panels.share.preview })).toHaveCount(0);
   await page.keyboard.press('Escape');
 
   await page.getByRole('link', { name: en.pages.learn }).click();
@@ -448,7 +448,7 @@ test.describe('with the service worker', () => {
     expect(other.url()).toContain(`${host.url}#`);
     await other.getByRole('button', { name: zh.app.header.menu }).click();
     await other.getByRole('menuitem', { name: startingWith(zh.commands.share.label) }).click();
-    await expect(other.getByRole('textbox', { name: zh.panels.share.preview })).toHaveValue(
+    await expect(other.getByRole('group', { name: zh.panels.share.preview })).toHaveText(
       `${host.url}s/figure-8.zh.html`,
     );
 

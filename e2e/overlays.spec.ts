@@ -1,6 +1,7 @@
 /** In Firefox and WebKit, the contents of every dialog, sheet, and menu can be seen or scrolled to. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
+import { range } from 'd3';
 import { encodeAnyRun } from '../src/engine/protocols/run-link.ts';
 import { compressUserCode } from '../src/engine/share/compress-text.ts';
 import { threeSites } from '../src/figure/live-cluster.ts';
@@ -87,8 +88,9 @@ const VISITS: Readonly<Record<string, (screen: Screen) => Promise<void>>> = {
       await checkPanel(screen, panel);
       await screen.close();
     }
-    // This panel stays open only for a run that can't become a figure.
-    await screen.open('#protocol=paxos');
+    // This panel stays open only if the conversion fails, here because the notes are too long.
+    const bookmarks = range(1, 41).map((i) => ({ at: i * 10_000, name: '', caption: '', notes: 'x'.repeat(2000) }));
+    await screen.open(linkTo({ ...quietRun(), bookmarks }, 400));
     await checkPanel(screen, 'makeFigure');
     // Lectures and code exercises position their sheets differently.
     await screen.open('#lecture=tour&cue=asks');

@@ -102,7 +102,7 @@ test('the command opens a file in the page until it is interrupted', async ({ pa
     await page.goto(`${origin}/#scenario=figure-8`);
     await page.getByRole('button', { name: en.app.header.menu }).click();
     await page.getByRole('menuitem', { name: en.commands.share.label }).click();
-    await page.goto(await page.getByRole('textbox', { name: en.panels.share.preview }).inputValue());
+    await page.goto(await page.getByRole('group', { name: en.panels.share.preview }).innerText());
     await expect(page.locator('[data-server]')).toHaveCount(5);
     expect((await page.request.get(`${origin}/%2e%2e/package.json`)).status()).toBe(404);
   } finally {

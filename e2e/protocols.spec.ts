@@ -22,8 +22,8 @@ test('two-phase commit waits for its coordinator, and a link keeps what was done
 
   // The build has no preview page to link to.
   await runPaletteCommand(page, en.commands.share.label);
-  await expect(page.getByRole('textbox', { name: en.panels.share.address, exact: true })).toBeVisible();
-  await expect(page.getByRole('textbox', { name: en.panels.share.preview })).toHaveCount(0);
+  await expect(page.getByRole('group', { name: en.panels.share.address, exact: true })).toBeVisible();
+  await expect(page.getByRole('group', { name: en.panels.share.preview })).toHaveCount(0);
   await page.keyboard.press('Escape');
 
   await page.getByRole('button', { name: `S1, ${en.protocolStage.status.crashed}` }).click();
@@ -221,7 +221,7 @@ test('a changed scenario is not shared under its name, and what is shared says w
   await runPaletteCommand(page, en.commands.share.label);
   const panel = page.getByRole('dialog');
   await expect(panel.getByText(en.panels.share.oneBranch).first()).toBeVisible();
-  await expect(panel.getByRole('textbox', { name: en.playback.share.kinds.markdown })).toHaveValue(
+  await expect(panel.getByRole('group', { name: en.playback.share.kinds.markdown })).toHaveText(
     inOrder(
       '[',
       en.app.header.protocols['two-phase-commit'],

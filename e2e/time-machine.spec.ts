@@ -109,8 +109,8 @@ test('an instant is exported as text, as a standalone picture, and as frames whe
   await runPaletteCommand(page, en.commands.share.label);
   const panel = page.getByRole('dialog', { name: en.panels.panels.share });
   await panel.getByLabel(en.playback.share.kind).selectOption({ label: en.playback.share.kinds.markdown });
-  await panel.getByRole('button', { name: en.playback.share.copy, exact: true }).click();
-  await expect(panel.getByRole('button', { name: en.playback.share.copied, exact: true })).toBeVisible();
+  await panel.getByRole('button', { name: en.share.copy, exact: true }).click();
+  await expect(panel.getByRole('button', { name: en.share.copied, exact: true })).toBeVisible();
   const copied = await clipboardText(page);
   const caption = matching(en.playback.share.at('', '700 ms'));
   const title = /^\[([^\]]+)\]\(http[^)]*#run=[\w-]+&t=700\b/.exec(copied)?.[1];

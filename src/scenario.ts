@@ -3,7 +3,7 @@ import { runFromJson, runToJson } from './engine/share/run-json';
 import type { Microseconds, Run } from './engine/sim';
 import { DRAFTS } from './i18n/draft-texts';
 import { scenarioOfRun } from './steps/drafts/run-scenario';
-import { whyNoSteps } from './steps/drafts/run-steps';
+import { whyNoSteps } from './steps/drafts/why-no-steps';
 
 export interface ScenarioOptions {
   /** The language of the lines and captions. English by default. */

@@ -1,4 +1,4 @@
-import { expect, test, vi } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   DIALOG_TEXTS,
   EXPLANATION_TEXTS,
@@ -7,6 +7,7 @@ import {
   PLAYBACK_TOOL_TEXTS,
   SCENARIO_TEXTS,
   SCREEN_READER_TEXTS,
+  SHARE_TEXTS,
   TextsProvider,
 } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
@@ -15,7 +16,7 @@ import { createFakeEnvironment } from '../../testing/fake-environment';
 import { createStrictRoot } from '../../testing/strict-root';
 import { SharePanel } from './SharePanel';
 
-test('the link to an instant follows whoever moves on', async () => {
+async function renderPanel() {
   await Promise.all(
     [
       INSPECTOR_TEXTS,
@@ -25,6 +26,7 @@ test('the link to an instant follows whoever moves on', async () => {
       SCREEN_READER_TEXTS,
       PLAYBACK_TOOL_TEXTS,
       EXPLANATION_TEXTS,
+      SHARE_TEXTS,
     ].map((part) => part.load('en')),
   );
   const { store } = createFakeEnvironment();
@@ -37,7 +39,16 @@ test('the link to an instant follows whoever moves on', async () => {
       </StoreProvider>
     </TextsProvider>,
   );
-  const texts = () => [...host.querySelectorAll('textarea')].map(({ value }) => value);
+  onTestFinished(() => {
+    root.unmount();
+    store.dispose();
+  });
+  return { store, host };
+}
+
+test('the link to an instant follows whoever moves on', async () => {
+  const { store, host } = await renderPanel();
+  const texts = () => [...host.querySelectorAll('pre')].map(({ textContent }) => textContent);
   for (const time of [300, 450]) {
     store.seek(time * 1000);
     await vi.waitFor(() => {
@@ -46,6 +57,13 @@ test('the link to an instant follows whoever moves on', async () => {
       expect(copy).toContain(`at ${time}\u00a0ms](${address})`);
     }, 20_000);
   }
-  root.unmount();
-  store.dispose();
+});
+
+test('a run with several groups is offered an iframe, but no figure', async () => {
+  const { store, host } = await renderPanel();
+  await vi.waitFor(() => expect(host.textContent).toContain('Make a figure'), 20_000);
+  const { run } = store.getState().session;
+  store.openRun({ ...run, config: { ...run.config, groups: 2 } }, 0);
+  await vi.waitFor(() => expect(host.textContent).not.toContain('figure'), 20_000);
+  expect(host.textContent).toContain('in an iframe');
 });

@@ -1,12 +1,15 @@
 import { useEffect, useState } from 'react';
 import { hasSpeakerNotes } from '../../engine/share/for-audience';
 import { DIALOG_TEXTS, languageSuffix, RECORDING_TEXTS, useTexts } from '../../i18n';
+import { canBecomeFigure } from '../../steps/drafts/why-no-steps';
 import { useAppState, useAppStore } from '../../store';
 import { shareableUrl } from '../../store/address/url-writer';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { leavesOutBranch } from '../../store/comparison-actions';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { Button, Icon } from '../../ui';
+import { Button } from '../../ui';
+import { CodeToCopy } from '../../views/CodeToCopy';
+import { CopyText } from '../../views/CopyLink';
 import { PrivateLink } from '../../views/PrivateLink';
 import type { OtherWaysToShareProps } from './OtherWaysToShare';
 
@@ -23,9 +26,8 @@ export function SharePanel() {
   const store = useAppStore();
   const { app, actions } = useTexts();
   const texts = useTexts(DIALOG_TEXTS).app;
-  const [copiedText, setCopiedText] = useState<string | null>(null);
   const [link, setLink] = useState(() => store.address());
-  const { run: shared, branches } = useAppState((state) => state.session);
+  const { run: shared, trace, branches } = useAppState((state) => state.session);
   const time = useAppState((state) => state.playback.time);
   // biome-ignore lint/correctness/useExhaustiveDependencies: the run and the instant may change while the panel is open.
   useEffect(() => {
@@ -33,13 +35,8 @@ export function SharePanel() {
   }, [store, shared, time]);
   const address = link === null ? '' : shareableUrl(link);
   const withNotes = `${address.split('#')[0]}${link}`;
-  const copied = copiedText === address;
-  const copy = (text: string) => {
-    navigator.clipboard?.writeText(text).then(
-      () => setCopiedText(text),
-      () => setCopiedText(null),
-    );
-  };
+  const canEmbed = !IS_SINGLE_FILE && shared.config.code === undefined;
+  const hasFigure = canBecomeFigure(trace);
   if (useIsViewingRecording()) return <NoLink />;
   const isPartial = link !== null && leavesOutBranch(store.getState(), link);
   const isWhole = branches.length <= Number(link?.includes('&beside=') ?? 0);
@@ -52,41 +49,22 @@ export function SharePanel() {
     <div className="panel-stack">
       <p>{texts.share.intro}</p>
       {oneBranch}
-      <textarea
-        translate="no"
-        className="input address"
-        aria-label={texts.share.address}
-        readOnly
-        rows={3}
-        value={address}
-        onFocus={(event) => event.target.select()}
-      />
-      <div className="wrap">
-        <Button
-          variant="primary"
-          icon={<Icon name={copied ? 'check' : 'share'} />}
-          disabled={link === null}
-          onClick={() => copy(address)}
-        >
-          {copied ? app.header.copied : app.header.copy}
-        </Button>
-        {link !== null && hasSpeakerNotes(shared) && (
-          <Button icon={<Icon name={copiedText === withNotes ? 'check' : 'share'} />} onClick={() => copy(withNotes)}>
-            {copiedText === withNotes ? app.header.copied : texts.share.withNotes}
-          </Button>
-        )}
-        <span className="unseen" role="status">
-          {copied ? app.header.copied : ''}
-        </span>
-      </div>
-      <h3>{texts.share.figure}</h3>
-      <p>{texts.share.figureIntro}</p>
-      <div className="wrap">
-        <Button onClick={() => store.showPanel('makeFigure')}>{actions.makeFigure.label}</Button>
-        {link === null || IS_SINGLE_FILE || shared.config.code !== undefined ? null : (
-          <PrivateLink href={`#embed&${link.slice(1)}`}>{texts.share.embed}</PrivateLink>
-        )}
-      </div>
+      <CodeToCopy name={texts.share.address} text={address} labels={app.header} />
+      {link !== null && hasSpeakerNotes(shared) && (
+        <CopyText icon="share" text={texts.share.withNotes} copied={app.header.copied} content={() => withNotes} />
+      )}
+      {(hasFigure || canEmbed) && (
+        <>
+          <h3>{hasFigure ? texts.share.figure : texts.share.inPage}</h3>
+          {hasFigure && <p>{texts.share.figureIntro}</p>}
+          <div className="wrap">
+            {hasFigure && <Button onClick={() => store.showPanel('makeFigure')}>{actions.makeFigure.label}</Button>}
+            {canEmbed && link !== null && (
+              <PrivateLink href={`#embed&${link.slice(1)}`}>{texts.share.embed}</PrivateLink>
+            )}
+          </div>
+        </>
+      )}
       <PreviewLink />
       <LazyOtherWays address={link === null ? null : address} fileNote={oneBranch} />
     </div>
@@ -112,15 +90,7 @@ function PreviewLink() {
     <>
       <h3>{share.preview}</h3>
       <p>{share.previewIntro}</p>
-      <textarea
-        translate="no"
-        className="input address"
-        aria-label={share.preview}
-        readOnly
-        rows={2}
-        value={new URL(page, location.href.split(/[?#]/)[0]).href}
-        onFocus={(event) => event.target.select()}
-      />
+      <CodeToCopy name={share.preview} variant="outline" text={new URL(page, location.href.split(/[?#]/)[0]).href} />
     </>
   );
 }

@@ -2,6 +2,7 @@ import { useCallback } from 'react';
 import { movesOf } from '../../engine/sim';
 import type { Frame } from '../../engine/trace/frame-types';
 import { useScenarioName, useTexts } from '../../i18n';
+import { canBecomeFigure } from '../../steps/drafts/why-no-steps';
 import { useAppState, useAppStore, useFrameSelector } from '../../store';
 import { useIsViewingRecording } from '../../store/commands/command-hooks';
 import { lazyComponent } from '../../store/loading/lazy-component';
@@ -49,16 +50,14 @@ const ExampleHeading = lazyComponent<{ id: string }>(
   () => null,
 );
 
-/** Appears with the reader's first move in a run that can become a figure. The menu always has the command. */
+/** Appears with the reader's first move in a run that can become a figure. The menu has it before that. */
 function MakeFigureButton() {
   const store = useAppStore();
   const { label } = useTexts().actions.makeFigure;
-  const recorded = useIsViewingRecording();
   const isOffered = useAppState(
-    ({ session: { run, trace } }) =>
-      trace.kit.hasRoles && run.config.groups === 1 && movesOf(run).some(({ isReaders }) => isReaders),
+    ({ session: { run, trace } }) => canBecomeFigure(trace) && movesOf(run).some(({ isReaders }) => isReaders),
   );
-  if (!isOffered || recorded) return null;
+  if (!isOffered) return null;
   return (
     <Button className="head__figure" onClick={() => store.showPanel('makeFigure')}>
       {label}

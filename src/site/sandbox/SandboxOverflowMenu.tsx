@@ -1,4 +1,5 @@
 import { useTexts } from '../../i18n';
+import { canBecomeFigure } from '../../steps/drafts/why-no-steps';
 import { type UiCommandId, useAppStore } from '../../store';
 import { uiCommandContextOf } from '../../store/commands/command-hooks';
 import { commandMenuItems } from '../../store/commands/command-menu-items';
@@ -20,11 +21,13 @@ export function SandboxOverflowMenu() {
   const preferences = usePreferenceItems();
   const commands = (...ids: UiCommandId[]) => commandMenuItems(ids, uiCommandContextOf(store), texts);
   const items = (): MenuItem[] => {
-    const { text, bookmarks = [] } = store.getState().session.run;
+    const { run, trace } = store.getState().session;
+    const { text, bookmarks = [] } = run;
     return [
       ...(isNarrow ? [{ type: 'group', id: 'views', label: tools.label, items: views() } as const] : []),
-      ...commands('share', 'makeFigure', 'open', 'branches', hasLecture() ? 'addToLecture' : 'lecture'),
-      ...commands('bookmark'),
+      ...commands('share'),
+      ...(canBecomeFigure(trace) ? commands('makeFigure') : []),
+      ...commands('open', 'branches', hasLecture() ? 'addToLecture' : 'lecture', 'bookmark'),
       ...(bookmarks.length > 0 ? commands('bookmarks') : []),
       linkItem('example', texts.pages.example, text === undefined ? '#scenarios' : editorAddress(text)),
       { type: 'rule' },

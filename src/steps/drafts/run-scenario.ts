@@ -7,8 +7,9 @@ import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import type { AnyRun, Microseconds, Run } from '../../engine/sim';
 import type { DraftTexts } from '../../i18n';
 import { plainSentence } from '../step';
-import { captionOfStep, type Stretch, whyNoSteps } from './run-steps';
+import { captionOfStep, type Stretch } from './run-steps';
 import { draftTitle } from './run-title';
+import { whyNoSteps } from './why-no-steps';
 
 export type ScenarioOfRun =
   /** `warning` says why the scenario ends before the time that was asked for. */

@@ -10,6 +10,7 @@ import { type Situation, situationSentence } from '../../i18n/situation-text-par
 import { traceOfStep } from '../step-stage';
 import type { SummaryPart } from './step-moves';
 import { type DraftSentence, summaryOfStep } from './step-summary';
+import { whyNoSteps } from './why-no-steps';
 
 export interface CaptionedSteps {
   /** The time of the picture that the first step starts from. */
@@ -26,9 +27,6 @@ export interface Stretch {
   /** A compiled scene's `unaskedLosses`, which a caption must not call lost. */
   readonly untold?: readonly number[];
 }
-
-export const whyNoSteps = ({ protocol, config }: AnyRun) =>
-  protocol !== undefined ? 'protocol' : (config.groups ?? 1) > 1 ? 'groups' : null;
 
 /** @param outlined the step of the original run, which knows what went on in the background */
 export function summaryOfStretch({ run, from, at, untold = [] }: Stretch, outlined?: OutlineStep): DraftSentence[] {

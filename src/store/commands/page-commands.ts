@@ -2,6 +2,7 @@
 
 import { type Action, SECOND } from '../../engine/sim';
 import { isImportedRecording } from '../../engine/trace/trace-operations';
+import { canBecomeFigure } from '../../steps/drafts/why-no-steps';
 import { putX, unusedValue } from '../../steps/requests-by-hand';
 import { DEFAULT_SETTINGS, type TimeDirection, UI_SCALES, type UserSettings } from '../app-state';
 import { commandTargetServer, defineActionCommand, definePanelCommand } from './cluster-commands';
@@ -186,7 +187,10 @@ export const runUiCommands = [
   run('branchHere', ['y'], [], ({ branchHere }) => branchHere?.(), isSimulated),
   definePanelCommand('run', 'branches', 'branches', [], ['Shift+y']),
   definePanelCommand('run', 'share', 'share'),
-  definePanelCommand('run', 'makeFigure', 'makeFigure'),
+  {
+    ...definePanelCommand('run', 'makeFigure', 'makeFigure'),
+    enabled: ({ store }: UiCommandContext) => canBecomeFigure(store.getState().session.trace),
+  },
   run('saveRun', [], [], ({ save }) => save('run'), isSimulated),
   run('saveTrace', [], [], ({ save }) => save('trace'), isSimulated),
   definePanelCommand('run', 'open', 'open', [], ['Shift+o']),

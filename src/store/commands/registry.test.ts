@@ -55,6 +55,7 @@ test.each(PROTOCOL_IDS)('keys and the search open only what there is in runs of 
     UI_COMMAND_REGISTRY.filter((one) => one.enabled(context) && !commandSuitsProtocol(one, kit)).map((one) => one.id),
   ).toEqual([]);
   expect(uiCommandById('members').enabled(context)).toBe(id === 'raft');
+  expect(uiCommandById('makeFigure').enabled(context)).toBe(id === 'raft');
   expect(uiCommandById('timing').enabled(context)).toBe(true);
 });
 

@@ -16,6 +16,7 @@ import { lazyComponent } from '../../store/loading/lazy-component';
 import { scenarioAddress } from '../../store/route';
 import { violationSentence } from '../../store/texts/violation-text';
 import { Button, Checkbox, Icon, SelectField } from '../../ui';
+import { CodeToCopy } from '../../views/CodeToCopy';
 import { describeStage } from '../../views/screen-reader/describe-stage';
 import { momentOf, useShownView } from '../../views/screen-reader/shown-view';
 import { useIsScenarioModified } from '../../views/useIsScenarioModified';
@@ -23,7 +24,6 @@ import { hasSituations, narrateSituation } from '../../views/why/narrate-situati
 import { useNarration } from '../../views/why/useNarration';
 import { useSituation } from '../../views/why/useSituation';
 import { ComparisonExport } from '../compare/ComparisonExport';
-import { CopyableText } from './CopyableText';
 import {
   CLIPBOARD_FORMATS,
   type ClipboardContent,
@@ -124,7 +124,7 @@ function TextCopies({ address }: ExportOptionsProps) {
         choices={CLIPBOARD_FORMATS.map((value) => ({ value, label: texts.kinds[value] }))}
         onChange={setKind}
       />
-      <CopyableText label={texts.kinds[kind]} rows={4} text={formatForClipboard(kind, parts)} />
+      <CodeToCopy name={texts.kinds[kind]} variant="outline" text={formatForClipboard(kind, parts)} />
     </section>
   );
 }

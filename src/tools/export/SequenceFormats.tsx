@@ -1,9 +1,10 @@
 import { useCallback, useState } from 'react';
 import { drawSequence, PHONE_WIDTH } from '../../figure/draw-sequence';
+import { SHARE_TEXTS, useTexts } from '../../i18n';
 import { MAX_MERMAID_LENGTH, mermaidText } from '../../picture/sequence/mermaid-text';
 import type { Sequence } from '../../picture/sequence/sequence-types';
 import { SegmentedControl } from '../../ui';
-import { CopyableText } from './CopyableText';
+import { CodeToCopy } from '../../views/CodeToCopy';
 import { ImageExport, type PageLook } from './ImageExport';
 
 interface SequenceFormatsProps {
@@ -18,6 +19,8 @@ interface SequenceFormatsProps {
 /** Previews and saves a sequence diagram as an image, or shows it as Mermaid text. */
 export function SequenceFormats({ sequence, warning, title, fileName }: SequenceFormatsProps) {
   const texts = sequence.texts.export;
+  // The copy box's texts load now, so that choosing Mermaid doesn't suspend the dialog and lose the focus.
+  useTexts(SHARE_TEXTS);
   const [format, setFormat] = useState('image');
   const draw = useCallback(
     (look: PageLook) =>
@@ -38,7 +41,7 @@ export function SequenceFormats({ sequence, warning, title, fileName }: Sequence
       ) : (
         <>
           <p>{mermaid.length > MAX_MERMAID_LENGTH ? texts.tooLong : texts.mermaidHint}</p>
-          <CopyableText label="Mermaid" rows={11} text={`\`\`\`mermaid\n${mermaid}\`\`\`\n`} />
+          <CodeToCopy name="Mermaid" text={`\`\`\`mermaid\n${mermaid}\`\`\`\n`} />
         </>
       )}
     </>

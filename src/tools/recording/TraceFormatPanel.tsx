@@ -1,8 +1,8 @@
 import { useState } from 'react';
 import { TRACE_FORMAT_TEXTS, useTexts } from '../../i18n';
 import { useAppStore } from '../../store';
-import { Button, Icon, SegmentedControl, useFocusableScroll } from '../../ui';
-import { CopyText } from '../../views/CopyLink';
+import { Button, Icon, SegmentedControl } from '../../ui';
+import { CodeToCopy } from '../../views/CodeToCopy';
 import { openPastedText } from '../files/open-file';
 import { EXAMPLE_RECORDING, EXAMPLE_TRACE_LINES_BY_KIND } from './example-recording';
 import { TRACE_RECORDER_SOURCE_CODE } from './recorders';
@@ -44,25 +44,12 @@ export function TraceFormatPanel({ onClose }: { readonly onClose: () => void }) 
       </ul>
       <h3>{words.recipes}</h3>
       <SegmentedControl label={words.recipe} value={recipe} choices={recipes} onChange={setRecipe} />
-      <Code label={recipe} text={TRACE_RECORDER_SOURCE_CODE[recipe]} />
+      <CodeToCopy variant="outline" name={recipe} text={TRACE_RECORDER_SOURCE_CODE[recipe]} />
       <h3>{words.example}</h3>
       <Button icon={<Icon name="open" />} onClick={openExample}>
         {words.open}
       </Button>
-      <Code label={words.example} text={EXAMPLE_RECORDING} />
-    </div>
-  );
-}
-
-function Code({ label, text }: { readonly label: string; readonly text: string }) {
-  const words = useTexts(TRACE_FORMAT_TEXTS);
-  const stop = useFocusableScroll<HTMLPreElement>(label);
-  return (
-    <div className="format__code">
-      <CopyText key={text} text={words.copy} copied={words.copied} content={() => text} />
-      <pre translate="no" {...stop}>
-        {text}
-      </pre>
+      <CodeToCopy variant="outline" name={words.example} text={EXAMPLE_RECORDING} />
     </div>
   );
 }

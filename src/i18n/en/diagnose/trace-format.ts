@@ -34,6 +34,4 @@ export const traceFormatTexts = {
   recipe: 'Language',
   example: 'A minimal example',
   open: 'Open this example',
-  copy: 'Copy',
-  copied: 'Copied',
 };

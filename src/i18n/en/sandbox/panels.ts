@@ -32,7 +32,6 @@ export const toolPanelTexts = {
   },
 
   makeFigure: {
-    recording: 'A recording can’t become a figure. To share it, send its file.',
     iframe: 'Embed it in an iframe instead',
   },
 
@@ -168,6 +167,7 @@ export const toolPanelTexts = {
     qrTooLong: 'This run is too long for a QR code. Share the link instead.',
     files: 'As a file',
     figure: 'In a web page, an image, or slides',
+    inPage: 'In a web page',
     figureIntro: 'A figure tells the run so far in captioned steps. It opens in the editor, where you can share it.',
     embed: 'Embed the exact run in an iframe',
     saveWithNotes: 'Save run with notes',

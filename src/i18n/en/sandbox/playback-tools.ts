@@ -145,8 +145,6 @@ export const playbackToolTexts = {
     text: 'Copy as',
     kind: 'Format',
     kinds: { link: 'Link', text: 'Text', markdown: 'Markdown' },
-    copy: 'Copy',
-    copied: 'Copied',
     at: (run: string, time: string): string => (run.endsWith('?') ? `${run} At ${time}` : `${run}, at ${time}`),
     picture: 'Image and video',
     preview: 'A preview of the image',

@@ -32,6 +32,4 @@ export const traceFormatTexts: typeof english = {
   recipe: '语言',
   example: '最小的例子',
   open: '打开这个例子',
-  copy: '复制',
-  copied: '已复制',
 };

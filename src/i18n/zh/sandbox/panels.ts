@@ -31,7 +31,6 @@ export const toolPanelTexts: typeof en = {
   },
 
   makeFigure: {
-    recording: '真实集群的记录不能做成插图。如需分享，请发送记录文件。',
     iframe: '改用 iframe 嵌入',
   },
 
@@ -163,6 +162,7 @@ export const toolPanelTexts: typeof en = {
     qrTooLong: '内容太多，放不进二维码。请分享它的地址。',
     files: '保存为文件',
     figure: '用在网页、图片或幻灯片里',
+    inPage: '用在网页里',
     figureIntro: '插图把到此刻为止的运行分步讲出来，每步配有说明。它会在编辑器中打开，在那里就能分享。',
     embed: '把这次运行原样嵌入网页',
     saveWithNotes: '保存运行记录（含备注）',

@@ -139,8 +139,6 @@ export const playbackToolTexts: typeof en = {
     text: '复制为',
     kind: '形式',
     kinds: { link: '链接', text: '文字', markdown: 'Markdown' },
-    copy: '复制',
-    copied: '已复制',
     at: (run, time) => `${run}${run.endsWith('？') ? '' : '，'}${time}`,
     picture: '图片与视频',
     preview: '图片预览',
