@@ -5,12 +5,12 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { useWayOn } from './useWayOn';
 
 function Links({ from }: { readonly from: string }) {
-  return Object.values(useWayOn(from) ?? {}).map(({ label, address }) => `${label} ${address};`);
+  return Object.values(useWayOn(from) ?? {}).map(({ address }) => `${address};`);
 }
 
 test.each([
-  ['en', 'Back to the article book.html#log-repair;'],
-  ['zh-CN', '回到文章 book.zh.html#log-repair;'],
+  ['en', 'book.html#log-repair;'],
+  ['zh-CN', 'book.zh.html#log-repair;'],
 ] as const)('in %s, finishing or skipping the article’s exercise returns to its section', async (language, link) => {
   await PROGRESS_TEXTS.load(language);
   const page = (

@@ -32,8 +32,9 @@ export function useWayOn(from: string | undefined): Readonly<Record<'end' | 'ski
   if (from === undefined || ruleOfOrigin(from)) return null;
   const section = articleSectionOfOrigin(from);
   if (section !== undefined) {
-    const toArticle = leavingTo(words.backToArticle, articleAddress(language, section));
-    return hasArticle() ? { end: toArticle, skip: toArticle } : null;
+    if (!hasArticle()) return null;
+    const address = articleAddress(language, section);
+    return { end: leavingTo(words.backToArticle, address), skip: leavingTo(pages.story.back, address) };
   }
   const [story, stepId] = from.split('/');
   const part = partWithStep(story, stepId);
