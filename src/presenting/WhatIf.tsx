@@ -6,6 +6,7 @@ import { useLogAnswers } from '../activities/editor/useLogAnswers';
 import { useTableEditor } from '../activities/editor/useTableEditor';
 import { candidatesOf, tableOfFrame } from '../engine/log-questions';
 import { compileScenario, type LogTable, parseLesson } from '../engine/scenario-text';
+import { scenarioOfTable } from '../engine/scenario-text/from-run/print-scene';
 import { upgradedTextOf } from '../engine/scenario-text/tables/print-table';
 import { frameAt } from '../engine/trace/frame-at';
 import type { Frame } from '../engine/trace/frame-types';
@@ -20,7 +21,6 @@ import { StageMenu, type StageMenuState } from '../views/StageMenu';
 import { useSiteMenus } from '../views/useSiteMenus';
 import { useLecturePermissions, useLectureState, useNarratedSlideStep } from './lecture-hooks';
 import type { SlideStep } from './plan/lecture-plan';
-import { textOfEdit } from './what-if/text-of-edit';
 
 /** The logs on the stage as a table. Null during playback, or if a table can't express the cluster's state. */
 function usePausedTable(): LogTable | null {
@@ -70,8 +70,8 @@ export function WhatIfStage(props: LiveStageProps<SlideStep>) {
   };
   const commands = { server: SERVER_MOVES.filter(allows), message: [] };
   const show = (next: LogTable) => {
-    const compiled = compileScenario(textOfEdit(next, store.frame()));
-    if (compiled.ok) store.openRun(compiled.value.run, compiled.value.tableAt);
+    const compiled = compileScenario(scenarioOfTable(next, store.frame()));
+    if (compiled.ok) store.openRun(compiled.value.run, compiled.value.end);
   };
   // Only the logs are editable here, because a click on a server selects it, as in every lecture.
   const editor = useTableEditor(mayChange ? table : null, show, { servers: false });

@@ -1,6 +1,7 @@
 import { expect, test } from 'vitest';
 import { runToTakeOver } from '../../activities/reader/take-over';
 import { compileScenario, lessonOfRun } from '../../engine/scenario-text';
+import { scenarioOfTable } from '../../engine/scenario-text/from-run/print-scene';
 import { type AnyRun, handOver, pairsOf, type Run, roundTripBetween, SECOND, withMove } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
@@ -8,7 +9,6 @@ import { threeSites } from '../../figure/live-cluster';
 import { siteMovesAt } from '../../steps/cluster-actions';
 import { storyOfLesson } from '../../steps/lesson-story';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
-import { textOfEdit } from './text-of-edit';
 import { momentsOf, nextConsequence } from './what-if';
 
 const lesson = lessonOrThrow(`${threeSites(['Virginia', 'Ohio', 'Oregon'])}\n> Go.\nelect S1\nwrite x=1`);
@@ -42,7 +42,7 @@ test('a what-if keeps the round trips, and names the site that crashes', () => {
 
 test('editing a log keeps the sites', () => {
   const { table } = lessonOrThrow('S1: 1\nS2:\nS3:\nS4:\nS5:').scenes[0];
-  const edited = compileScenario(textOfEdit(table, frameOf(slide.run, slide.time)));
+  const edited = compileScenario(scenarioOfTable(table, frameOf(slide.run, slide.time)));
   if (!edited.ok) throw new Error(edited.error.type);
   expect([edited.value.run.config.sites, roundTripsIn(edited.value.run)]).toEqual([sites, [12, 70, 50]]);
   expect(frameOf(edited.value.run, edited.value.tableAt).servers[0].log.index).toBe(1);

@@ -4,12 +4,12 @@ import { LogQuestions } from '../../activities/editor/LogQuestions';
 import { impossibilityIn, useLogAnswers, useStoryAnswers } from '../../activities/editor/useLogAnswers';
 import { hasCutLink, tableOfFrame } from '../../engine/log-questions';
 import { startingTableOf } from '../../engine/log-questions/impossible-start';
+import { scenarioOfTable } from '../../engine/scenario-text/from-run/print-scene';
 import type { Run } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EDITOR_TEXTS, useTexts } from '../../i18n';
 import { Stage } from '../../picture/stage/Stage';
-import { textOfEdit } from '../../presenting/what-if/text-of-edit';
 import { useAppState, useAppStore } from '../../store';
 import { navigate } from '../../store/address/url-writer';
 import { editorAddress } from '../../store/route';
@@ -60,7 +60,7 @@ function PausedCluster({ time }: { readonly time: number }) {
         />
       )}
       <p className="quiet">
-        {words.messagesLost} <a href={editorAddress(`${textOfEdit(table, frame)}\n`)}>{words.edit}</a>
+        {words.messagesLost} <a href={editorAddress(`${scenarioOfTable(table, frame)}\n`)}>{words.edit}</a>
       </p>
     </div>
   );

@@ -1,11 +1,11 @@
 import { withoutUsualTerms } from '../../activities/editor/table-edits';
 import { tableOfFrame } from '../../engine/log-questions';
+import { scenarioOfTable } from '../../engine/scenario-text/from-run/print-scene';
 import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
 import type { LectureScenarioStep, LectureStep } from '../../engine/share/lecture-file';
 import { frameAt } from '../../engine/trace/frame-at';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { editableNotesOf } from '../../presenting/plan/slide-edits';
-import { textOfEdit } from '../../presenting/what-if/text-of-edit';
 import { showsStage } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 
@@ -23,7 +23,7 @@ export function scenarioStepOfSlide(saved: LectureStep, step: SlideStep): Lectur
   const sentence = caption === '' ? '' : `\n> ${caption.replaceAll(/\s*\n\s*/g, ' ')}\n`;
   return {
     type: 'scenario',
-    text: `${textOfEdit(withoutUsualTerms(table), frame)}\n${sentence}`,
+    text: `${scenarioOfTable(withoutUsualTerms(table), frame)}\n${sentence}`,
     ...(minutes ? { minutes } : {}),
     ...(notes ? { notes } : {}),
   };

@@ -6,9 +6,8 @@ import { RunRecorder } from '../compile/run-recorder';
 import { SCENARIO_OPTIONS } from '../parse/parse-scenario';
 import type { TableRow } from '../scenario-types';
 import { RULE_NAMES } from '../syntax/rule-names';
-import { printTable } from '../tables/print-table';
-import { actionsOfLinks, linesOfActions, namesOf } from './action-lines';
 import { FactComparer, operationOf } from './compare-facts';
+import { printScene } from './print-scene';
 import type { SceneSearch, Written } from './step-search';
 
 export interface StartedScene {
@@ -67,24 +66,20 @@ export function startScene(settings: SceneSettings, all: ClusterFacts): StartedS
     }),
   );
   const ids = servers.map((_, i) => i + 1);
-  const others = (id: number) => namesOf(settings, ids.toSpliced(id - 1, 1)).join(' ');
-  const paused = ids.flatMap((server) =>
-    servers[server - 1].status === 'paused' ? ({ type: 'pause', server } as const) : [],
-  );
   const isOn = (option: keyof typeof options) => (option === 'noop' ? hasNoop : hasOptions && options[option]);
-  const rest = [
+  const lines = [
     ...Object.entries(SCENARIO_OPTIONS).flatMap(([name, option]) => (isOn(option) ? spelling.option(name) : [])),
     ...options.off.map((rule) => spelling.ruleOff(RULE_NAMES[rule])),
     ...settingLines,
     ...names.flatMap((name, i) => (timesOut(servers[i]) ? spelling.with(spelling.timeout(name), { sentTo: [] }) : [])),
-    ...ids.flatMap((id) => (rows[id - 1].candidate ? spelling.link('drop', names[id - 1], others(id)) : [])),
-    ...linesOfActions([...actionsOfLinks(links), ...paused], settings),
   ];
+  const waiting = ids.filter((id) => rows[id - 1].candidate);
+  const paused = ids.filter((id) => servers[id - 1].status === 'paused');
   // Terms and votes are typed only if the table's own assumptions would get them wrong.
   const withTerms = rows.map((row, i) => ({ ...row, term: servers[i].term - Number(timesOut(servers[i])) }));
   const withVotes = withTerms.map((row, i) => (timesOut(servers[i]) ? row : { ...row, votedFor: servers[i].vote }));
   for (const typed of [rows, withTerms, withVotes]) {
-    const header = [printTable({ firstIndex, rows: typed }, spelling), ...rest];
+    const header = printScene(settings, { firstIndex, rows: typed }, { lines, waiting, paused, links });
     const compiled = compileScenario(header.join('\n'));
     if (!compiled.ok) continue;
     const recorder = new RunRecorder(compiled.value.run, compiled.value.end);

@@ -2,12 +2,12 @@
 import { clusterFactsOf } from '../../outline/cluster-facts';
 import { appendsIn, type OutlineStep, outlineOfRun, type RunOutline } from '../../outline/outline-run';
 import { appendsNoop, type EarlyEnd, factsBefore } from '../../outline/run-changes';
-import { advanceCluster, createRaftCluster, MILLISECOND, type Microseconds, type Run } from '../../sim';
+import { advanceCluster, createRaftCluster, type Microseconds, type Run } from '../../sim';
 import { compileLesson } from '../compile/compile-scenario';
 import type { Lesson } from '../scenario-types';
 import type { Spelling } from '../syntax/line-spelling';
-import { namesOf, type Wording } from './action-lines';
 import { endsInFlight, joinedStep, writeSteps } from './find-lines';
+import { siteLinesOf } from './print-scene';
 import { type SceneSettings, type StartedScene, startScene } from './start-scene';
 
 /** Why a scene starts from a table: a rule was switched, or no lines match the run, or only too many do. */
@@ -42,20 +42,6 @@ const wins = ({ changes }: OutlineStep) =>
 const hasNoops = (steps: readonly OutlineStep[]) =>
   steps.some((step) => wins(step).length > 0) &&
   steps.every((step) => wins(step).length === appendsIn(step).filter(appendsNoop).length);
-
-function siteLinesOf({ config }: Run, wording: Wording): string[] {
-  const { spelling, sites = [] } = wording;
-  const nameOf = (position: number) => sites.find(({ name }) => name === config.sites?.[position].name)?.name;
-  return [
-    ...sites.map(({ name, servers }) => spelling.site(name, namesOf(wording, servers))),
-    ...(config.roundTrips ?? []).flatMap(({ one, other, time }) => {
-      const [from, to] = [nameOf(one), nameOf(other)];
-      return from && to
-        ? spelling.roundTrip(from, to, Math.round((time.min + time.max) / 200) / (MILLISECOND / 100))
-        : [];
-    }),
-  ];
-}
 
 /** A scene that starts where the run is after this time. */
 function sceneAt(settings: SceneSettings, time: Microseconds, reason: TableReason | null): Draft | null {
@@ -181,7 +167,12 @@ function writeOutline(
     ?.map((site) => ({ ...site, servers: site.servers.filter((id) => id <= names.length) }))
     .filter(({ servers }) => servers.length > 0);
   const wording = { spelling, names, sites };
-  const usual = { ...wording, outline, settingLines: [...siteLinesOf(run, wording), ...diskLines], parsed: new Map() };
+  const usual = {
+    ...wording,
+    outline,
+    settingLines: [...siteLinesOf(config, wording), ...diskLines],
+    parsed: new Map(),
+  };
   const hasNoop =
     hasNoops(outline.steps) ||
     (outline.steps.every((step) => wins(step).length === 0) &&
