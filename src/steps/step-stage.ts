@@ -91,7 +91,7 @@ const hasRuleOff = ({ run }: Step) => run.config.options.off.length > 0;
 
 function noticeOf(step: Step, steps: readonly Step[]): StageView['notice'] {
   const before = steps[steps.indexOf(step) - 1];
-  if (before === undefined || !showsStage(before) || !isNewCluster(before, step)) return undefined;
+  if (step.isCustom || before === undefined || !showsStage(before) || !isNewCluster(before, step)) return undefined;
   // The screen that sums up a part reuses an earlier picture, so it isn't a new example.
   if (step.standsAt === before.id) return undefined;
   // Treat this as a replay with the rule back on, unless it starts a new part or has the reader play a server.

@@ -97,6 +97,8 @@ export interface Step
   readonly isAside?: boolean;
   /** Whether the step continues the story in a new run, in which case it isn't announced as a new example. */
   readonly isSequel?: boolean;
+  /** Set on a slide that an instructor made. The stage adds no notice to it, because the words are up to them. */
+  readonly isCustom?: boolean;
   /** The time to play this step's run from if the previous step has another run. By default, the player cuts to it. */
   readonly playsFrom?: Microseconds;
   /** Whether the step describes a steady state, in which case its picture keeps looping. */

@@ -222,7 +222,7 @@ export function createLectureStepLoader(
     const run = await known;
     if (run === null) return [];
     const [said] = await loadAutoCaptions(run, [at], context.texts.language);
-    return [{ ...createSlideStep(run, { at, name: said || formatInstant(at) }, 0, said), id, group }];
+    return [{ ...createSlideStep(run, { at, name: said || formatInstant(at) }, 0, said), id, group, isCustom: true }];
   }
 }
 

@@ -36,6 +36,7 @@ export async function planOfStory(story: Story, language: Language, word = store
     return {
       ...step,
       ...(STEPS_BACK_AT_RULES.includes(tourStep) && { isBackAtRules: true }),
+      ...(story.id === null && { isCustom: true }),
       sentence,
       name: sentence.text || formatInstant(step.time),
       source,
