@@ -12,6 +12,7 @@ import { Button, Dialog, FieldGroup, SelectField, useStoreSelector } from '../ui
 import { listedNames, nameOfLecture } from './lecture-copies';
 import { lectureStepOfRun, lectureStepsOfBookmarks, lectureStepsOfChapter } from './plan/create-lecture-steps';
 import { getSavedLectureStore } from './saved-lectures';
+import { stepOfScenario } from './scenario-ties';
 
 interface StepsOffered {
   readonly label: string;
@@ -52,9 +53,15 @@ export function AddChallengeToLecture({ challenge, variant, onClose }: AddChalle
   return <AddToLectureDialog offers={[{ label: texts.thisChallenge, steps }]} onClose={onClose} />;
 }
 
-export function AddScenarioToLecture({ text, onClose }: AddToLectureProps & { readonly text: string }) {
+interface AddScenarioProps extends AddToLectureProps {
+  readonly text: string;
+  /** The scenario's key, if it's saved. */
+  readonly savedAs: string | undefined;
+}
+
+export function AddScenarioToLecture({ text, savedAs: key, onClose }: AddScenarioProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
-  const steps = async () => [{ type: 'scenario', text } as const];
+  const steps = async () => [key === undefined ? ({ type: 'scenario', text } as const) : stepOfScenario({ key, text })];
   return <AddToLectureDialog offers={[{ label: texts.thisExample, steps }]} onClose={onClose} />;
 }
 

@@ -17,6 +17,8 @@ export interface LectureStepEdit {
   readonly title?: string;
   /** The source of a scenario step. */
   readonly text?: string;
+  /** Ties a scenario step to a saved scenario, or unties it if this is given as undefined. */
+  readonly savedAs?: string | undefined;
   readonly minutes?: number;
   readonly caption?: string;
   readonly notes?: string;
@@ -99,9 +101,9 @@ export function withoutLectureStep(lecture: Lecture, place: number): Lecture {
 }
 
 const editedFieldsOf = (value: Lecture | LectureStep): string =>
-  JSON.stringify(value, (key, field) => (key === 'presented' ? undefined : field));
+  JSON.stringify(value, (key, field) => (key === 'presented' || key === 'savedAs' ? undefined : field));
 
-/** Ignores `presented`, because presenting a lecture doesn't count as editing it. */
+/** Ignores `presented`, because presenting a lecture doesn't count as editing it, and `savedAs`, which links omit. */
 export const isSame = <Value extends Lecture | LectureStep>(one: Value, other: Value): boolean =>
   editedFieldsOf(one) === editedFieldsOf(other);
 

@@ -166,10 +166,27 @@ interface StoredLectures {
   readonly others: readonly unknown[];
 }
 
+/** Each tied step's scenario, by the step's ID. They're stored beside the lecture's file, which never has them. */
+function tiesOf({ steps }: Lecture): Record<string, string> | undefined {
+  const ties = steps.flatMap((step) =>
+    step.type === 'scenario' && step.savedAs !== undefined ? [[step.id, step.savedAs]] : [],
+  );
+  return ties.length === 0 ? undefined : Object.fromEntries(ties);
+}
+
+function withTies({ name, steps }: Lecture, ties: unknown): Lecture {
+  const tied = (step: IdentifiedStep): IdentifiedStep => {
+    const savedAs = isRecord(ties) ? ties[step.id] : undefined;
+    return step.type === 'scenario' && typeof savedAs === 'string' ? { ...step, savedAs } : step;
+  };
+  return { name, steps: steps.map(tied) };
+}
+
 const writeShelf = ({ lectures, others }: StoredLectures): unknown[] => [
   ...lectures.map(({ id, lecture, changed, origin, versionOf, isFromBackup }) => ({
     id,
     file: lectureToJson(lecture),
+    ties: tiesOf(lecture),
     changed,
     origin,
     versionOf,
@@ -200,7 +217,7 @@ function readKept(item: unknown): SavedLecture | null {
   const origin = typeof item.origin === 'string' || item.origin === null ? item.origin : guessOrigin(found.value);
   return {
     id: item.id,
-    lecture: found.value,
+    lecture: withTies(found.value, item.ties),
     changed,
     origin,
     ...(typeof item.versionOf === 'string' && { versionOf: item.versionOf }),

@@ -151,7 +151,7 @@ export function saveFigure(text: string): SavedText {
 export const backupFactsOf = ({ key, text: _, ...facts }: SavedText) => ({ id: idOfKey(key), ...facts });
 
 /** A scenario in a backup. It has no key if the backup is from before scenarios had identities. */
-type BackedUpText = Omit<SavedText, 'key'> & { readonly key?: string };
+export type BackedUpText = Omit<SavedText, 'key'> & { readonly key?: string };
 
 /** Reads a text with the record that `backupFactsOf` wrote for it. The text survives a record that's damaged. */
 export const backedUpText = (text: string, facts: unknown): BackedUpText =>
@@ -159,6 +159,10 @@ export const backedUpText = (text: string, facts: unknown): BackedUpText =>
 
 /** The ID that all versions of a scenario share, in every browser. */
 const identityOf = ({ key, versionOf }: BackedUpText) => versionOf ?? (key && idOfKey(key));
+
+/** The key here of a scenario from a backup that has been added. It's another key if the backup's was taken. */
+export const restoredKeyOf = (one: BackedUpText): string | undefined =>
+  savedTexts().find((saved) => saved.text === one.text && identityOf(saved) === identityOf(one))?.key;
 
 const traitsOf = (one: BackedUpText) => [
   `title ${titleOf(one.text)}`,

@@ -27,6 +27,7 @@ import {
   withStepJoined,
   withSuffixes,
 } from './story-edits';
+import { type TypedQuestion, typedNoteOf, typedQuestionOf, withNote, withQuestion } from './teaching-edits';
 
 export interface SelectedStep {
   readonly text: string;
@@ -77,6 +78,15 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
     if (read.ok) onEdit(edited, isMove);
     else onRefused(read.error);
   };
+  /** Like `edit`, but returns the error, so that a dialog can stay open with what was typed. */
+  const submit = (edited: StoryEdit): ScenarioError | null => {
+    const read = parseLesson(edited.text);
+    if (read.ok) onEdit(edited);
+    return read.ok ? null : read.error;
+  };
+  // A new question can't come between a step and the one that it leads to, and a turn's options have outcomes.
+  const canAsk =
+    !(hasFault || step.isTable || parsed?.turn || previous?.goal) && (isQuestion(parsed) || !needsNext(parsed));
   const lose = (what: 'replies' | 'answer') => {
     const hasArrived = replies.some((type) => (type === 'ClientResponse') === (what === 'answer'));
     const lines = parsed && hasArrived && !hasFault ? linesThatCanLose(parsed, what) : [];
@@ -164,6 +174,13 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
         },
     isChosen: (choice: PictureChoice) => isChosen(step.picture, choice),
     choose: (choice: PictureChoice, isOn: boolean) => edit(withChoice(text, step, place, [choice, isOn], spelling)),
+    note: ofStep(() => ({
+      typed: typedNoteOf(text, place),
+      set: (note: string) => submit(withNote(text, place, note, spelling)),
+    })),
+    question: canAsk
+      ? { typed: typedQuestionOf(text, place), set: (asked: TypedQuestion) => submit(withQuestion(text, place, asked)) }
+      : undefined,
     caption: ofStep((at) => ({
       typed: typedCaptionAt(linesOf(text), at),
       hasLabels: Boolean(parsed?.points?.some(({ words }) => words)),

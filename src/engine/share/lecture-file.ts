@@ -70,6 +70,11 @@ export interface LectureScenarioStep extends StepWords {
   readonly type: 'scenario';
   /** The scenario's source as typed, even if it has errors. */
   readonly text: string;
+  /**
+   * The ID of the saved scenario that this step is tied to, and gets its text from. It means nothing in another browser,
+   * so files and links leave it out.
+   */
+  readonly savedAs?: string | undefined;
 }
 
 /** A slide with a title, a caption, or both, and no cluster. */
@@ -141,9 +146,15 @@ export function withoutIdentity(identified: LectureStep & Partial<IdentifiedStep
   return step;
 }
 
+export function untied<Step extends LectureStep>(step: Step): Step {
+  if (step.type !== 'scenario') return step;
+  const { savedAs: _, ...copy } = step;
+  return copy as Step;
+}
+
 /** A lecture as its author wrote it, for comparing lectures whose steps may have been given different IDs. */
 export const contentsOfLecture = ({ name, steps }: Lecture): string =>
-  JSON.stringify({ name, steps: steps.map(withoutIdentity) });
+  JSON.stringify({ name, steps: steps.map(withoutIdentity).map(untied) });
 
 /** Where a step's questions come from, or null if it can't have any. */
 export function questionSourceOf(step: LectureStep): string | null {
@@ -168,7 +179,7 @@ export function createLecture(name: string, steps: readonly LectureStep[]): Lect
 }
 
 export function lectureToJson({ name, steps }: Lecture): string {
-  return `${JSON.stringify({ format: LECTURE_FORMAT, version: VERSION, name, steps }, null, 2)}\n`;
+  return `${JSON.stringify({ format: LECTURE_FORMAT, version: VERSION, name, steps: steps.map(untied) }, null, 2)}\n`;
 }
 
 /** Reads a file. Never throws. */
@@ -204,7 +215,7 @@ export const unsplitId = (id: string): string => id.split('-')[0];
 
 /** Encodes a lecture for a link, as the version, the compressed JSON, and a checksum. */
 export function encodeLecture({ name, steps }: Lecture): string {
-  const bytes = [VERSION, ...compressText(JSON.stringify([name, steps]))];
+  const bytes = [VERSION, ...compressText(JSON.stringify([name, steps.map(untied)]))];
   const sum = crc16(bytes);
   return toBase64Url([...bytes, sum >> 8, sum & 0xff]);
 }

@@ -92,7 +92,7 @@ export function EditorActions({ text, whole, step, savedAs, onText, items }: Edi
           onClose={() => setInClass(false)}
         />
       )}
-      {isAdding ? <LazyAddScenarioToLecture text={text} onClose={() => setAdding(false)} /> : null}
+      {isAdding ? <LazyAddScenarioToLecture text={text} savedAs={savedAs} onClose={() => setAdding(false)} /> : null}
     </>
   );
 }

@@ -41,6 +41,7 @@ import { EditorPicture } from './EditorPicture';
 import { OriginalNotice } from './OriginalNotice';
 import { Outline } from './Outline';
 import { PuzzleCheck } from './PuzzleCheck';
+import { ScenarioLectures } from './ScenarioLectures';
 import { SyntaxReference } from './SyntaxReference';
 import { TitleField } from './TitleField';
 import { useBeforeLeaving } from './useBeforeLeaving';
@@ -246,6 +247,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
           {isSyntaxOpen && <SyntaxReference />}
         </div>
         <div className="story-editor__view">
+          <ScenarioLectures savedAs={draft.saved?.key} text={text} hasError={error !== null} />
           <EditorPicture
             preview={preview}
             cursor={cursor}

@@ -16,9 +16,11 @@ import {
 import { unusedValue, valuesWrittenIn } from '../../steps/requests-by-hand';
 import { Button, Icon, joinMenus, MenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { freshWrite, labelOfTalk, refusalAt } from '../../views/by-hand/moves-by-hand';
+import { usePageLayout } from '../../views/layout/layout-hooks';
 import { MoveButton } from '../../views/MoveButton';
 import { LateMessageControls } from './LateMessageControls';
 import type { PictureEditing } from './useStoryEditing';
+import { useTeachingDialogs } from './useTeachingDialogs';
 
 const itemsOfMoves = ({ makeMove, hasLine }: StoryEditing, moves: readonly ClusterMove[], { stage }: Texts) =>
   moves
@@ -56,6 +58,8 @@ export function StoryControls({ editing, selected, hasCluster, offered }: StoryC
   const texts = useTexts();
   const words = useTexts(EDITOR_TEXTS);
   const { trace, frame, makeMove, hasLine } = editing;
+  const teaching = useTeachingDialogs(editing);
+  const isPhone = usePageLayout().form === 'narrow';
   const value = unusedValue(valuesWrittenIn(trace.run), texts.stage.moves.words, true);
   const moves = [
     ...clusterMovesAt(trace, frame, { selected, value }),
@@ -70,9 +74,11 @@ export function StoryControls({ editing, selected, hasCluster, offered }: StoryC
     [words.step.loseReplies, editing.loseReplies],
     [words.step.loseAnswer, editing.loseAnswer],
     [words.step.retry, retry ? retryAt : undefined],
+    ...(isPhone ? [] : teaching.openers),
   ];
   const items = () => {
     const ofStep: typeof shortcuts = [
+      ...(isPhone ? teaching.openers : []),
       [words.step.remove, editing.remove],
       [words.step.join, editing.join],
       [words.step.skip, editing.skip],
@@ -113,6 +119,7 @@ export function StoryControls({ editing, selected, hasCluster, offered }: StoryC
         <LateMessageControls holds={editing.holds} releases={editing.releases} />
       </div>
       {editing.renaming.dialog}
+      {teaching.dialog}
       <div className="story-editor__moves wrap">
         {(hasCluster ? moves : []).map((move, i) => (
           <MoveButton

@@ -26,9 +26,11 @@ import { navigate } from '../../store/address/url-writer';
 import { Button, Dialog, onSingleClick } from '../../ui';
 import { LimitedTextField } from '../../views/LimitedTextField';
 import { type SavedSlide, type SlideEdit, type SlideProblem, saveSlide } from './save-slide';
+import { saveToScenario, scenarioSlideOf } from './scenario-slide';
 import { slideRemoval } from './slide-removal';
 
-async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep, language: Language) {
+async function loadEditable({ source, plan }: LectureSession, slide: SlideStep, language: Language) {
+  const { id } = slide;
   if (source.type === 'chapter') {
     const story = lectureOfStory(source.id, (await loadStoryPlan(source.id, language, id)) ?? plan);
     const all = getSavedLectureStore().refresh();
@@ -41,22 +43,32 @@ async function loadEditable({ source, plan }: LectureSession, { id }: SlideStep,
       original,
       origin: ready ? source.id : null,
       isolated: await isolateStorySlide(original, id, language),
+      scenario: null,
     };
   }
   if (!plan.custom) throw new Error('Only a story or a custom lecture has slides to edit.');
   const { lecture } = plan.custom;
-  const isolated = await isolateSlide(lecture, plan.steps, id, language);
-  return { id: plan.custom.id, original: lecture, origin: null, isolated };
+  const scenario = scenarioSlideOf(lecture, slide, language);
+  const isolated = scenario?.isolated ?? (await isolateSlide(lecture, plan.steps, id, language));
+  return { id: plan.custom.id, original: lecture, origin: null, isolated, scenario };
 }
 
 const scrollIntoView = (button: HTMLElement | null) => button?.scrollIntoView({ block: 'nearest' });
 
 const openEditor = (id: string) => navigate(`#teach=${id}`);
 
-function present(session: LectureSession, { id, lecture, at }: Pick<SavedSlide, 'id' | 'lecture' | 'at'>): void {
+/** @param suffix what follows the step's number in the slide's ID, if it isn't the step's first slide */
+function present(
+  session: LectureSession,
+  { id, lecture, at }: Pick<SavedSlide, 'id' | 'lecture' | 'at'>,
+  suffix = '',
+): void {
   slideRemoval.setState(null, true);
   if (lecture.steps.length === 0) openEditor(id);
-  else session.openEdited(`${savedLectureAddress({ id, lecture })}&cue=${Math.min(at + 1, lecture.steps.length)}`);
+  else
+    session.openEdited(
+      `${savedLectureAddress({ id, lecture })}&cue=${Math.min(at + 1, lecture.steps.length)}${suffix}`,
+    );
 }
 
 function undoRemoval(session: LectureSession, { id, origin, before }: SavedSlide): void {
@@ -67,6 +79,9 @@ function undoRemoval(session: LectureSession, { id, origin, before }: SavedSlide
   // If another tab deleted the lecture or filled it to its limit, restore the slide in a new copy.
   present(session, restored ? { ...restored, id } : { ...before, id: shelf.add(before.lecture, origin) });
 }
+
+/** A problem that saving again doesn't override. */
+type Refusal = { readonly type: 'refused'; readonly message: string };
 
 export interface EditSlideDialogProps {
   /** Whether the audience may be looking at this window, so that the notes stay hidden until they're asked for. */
@@ -84,13 +99,13 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
   const [{ opened, slide }] = useState({ opened: session, slide: session.player.written[session.state().place.index] });
   const load = useCallback((language: Language) => loadEditable(opened, slide, language), [opened, slide]);
   const { data, failed } = useLocalizedResource(load);
-  const [caption, setCaption] = useState(markdownOf(slide.sentence));
+  const [typedCaption, setCaption] = useState<string>();
   const [typedNotes, setNotes] = useState<string>();
   const [hidesNotes, setHidesNotes] = useState(isProjected);
   const [title, setTitle] = useState(slide.heading);
   const [added, setAdded] = useState('');
   const [addedTitle, setAddedTitle] = useState('');
-  const [problem, setProblem] = useState<SlideProblem | { readonly type: 'failed' } | null>(null);
+  const [problem, setProblem] = useState<SlideProblem | Refusal | null>(null);
   const [isSaving, setSaving] = useState(false);
   const [isLeaving, setLeaving] = useState(false);
   const fields = useRef<HTMLDivElement>(null);
@@ -101,35 +116,48 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
     field?.setSelectionRange(field.value.length, field.value.length);
   }, [data]);
   if (data === undefined && !failed) return null;
-  const { original, origin, isolated } = data ?? {};
+  const { original, origin, isolated, scenario } = data ?? {};
   const id = session.plan.custom?.id ?? data?.id;
   const name = nameOfLecture(id, getSavedLectureStore().getState(), editor) ?? original?.name ?? '';
-  const shownNotes = isolated ? editableNotesOf(isolated.lecture.steps[isolated.at], slide) : '';
+  const shownCaption = scenario?.caption ?? markdownOf(slide.sentence);
+  const caption = typedCaption ?? shownCaption;
+  const shownNotes = scenario?.notes ?? (isolated ? editableNotesOf(isolated.lecture.steps[isolated.at], slide) : '');
   const notes = typedNotes ?? shownNotes;
   const isRenoted = notes !== shownNotes;
-  const isReworded = caption !== markdownOf(slide.sentence);
+  const isReworded = caption !== shownCaption;
   const isRetitled = title !== slide.heading;
   const isAdding = (addedTitle + added).trim() !== '';
   const isChanged = isReworded || isRenoted || isRetitled || isAdding;
   const submit = async (edit: Pick<SlideEdit, 'apply' | 'replaces'>, onSaved: (saved: SavedSlide) => void) => {
     if (!original || !isolated || isSaving) return;
     setSaving(true);
-    const accepted = problem?.type === 'failed' ? null : problem;
+    const accepted = problem?.type === 'refused' ? null : problem;
     const result = await saveSlide({ ...edit, id, original, origin, isolated, language, accepted }).catch(() => null);
     setSaving(false);
-    if (result?.type !== 'saved') return setProblem(result ?? { type: 'failed' });
+    if (result?.type !== 'saved') return setProblem(result ?? { type: 'refused', message: app.missing.text });
     onClose();
     onSaved(result);
   };
+  const words = { ...(isReworded && { caption }), ...(isRenoted && { notes }), ...(isRetitled && { title }) };
   const withTypedWords = ({ lecture: before, at }: IsolatedSlide): IsolatedSlide => {
-    const words = { ...(isReworded && { caption }), ...(isRenoted && { notes }), ...(isRetitled && { title }) };
     const lecture = Object.keys(words).length > 0 ? withEditedLectureStep(before, at, words) : before;
     if (!isAdding) return { lecture, at };
     const text: LectureStep = { type: 'text', title: addedTitle, ...(added !== '' && { caption: added }) };
     return withInsertedSteps(lecture, at + 1, [text], slide);
   };
-  const typed = { apply: withTypedWords, replaces: { caption: isReworded, notes: isRenoted } };
-  const save = () => (isChanged ? submit(typed, (saved) => present(session, saved)) : onClose());
+  const submitTyped = (onSaved: (saved: SavedSlide) => void) => {
+    if (!scenario)
+      return submit({ apply: withTypedWords, replaces: { caption: isReworded, notes: isRenoted } }, onSaved);
+    const edit = scenario.editOf(words, id);
+    if (typeof edit === 'string') return setProblem({ type: 'refused', message: texts[edit] });
+    const apply: SlideEdit['apply'] = ({ lecture, at }) => ({ lecture: withEditedLectureStep(lecture, at, edit), at });
+    return submit({ apply, replaces: { caption: 'caption' in edit, notes: 'notes' in edit } }, (saved) => {
+      saveToScenario(saved.lecture.steps[saved.at]);
+      onSaved(saved);
+    });
+  };
+  const suffix = scenario ? slide.id.replace(/^\d+/, '') : '';
+  const save = () => (isChanged ? submitTyped((saved) => present(session, saved, suffix)) : onClose());
   const remove = () =>
     submit({ apply: ({ lecture, at }) => ({ lecture: withoutLectureStep(lecture, at), at }) }, (saved) => {
       present(session, saved);
@@ -137,8 +165,9 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
     });
   const editWhole = (whole: Lecture) =>
     isChanged
-      ? submit(typed, (saved) => openEditor(saved.id))
+      ? submitTyped((saved) => openEditor(saved.id))
       : openEditor(id ?? getSavedLectureStore().add(whole, origin));
+  const about = !scenario?.isTied ? texts.about(name) : scenario.isTitle ? texts.aboutTitle : texts.aboutScenario;
   const field = { rows: 3, maxLength: LECTURE_LIMITS.caption };
   return (
     <Dialog title={texts.title} closeLabel={app.close} onClose={() => (isChanged ? setLeaving(true) : onClose())}>
@@ -169,7 +198,7 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
                 onChange={setNotes}
               />
             )}
-            <LimitedTextField {...field} label={texts.addAfter} value={added} onChange={setAdded} />
+            {!scenario && <LimitedTextField {...field} label={texts.addAfter} value={added} onChange={setAdded} />}
             {isAdding && (
               <LimitedTextField
                 maxLength={LECTURE_LIMITS.title}
@@ -178,7 +207,7 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
                 onChange={setAddedTitle}
               />
             )}
-            <p className="quiet">{getSavedLectureStore().isSaved() ? texts.about(name) : editor.notKept}</p>
+            <p className="quiet">{getSavedLectureStore().isSaved() ? about : editor.notKept}</p>
           </>
         ) : (
           <p>{failed ? app.missing.text : texts.generated}</p>
@@ -189,9 +218,9 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
               ? [problem.caption && texts.reworded(problem.caption), problem.notes && texts.renoted(problem.notes)]
                   .join(' ')
                   .trim()
-              : { full: editor.faults.full(LECTURE_LIMITS.steps), gone: texts.gone, failed: app.missing.text }[
-                  problem.type
-                ]}
+              : problem.type === 'refused'
+                ? problem.message
+                : { full: editor.faults.full(LECTURE_LIMITS.steps), gone: texts.gone }[problem.type]}
           </p>
         )}
         {isLeaving && isChanged && <p role="alert">{texts.unsaved}</p>}
@@ -206,7 +235,9 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
                   {texts.discard}
                 </Button>
               )}
-              {isolated.lecture.steps.length > 1 && <Button onClick={onSingleClick(remove)}>{texts.remove}</Button>}
+              {!scenario && isolated.lecture.steps.length > 1 && (
+                <Button onClick={onSingleClick(remove)}>{texts.remove}</Button>
+              )}
             </>
           )}
           {original && <Button onClick={() => editWhole(original)}>{texts.whole}</Button>}

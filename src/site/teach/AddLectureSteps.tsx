@@ -12,6 +12,7 @@ import { lectureStepsOfLinkOrText } from '../../presenting/plan/create-lecture-s
 import { loadStoryPlan } from '../../presenting/plan/story-plan';
 import { TOUR_AND_CHAPTERS } from '../../store/texts/listed-chapters';
 import { Button, SelectField, TextField } from '../../ui';
+import { AddSavedScenarios } from './AddSavedScenarios';
 import { lectureFileErrorText } from './LectureList';
 
 interface AddStepsProps {
@@ -23,7 +24,7 @@ interface AddStepsProps {
   readonly onAdd: (steps: readonly LectureStep[]) => void;
 }
 
-/** Adds steps to a lecture from a chapter, a challenge, or a link to this site, or as a custom question or text. */
+/** Adds steps to a lecture from saved scenarios, a chapter, a challenge, or a link, or as a custom question or text. */
 export function AddLectureSteps({ room, count, place, onPlace, onAdd }: AddStepsProps) {
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const [said, say] = useState('');
@@ -49,6 +50,7 @@ export function AddLectureSteps({ room, count, place, onPlace, onAdd }: AddSteps
           onChange={(value) => onPlace(value === count ? null : value)}
         />
       )}
+      <AddSavedScenarios onAdd={add} />
       <FromChapter onAdd={add} />
       <div className="editor__others">
         <div className="wrap">

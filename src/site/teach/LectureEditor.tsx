@@ -1,5 +1,8 @@
 import { memo, type ReactNode, type RefObject, useEffect, useMemo, useRef, useState } from 'react';
 import { flushSync } from 'react-dom';
+import { ScenarioPicture } from '../../activities/editor/ScenarioPicture';
+import { idOfKey, saveText } from '../../activities/editor/saved-texts';
+import { typedTitleOf } from '../../activities/editor/scenario-title';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import {
   type IdentifiedStep,
@@ -36,9 +39,11 @@ import {
 import { createLectureStepLoader, splitLecturePart } from '../../presenting/plan/custom-lecture-plan';
 import type { SlideStep } from '../../presenting/plan/lecture-plan';
 import { backupLabelsAmong, getSavedLectureStore, savedLectureAddress } from '../../presenting/saved-lectures';
+import { scenarioOfStep } from '../../presenting/scenario-ties';
 import { importLinkCodec } from '../../store';
+import { navigate } from '../../store/address/url-writer';
 import { lazyComponent } from '../../store/loading/lazy-component';
-import { editorAddress } from '../../store/route';
+import { editorAddress, savedScenarioAddress } from '../../store/route';
 import { shallowEqual } from '../../store/shallow-equal';
 import { Button, Icon, IconButton, onSingleClick, useStoreSelector } from '../../ui';
 import { useLatest } from '../../ui/useLatest';
@@ -183,8 +188,17 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     setOpenId(lecture.steps[at].id);
     setPlace(at + 1);
   };
+  /** Opens a scenario step in the editor. A copy first becomes a saved scenario that the step is tied to. */
+  const editScenario = (at: number) => {
+    const step = lecture.steps[at];
+    if (step.type !== 'scenario') return;
+    const savedAs = idOfKey((scenarioOfStep(step) ?? saveText(step.text, null)).key);
+    if (savedAs !== step.savedAs) change((one) => withEditedLectureStep(one, at, { savedAs }));
+    navigate(savedScenarioAddress(savedAs), { state: { fromLecture: id } });
+  };
   const actions = useLatest<RowActions>({
     open: show,
+    edit: (at) => (scenarioOfStep(lecture.steps[at]) ? editScenario(at) : show(at)),
     drag: (from) => setDragged(from === null ? null : { from, over: from }),
     move,
     setMinutes: (at, minutes) => change((one) => withEditedLectureStep(one, at, { minutes })),
@@ -242,6 +256,8 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
                     <Button onClick={onSingleClick(() => split(step).catch(() => tools.say(app.missing.text)))}>
                       {texts.split}
                     </Button>
+                  ) : step.type === 'scenario' ? (
+                    <Button onClick={onSingleClick(() => editScenario(i))}>{texts.scenarios.open}</Button>
                   ) : step.type === 'chapter' && isTour(step.chapter) ? (
                     <MakeItYours tour={step.chapter} stepId={step.cue.replace(/-(opening|closing)$/, '')} />
                   ) : (step.type === 'chapter' || step.type === 'run') && !slides?.get(keyOf(step))?.isQuestion ? (
@@ -278,8 +294,8 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
           });
           tools.say('');
           if (place !== null) setPlace(at + steps.length);
-          // Open a new text or scenario step right away, since the instructor still has to write it.
-          if (steps.length === 1 && ['scenario', 'text'].includes(steps[0].type)) {
+          // Open a new text slide or question right away, since the instructor still has to write it.
+          if (steps.length === 1 && ['scenario', 'text'].includes(steps[0].type) && !scenarioOfStep(steps[0])) {
             flushSync(() => setOpenId(added[0].id));
             // If the button kept the focus, each space that the instructor typed would add another step.
             const row = rows.current?.children[at];
@@ -397,7 +413,7 @@ function useSources(): (step: LectureStep) => string {
     if (step.type === 'chapter') return titleOf(step.chapter);
     if (step.type === 'part') return common.labeled(texts.part, titleOf(step.chapter));
     if (step.type === 'challenge') return common.labeled(texts.challenge, titles[step.challenge] ?? step.challenge);
-    if (step.type === 'scenario') return texts.scenario;
+    if (step.type === 'scenario') return scenarioOfStep(step) ? texts.scenario : texts.scenarios.copy;
     if (step.type === 'text') return texts.textStep;
     return step.name ?? texts.run(step.at, protocols[protocolInLink(step.run) ?? '']);
   };
@@ -484,6 +500,8 @@ function useSteps(steps: readonly LectureStep[]): Slides | undefined {
 /** What a row's controls do. Each gets the row's index. */
 interface RowActions {
   open(at: number): void;
+  /** Like `open`, except that a step that's tied to a scenario opens in the editor. */
+  edit(at: number): void;
   /** Null when the drag ends. */
   drag(at: number | null): void;
   /** `isPointed` is true if the step was moved by mouse or touch instead of the keyboard. */
@@ -536,11 +554,18 @@ function Row({ step, place, count, where, slide, address, isOpen, actions }: Ste
       </PrivateLink>
       <button type="button" className="editor__what" aria-expanded={isOpen} onClick={onOpen}>
         <small>{[where, step.notes && texts.hasNotes].filter(Boolean).join(' · ')}</small>
-        <StepThumbnail step={slide} />
+        {step.type === 'scenario' && scenarioOfStep(step) ? (
+          <div className="editor__thumbnail is-poster">
+            <ScenarioPicture text={step.text} />
+          </div>
+        ) : (
+          <StepThumbnail step={slide} />
+        )}
         <span>
           {slide === null
             ? missing
             : (step.type === 'part' && slide?.part) ||
+              (step.type === 'scenario' && typedTitleOf(step.text)) ||
               slide?.heading ||
               parseSentence(step.caption ?? '').text ||
               slide?.sentence.text ||
@@ -579,7 +604,12 @@ function Row({ step, place, count, where, slide, address, isOpen, actions }: Ste
         onClick={({ detail }) => actions.current.move(place, 1, detail > 0)}
         tip="end"
       />
-      <IconButton label={texts.editStep(number)} icon={<Icon name="pen" />} onClick={onOpen} tip="end" />
+      <IconButton
+        label={texts.editStep(number)}
+        icon={<Icon name="pen" />}
+        onClick={() => actions.current.edit(place)}
+        tip="end"
+      />
       <IconButton
         label={texts.removeStep(number)}
         icon={<Icon name="close" />}
@@ -607,8 +637,8 @@ function Words({ step, slide, onChange }: WordsProps) {
   const [isEmptied, setEmptied] = useState(false);
   return (
     <>
-      {step.type === 'scenario' ? (
-        <LazyScenarioStepEditor text={step.text} onChange={(text) => onChange({ text })} />
+      {step.type === 'scenario' && !scenarioOfStep(step) ? (
+        <LazyScenarioStepEditor text={step.text} onChange={(text) => onChange({ text, savedAs: undefined })} />
       ) : null}
       <div className="editor__words">
         {isText ? (

@@ -85,6 +85,14 @@ export const lectureEditorTexts = {
   question: 'Question',
   challenge: 'Prediction',
   scenario: 'Your scenario',
+  scenarios: {
+    about: 'They’re added in the order that you check them. If you edit one later, this lecture gets the change too.',
+    all: 'All scenarios',
+    add: (count: number) =>
+      count === 0 ? 'Choose scenarios' : `Add ${count} ${count === 1 ? 'scenario' : 'scenarios'}`,
+    copy: 'Scenario, only in this lecture',
+    open: 'Open in the editor',
+  },
   faultyScenario: 'This scenario has an error, so its slide has no picture.',
   textStep: 'Text slide',
   heading: 'Title',
@@ -117,8 +125,13 @@ S1 times out
     addAfter: 'Add a text slide after this one',
     addedTitle: 'Title of the new slide',
     about: (name: string) => `Changes are saved to “${name}”, which you’ll find on the Teach page.`,
-    generated:
-      'This slide can’t be edited on its own, because it’s generated from other steps, a prediction, or a scenario.',
+    aboutScenario: 'The caption and notes are saved to your scenario, so they change in every lecture that has it.',
+    aboutTitle: 'This caption is your scenario’s title, so it changes in every lecture that has the scenario.',
+    outdated:
+      'This scenario has changed since you opened the lecture, so your edit wasn’t saved. Fix any errors in the editor, reload this page, and try again.',
+    unreadable:
+      'The scenario can’t hold this text, so it wasn’t saved. Check that it isn’t too long, and that every line of the notes has a word in it.',
+    generated: 'This slide can’t be edited on its own, because it’s generated from other steps or from a prediction.',
     reworded: (caption: string) =>
       `In your saved copy, this caption has been changed to “${caption}”. Save again to replace it with yours.`,
     renoted: (notes: string) =>

@@ -44,6 +44,7 @@ import { challengeProgressOf } from '../../../content/challenges/challenge-progr
 import { parseBreakpoints } from '../../../engine/trace/breakpoints';
 import { isRecord, parseJson } from '../../../engine/utils';
 import { getSavedLectureStore, readShelf } from '../../../presenting/saved-lectures';
+import { withRestoredTies } from '../../../presenting/scenario-ties';
 import { addSavedBranches, isSavedBranch, savedBranches } from '../../../store/saved-branches';
 import { addBreakpoints, savedBreakpoints } from '../../../store/saved-breakpoints';
 import { upgradeBackup } from '../../../upgrade/storage';
@@ -109,7 +110,7 @@ export function openBackup(text: string): readonly OpeningNote[] {
     typeof file.protocol !== 'string' || mergeCode(PROTOCOL_STORAGE, file.protocol),
     ...EDITORS.map((editor) => addReplaced(editor, replaced[editor.id])),
     addMissingTexts(scenarios.texts),
-    getSavedLectureStore().addMissing(shelf.lectures),
+    getSavedLectureStore().addMissing(shelf.lectures.map((one) => withRestoredTies(one, scenarios.texts))),
     addSavedBranches(branches.filter(isSavedBranch)),
   ];
   const wereRead: Record<RecordKind, boolean> = {

@@ -1,0 +1,76 @@
+/**
+ * A lecture's step can be tied to a saved scenario. The step still has its own text, so nothing is lost if the scenario
+ * is deleted or has an error.
+ */
+import {
+  type BackedUpText,
+  idOfKey,
+  keyOfId,
+  restoredKeyOf,
+  type SavedText,
+  savedTextAt,
+} from '../activities/editor/saved-texts';
+import {
+  type IdentifiedStep,
+  type Lecture,
+  type LectureScenarioStep,
+  type LectureStep,
+  untied,
+} from '../engine/share/lecture-file';
+import { withEditedLectureStep } from './lecture-edits';
+import { getSavedLectureStore, type SavedLecture } from './saved-lectures';
+
+type Scenario = Pick<SavedText, 'key' | 'text'>;
+
+export const stepOfScenario = ({ key, text }: Scenario): LectureScenarioStep => ({
+  type: 'scenario',
+  text,
+  savedAs: idOfKey(key),
+});
+
+const tiedKeyOf = (step: LectureStep): string | null =>
+  step.type === 'scenario' && step.savedAs !== undefined ? keyOfId(step.savedAs) : null;
+
+/** The scenario that a step is tied to. Null if the step is only a copy, or its scenario has been deleted or emptied. */
+export function scenarioOfStep(step: LectureStep): SavedText | null {
+  const key = tiedKeyOf(step);
+  const saved = key === null ? null : savedTextAt(key);
+  return saved?.text.trim() ? saved : null;
+}
+
+export const holdsScenario = ({ steps }: Lecture, key: string): boolean =>
+  steps.some((step) => tiedKeyOf(step) === key);
+
+/**
+ * Gives a saved scenario's text to every step that's tied to it, unless the text has an error.
+ *
+ * @param compiles called only if there's a step to update
+ */
+export function updateTiedSteps(
+  key: string,
+  compiles: (text: string) => boolean,
+  shelf = getSavedLectureStore(),
+): void {
+  const text = savedTextAt(key)?.text;
+  if (!text?.trim()) return;
+  const isBehind = (step: LectureStep) => step.type === 'scenario' && tiedKeyOf(step) === key && step.text !== text;
+  const behind = shelf.refresh().filter(({ lecture }) => lecture.steps.some(isBehind));
+  if (behind.length === 0 || !compiles(text)) return;
+  const updated = (lecture: Lecture) =>
+    lecture.steps.reduce((one, step, at) => (isBehind(step) ? withEditedLectureStep(one, at, { text }) : one), lecture);
+  for (const { id } of behind) shelf.change(id, updated);
+}
+
+/**
+ * Ties a backup's lecture to the backup's scenarios, once those have been added here. A step whose text differs from
+ * its scenario's becomes a copy, or the next edit would silently replace that text.
+ */
+export function withRestoredTies(saved: SavedLecture, scenarios: readonly BackedUpText[]): SavedLecture {
+  const restored = (step: IdentifiedStep): IdentifiedStep => {
+    if (step.type !== 'scenario' || step.savedAs === undefined) return step;
+    const scenario = scenarios.find(({ key, text }) => key === tiedKeyOf(step) && text === step.text);
+    const key = scenario && restoredKeyOf(scenario);
+    return key === undefined ? untied(step) : { ...step, savedAs: idOfKey(key) };
+  };
+  return { ...saved, lecture: { ...saved.lecture, steps: saved.lecture.steps.map(restored) } };
+}
