@@ -62,10 +62,9 @@ test('the editor says what the selected step does', async ({ page }) => {
   const reading = page.locator('.step-reading');
   await page.goto('#example');
   await click(page, en.editor.ask);
-  await click(page, en.figure.next);
   await expect(reading).toContainText(
     stepReadingTexts.effects([{ type: 'cutOff', servers: ['S3'], others: ['S1', 'S2'] }]),
   );
-  await page.getByRole('textbox').first().press('ControlOrMeta+End');
+  await page.getByRole('textbox', { name: en.editor.editor }).press('ControlOrMeta+End');
   await expect(reading).toContainText(stepReadingTexts.noActions);
 });
