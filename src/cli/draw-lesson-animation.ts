@@ -6,6 +6,7 @@ import { prepareDrawing } from '../figure/draw-setup';
 import { withoutSilentSetUp } from '../figure/figure-content';
 import { drawFilm } from '../presenting/post/draw-post';
 import { postOfSteps } from '../presenting/post/lesson-post';
+import { MAX_STEPS_IN_FILM } from '../presenting/post/post-stills';
 
 type AnimationOptions = Omit<SequenceOptions, 'format'>;
 
@@ -16,6 +17,10 @@ export function filmOfLesson(lesson: Lesson, { from, step, ...given }: Animation
   const range = steps.slice(first, last + 1);
   // The film plays into its first step anyway, but a later scene needs its set-up to play from.
   const shown = range.slice(range.indexOf(withoutSilentSetUp(range)[0]));
+  if (shown.length > MAX_STEPS_IN_FILM)
+    throw new RangeError(
+      `an animation can have ${MAX_STEPS_IN_FILM} steps, not ${shown.length}, so choose some with --from and --step`,
+    );
   const post = postOfSteps(lesson.title ?? '', steps, shown, options.texts);
   return drawFilm({ ...post, width: given.width }, ANIMATION_FRAME_MS, '');
 }

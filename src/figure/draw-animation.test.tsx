@@ -36,6 +36,12 @@ test('an animation counts its steps, wraps a long word, and stands still on its 
   expect([pieces.length > 2, pieces.join('')]).toEqual([true, word]);
 });
 
+test('a story with too many steps is refused before anything is drawn', async () => {
+  await expect(drawLessonAnimation(lessonIn(`servers 3\n${'> Next.\n'.repeat(101)}`, {}))).rejects.toThrow(
+    /100 steps, not 101/,
+  );
+});
+
 test('a steady motion keeps only its turning points', async () => {
   const svg = await movingPartOf(filmOf((n) => <rect x={n <= 10 ? 2 * n : 30 - n} />));
   expect(svg).toContain('<rect x="10"><animate attributeName="x" begin="t.begin+0s" dur="2s" values="0;20;');

@@ -22,7 +22,7 @@ export interface FilmFrames extends Size {
 }
 
 /** The `frameMs` of a film for an animation. The viewer interpolates between frames, so the motion is smoother. */
-export const ANIMATION_FRAME_MS = 40;
+export const ANIMATION_FRAME_MS = 80;
 
 /** How long to work before letting the page show the progress. */
 const SLICE_MS = 50;
@@ -45,12 +45,13 @@ export async function drawAnimation(
   { theme = 'auto', hasBackground }: Partial<Pick<DrawingOptions, 'theme' | 'hasBackground'>> = {},
 ): Promise<Drawing | null> {
   const tracks: Track[] = [];
+  const known = new Map();
   let still: readonly SvgNode[] = [];
   let reported = performance.now();
   for (let from = 0, to = 1; from < film.count; from = to++) {
     while (to < film.count && film.isRepeat(to)) to++;
     const { drawn, classes } = film.contentOf(from);
-    const nodes = svgTree(drawn, { classes });
+    const nodes = svgTree(drawn, { classes, drawn: known });
     if (from <= film.poster) still = nodes;
     addFrame(tracks, nodes.map(withDashedRims), from, to);
     if (performance.now() - reported < SLICE_MS) continue;

@@ -12,7 +12,7 @@ import { type FrameSpan, type Held, NEUTRAL, NUMBER, type Track } from './svg-tr
 const CLOCK = 't';
 
 /** A value that holds for this many frames ends an animation. A shorter hold is cheaper to write as part of it. */
-const LONG_HOLD = 25;
+const LONG_HOLD = 12;
 
 /** How far an interpolated value may be from the frame's own. */
 const toleranceOf = (name: string, value: string) =>

@@ -117,6 +117,8 @@ interface TreeOptions {
   readonly css?: string;
   /** Whether the file embeds the font that the layout assumes, so that its texts can keep their natural widths. */
   readonly hasFont?: boolean;
+  /** What each memoized component drew last. With the same map for every frame of a film, most marks are drawn once. */
+  readonly drawn?: Map<string, { readonly props: Props; readonly nodes: SvgNode[] }>;
 }
 
 interface Props {
@@ -127,7 +129,7 @@ interface Props {
 }
 
 /** Renders the content of an `<svg>`. Its components must be plain functions without hooks. */
-export function svgTree(content: ReactNode, { classes, css = '', hasFont }: TreeOptions): SvgNode[] {
+export function svgTree(content: ReactNode, { classes, css = '', hasFont, drawn }: TreeOptions): SvgNode[] {
   const { rules, byPath } = parsedRules.get(css) ?? { rules: rulesOf(STAGE_CSS + css), byPath: new Map() };
   parsedRules.set(css, { rules, byPath });
   const styleAt = (place: Place): Style => {
@@ -141,8 +143,18 @@ export function svgTree(content: ReactNode, { classes, css = '', hasFont }: Tree
     if (!isValidElement<Props>(node)) return typeof node === 'string' || typeof node === 'number' ? [`${node}`] : [];
     const key = node.key ?? owner;
     // `memo` keeps its component under `type`.
-    const tag = (node.type as { type?: unknown }).type ?? node.type;
-    if (typeof tag === 'function') return render(tag(node.props), parent, inherited, key, node.props.mark ?? mark);
+    const { type: tag = node.type, compare } = node.type as {
+      type?: unknown;
+      compare?: (a: Props, b: Props) => boolean;
+    };
+    if (typeof tag === 'function') {
+      const id = compare && `${parent.path} ${node.props.mark?.key}`;
+      const last = id ? drawn?.get(id) : undefined;
+      if (last && compare?.(last.props, node.props)) return last.nodes;
+      const nodes = render(tag(node.props), parent, inherited, key, node.props.mark ?? mark);
+      if (id) drawn?.set(id, { props: node.props, nodes });
+      return nodes;
+    }
     const { children, className = '', style: inline = {}, ...props } = node.props;
     if (typeof tag !== 'string') return render(children, parent, inherited, key, mark);
     const place = { tag, classes: className.split(' '), parent, path: `${parent.path}>${tag} ${className}` };

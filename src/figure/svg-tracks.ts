@@ -1,5 +1,5 @@
 /** Follows each element through the frames of a film. */
-import { groupBy } from '../engine/utils';
+import { groupBy, memoize } from '../engine/utils';
 import type { SvgElement, SvgNode } from './svg-markup';
 
 /** The frames from `from` up to, but not including, `to`. */
@@ -17,6 +17,8 @@ export interface Track {
   readonly identity: string;
   /** The element as it first appeared. */
   readonly element: SvgElement;
+  /** The element as it last appeared. */
+  latest?: SvgElement;
   readonly shown: FrameSpan[];
   /** The values of each attribute that can change gradually. */
   readonly values: Map<string, Held[]>;
@@ -39,18 +41,27 @@ export const NEUTRAL: Readonly<Record<string, string>> = { opacity: '1', transfo
  * Two elements share a track if they have the same key and differ only in numbers. Anything else, such as another color
  * or word, is a separate element that takes its turn.
  */
-function identityOf({ tag, key, children }: SvgElement, attributes: SvgElement['attributes']): string {
+const identityOf = memoize(({ tag, key, children, attributes: own }: SvgElement): string => {
+  const attributes = { ...NEUTRAL, ...own };
   let identity = `${tag} ${key} ${tag === 'text' ? JSON.stringify(children) : ''}`;
   for (const name in attributes)
     identity += ` ${name}=${GRADUAL.has(name) ? attributes[name].replace(NUMBER, '') : attributes[name]}`;
   return identity;
+});
+
+/** Lets an element that hasn't changed, and everything in it, last until `to`. */
+function prolong({ shown, values, children }: Track, from: number, to: number): void {
+  const span = shown[shown.length - 1];
+  if (span.to !== from) return;
+  span.to = to;
+  for (const series of values.values()) series[series.length - 1].to = to;
+  for (const child of children) prolong(child, from, to);
 }
 
 /** Records a frame that lasts from `from` to `to`. Frames must be added in order. */
 export function addFrame(tracks: Track[], nodes: readonly SvgNode[], from: number, to: number): void {
   const elements = nodes.filter((node) => typeof node !== 'string');
-  const all = elements.map(({ attributes }) => ({ ...NEUTRAL, ...attributes }));
-  const identities = elements.map((element, i) => identityOf(element, all[i]));
+  const identities = elements.map(identityOf);
   const continued = continuedTracks(tracks, identities, from);
   let place = -1;
   for (const [i, element] of elements.entries()) {
@@ -61,11 +72,17 @@ export function addFrame(tracks: Track[], nodes: readonly SvgNode[], from: numbe
     const found = continued[i] ? end : tracks.findIndex((one, k) => k > place && k < end && one.identity === identity);
     place = found === -1 ? place + 1 : found;
     if (found === -1) tracks.splice(place, 0, { identity, element, shown: [], values: new Map(), children: [] });
-    const { shown, values, children } = tracks[place];
+    const track = tracks[place];
+    const { shown, values, children } = track;
     const span = shown.at(-1);
+    if (track.latest === element && span?.to === from) {
+      prolong(track, from, to);
+      continue;
+    }
+    track.latest = element;
     if (span?.to === from) span.to = to;
     else shown.push({ from, to });
-    for (const [name, value] of Object.entries(all[i])) {
+    for (const [name, value] of Object.entries({ ...NEUTRAL, ...element.attributes })) {
       if (!GRADUAL.has(name)) continue;
       const series = values.get(name) ?? [];
       const last = series.at(-1);

@@ -1,7 +1,7 @@
 import { DOWNLOAD_TEXTS, SHARE_TEXTS, useTexts } from '../../i18n';
 import { markdownImageOf } from '../../tools/export/clipboard-formats';
+import { CodeToCopy } from '../../views/CodeToCopy';
 import { BLOG_TOOLS } from '../share/blog-tools';
-import { CodeToCopy } from '../share/CodeToCopy';
 import { folderAddressOf } from '../share/folder-address';
 import type { ChosenTool } from '../share/useBlogTool';
 import { useTypedFolder } from '../share/useTypedFolder';

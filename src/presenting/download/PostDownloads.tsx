@@ -7,7 +7,7 @@ import { Button, SelectField, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { type PostFormat, postFile, previewOfPost, secondsOfPost } from '../post/post-file';
 import { centralStepsOf, keyStepsOfPost, type PostPart } from '../post/post-steps';
-import { altTextOf } from '../post/post-stills';
+import { altTextOf, MAX_STEPS_IN_FILM } from '../post/post-stills';
 import type { PostChoices } from '../share/PageSteps';
 import { Panes } from '../share/Panes';
 import { MarkdownSteps } from './MarkdownSteps';
@@ -35,6 +35,7 @@ export function PostDownloads({ part, name, tool, width }: PostDownloadsProps) {
     const steps = range === null ? keyStepsOfPost(part) : part.steps.slice(range[0], range[1] + 1);
     const image = { part, steps, texts: stage, theme, isClip: false, width: isNarrow ? PHONE_WIDTH : undefined };
     const film = choice === 'central' && hasCentral ? { ...image, steps: centralStepsOf(part), isClip: true } : image;
+    if (film.steps.length > MAX_STEPS_IN_FILM) return { image, film, seconds: null, preview: null };
     return { image, film, seconds: secondsOfPost(film), preview: previewOfPost(film) };
   }, [part, choice, range, hasCentral, stage, isNarrow, theme]);
   const [altText, setAltText] = useState('');
@@ -59,7 +60,7 @@ export function PostDownloads({ part, name, tool, width }: PostDownloadsProps) {
   return (
     <Panes
       width={width}
-      preview={<img src={`data:image/svg+xml,${encodeURIComponent(preview)}`} alt={texts.previewAlt} />}
+      preview={preview && <img src={`data:image/svg+xml,${encodeURIComponent(preview)}`} alt={texts.previewAlt} />}
     >
       <section className="download">
         <div className="download__choices">
@@ -88,6 +89,7 @@ export function PostDownloads({ part, name, tool, width }: PostDownloadsProps) {
             <Button
               key={format}
               variant={format === 'animation' && altText === '' ? 'primary' : undefined}
+              disabled={seconds === null && format !== 'picture'}
               onClick={() => download(format)}
             >
               {running?.kind === format ? texts.cancel : texts.formats[format]}
@@ -95,7 +97,7 @@ export function PostDownloads({ part, name, tool, width }: PostDownloadsProps) {
           ))}
           {running && <progress aria-label={texts.formats[running.kind]} max={1} value={running.part} />}
         </div>
-        <p>{texts.postAbout(seconds, film.isClip)}</p>
+        <p>{seconds === null ? texts.tooLong(MAX_STEPS_IN_FILM) : texts.postAbout(seconds, film.isClip)}</p>
         <p role="status">{outcome}</p>
         {imageName !== '' && <MarkdownSteps file={imageName} altText={altText} tool={tool} />}
         {altText !== '' && (

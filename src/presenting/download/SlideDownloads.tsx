@@ -39,6 +39,9 @@ const BARE_SCALE = 4;
 /** How long to wait before capturing a diagram, in milliseconds. Diagrams measure their container before they draw. */
 const SETTLED = 40;
 
+/** Every slide is drawn in the page and held in memory until the file is made. */
+const MAX_POWERPOINT_SLIDES = 400;
+
 interface SlideDownloadsProps {
   readonly plan: LecturePlan;
   /** The files' name, without an extension. */
@@ -103,6 +106,7 @@ export function SlideDownloads({ plan: lecture, name, hasOurNotes }: SlideDownlo
     ]);
     const site = publicPageUrl();
     const chosen = deckStepsOf(steps, isWhole);
+    if (chosen.length > MAX_POWERPOINT_SLIDES) return say(texts.tooManySlides(MAX_POWERPOINT_SLIDES, chosen.length));
     const slides: DeckSlide[] = [];
     for (const { step, among, number } of chosen) {
       setCount(texts.making(slides.length + 1, chosen.length));

@@ -29,6 +29,7 @@ const HARM_ROOM = 110;
 const MAX_IN_ONE_COLUMN = 3;
 /** The room for “2 / 6” at the right of an animation's title. */
 const COUNTER = { width: 72, height: 25 };
+const SAMPLE_MS = 200;
 const MARGIN = 20;
 const GAP = 32;
 const INDENT = 30;
@@ -175,8 +176,12 @@ export function drawNumberedPicture(post: Post, fontFaces: string): Drawing {
 /** The frames of a video or an animated SVG, which are all the same size. Each is drawn on demand. */
 export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
   const frames = framesOfPost(post, frameMs);
-  // Every fifth frame is enough to find the box that holds all moving marks.
-  const boxes = [...new Set(frames.filter((_, n) => n % 5 === 0))].map((one) => laidOut(one, post, WIDTH.alone).box);
+  // A few frames a second are enough to find the box that holds all moving marks.
+  const samples = new Set(
+    frames.filter(({ animation }, n) => animation === null || n % Math.ceil(SAMPLE_MS / frameMs) === 0),
+  );
+  const sampled = new Map([...samples].map((one) => [one, laidOut(one, post, WIDTH.alone)]));
+  const boxes = [...sampled.values()].map((one) => one.box);
   const box = around(boxes, 0);
   const width = limited(Math.max(WIDTH.paired, box.width), post);
   const held = [...new Set(frames.filter(({ animation }) => animation === null))];
@@ -200,7 +205,7 @@ export function drawFilm(post: Post, frameMs: number, fontFaces: string) {
     stacked([
       headOf(still),
       warning(still),
-      stageOf(laidOut(still, post, WIDTH.alone), box, width),
+      stageOf(sampled.get(still) ?? laidOut(still, post, WIDTH.alone), box, width),
       space(8),
       words(still),
     ]);

@@ -22,6 +22,7 @@ export function previewOfPost(post: Post): string {
 }
 
 const FONT_LOAD_MS = 200;
+const PAINT_MS = 30;
 
 /**
  * Warms up the fonts. The first image that uses a font may be drawn before it's decoded, and no event says when it is.
@@ -44,6 +45,8 @@ export async function postFile(
   format: PostFormat,
   progress: VideoJob['progress'],
 ): Promise<{ readonly blob: Blob; readonly ending: string } | null> {
+  // Laying out a film blocks the page, so let it show the progress first.
+  await new Promise((done) => setTimeout(done, PAINT_MS));
   if (format === 'animation') {
     const { ANIMATION_FRAME_MS, drawAnimation } = await import('../../figure/draw-animation');
     const drawing = await drawAnimation(drawFilm(post, ANIMATION_FRAME_MS, ''), progress, {

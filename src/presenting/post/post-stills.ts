@@ -80,6 +80,9 @@ export function stillsOfPost(post: Post): PostStill[] {
   return steps.map((step, i) => stillOf(step, among, post, rulesOffIn(step) === rulesOffIn(steps[i - 1])));
 }
 
+/** A longer film would take minutes to make, and nobody would watch it to the end. */
+export const MAX_STEPS_IN_FILM = 100;
+
 /** The minimum pause after each step, and the pause before the video loops, in milliseconds. */
 const HOLD_MS = { least: 1000, last: 3000 };
 
