@@ -161,3 +161,13 @@ export function memoize<Key extends object, Value>(compute: (key: Key) => Value)
     return results.get(key) as Value;
   };
 }
+
+/** Remembers a function's results for the lines of a text that's parsed again after every edit. */
+export function memoizeLines(compute: (line: string) => string): (line: string) => string {
+  const known = new Map<string, string>();
+  return (line) => {
+    if (known.size > 20_000) known.clear();
+    if (!known.has(line)) known.set(line, compute(line));
+    return known.get(line) as string;
+  };
+}

@@ -81,14 +81,19 @@ const labeledIn = ({ subject }: ScenarioStep, { servers }: ClusterFacts): Labele
     }),
   );
 
-/** The effect and the draft caption of each step in these scenes, by its line. */
-function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts) {
+/**
+ * The effect and the draft caption of each step in these scenes, by its line.
+ *
+ * @param since the first line that may have changed. The steps that end above it are left out, except the last one.
+ */
+function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts, since: number) {
   const effects = new Map<number, { readonly effect: string; readonly draft: string; readonly labeled: Labeled }>();
   for (const scene of scenes) {
+    const steps = scene.steps.filter((_, i) => (scene.steps[i + 2]?.line ?? since) >= since);
     const cluster = createRaftCluster(scene.run);
-    advanceCluster(cluster, scene.run, scene.start);
+    advanceCluster(cluster, scene.run, steps[0]?.from ?? scene.start);
     let before = clusterFactsOf(cluster);
-    const played = scene.steps.map((step) => {
+    const played = steps.map((step) => {
       advanceCluster(cluster, scene.run, step.at);
       const after = clusterFactsOf(cluster);
       const answers = cluster.clients.flatMap(({ recent }) =>
@@ -100,7 +105,7 @@ function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts) {
       before = after;
       return { effect, draft, named, labeled: labeledIn(step, after) };
     });
-    for (const [i, { line, options, prediction }] of scene.steps.entries()) {
+    for (const [i, { line, options, prediction }] of steps.entries()) {
       const { effect, draft, named, labeled } = played[i];
       // The step after a question is its answer.
       const answer = (options || prediction) && played[i + 1]?.effect;
@@ -125,6 +130,11 @@ function interruptedLineIn(text: string): number | undefined {
 
 export interface Revision {
   readonly text: string;
+  /**
+   * Set after a move, which changes nothing above it or in another scene. It's the text with the other scenes' lines left
+   * blank, which is much quicker to compile.
+   */
+  readonly scope?: string;
   /** The line of a step that gets a new draft for a caption. */
   readonly drafted?: number | undefined;
   /** Someone who types a caption and then its actions hasn't changed the step, and retyping a caption removes its mark. */
@@ -138,17 +148,18 @@ export type CheckedRevision = CheckedText & { readonly lineOf: (line: number) =>
 
 /** Every edit goes through here. A text that can't be parsed has no steps to check, so it gives null. */
 export function checkCaptions(old: CheckedText, revision: Revision, texts: DraftTexts): CheckedRevision | null {
-  const { text, drafted, isTyped = false, withOldName } = revision;
-  if (previewOf(text).preview === null) return null;
+  const { text, scope = text, drafted, isTyped = false, withOldName } = revision;
+  if (previewOf(scope).preview === null) return null;
   const [before, lines] = [old.text, text].map(linesOf);
   const matches = matchLines(before, lines);
   const shift = lines.length - before.length;
   const first = matches.findIndex((was, i) => was !== i) + 1 || lines.length;
   const last = Math.max(first, matches.findLastIndex((was, i) => was !== i - shift) + 2);
   // A deleted line may have been the last one of the scene above.
-  const was = effectsIn(scenesWithin(old.text, first - 1, last - shift), texts);
-  const is = effectsIn(scenesWithin(text, first - 1, last), texts);
-  const [wasInterrupted, isInterrupted] = [old.text, text].map(interruptedLineIn);
+  const since = revision.scope === undefined ? 0 : first;
+  const was = effectsIn(scenesWithin(old.text, first - 1, last - shift), texts, since);
+  const is = effectsIn(scenesWithin(scope, first - 1, last), texts, since);
+  const [wasInterrupted, isInterrupted] = [old.text, scope].map(interruptedLineIn);
 
   const basisAt = (line: number): Basis | undefined => {
     const played = was.get(line);
@@ -157,7 +168,7 @@ export function checkCaptions(old: CheckedText, revision: Revision, texts: Draft
     const isDraft = typedCaptionAt(before, line) === played.draft;
     return { effect: isKnown ? played.effect : null, isDraft, labeled: played.labeled };
   };
-  const steps = (previewOf(text).preview?.lesson.scenes ?? []).flatMap((scene) => scene.steps.map(({ line }) => line));
+  const steps = (previewOf(scope).preview?.lesson.scenes ?? []).flatMap((scene) => scene.steps.map(({ line }) => line));
   /** Whether lines were added to a step, and none was changed or removed. */
   const hasGrown = (line: number) => {
     const end = steps.find((one) => one > line) ?? lines.length + 1;

@@ -1,5 +1,5 @@
 /** Finds a step's lines in a scenario's text, and takes its caption's line apart. */
-import { linesOf, type ParsedScenario, type ParsedStep, parseLesson } from '../../engine/scenario-text';
+import { hasPuzzle, linesOf, type ParsedScenario, type ParsedStep, parseLesson } from '../../engine/scenario-text';
 import { beginsStep, HEADING, withoutTrailingNote, withUsualMarks } from '../../engine/scenario-text/syntax/line-kinds';
 import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { isComment } from '../../engine/scenario-text/syntax/wrapped-sentences';
@@ -35,6 +35,8 @@ export interface StepLines {
   readonly own: readonly number[];
   /** The line after which the next step can be added. */
   readonly last: number;
+  /** The first and last line of its scene, unless the scene depends on its neighbors or the lesson is a puzzle. */
+  readonly scene: readonly [first: number, last: number] | undefined;
   readonly step: ParsedStep | undefined;
   readonly previous: ParsedStep | undefined;
   readonly next: ParsedStep | undefined;
@@ -60,7 +62,10 @@ export function stepInText(text: string, sceneLine: number, line: number | null)
     return typed.includes(i + 1) || isInside || (i + 1 > typed[0] && i + 1 < end && isMarkLine(one)) ? i + 1 : [];
   });
   const last = lastLineBefore(lines, scene, own.at(-1) ?? scene.line, end);
-  return { own, last, step: scene.steps[index], previous: scene.steps[index - 1], next };
+  const isTied =
+    scene.isSecondCase || nextScene?.isSecondCase || scene.steps.at(-1)?.prediction || hasPuzzle(parsed.value);
+  const range = isTied ? undefined : ([scene.line, (nextScene?.line ?? lines.length + 1) - 1] as const);
+  return { own, last, scene: range, step: scene.steps[index], previous: scene.steps[index - 1], next };
 }
 
 const isRemark = (line: string) => withUsualMarks(line).startsWith('//');

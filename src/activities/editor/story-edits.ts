@@ -1,6 +1,7 @@
 /** Edits a story's text on behalf of its picture: adds, deletes, joins, cuts short, and recaptions steps. */
 import type { ServerId } from '../../engine/cluster-model';
 import { linesOf, type ParsedStep, type ScenarioResult } from '../../engine/scenario-text';
+import { isSetting } from '../../engine/scenario-text/excerpt';
 import { inEnglish } from '../../engine/scenario-text/syntax/chinese-lines';
 import { type Suffixes, spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { normalize } from '../../engine/scenario-text/syntax/typography';
@@ -30,7 +31,7 @@ export function draftAt(text: string, line: number, texts: DraftTexts): string |
  */
 export function withStepAfter(
   text: string,
-  { last, step, previous }: StepLines,
+  { last, step, previous, scene }: StepLines,
   added: readonly string[],
 ): ScenarioResult<StoryEdit> {
   const before = linesOf(text);
@@ -38,9 +39,14 @@ export function withStepAfter(
   const inserted = solution ? added : ['', '>', ...added];
   const line = solution?.line ?? last + 2;
   const edited = before.toSpliced(last, 0, ...inserted, ...(last === before.length ? [''] : [])).join('\n');
-  const { error } = previewOf(edited);
+  const isKept = (one: string, i: number) =>
+    !scene || isSetting(one) || (i + 1 >= scene[0] && i < scene[1] + inserted.length);
+  const scope = linesOf(edited)
+    .map((one, i) => (isKept(one, i) ? one : ''))
+    .join('\n');
+  const { error } = previewOf(scope);
   if (error && error.line <= last + inserted.length) return { ok: false, error };
-  return { ok: true, value: { text: edited, line, drafted: solution ? undefined : line } };
+  return { ok: true, value: { text: edited, scope, line, drafted: solution ? undefined : line } };
 }
 
 /** Removes these lines, and the blank one above the first of them. */

@@ -8,7 +8,8 @@ const SCENE = /^\s*(?:scene|场景)\s*$/i;
 const HEADING = /^\s*[#＃]/;
 const NAME = /^(\s*(?:name|名称)[\s:：]+)(\S+)\s*$/i;
 
-const isSetting = (line: string) => SETTING.test(line) || TRICKS_LINE.test(line);
+/** Whether a line applies to all of a lesson's scenes. */
+export const isSetting = (line: string) => SETTING.test(line) || TRICKS_LINE.test(line);
 
 export interface LessonExcerpt {
   readonly text: string;

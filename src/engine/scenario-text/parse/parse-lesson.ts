@@ -2,6 +2,7 @@
 import { utf8Length } from '../../share/run-limits';
 import { COLOR_CODES } from '../../share/text-damage';
 import { closestSpelling } from '../../spelling-suggestions';
+import { memoizeLines } from '../../utils';
 import {
   atLine,
   attempt,
@@ -33,8 +34,9 @@ import { checkTurns } from './parse-turn';
 
 export const linesOf = (text: string): string[] => text.split(/\r\n|[\n\r\u2028\u2029]/);
 
-export const markedLinesOf = (text: string): string[] =>
-  linesOf(text.trimEnd()).map(withoutTrailingNote).map(withUsualMarks);
+const markedLine = memoizeLines((line) => withUsualMarks(withoutTrailingNote(line)));
+
+export const markedLinesOf = (text: string): string[] => linesOf(text.trimEnd()).map(markedLine);
 
 export const linesOfSteps = (steps: readonly ParsedStep[]) => steps.flatMap(({ instructions }) => instructions);
 

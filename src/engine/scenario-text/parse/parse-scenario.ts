@@ -2,6 +2,7 @@
 import { defaultRaftOptions, type RaftOptions, type RuleSwitch } from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { closestSpelling } from '../../spelling-suggestions';
+import { memoizeLines } from '../../utils';
 import { atLine, attempt, excerpt, refuse, withinLimit } from '../scenario-errors';
 import type {
   NumberedInstruction,
@@ -84,7 +85,7 @@ function withoutListMark(line: string): string {
   return item !== line && (isInstruction(inEnglish(normalize(item))) || stepLineOf(line)) ? item : line;
 }
 
-export const withoutComment = (text: string) => splitOutsideQuotes(text, /\/\/| # /)[0].trim();
+export const withoutComment = memoizeLines((text) => splitOutsideQuotes(text, /\/\/| # /)[0].trim());
 
 export const COUNT =
   /^(?:(?:number of )?(?:servers|nodes|replicas|peers)|cluster(?: size| of)?|(?:节点|服务器)数量?)\s?[:=]?\s?(\d+)$|^n ?= ?(\d+)$|^(?:cluster of )?(\d+) (?:servers|nodes|replicas|peers)$/i;

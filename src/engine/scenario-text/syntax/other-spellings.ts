@@ -1,4 +1,5 @@
 /** Alternative English phrasings of lines. Like Chinese lines, they're rewritten to the standard form. */
+import { memoizeLines } from '../../utils';
 
 const WHO = '([^:"|]{1,80}?)';
 const NETWORK = '(?:the |all )?(?:network|(?:network )?(?:partition|split|cut)s?)';
@@ -47,5 +48,6 @@ const SPELLINGS = Object.entries({
 }).map(([other, usual]) => [new RegExp(`^${other}\\.?$`, 'i'), usual] as const);
 
 /** Rewrites a normalized English line to its standard form. */
-export const inUsualSpelling = (line: string): string =>
-  SPELLINGS.reduce((text, [other, usual]) => text.replace(other, usual), line);
+export const inUsualSpelling = memoizeLines((line) =>
+  SPELLINGS.reduce((text, [other, usual]) => text.replace(other, usual), line),
+);

@@ -1,4 +1,5 @@
 /** Converts punctuation from other keyboards and word processors to the ASCII characters that the grammar expects. */
+import { memoizeLines } from '../../utils';
 import { INVISIBLE, LIST_MARK } from './line-kinds';
 import { ANY_QUOTES, QUOTED, quote } from './quotes';
 
@@ -28,9 +29,10 @@ const inAscii = (text: string): string =>
     .replace(/\s+/g, (space) => (space.includes('\t') ? space.replace(/[^\t]/g, '') : ' '));
 
 /** Normalizes a line to ASCII punctuation, straight quotes, and single spaces. Tabs and quoted text are left alone. */
-export const normalize = (line: string): string =>
+export const normalize = memoizeLines((line) =>
   line
     .split(ANY_QUOTES)
     .map((part, i) => (i % 2 === 1 ? inStraightQuotes(part) : inAscii(part)))
     .join('')
-    .trim();
+    .trim(),
+);
