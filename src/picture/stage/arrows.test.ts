@@ -84,6 +84,10 @@ describe('a step keeps one arrow for each exchange', () => {
       'servers 3; elect S1; cut S1; S2 times out; heal; > A.; S1 sends heartbeats',
       ['S2 and S3 sent “no: term 2” to S1.'],
     ],
+    [
+      'servers 3; elect S1; > A.; write x=1, replies lost; crash S1',
+      ['S1 sent “x←1” to S2 and S3.', 'S2 and S3 sent “ack” to S1, but the messages were lost.'],
+    ],
     ['servers 3; > A.; hide arrows; S1 times out', []],
     ['servers 3; figure without arrows; > A.; S1 times out', []],
     ['servers 3; > A.; S1 times out; ? Who leads?; - [x] S1; - [ ] S2', []],

@@ -138,7 +138,9 @@ export function laneRoutes(scene: StageScene, all: readonly Arrow[]): ArrowRoute
       const key = `${isReply ? other : asker} ${fanOf(arrow)} ${side}`;
       if (blocked.has(key) && !arrow.isPointed) return [];
       blocked.add(key);
-      const end = { x: track, y: from.y + side * (cut - BEFORE_CROSS) };
+      // Right beside the line, there's no room to turn toward it.
+      const down = cut - BEFORE_CROSS < CORNER + HEAD + BEFORE_CROSS ? 0 : cut - BEFORE_CROSS;
+      const end = { x: track, y: from.y + side * down };
       return routeAlong(
         arrow,
         [...corners.slice(0, 2), end],

@@ -1,5 +1,6 @@
 /** Draws the arrows that messages leave behind. The layouts route them, and this gives them their look and words. */
-import { groups, range, sort } from 'd3';
+import { cross, groups, range, sort } from 'd3';
+import { directedLinkIndex } from '../../../engine/sim/cluster-state';
 import { faded } from '../../marks/blend-marks';
 import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark, type PillMark, pathMark } from '../../marks/mark-types';
@@ -22,9 +23,17 @@ import type { StageScene } from '../scene/stage-scene';
 import { dotsOn, holds, isSolid, type OpenArrowRoute, touchTest, withGaps } from './arrow-gaps';
 import { type ArrowRoute, CROSS, HEAD } from './arrow-route';
 import { spokenArrowMarks, wordsOfArrow } from './arrow-words';
+import { BLOCKED_AT } from './network-marks';
 
 /** The boxes of the marks that a word must not touch. */
 const boxesOf = (marks: readonly Mark[]): Box[] => marks.filter(isSolid).flatMap((mark) => boxOfMark(mark) ?? []);
+
+const barsOfBrokenLinks = ({ servers, network, layout }: StageScene): Box[] =>
+  cross(servers, servers).flatMap(([{ id: from }, { id: to }]) =>
+    from !== to && network.cuts[directedLinkIndex(from, to)]
+      ? boxAround(pointOnCurve(layout.wayBetween(from, to), BLOCKED_AT.broken), 2 * layout.sizes.sign)
+      : [],
+  );
 
 function lineMarks(scene: StageScene, { arrow, d, points, pieces, cross, spots }: OpenArrowRoute): Mark[] {
   const key = `arrow ${arrow.key}`;
@@ -128,7 +137,7 @@ function drawArrows(scene: StageScene, arrows: readonly Arrow[], others: readonl
       ({ arrow, pieces }) =>
         arrow.topic !== 'client' || arrow.fate !== 'arrived' || arrow.isPointed || pieces.length === 1,
     );
-  const words = wordMarks(scene, routes, boxesOf(standing));
+  const words = wordMarks(scene, routes, [...boxesOf(standing), ...barsOfBrokenLinks(scene)]);
   const drawn = routes.map((route) => ({
     at: route.arrow.at,
     marks: [lineMarks(scene, route), words.get(route) ?? []].flat(),

@@ -6,6 +6,7 @@ import { LAYER, type Mark, type PathMark } from '../../marks/mark-types';
 import { type Box, distance, estimateTextWidth, type Point } from '../../primitives/geometry';
 import { dropOfBar } from '../../table/commit-bars';
 import { dotsOn } from '../network/arrow-gaps';
+import { arrowsOf } from '../scene/arrows';
 import type { StageScene } from '../scene/stage-scene';
 import { placeOfCaption } from '../servers/caption-marks';
 import { BADGE, WIDER } from './footnotes';
@@ -73,20 +74,26 @@ export function wordChoices(scene: StageScene, target: PointTarget, mark: Mark, 
   return [...near, ...pastBar, after, ...at(mark.y - free * reach)].map((one) => [one]);
 }
 
-function alongArrow({ pieces = [], spots = [] }: PathMark): Point[] {
+/** @param sharesTrack whether other arrows run along it, so that only its tip is its own */
+function alongArrow({ pieces = [], spots = [] }: PathMark, sharesTrack: boolean): Point[] {
   const dots = pieces.flatMap(dotsOn);
   const along = [0.5, 0.3, 0.7, 0.9, 0.1].flatMap((share) => dots[Math.floor(share * dots.length)] ?? []);
   const beside = along.flatMap(({ x, y }) =>
     BESIDE.map(([right, down]) => ({ x: x + right * BADGE, y: y + down * BADGE })),
   );
   const usual = spots.map(({ x, y, isLeft }) => ({ x: x - (isLeft ? BADGE / 2 : 0), y }));
+  const tip = dots[dots.length - 1];
+  if (sharesTrack) usual.unshift(...[1, -1].map((side) => ({ x: tip.x + BADGE / 3, y: tip.y + side * BADGE })));
   // A badge would hide most of a short arrow.
   return distance(dots[0], dots[dots.length - 1]) < 3 * BADGE ? [...beside, ...usual] : [...usual, ...along, ...beside];
 }
 
+const isFannedOut = (scene: StageScene, { key }: Mark): boolean =>
+  arrowsOf(scene).some((one) => key === `arrow ${one.key}` && !one.isReply);
+
 /** The centers that a badge may have. It touches its target, so that it can't be taken for a neighbor's. */
 export function badgeChoices(scene: StageScene, target: PointTarget, mark: Mark): Point[] {
-  if (mark.type === 'path') return alongArrow(mark);
+  if (mark.type === 'path') return alongArrow(mark, scene.layout.arrangement === 'rows' && isFannedOut(scene, mark));
   const { x, y } = mark;
   if (mark.type === 'server' || mark.type === 'client') {
     const own = ownPlaceOf(scene, target);

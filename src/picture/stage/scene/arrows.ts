@@ -84,7 +84,8 @@ function betweenServers(scene: StageScene, all: readonly Arrow[], from: Microsec
     arrow.kind === 'heartbeat' && (isUpstaged(arrow) || !(arrow.isNews || subject.heartbeats || confirmsRead(arrow)));
   // A gray disc already says that nothing reaches it.
   const isInVain = (arrow: Arrow) =>
-    arrow.fate === 'down' || (arrow.fate !== 'arrived' && frame.servers[receiverOf(arrow) - 1].status === 'crashed');
+    arrow.fate === 'down' ||
+    (arrow.fate !== 'arrived' && !arrow.isReply && frame.servers[receiverOf(arrow) - 1].status === 'crashed');
   // The step before already showed a refusal that was on its way.
   const isOld = ({ sentAt }: Arrow) => sentAt <= from;
   const isLeftOver = (arrow: Arrow) => arrow.kind === 'no' && isOld(arrow) && !arrow.isNews && !exchanges.every(isOld);
