@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { MILLISECOND } from '../../engine/sim';
-import { multiRaftScenario, replicationScenario } from '../scenarios';
+import { manyGroupsScenario, replicationScenario } from '../scenarios';
 import { ms, on } from '../vocabulary';
 import type { Chapter, ChapterStep, StepMatcher } from './chapter-types';
 import { captionValuesAt, clusterAtStep, locateSteps } from './locate-steps';
@@ -115,13 +115,13 @@ it('of another group is searched for in that group, and can query any group', ()
   const chapter: Chapter = {
     id: 'trial',
     logs: false,
-    acts: [{ scenario: multiRaftScenario, steps: [lead] }],
+    acts: [{ scenario: manyGroupsScenario, steps: [lead] }],
   };
   const instant = at(chapter);
   expect([instant.leaders, instant.groupCount, instant.transition.server]).toEqual([[2], 3, 2]);
   expect(instant.group(1).candidates).toEqual([1]);
   expect(instant.group(2).leaders).toEqual([2]);
-  expect(timesOf({ ...chapter, acts: [{ scenario: multiRaftScenario, steps: [{ ...lead, group: 1 }] }] })).toBe(
+  expect(timesOf({ ...chapter, acts: [{ scenario: manyGroupsScenario, steps: [{ ...lead, group: 1 }] }] })).toBe(
     'trial/lead',
   );
 });

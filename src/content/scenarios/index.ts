@@ -17,7 +17,7 @@ export * from './chapter-scenarios';
 export { FIGURE_7_LOGS, FIGURE_7_MATCHED_AT, FIGURE_7_REPAIRED_AT, figure7Scenario } from './figure7';
 export { FIGURE_8_TIMES, figure8CommitScenario, figure8Scenario, figure8UnsafeScenario } from './figure8';
 export * from './membership';
-export { multiRaftScenario } from './multi-raft';
+export { manyGroupsScenario } from './multi-raft';
 export * from './operator-scenarios';
 export { replicationScenario } from './random-timeouts';
 export * from './reads';

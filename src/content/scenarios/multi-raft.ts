@@ -2,7 +2,7 @@ import { MILLISECOND } from '../../engine/sim';
 import { act } from '../vocabulary';
 import { randomTimeoutConfig, type Scenario, scriptedRun } from './scenario-builders';
 
-export const multiRaftScenario: Scenario = {
+export const manyGroupsScenario: Scenario = {
   id: 'many-groups',
   about: 'Three groups on five servers: each with its own leader and log; one is handed over, one loses its leader.',
   run: scriptedRun(8, { ...randomTimeoutConfig(), groups: 3 }, [
@@ -34,4 +34,4 @@ const multiRaft: Scenario = {
   until: 900 * MILLISECOND,
 };
 
-export const MULTI_RAFT_SCENARIOS: readonly Scenario[] = [multiRaft, multiRaftScenario];
+export const MULTI_RAFT_SCENARIOS: readonly Scenario[] = [multiRaft, manyGroupsScenario];

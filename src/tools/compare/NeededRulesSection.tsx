@@ -15,7 +15,7 @@ interface NeededRulesSectionProps {
 
 /** The top of the Rules panel: the rules that this run depended on, almost needed, or was missing. */
 export function NeededRulesSection({ found, names, children }: NeededRulesSectionProps) {
-  const { needed: texts, nearMiss: luck, sentences } = useTexts(DIALOG_TEXTS).comparison;
+  const { needed: texts, nearMiss: nearMissTexts, sentences } = useTexts(DIALOG_TEXTS).comparison;
   const { labeled, list } = useTexts().common;
   const { sentence } = useTexts().stage.verdicts.spoken;
   const hasFaults = useAppState(({ session }) => firstFaultOf(session.run) !== undefined);
@@ -24,14 +24,14 @@ export function NeededRulesSection({ found, names, children }: NeededRulesSectio
   const isAhead = useIsAhead(nearMiss?.knownAt);
   // If nothing has failed, the question has no point unless a rule turns up anyway.
   if (found.phase === 'none' || (isEmpty && !hasFaults && broken === null)) return null;
-  const title = nearMiss ? luck.title : broken && !isEmpty ? texts.missing : texts.title;
+  const title = nearMiss ? nearMissTexts.title : broken && !isEmpty ? texts.missing : texts.title;
   const status = () => {
     if (found.phase === 'failed') return texts.failed(found.reason);
     if (found.phase !== 'done') return texts.checking;
     if (broken !== null) return texts.broken(broken.at);
     if (nearMiss !== null) {
-      const ahead = isAhead ? [luck.ahead(nearMiss.knownAt)] : [];
-      return sentences([...ahead, luck.really(nearMiss.story), luck.ifNot(nearMiss)]);
+      const ahead = isAhead ? [nearMissTexts.ahead(nearMiss.knownAt)] : [];
+      return sentences([...ahead, nearMissTexts.really(nearMiss.story), nearMissTexts.ifNot(nearMiss)]);
     }
     const cut = cutAt === null ? [] : [texts.cut(cutAt)];
     return sentences([...cut, isEmpty ? texts.none : texts.unchecked]);
@@ -49,7 +49,7 @@ export function NeededRulesSection({ found, names, children }: NeededRulesSectio
         </p>
         {nearMiss && (
           <ComparisonLink rule={nearMiss.rule} luck={nearMiss.luck} className="button button--primary">
-            {luck.see}
+            {nearMissTexts.see}
           </ComparisonLink>
         )}
       </section>

@@ -1,12 +1,12 @@
 import { useCallback } from 'react';
 import type { Frame } from '../../engine/trace/frame-types';
 import { isImportedRecording, transitionAt } from '../../engine/trace/trace-operations';
-import { EXPLANATION_TEXTS, type Language, useTexts } from '../../i18n';
+import { EXPLANATION_TEXTS, useTexts } from '../../i18n';
 import { useAppState, useFrameSelector } from '../../store';
 import { type LazyPlaceholder, lazyComponent } from '../../store/loading/lazy-component';
 import type { ExplanationPaneProps } from './ExplanationPane';
-import type { NarratedDeletionProps } from './Headline';
 import { leaderAtStart } from './leader-at-start';
+import type { NarratedDeletionProps } from './NarratedDeletion';
 
 const Box: LazyPlaceholder<ExplanationPaneProps> = ({ brief = false, children }) => {
   const texts = useTexts();
@@ -40,18 +40,16 @@ export const LazyExplanationPane = lazyComponent<ExplanationPaneProps>(
   Box,
 );
 
-const loadHeadline = async (language: Language) =>
-  (await Promise.all([import('./Headline'), EXPLANATION_TEXTS.load(language)]))[0];
-
 export const HeadlinePlaceholder: LazyPlaceholder<object> = ({ children }) => <Box brief>{children}</Box>;
 
 /** Loads `Headline` and its texts on demand. */
 export const LazyHeadline = lazyComponent<object>(
-  async (language) => (await loadHeadline(language)).Headline,
+  async (language) => (await Promise.all([import('./Headline'), EXPLANATION_TEXTS.load(language)]))[0].Headline,
   HeadlinePlaceholder,
 );
 
 export const LazyNarratedDeletion = lazyComponent<NarratedDeletionProps>(
-  async (language) => (await loadHeadline(language)).NarratedDeletion,
+  async (language) =>
+    (await Promise.all([import('./NarratedDeletion'), EXPLANATION_TEXTS.load(language)]))[0].NarratedDeletion,
   () => null,
 );

@@ -11,10 +11,10 @@ import { useShareCaption } from '../screen-reader/shown-view';
 import { showOutage } from '../show-outage';
 import { useSelectedMessage } from '../useSelectedMessage';
 import { ExplanationPane, useMessageNarration } from './ExplanationPane';
-import { useUntilRead } from './Headline';
 import { useMarkSentence } from './MarkSentence';
 import { hasAnswer } from './narrate-situation';
 import { useSituation } from './useSituation';
+import { useUntilRead } from './useUntilRead';
 import { WhyButton } from './WhyButton';
 
 export interface SandboxHeadlineProps {

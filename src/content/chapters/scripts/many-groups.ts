@@ -1,4 +1,4 @@
-import { multiRaftScenario } from '../../scenarios';
+import { manyGroupsScenario } from '../../scenarios';
 import { fact, ms, on } from '../../vocabulary';
 import type { Chapter } from '../chapter-types';
 import type { ClusterAtStep } from '../cluster-at-step';
@@ -14,7 +14,7 @@ export const chapter: Chapter = {
   without: ['logs', 'indexes', 'terms'],
   acts: [
     {
-      scenario: multiRaftScenario,
+      scenario: manyGroupsScenario,
       steps: [
         defineStep('split', on.action('clientRequest'), 'D§2.2', {
           part: 'split',
