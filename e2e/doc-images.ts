@@ -1,5 +1,7 @@
 /** Retakes the screenshots in `docs/` from the existing build. */
+import { writeFileSync } from 'node:fs';
 import { chromium } from '@playwright/test';
+import { draw } from '../src/draw.ts';
 import { editorAddress } from '../src/store/route.ts';
 import { beginDrag } from './drag.ts';
 import { findBrowser, thisMachine } from './find-browser.ts';
@@ -24,6 +26,13 @@ crash S1
 S3 times out, sent only to S4 S5
 `;
 
+const LABELED = `servers 3
+elect S1
+> S1 never learns that a majority has the entry.
+write x←tea at S1, replies lost
+point at S2 to S1 "This reply never arrives"
+point at S3 entry 1 "Stored, but not committed"`;
+
 const IMAGES = {
   'by-hand':
     '#run=A_otCynRCTGagMK-258Kq2-vn_5COhgSFvmvdAI7YTdAT11YpAIL8HkeeY1i0NGqUUfff6EtZQjpUonl-l7FR1WyH0sY4nhW&t=722',
@@ -38,6 +47,7 @@ const IMAGES = {
 };
 
 export async function main(): Promise<number> {
+  writeFileSync('docs/labels.svg', draw(LABELED, { step: 'all' }));
   const finding = await findBrowser(thisMachine());
   if (!finding.ok) throw new Error(finding.reason);
   const server = await serveBuiltSite();

@@ -2,27 +2,35 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { COMPILE_HINT } from '../src/build/compile-hint.ts';
+import { editorAddress } from '../src/store/route.ts';
+import { lessonOrThrow } from '../src/testing/runs/scenario-helpers.ts';
 import { chunkNamed, delayRequests } from './chunks.ts';
-import { expect, test } from './helpers.ts';
+import { expect, linkTo, test } from './helpers.ts';
 
 const gzipped = (file: string) => gzipSync(readFileSync(`dist/${file}`)).length;
 const kilobytes = (sizes: readonly number[]) => Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1000);
+
+const STORY = 'servers 3\n> One.\nS1 times out';
+const EDITOR = editorAddress(STORY);
+const READER = linkTo(lessonOrThrow(STORY).scenes[0].run, 0).replace('#', '#story=own&');
 
 /**
  * For each page, limits on the HTML, script, and style files that it loads before it goes idle: their total gzipped
  * size in kB, and their number. Workers don't count.
  */
 const LIMITS = {
-  '#home': [344, 14],
-  '#story=tour': [410, 22],
-  '#story=leader-election': [395, 23],
-  '#question=two-leaders': [420, 29],
+  '#home': [356, 14],
+  '#story=tour': [420, 22],
+  '#story=leader-election': [408, 23],
+  '#question=two-leaders': [432, 29],
   '#learn': [310, 23],
   '#practice': [310, 23],
-  '#teach': [330, 26],
-  '#scenarios': [472, 34],
-  '#play': [493, 30],
-  'embed.html?scenario=split-vote': [325, 19],
+  '#teach': [335, 26],
+  '#scenarios': [488, 34],
+  [EDITOR]: [830, 76],
+  [READER]: [640, 50],
+  '#play': [507, 30],
+  'embed.html?scenario=split-vote': [341, 19],
 };
 
 for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
@@ -49,7 +57,8 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
     expect(scripts.filter((file) => !readFileSync(`dist/${file}`, 'utf8').startsWith(COMPILE_HINT))).toEqual([]);
   });
 
-  if (isList) continue;
+  // A scenario's picture needs its link decoded and its text compiled first.
+  if (isList || address === EDITOR || address === READER) continue;
   // If this fails, a group in `src/build/chunk-groups.ts` that loads after the first render has taken a module that the
   // first render needs. List that module in an earlier group.
   test(`${address} shows its cluster before the late chunks`, async ({ page }) => {

@@ -16,6 +16,7 @@ export interface TextEditorProps {
   /** Tells screen reader users how to leave the editor with the keyboard. */
   readonly hint?: string;
   readonly source: string;
+  readonly autoFocus?: boolean;
   /** `replacesAll` is true if the edit replaced a selection of the whole text, or undid such an edit. */
   readonly onChange: (source: string, replacesAll: boolean) => void;
   /** Called when the user types or moves the cursor. Line numbers start at 1. */
@@ -109,6 +110,7 @@ export function TextEditor(props: TextEditorProps & { readonly language: () => E
       ],
     });
     view.current = editor;
+    if (current.current.autoFocus) editor.focus();
     return () => {
       view.current = null;
       editor.destroy();

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react';
 import { SHARE_TEXTS, useTexts } from '../../i18n';
+import { CodeToCopy } from '../../views/CodeToCopy';
 import { BLOG_TOOLS, type BlogToolName } from './blog-tools';
-import { CodeToCopy } from './CodeToCopy';
 import type { FigureCodeKind } from './figure-code';
 
 interface InstallStepsProps {

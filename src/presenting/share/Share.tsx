@@ -6,9 +6,9 @@ import { DOWNLOAD_TEXTS, type Language, SHARE_TEXTS, useLocalizedResource, useTe
 import { shareableUrl } from '../../store/address/url-writer';
 import { lazyComponent } from '../../store/loading/lazy-component';
 import { Dialog, SegmentedControl, SelectField } from '../../ui';
+import { CodeToCopy } from '../../views/CodeToCopy';
 import { availablePages } from '../../views/layout/site-sections';
 import { defaultPartOf } from '../post/post-steps';
-import { CodeToCopy } from './CodeToCopy';
 import { PageDestination, type SharedPage } from './PageDestination';
 import { useBlogTool } from './useBlogTool';
 

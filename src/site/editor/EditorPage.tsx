@@ -150,6 +150,9 @@ function Editor({ draft }: { readonly draft: EditorText }) {
     settle();
   };
   const [isTextOpen, setTextOpen] = useState(false);
+  // On a phone, the text editor is a large download that many authors never need.
+  const [wasTextOpen, setWasTextOpen] = useState(false);
+  if ((isTextOpen || !isPhone) && !wasTextOpen) setWasTextOpen(true);
   const textBox = useRef<HTMLDivElement>(null);
   const toggleText = () => {
     // A phone shows its keyboard only if the focus moves during the tap.
@@ -213,18 +216,21 @@ function Editor({ draft }: { readonly draft: EditorText }) {
         >
           <OriginalNotice draft={draft} />
           <Outline steps={steps} index={index} onStep={(step) => goTo(lineOfStep(step))} />
-          <LazyScenarioEditor
-            label={words.editor}
-            hint={words.leave}
-            source={draft.text}
-            names={steps[index].scene.table.rows.map(({ name }) => name)}
-            faults={faults}
-            marked={marked}
-            history={{ undo, redo }}
-            onChange={type}
-            goTo={goal}
-            onCursor={(line) => setCursor({ line })}
-          />
+          {wasTextOpen && (
+            <LazyScenarioEditor
+              label={words.editor}
+              hint={words.leave}
+              source={draft.text}
+              autoFocus={isPhone && isTextOpen}
+              names={steps[index].scene.table.rows.map(({ name }) => name)}
+              faults={faults}
+              marked={marked}
+              history={{ undo, redo }}
+              onChange={type}
+              goTo={goal}
+              onCursor={(line) => setCursor({ line })}
+            />
+          )}
           <div className="story-editor__error" {...errorScroll} role="status">
             {messages.map((message) => (
               <p key={message}>{message}</p>

@@ -10,12 +10,16 @@ import type { StepSubject } from '../../engine/trace/step-subject';
 import { ANSWER_TEXTS, EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { traceOfStep } from '../../steps/step-stage';
 
-/** The scene's own table is always checked, because the picture has to say if Raft can't reach it. */
+/**
+ * The scene's own logs are always checked, because the picture has to say if Raft can't reach them. Empty logs don't
+ * need the search, or the large worker that runs it.
+ */
 export function useStepAnswers(preview: ScenarioPreview, step: PreviewStep, isOpen: boolean) {
   const opening = preview.steps.find(({ scene }) => scene === step.scene) ?? preview.steps[0];
   const typed = useMemo(() => tableAtStep(opening), [opening]);
   const asked = useMemo(() => tableAtStep(step), [step]);
-  const typedSearch = useLogAnswers(typeof typed === 'string' ? null : typed);
+  const isWanted = typeof typed !== 'string' && (isOpen || typed.rows.some(({ log }) => log.length > 0));
+  const typedSearch = useLogAnswers(isWanted ? typed : null);
   const later = !isOpen || typeof asked === 'string' || asked === typed ? null : asked;
   const laterSearch = useStoryAnswers(later, step.run, step.time, typedSearch);
   const isTyped = asked === typed;

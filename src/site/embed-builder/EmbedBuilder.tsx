@@ -8,12 +8,12 @@ import {
 } from '../../engine/share/embed-snippet';
 import { embedRelativeUrl } from '../../engine/share/serialize-embed-options';
 import { EMBED_BUILDER_TEXTS, PROTOCOL_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
-import { CodeToCopy } from '../../presenting/share/CodeToCopy';
 import { useDraft } from '../../presenting/share/useDraft';
 import { preloadForAddress } from '../../store/loading/preload-for-address';
 import { protocolAddress, scenarioAddress } from '../../store/route';
 import { SegmentedControl, useSize } from '../../ui';
 import { useSettled } from '../../ui/useSettled';
+import { CodeToCopy } from '../../views/CodeToCopy';
 import { currentHistoryEntry } from '../shell/useScrollRestoration';
 import { EmbedOptionsForm, SCENARIO_CHOICES } from './EmbedOptionsForm';
 import {

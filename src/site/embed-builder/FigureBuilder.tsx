@@ -2,7 +2,7 @@ import { useMemo, useState } from 'react';
 import { TOUR_PARTS } from '../../activities/chapter/tour-parts';
 import { idOfKey, latestText } from '../../activities/editor/saved-texts';
 import { addressForReaders, addressOfScenario } from '../../activities/editor/useEditorText';
-import { encodeAnyRun } from '../../engine/protocols/run-link';
+import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { compileLesson, type FigureOptions } from '../../engine/scenario-text';
 import { withFigureLine } from '../../engine/scenario-text/figure-line';
 import { forAudience } from '../../engine/share/for-audience';
@@ -11,6 +11,7 @@ import { EMBED_BUILDER_TEXTS, languageSuffix, useLocalizedResource, useTexts } f
 import { Share } from '../../presenting/share/Share';
 import { iframeAddressOfPart, partOfTour, textOfPart } from '../../presenting/share/tour-figures';
 import { useDraft } from '../../presenting/share/useDraft';
+import { whyNoSteps } from '../../steps/drafts/why-no-steps';
 import { lastRunAddress } from '../../store/address/last-viewed-run';
 import { chapterAddress, chapterLectureAddress, editorAddress, savedScenarioAddress } from '../../store/route';
 import { Button, SegmentedControl, SelectField } from '../../ui';
@@ -76,6 +77,7 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
   const onOptions = (changed: FigureOptions) => change({ chosen: { ...chosen, [source]: changed } });
   // A live cluster has no run of its own, so its iframe shows the run that the author saw last.
   const lastRun = lastRunAddress()?.slice(1);
+  const lastShown = useMemo(() => decodeAnyRun(/^run=([\w-]+)/.exec(lastRun ?? '')?.[1] ?? ''), [lastRun]);
   const fields = runForAudience ? `run=${runForAudience}` : (lastRun ?? 'servers=5');
   return (
     <section className="builder__main builder__main--figure">
@@ -86,7 +88,9 @@ export function FigureBuilder({ given, tour, stepId }: FigureBuilderProps) {
           choices={SOURCES.map((value) => ({ value, label: texts.sources[value] }))}
           onChange={(source) => change({ source })}
         />
-        {lastRun?.startsWith('run=') && given === null && <ToFigureButton label={texts.lastRun} fields={lastRun} />}
+        {lastShown.ok && whyNoSteps(lastShown.value) === null && given === null && (
+          <ToFigureButton label={texts.lastRun} fields={lastRun ?? ''} />
+        )}
       </div>
       <div className="builder__column">
         {loaded.failed && <Button onClick={loaded.retry}>{texts.retry}</Button>}
