@@ -101,7 +101,7 @@ export function placeOfCounts(scene: StageScene, counts: readonly Count[], isNot
 
 /**
  * The tallies at the end of a step. If there are several, it prefers those of the step's servers, and then the latest
- * term.
+ * term. A candidate's rival stays, or a split vote wouldn't look like one.
  */
 export function talliesAtEnd(scene: StageScene): readonly Count[] {
   const end = scene.atEnd();
@@ -109,7 +109,9 @@ export function talliesAtEnd(scene: StageScene): readonly Count[] {
     const all = talliesOf(end);
     const named = all.filter(({ owner = 0 }) => end.subject.servers?.includes(owner));
     const termOf = ({ owner = 0 }: Count) => end.frame.servers[owner - 1].term;
-    const told = named.length > 0 ? named : all;
+    const isRival = (one: Count) =>
+      one.isElection && named.some((other) => other.isElection && termOf(other) === termOf(one));
+    const told = named.length > 0 ? all.filter((one) => named.includes(one) || isRival(one)) : all;
     return told.filter((one) => termOf(one) === max(told, termOf));
   };
   return scene.look.hasMainTally ? remember(end, 'tallies', read) : [];

@@ -81,7 +81,9 @@ function marksOfHalf(
     // The remark about why a majority isn't enough is wider than a small strip, so the first strip uses the spare room
     // on its left.
     const extra = grows === 'down' && count.remark && isFirst ? sizes.strip / 2 : 0;
-    const [left, right, lines] = [x - width / 2 - extra, x + width / 2, logs?.table?.strips?.lines ?? 1];
+    // Two servers' titles would otherwise run together.
+    const span = grows === 'up' && owner !== '' && !isNarrow ? width - sizes.note : width;
+    const [left, right, lines] = [x - span / 2 - extra, x + span / 2, logs?.table?.strips?.lines ?? 1];
     return labelMarks(
       { left, right, x, y: grows === 'up' ? above - reach : below + reach, lines, grows },
       statements,

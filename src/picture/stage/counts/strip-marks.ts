@@ -64,7 +64,7 @@ export const stripOf = ({ key, term, isElection = false }: Count, half: number) 
 export const shareOf = ({ texts }: StageScene, { share }: Count, row: VoteTallyRow): string =>
   share ?? texts.verdicts.ofAll(grantedVotersIn(row).length, row.voters.length);
 
-/** The smallest seat that has room for a whole name, and the smallest that has room for its last character. */
+/** The smallest seat that has room for a whole name, and the smallest that has room for one character. */
 const MIN_RADIUS_FOR = { name: MIN_FONT, character: MIN_FONT / 2 + 1 };
 const ORDER_OF_SEATS: readonly StripSeat['vote'][] = ['yes', 'twice', 'supposed', 'unheard', 'open', 'no'];
 
@@ -72,7 +72,13 @@ export function seatOf(scene: StageScene, count: Count, row: VoteTallyRow, id: S
   const vote = voteOf(count, row, id);
   const name = vote === 'open' && !count.isByName ? '' : scene.nameOf(id);
   if (r >= MIN_RADIUS_FOR.name && name.length <= 2) return { id, vote, name };
-  return { id, vote, name: r > MIN_RADIUS_FOR.character ? ([...name].at(-1) ?? '') : '' };
+  return { id, vote, name: r > MIN_RADIUS_FOR.character ? initialOf(scene, row, name) : '' };
+}
+
+/** A name's first character if that tells the voters apart, as in Oslo and Lima, and otherwise its last, as in S1. */
+function initialOf(scene: StageScene, { voters }: VoteTallyRow, name: string): string {
+  const firsts = new Set(voters.map((id) => [...scene.nameOf(id)][0]));
+  return [...name].at(firsts.size === voters.length && !/\d$/.test(name) ? 0 : -1) ?? '';
 }
 
 /** The length of a strip, in radii of its seats. */

@@ -90,6 +90,17 @@ describe('point at', () => {
     expect(wordsOf(labelsIn(numbered.marks)).sort()).toEqual(['1', '1', long]);
   });
 
+  test('keeps both tallies of a split vote, with initials for names', () => {
+    const { marks } = lastPicture(
+      'servers Oslo Lima Kyiv Pune; as ring; hide logs; > A.; Oslo times out, sent only to Lima; ' +
+        'Pune times out, sent only to Kyiv; point at Oslo "Mine"',
+    );
+    const voters = marks.flatMap((mark) =>
+      mark.type === 'strip' && mark.opacity > 0 ? mark.seats.map(({ name }) => name).join('') : [],
+    );
+    expect(voters.sort()).toEqual(['OL', 'PK']);
+  });
+
   test('reserves its room for the whole scene', () => {
     const places = picturesOf(`${LOST}; point at S2 to S1 "${'long '.repeat(12)}"; > B.; crash S1`).map(
       ({ viewBox, layout }) => JSON.stringify([viewBox, layout.seats]),
