@@ -206,3 +206,12 @@ describe('every arrow is true, and covers nothing', () => {
     expect(faults).toEqual([]);
   });
 });
+
+test('a winner’s tally doesn’t count down when the next step begins', () => {
+  const steps = stepsOf('servers 3\n> A.\nelect S1\n> B.\nwrite x=1');
+  const [won, written] = steps.slice(-2).map((step) => stillOfStep(step, steps));
+  const progress = { from: won, until: written.time, lead: 1, settle: 0 };
+  const options = { size: PHONE_STAGE, texts: english };
+  expect(wordsOf(stagePicture(won, null, options).marks)).toContain('3 of 3');
+  expect(wordsOf(stagePicture({ ...written, time: won.time + 1 }, progress, options).marks)).toContain('3 of 3');
+});

@@ -207,9 +207,21 @@ function raftCount(
   const late = (role === 'leader' ? arrowsOf(scene) : []).filter(
     (one) => one.topic === 'votes' && one.isReply && one.asker === id && one.term === term && !one.isPreVote,
   );
+  // The next step no longer has those arrows, and the tally mustn't count down while it fades.
+  const earlier = (role === 'leader' && scene.look.hasArrows ? replies : []).filter(
+    ({ origin, end, flight: { packet } }) =>
+      origin?.question.type === 'vote' &&
+      !origin.question.isPreVote &&
+      'term' in packet &&
+      packet.term === term &&
+      end?.isLost === false &&
+      end.at <= (scene.view.playedFrom ?? 0),
+  );
   const rows = voteTalliesPerVoterSet(configuration, (voter) => {
     const answer = late.find(({ other, fate, at }) => other === voter && fate === 'arrived' && at <= scene.time);
-    return answer ? (answer.kind === 'vote' ? 'granted' : 'refused') : (votes?.[voter - 1] ?? 'unknown');
+    if (answer) return answer.kind === 'vote' ? 'granted' : 'refused';
+    const given = earlier.find(({ flight }) => flight.packet.from === voter)?.origin?.answer;
+    return given ? (given === 'yes' ? 'granted' : 'refused') : (votes?.[voter - 1] ?? 'unknown');
   });
   const election: ProtocolDecision = {
     question: { type: 'win', term, isPreVote },
