@@ -43,11 +43,13 @@ export function FigureButtons(props: FigureButtonsProps) {
           <Button isMain={goesOn || state.isOnPoster} onClick={() => player.next()}>
             {state.isOnPoster ? texts.fromStart : goesOn ? next : texts.again}
           </Button>
-          <Button isOff={state.index === 0 && !hasActed} label={texts.replay} onClick={() => player.again()}>
-            <svg className="figure__icon" viewBox="0 0 16 16" aria-hidden="true">
-              <path d="M3 8a5 5 0 1 0 1.6-3.7M4.2 1.4v3.2h3.2" />
-            </svg>
-          </Button>
+          {!state.isOnPoster && (
+            <Button isOff={state.index === 0 && !hasActed} label={texts.replay} onClick={() => player.again()}>
+              <svg className="figure__icon" viewBox="0 0 16 16" aria-hidden="true">
+                <path d="M3 8a5 5 0 1 0 1.6-3.7M4.2 1.4v3.2h3.2" />
+              </svg>
+            </Button>
+          )}
           <span className="figure__count" dir="ltr" aria-hidden="true">
             {player.steps[state.index].number} / {player.steps[last].number}
           </span>
