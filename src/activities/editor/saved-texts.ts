@@ -235,18 +235,16 @@ export const restoreText = (saved: SavedText): void => void store([saved]);
 
 const headingOf = (text: string) => /^\s*[#＃]+(.*\S)/m.exec(text)?.[1];
 
-/** The text's heading, or its first few lines if it has none. */
-const titleOf = (text: string): string =>
-  (
-    headingOf(text) ??
-    /^\s*[>＞](.*\S)/m.exec(text)?.[1] ??
-    text
-      .trim()
-      .split(/\s*\n\s*/, 3)
-      .join(' / ')
-  )
-    .trim()
-    .slice(0, 60);
+const MAX_TITLE = 60;
+
+/** The text's heading, or else its first caption or its first few lines. A long one is cut between words. */
+function titleOf(text: string): string {
+  const firstLines = text.trim().split(/\s*\n\s*/, 3);
+  const title = (headingOf(text) ?? /^\s*[>＞](.*\S)/m.exec(text)?.[1] ?? firstLines.join(' / ')).trim();
+  if (title.length <= MAX_TITLE) return title;
+  const start = [...title].slice(0, MAX_TITLE).join('');
+  return `${start.replace(/\s+\w*$/, '')}…`;
+}
 
 /** Whether the scenario's name needs the label that says it came from a backup. */
 export const hasBackupLabel = (saved: SavedText): boolean =>
