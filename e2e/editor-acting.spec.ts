@@ -112,7 +112,7 @@ test('a reload keeps the step, the title, and a half-typed caption, and a paste 
   expect(await saved()).toEqual(['# Mine\nservers 3\n> One.\nelect S1\n> Half a\ncrash S2']);
 
   await page.locator('.cm-content').fill('servers 5');
-  await expect(page.getByText(en.editor.original.isKept('Mine'))).toBeVisible();
+  await expect(page.getByText(en.editor.original.isKept('Mine', false))).toBeVisible();
   expect(await saved()).toHaveLength(2);
   await button(page, en.editor.original.replace).click();
   expect(await saved()).toEqual(['servers 5']);

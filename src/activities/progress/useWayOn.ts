@@ -16,7 +16,7 @@ export interface WayOnLink {
 
 /** Replaces the exercise in the browser's history, so that Back stays in the course. */
 function leavingTo(label: string, address: string): WayOnLink {
-  const go = () => (address.startsWith('#') ? navigate(address, { replace: true }) : location.replace(address));
+  const go = () => navigate(address, { replace: true });
   const onClick = (event: MouseEvent) => {
     if (event.ctrlKey || event.metaKey || event.shiftKey || event.altKey) return;
     event.preventDefault();

@@ -1,7 +1,9 @@
 import { savedTexts, withTitles } from '../../activities/editor/saved-texts';
 import type { EditorText } from '../../activities/editor/useEditorText';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
-import { Button } from '../../ui';
+import { getSavedLectureStore } from '../../presenting/saved-lectures';
+import { holdsScenario } from '../../presenting/scenario-ties';
+import { Button, useStoreSelector } from '../../ui';
 import { announceRef } from '../../ui/announcer';
 
 /** Says that replacing the whole text has started a second scenario, and offers to change the first one instead. */
@@ -9,10 +11,12 @@ export function OriginalNotice({ draft: { original, saved, settleOriginal } }: {
   const texts = useTexts(EDITOR_TEXTS);
   const words = texts.original;
   const title = original && saved && withTitles(savedTexts(), texts).find(({ key }) => key === original.key)?.title;
+  const lectures = useStoreSelector(getSavedLectureStore());
   if (!title) return null;
+  const isInLecture = lectures.some(({ lecture }) => holdsScenario(lecture, original.key));
   return (
     <div className="story-editor__original stack">
-      <p ref={announceRef}>{words.isKept(title)}</p>
+      <p ref={announceRef}>{words.isKept(title, isInLecture)}</p>
       <div className="wrap">
         <Button onClick={() => settleOriginal(true)}>{words.replace}</Button>
         <Button onClick={() => settleOriginal(false)}>{words.keepBoth}</Button>

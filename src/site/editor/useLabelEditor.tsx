@@ -16,7 +16,10 @@ export function useLabelEditor(editing: StoryEditing | null, onClosed: () => voi
   const words = useTexts(EDITOR_TEXTS).labels;
   const [offered, setOffered] = useState<{ readonly target: PointTarget; readonly anchor: DOMRect } | null>(null);
   /** The field belongs to the step and the text that it was opened for. */
-  const [opened, setOpened] = useState<{ readonly target: PointTarget; readonly labels: StoryEditing['labels'] } | null>(null);
+  const [opened, setOpened] = useState<{
+    readonly target: PointTarget;
+    readonly labels: StoryEditing['labels'];
+  } | null>(null);
   const labels = editing?.labels;
   if (!editing || !labels) return { itemsOf: (): MenuItem[] => [], overlay: () => null, menu: null, field: null };
   const nameOf = (target: PointTarget) => nameOfTarget(target, (id) => editing.frame.servers[id - 1].name, stage);

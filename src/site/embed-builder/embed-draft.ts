@@ -122,7 +122,7 @@ const ELECTION_TIME = 60 * MILLISECOND;
 function startOfScenario(run: AnyRun, climax: Microseconds): Microseconds {
   const [first, second] = movesOf(run).filter(({ at }) => at <= climax);
   if (first === undefined) return 0;
-  const opensWithElection = run.protocol === undefined && first.actions[0].action.type === 'expireTimer';
+  const opensWithElection = protocolKitOf(run).hasRoles && first.actions[0].action.type === 'expireTimer';
   const { from } = opensWithElection && second?.from > first.to + ELECTION_TIME ? second : first;
   return Math.max(0, from - (from % MILLISECOND) - SCENARIO_LEAD_IN);
 }

@@ -65,6 +65,11 @@ export function ScenariosPage() {
               {words.open}
             </FileButton>
             {hasScenarios && <Button onClick={showExamples}>{words.examples}</Button>}
+            {hasScenarios && (
+              <a className="button" href="#teach">
+                {words.lecture}
+              </a>
+            )}
           </div>
           {problem !== '' && (
             <p className="scenarios__problem" role="alert">

@@ -13,11 +13,17 @@ export function AddSavedScenarios({ onAdd }: { readonly onAdd: (steps: readonly 
   const [saved, setSaved] = useState(savedTexts);
   useEffect(() => followSavedTexts(setSaved), []);
   const [keys, setKeys] = useState<readonly string[]>([]);
+  const [added, setAdded] = useState(0);
   const all = withTitles(saved, texts).filter(({ text }) => text.length <= LECTURE_LIMITS.scenario);
   if (all.length === 0) return null;
   const chosen = keys.flatMap((key) => all.find((one) => one.key === key) ?? []);
   const isAll = chosen.length === all.length;
   const toggle = (key: string) => setKeys(keys.includes(key) ? keys.filter((one) => one !== key) : [...keys, key]);
+  const add = () => {
+    if (!onAdd(chosen.map(stepOfScenario))) return;
+    setAdded(chosen.length);
+    setKeys([]);
+  };
   return (
     <section className="editor__scenarios stack">
       <h3>{texts.own}</h3>
@@ -36,11 +42,7 @@ export function AddSavedScenarios({ onAdd }: { readonly onAdd: (steps: readonly 
         ))}
       </ul>
       <div className="wrap">
-        <Button
-          variant="primary"
-          disabled={chosen.length === 0}
-          onClick={() => onAdd(chosen.map(stepOfScenario)) && setKeys([])}
-        >
+        <Button variant="primary" disabled={chosen.length === 0} onClick={add}>
           {words.add(chosen.length)}
         </Button>
         {all.length > 1 && (
@@ -53,6 +55,9 @@ export function AddSavedScenarios({ onAdd }: { readonly onAdd: (steps: readonly 
             {words.all}
           </label>
         )}
+        <span className="quiet" role="status">
+          {added > 0 && chosen.length === 0 && words.added(added)}
+        </span>
       </div>
     </section>
   );

@@ -451,6 +451,7 @@ function MoveTo({ place, count, onMove, children }: MoveToProps) {
           inputMode="numeric"
           autoComplete="off"
           value={typed}
+          onFocus={({ target }) => target.select()}
           onChange={({ target }) => setTyped(target.value.replaceAll(/\D/g, '').slice(0, 3))}
         />
       </label>

@@ -28,7 +28,8 @@ export const editorTexts = {
   fromBackup: (title: string) => `${title} (from a backup)`,
   backupLabel: 'From a backup',
   original: {
-    isKept: (title: string) => `You replaced the whole text, so this is a new scenario. “${title}” hasn’t changed.`,
+    isKept: (title: string, isInLecture: boolean) =>
+      `You replaced the whole text, so this is a new scenario. “${title}” hasn’t changed${isInLecture ? ', and your lectures keep showing it until you replace it' : ''}.`,
     replace: 'Replace the original',
     keepBoth: 'Keep both',
   },

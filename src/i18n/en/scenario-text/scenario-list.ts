@@ -8,6 +8,7 @@ export const scenarioListTexts = {
   },
   open: 'Open a file',
   examples: 'Examples',
+  lecture: 'Make a lecture',
   aboutExamples: 'Change an example, and your copy is saved on this page.',
   storage: 'Your scenarios are stored only in this browser, which may delete them. Save a backup to keep them.',
   fromBackup: (title: string) => `${title} (from a backup)`,

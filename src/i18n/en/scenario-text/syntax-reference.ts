@@ -60,10 +60,10 @@ export const syntaxReferenceTexts = {
     ['snapshot S1', 'Compact the entries that S1 knows are committed'],
     ['transfer leadership to S2', 'The leader hands over'],
     [
-      'point at S2 "Hasn’t heard yet"\npoint at S3 entry 1\npoint at S2 to S1 "This reply is lost"\npoint at client',
-      'Below a step’s actions, single out a server, an entry, a message from this step, or the client. A step can have three, each with up to 60 characters',
+      'point at S2 "Hasn’t heard yet"\npoint at S3 entry 1\npoint at S2 to S1 "This reply is lost"',
+      'Below a step’s actions, single out a server, an entry, a message from this step, or the client (“point at client”). A step can have three, each with up to 60 characters',
     ],
-    ['poster', 'A figure opens on this step. It can’t follow a question'],
+    ['> A majority has the entry.\nposter', 'A figure opens on this step. It can’t follow a question'],
   ],
   suffixesTitle: 'Suffixes for a timeout, heartbeat, write, or read',
   suffixes: [

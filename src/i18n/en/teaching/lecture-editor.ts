@@ -90,6 +90,7 @@ export const lectureEditorTexts = {
     all: 'All scenarios',
     add: (count: number) =>
       count === 0 ? 'Choose scenarios' : `Add ${count} ${count === 1 ? 'scenario' : 'scenarios'}`,
+    added: (count: number) => `Added ${count} ${count === 1 ? 'scenario' : 'scenarios'} to the list above.`,
     copy: 'Scenario, only in this lecture',
     open: 'Open in the editor',
   },

@@ -24,7 +24,8 @@ export const editorTexts: typeof english = {
   fromBackup: (title) => `${title}（来自备份）`,
   backupLabel: '来自备份',
   original: {
-    isKept: (title) => `你替换了全部文本，所以这是一个新场景，原来的“${title}”没有改动。`,
+    isKept: (title, isInLecture) =>
+      `你替换了全部文本，所以这是一个新场景，原来的“${title}”没有改动。${isInLecture ? '替换原场景之前，你的课里显示的仍是旧内容。' : ''}`,
     replace: '替换原场景',
     keepBoth: '两个都保留',
   },

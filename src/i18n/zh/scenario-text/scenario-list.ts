@@ -6,6 +6,7 @@ export const scenarioListTexts: typeof english = {
   blank: { label: (servers) => `新建（${servers} 个节点）`, line: (servers) => `${servers} 个节点` },
   open: '打开文件',
   examples: '示例',
+  lecture: '用场景备课',
   aboutExamples: '改动示例后，你的版本会保存在这个页面上。',
   storage: '场景只保存在当前浏览器中，可能被浏览器清除。要长期保留，请保存备份。',
   fromBackup: (title) => `${title}（来自备份）`,
