@@ -48,7 +48,7 @@ import { judgeOption } from './judge-turn';
 import { COMPILER_VERSIONS, type CompilerVersion, RunRecorder } from './run-recorder';
 import { ScenarioServers } from './scenario-servers';
 import { highestIndexIn, withPoints } from './step-subject';
-import { unsettledEnding } from './story-notes';
+import { isToldFailure, unsettledEnding } from './story-notes';
 import { isLuckyScene } from './unsynced-disks';
 
 /** This range makes messages that are sent together arrive one after another, but before any reply. */
@@ -170,7 +170,7 @@ export function notesOfReplay(lesson: Lesson, at: number): readonly ReadingNote[
   if (!played.ok) return [];
   return [
     ...decisions.notesAt(played.value.run, played.value.end, goesOn(scene)),
-    ...idle.notesAtEnd(goesOn(scene) || lesson.hasTricks === true),
+    ...idle.notesAtEnd(goesOn(scene) || lesson.hasTricks === true).filter((note) => !isToldFailure(note, scene)),
   ];
 }
 

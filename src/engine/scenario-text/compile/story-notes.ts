@@ -56,6 +56,18 @@ export function endlessElections(lines: readonly NumberedInstruction[], { run, e
   return [{ type: isShort ? 'shortTimeouts' : 'sameTimeouts', line, text: `${ms}`, hint: `${better}-${2 * better}` }];
 }
 
+const FAILED_REQUESTS = ['needsElection', 'knowsNoLeader', 'cannotLead', 'askedWhileDown', 'neverAccepted'];
+const FAILURE_WORDS =
+  /(?:n[’']t|not) the leader, so it rejects|n[’']t get the client[’']s request|不是领导者，所以拒绝|收不到客户端的请求/;
+
+/** Whether a note only warns that a request fails, which a caption from its step on already tells the reader. */
+export const isToldFailure = ({ type, line, text }: ReadingNote, { steps }: ParsedScenario): boolean =>
+  FAILED_REQUESTS.includes(type) &&
+  steps.some(
+    ({ sentence }, i) =>
+      line < (steps[i + 1]?.line ?? Infinity) && FAILURE_WORDS.test(sentence.text) && sentence.text.includes(text),
+  );
+
 /** Warns about `read S1`, which looks like a read at that server. */
 export const keysNamedLikeServers = (lines: readonly NumberedInstruction[], names: readonly string[]): ReadingNote[] =>
   lines.flatMap(({ line, instruction }) => {
