@@ -25,6 +25,20 @@ interface StepFacts {
   transferring: { readonly server: ServerId; readonly to: ServerId };
   /** The client sends a request that the server doesn't take up right away. `write` is null for a read. */
   requested: { readonly server: ServerId; readonly write: string | null; readonly key: string };
+  /** A server that isn't the leader rejects the client's request. `write` is null for a read. */
+  rejected: { readonly server: ServerId; readonly write: string | null };
+  /** The client first sent this request in an earlier step, which doesn't show it. `write` is null for a read. */
+  retrying: { readonly write: string | null; readonly key: string };
+  /** A server answers a read without asking the others. `newer` is a value that it missed. */
+  localRead: {
+    readonly server: ServerId;
+    readonly key: string;
+    readonly value: string | null;
+    readonly newer: string | null;
+    readonly isByLease: boolean;
+  };
+  /** These writes become committed. It's `isAlso` if the sentence before says that a later entry did. */
+  writesCommitted: { readonly writes: readonly string[]; readonly isAlso: boolean };
   /** An entry reaches these servers after the leader that sent it has crashed. */
   arrived: {
     readonly write: string | null;
@@ -51,6 +65,8 @@ interface StepFacts {
   stillLeads: { readonly servers: readonly ServerId[] };
   /** A candidate that has received `votes` votes, including its own. */
   running: { readonly server: ServerId; readonly term: Term; readonly votes: number | null; readonly all: number };
+  /** These servers have voted for a candidate, and their replies are in flight. */
+  votesInFlight: { readonly server: ServerId; readonly voters: readonly ServerId[] };
   /** The script drops the replies to this server, or its answer to the client. Or a request finds it crashed. */
   lost: { readonly server: ServerId; readonly what: 'replies' | 'answer' | 'request' };
   /** Messages from these servers wait on a held link, or were waiting until the step released them. */

@@ -14,8 +14,8 @@ export interface ServerFacts {
   readonly votes: readonly ServerId[];
   /** How far a leader knows each log to match its own, by ID. Anything below its commit index makes no difference. */
   readonly matches: readonly number[];
-  /** Set if the server goes on to lead with this commit index. Otherwise, a follower's makes no difference. */
-  leadsWithCommit?: true;
+  /** Set if the server goes on to lead or to answer a read with this commit index. Otherwise, a follower's makes no difference. */
+  showsCommit?: true;
   /** Set if the reader's drag brought this commit index and nothing else. */
   readonly learnsCommit?: true;
 }

@@ -7,6 +7,7 @@ import {
   type Change,
   changesOfRun,
   factsBefore,
+  type LocalRead,
   type Origin,
   REPAIRS,
   type RunChanges,
@@ -19,6 +20,7 @@ export interface OutlineStep {
   readonly changes: readonly Change[];
   /** The cut-off servers that time out by themselves, while the step is about something else. */
   readonly climbers?: readonly ServerId[];
+  readonly localReads?: readonly LocalRead[];
   readonly bookmark?: Bookmark;
 }
 
@@ -196,8 +198,13 @@ function draftsOf(bursts: readonly Burst[], all: RunChanges, run: Run): Draft[] 
     target.news.push(...changes);
     waiting = blank();
   };
+  // A heartbeat that a later step depends on has to be shown, and a caption about faults wouldn't explain it.
+  const commitNews = all.changes.filter(({ isMinor, server }) => isMinor && server?.after.showsCommit);
+  const hasHeartbeatBetween = (news: Burst, burst: Burst) =>
+    commitNews.some(({ at }) => (news.at(-1)?.at ?? at) < at && at < burst[0].at);
   const hasRoom = ({ ideas, news }: Draft, burst: Burst) =>
-    (ideas.every(isPrelude) || burst.every(({ origin }) => origin?.type !== 'action')) &&
+    ((ideas.every(isPrelude) && !hasHeartbeatBetween(news, burst)) ||
+      burst.every(({ origin }) => origin?.type !== 'action')) &&
     sentencesFor([...news, ...burst], all) <= Math.max(MOST_SENTENCES, sentencesFor(news, all));
   // Terms that climbed in isolation explain what a repair leads to, so they get a step before it.
   const showClimb = () => {
@@ -219,6 +226,21 @@ function draftsOf(bursts: readonly Burst[], all: RunChanges, run: Run): Draft[] 
   showClimb();
   if (waiting.changes.some(({ server }) => server)) add(drafts.at(-1), [], []);
   return drafts;
+}
+
+/** Gives each read a step of its own, unless it comes while another step's messages are in flight. */
+function addLocalReads(steps: OutlineStep[], reads: readonly LocalRead[], opening: Microseconds): void {
+  for (const read of reads) {
+    const i = steps.findIndex(({ at }) => at >= read.at);
+    const next = i < 0 ? undefined : steps[i];
+    if (next && (next.bookmark || next.at === read.at || next.changes.some(({ began }) => began <= read.at))) {
+      steps[i] = { ...next, localReads: [...(next.localReads ?? []), read] };
+      continue;
+    }
+    const own = { from: next?.from ?? steps.at(-1)?.at ?? opening, at: read.at, changes: [], localReads: [read] };
+    if (next) steps.splice(i, 1, own, { ...next, from: read.at });
+    else steps.push(own);
+  }
 }
 
 /**
@@ -244,6 +266,7 @@ export function outlineOfRun(run: Run, until: Microseconds): RunOutline {
     const climbers = isAside ? candidatesIn(changes).filter((id) => !candidatesIn(news).includes(id)) : [];
     steps.push({ from: end(), at: changes[changes.length - 1].at, changes, climbers });
   }
+  addLocalReads(steps, all.localReads, opening);
   if (steps.length <= MOST_STEPS) return { ...all, opening, steps };
   const { at } = steps[MOST_STEPS - 1];
   return { ...all, opening, steps: steps.slice(0, MOST_STEPS), until: at, end: { reason: 'tooLong', at } };

@@ -16,6 +16,7 @@ import {
   settingOf,
   type Transition,
 } from '../sim';
+import { type AppliedState, missedValue } from '../trace/missed-value';
 import {
   type ClusterFacts,
   clusterFactsOf,
@@ -55,6 +56,8 @@ export interface Change {
    */
   readonly began: Microseconds;
   readonly origin?: Origin;
+  /** For a request of the reader's that the client had to send again, when the reader made it. */
+  readonly retriedSince?: Microseconds | undefined;
   /** The server that began the exchange. */
   readonly actor: ServerId | null;
   readonly isByHand: boolean;
@@ -62,6 +65,17 @@ export interface Change {
   readonly isMinor?: boolean;
   readonly server?: { readonly id: ServerId; readonly before: ServerFacts; readonly after: ServerFacts };
   readonly cluster?: Omit<ClusterFacts, 'servers'>;
+}
+
+/** A stale read, or one that a lease answers. It changes no server and no line can say it, so only a caption does. */
+export interface LocalRead {
+  /** When it was answered, or if it never was, when it was sent. */
+  readonly at: Microseconds;
+  readonly retriedSince?: Microseconds | undefined;
+  readonly server: ServerId;
+  readonly key: string;
+  /** `newer` is a value that had been applied before the read was sent, and that the answer misses. */
+  readonly answer?: { readonly value: string | null; readonly newer: string | null; readonly isByLease: boolean };
 }
 
 /** A message that never arrived. */
@@ -74,7 +88,7 @@ export interface Loss {
 
 /** Why a story ends before the time that was asked for. */
 export interface EarlyEnd {
-  readonly reason: 'membership' | 'snapshot' | 'read' | 'tooLong' | 'noTable';
+  readonly reason: 'membership' | 'snapshot' | 'tooLong' | 'noTable';
   readonly at: Microseconds;
 }
 
@@ -83,6 +97,7 @@ export interface RunChanges {
   readonly begins: Microseconds;
   readonly start: { readonly at: Microseconds; readonly facts: ClusterFacts };
   readonly changes: readonly Change[];
+  readonly localReads: readonly LocalRead[];
   /** The vote requests that arrived, including those that changed nothing. */
   readonly asked: readonly { readonly since: Microseconds; readonly from: ServerId; readonly to: ServerId }[];
   /** These include the messages that are still in flight at the end, but are bound to be lost. */
@@ -101,10 +116,20 @@ export const appendsNoop = (origin: Origin | undefined): boolean => origin?.type
 
 function reasonToEnd({ action, events }: Transition): EarlyEnd['reason'] | null {
   if (action?.type === 'changeMembers' || action?.type === 'addServer') return 'membership';
-  if (events.some(({ type }) => type === 'takeSnapshot' || type === 'restore')) return 'snapshot';
-  const operation = action && 'operation' in action ? action.operation : null;
-  return operation?.type === 'read' && operation.mode !== 'readIndex' ? 'read' : null;
+  return events.some(({ type }) => type === 'takeSnapshot' || type === 'restore') ? 'snapshot' : null;
 }
+
+/** What each server has applied, as far as it concerns one key. */
+const appliedTo = (key: string, { hosts }: SimulatedCluster): AppliedState[] =>
+  hosts.map(({ server, store }) => {
+    const value = store.values.get(key);
+    return { lastApplied: server.lastApplied, values: new Map(value === undefined ? [] : [[key, value]]) };
+  });
+
+const isLocalAnswer = ({ rules }: Transition) => rules.includes('readStale') || rules.includes('readByLease');
+
+const retriedSince = (request: Change | undefined, { flight }: Transition) =>
+  request && flight && flight.sentAt > request.at ? request.at : undefined;
 
 export function changesOfRun(run: Run, until: Microseconds): RunChanges {
   const marks = (run.bookmarks ?? []).map(({ at }) => at).filter((at) => at <= until);
@@ -133,11 +158,12 @@ export function changesOfRun(run: Run, until: Microseconds): RunChanges {
   }
   const changes = reader.changes.filter((one) => !reader.takenUp.has(one));
   for (const { server } of changes.toReversed()) {
-    const isKept = server && (server.after.role === 'leader' || server.after.leadsWithCommit);
-    if (isKept && server.before.commit === server.after.commit) server.before.leadsWithCommit = true;
+    const isKept = server && (server.after.role === 'leader' || server.after.showsCommit);
+    if (isKept && server.before.commit === server.after.commit) server.before.showsCommit = true;
   }
   const { asked, losses } = reader;
-  return { begins, start, changes, asked, losses, until: end ? end.at - 1 : until, end };
+  const localReads = [...reader.localReads.values()].sort((a, b) => a.at - b.at);
+  return { begins, start, changes, localReads, asked, losses, until: end ? end.at - 1 : until, end };
 }
 
 class ChangeReader {
@@ -146,6 +172,10 @@ class ChangeReader {
   readonly losses: Loss[] = [];
   /** The `request` changes that an append or a read has since taken the place of. */
   readonly takenUp = new Set<Change>();
+  /** By client and serial number. */
+  readonly localReads = new Map<string, LocalRead>();
+  /** What the servers had applied when each of the reader's reads was sent. */
+  private readonly appliedBefore = new Map<string, AppliedState[]>();
   private readonly servers: ServerFacts[];
   private cluster: Omit<ClusterFacts, 'servers'>;
   private readonly marks: readonly Microseconds[];
@@ -194,9 +224,10 @@ class ChangeReader {
       isByHand: !!cluster.byHand,
     };
     if (action !== null) {
-      this.readRequest(transition, base);
+      this.readRequest(transition, base, cluster);
       this.readCluster(action, base, cluster);
     }
+    this.readLocalAnswer(transition, cluster);
     if (id !== null) this.readServer(transition, base, serverFactsOf(cluster.hosts[id - 1]));
   }
 
@@ -205,14 +236,38 @@ class ChangeReader {
     this.losses.push({ packet, at, began: (isAnswer(packet) ? sent?.began : sent?.at) ?? sentAt });
   }
 
-  private readRequest({ action, events }: Transition, base: Change): void {
+  private readRequest({ action, events }: Transition, base: Change, cluster: SimulatedCluster): void {
     const invoked = events.find((one) => one.type === 'invoke');
     if (invoked === undefined) return;
     const server = events.find((one) => one.type === 'send')?.flight.packet.to;
     const origin = server && action && 'operation' in action && { server, operation: action.operation };
     const change: Change = origin ? { ...base, actor: server, origin: { type: 'request', ...origin } } : base;
-    this.requested.set(`${invoked.client} ${invoked.serial}`, change);
-    if (origin) this.changes.push(change);
+    const name = `${invoked.client} ${invoked.serial}`;
+    this.requested.set(name, change);
+    if (!origin) return;
+    const { operation } = origin;
+    if (operation.type === 'read') this.appliedBefore.set(name, appliedTo(operation.key, cluster));
+    if (operation.type === 'read' && operation.mode === 'stale')
+      this.localReads.set(name, { at: base.at, server: origin.server, key: operation.key });
+    else this.changes.push(change);
+  }
+
+  private readLocalAnswer(transition: Transition, cluster: SimulatedCluster): void {
+    const { at, server, flight, rules } = transition;
+    if (!isLocalAnswer(transition) || server === null || flight?.packet.type !== 'ClientRequest') return;
+    const { client, serial, operation } = flight.packet.command;
+    const name = `${client} ${serial}`;
+    const [request, servers] = [this.requested.get(name), this.appliedBefore.get(name)];
+    if (!request || !servers || this.localReads.get(name)?.answer) return;
+    const { key } = operation;
+    const { lastApplied: index, values } = appliedTo(key, cluster)[server - 1];
+    const value = values.get(key) ?? null;
+    const newer = missedValue({ servers }, key, { index, value }) ?? null;
+    const answer = { value, newer, isByLease: rules.includes('readByLease') };
+    this.localReads.set(name, { at, retriedSince: retriedSince(request, transition), server, key, answer });
+    this.takenUp.add(request);
+    // The picture shows the server's state, which has to agree with its answer.
+    this.servers[server - 1].showsCommit = true;
   }
 
   private readCluster(action: Action, base: Change, cluster: SimulatedCluster): void {
@@ -241,6 +296,7 @@ class ChangeReader {
         ...base,
         since,
         began: isAsked ? (transition.flight?.sentAt ?? base.began) : base.began,
+        retriedSince: isAsked ? retriedSince(this.requestOf(transition), transition) : undefined,
         isMinor: isSame && !base.isByHand,
         origin: isSame ? undefined : origin,
         server: { id, before, after: now },
@@ -257,15 +313,21 @@ class ChangeReader {
     add(after, { type: 'append', server: id, entry: log, isAutomatic: true }, base.since + 0.5);
   }
 
-  private originOf({ kind, server, action, rules, flight }: Transition, { log }: ServerFacts): Origin | undefined {
+  private requestOf({ flight }: Transition): Change | undefined {
+    const command = flight?.packet.type === 'ClientRequest' ? flight.packet.command : null;
+    return command ? this.requested.get(`${command.client} ${command.serial}`) : undefined;
+  }
+
+  private originOf(transition: Transition, { log }: ServerFacts): Origin | undefined {
+    const { kind, server, action, rules, flight } = transition;
     const id = server as ServerId;
     const packet = flight?.packet;
     if (action !== null) return isFaultOrRepair(action) ? { type: 'action', action } : undefined;
     if (kind === 'electionTimeout' || packet?.type === 'TimeoutNow')
       return { type: 'timeout', server: id, isTransfer: kind !== 'electionTimeout' };
-    if (packet?.type !== 'ClientRequest') return undefined;
-    const { client, serial, operation } = packet.command;
-    const request = this.requested.get(`${client} ${serial}`);
+    if (packet?.type !== 'ClientRequest' || isLocalAnswer(transition)) return undefined;
+    const { operation } = packet.command;
+    const request = this.requestOf(transition);
     const isAppend = rules.includes('acceptCommand');
     const isRead = operation.type === 'read' && request && !rules.includes('redirectClient');
     if (request && (isAppend || isRead)) this.takenUp.add(request);

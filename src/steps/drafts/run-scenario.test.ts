@@ -1,6 +1,7 @@
 import { range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
+import { notesOfReplay } from '../../engine/scenario-text/compile/compile-scenario';
 import { writeScenario } from '../../engine/scenario-text/from-run/write-scenario';
 import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { withoutNoteLines } from '../../engine/share/note-lines';
@@ -19,7 +20,14 @@ import { falseDraftClauses } from '../../testing/narration/draft-claims';
 import { textOf } from '../../testing/narration/facts';
 import { entriesOf, historyOf, isBlocked, type World } from '../../testing/narration/history';
 import { READER_RUN_LENGTH, readerRun, THEME_NAMES } from '../../testing/narration/reader-runs';
-import { inventedLosses, outOfOrder, type Told, toldIn, unmentionedMoves } from '../../testing/narration/story-checks';
+import {
+  inventedLosses,
+  outOfOrder,
+  type Told,
+  toldIn,
+  unmentionedMoves,
+  untoldCommits,
+} from '../../testing/narration/story-checks';
 import { type Acting, actedRun, directing, impatientRun } from '../../testing/runs/acted-runs';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST, runsOf, TEST_SEED } from '../../testing/seeded-sample';
@@ -76,18 +84,22 @@ function convert(run: Run, until: number, texts = en) {
       const source = stretches[i][k].run === run ? original : history;
       const sentences = summaryOfStretch(stretches[i][k], step);
       expect(
-        sentences.flatMap((one) => falseDraftClauses(one.part, source(one.at), one.from)),
+        sentences.flatMap((one) => falseDraftClauses(one.part, (one.isOfRun ? original : source)(one.at), one.from)),
         where,
       ).toEqual([]);
-      const caption = toldIn(sentences, source(stretches[i][k].at));
+      // A sentence about the run itself has the run's times, which can't be compared with the figure's.
+      const [shownOnes, others] = [undefined, true].map((is) => sentences.filter(({ isOfRun }) => isOfRun === is));
+      const caption = toldIn(shownOnes, source(stretches[i][k].at));
       expect(outOfOrder(caption), where).toEqual([]);
-      story.push(...caption);
+      story.push(...caption, ...toldIn(others, original(step.at)));
       expect(sentence.text).not.toMatch(/\d ms|毫秒/);
     }
   }
   const end = converted.warning === null ? until : reached;
   if (converted.warning === null) expect(reached).toBe(slides.at(-1)?.at ?? opening);
   expect(unmentionedMoves(story, original(until), opening, end), converted.text).toEqual([]);
+  if (original(until).worlds.every(({ options }) => options.off.length === 0))
+    expect(untoldCommits(story, original(until), opening, end), converted.text).toEqual([]);
   return { ...converted, scenes, captions: scenes.flatMap(({ steps }) => steps.map(({ sentence }) => sentence.text)) };
 }
 
@@ -274,7 +286,7 @@ describe('a newcomer who clicks while the cluster plays', () => {
 
   test('can press Read', () => {
     expect(stepsOfLink('AQEQc_DR8YAboysNsfxhLYwwN6M', 1800)[1]).toBe(
-      '> S4 answered x = tea. The read went through the log, like a write.\nwrite x? at S4',
+      '> S4 answers x = tea. The read goes through the log, like a write.\nwrite x? at S4',
     );
     expect(convert(runOf('AQEQc_DR8YAboysNsfxhLYwwN6M'), 1800 * MS, zh).warning).toBeNull();
   });
@@ -291,6 +303,120 @@ describe('a newcomer who clicks while the cluster plays', () => {
     expect(convert(withMoves(LED, [200, write('1')], [203, crash(1)]), 250 * MS).captions.slice(1)).toEqual([
       'The client sends x←1 to S1.',
       'The leader, S1, crashes. S1 is down, so it doesn’t get the client’s request.',
+    ]);
+  });
+});
+
+/** What the editor warns about in a text of one scene. */
+const warningsOf = (text: string) => notesOfReplay(lessonOrThrow(text), 0).map(({ type }) => type);
+
+describe('a reader who cuts off the leader, crashes the next one, and writes during an election', () => {
+  const link = 'AfAmwbuQ5_H44cEwpA_jAUVt0V_GAjmlVcF3I9kDVkh8-gJQnF4';
+
+  test('sees only the partition in its step', () => {
+    expect(stepsOfLink(link, 849.985)[0]).toBe('> S3 and S4 are cut off from the rest.\ncut S3 S4');
+  });
+
+  test('is told of the votes in flight, and of the rejected write', () => {
+    expect(convert(runOf(link), 849_985).captions.slice(6, 8)).toEqual([
+      'S1 is a candidate in term 3. S2 restarts. S2, S3, S4, and S5 have voted for S1, and their votes are on the way.',
+      'The client sends x←5 to S2. S1 wins the election for term 3. S2 isn’t the leader, so it rejects x←5.',
+    ]);
+  });
+
+  test.each([en, zh])('gets no warning, as long as a caption tells of the rejection', (texts) => {
+    const { text } = convert(runOf(link), 849_985, texts);
+    const untold = text.replace(texts.facts.rejected({ server: 2, write: 'x←5' }), '');
+    expect([text, untold].map((one) => warningsOf(one).length)).toEqual([0, 1]);
+  });
+});
+
+test('a write that waited for a leader is told as a retry, and every write’s commit is told', () => {
+  const link = 'BwAAA8QBrAHGVBqmQQd4TxD4wFFW_HC0nroCN18Hyu4yv8QIAA7hKAAPjASznh9-MaCQ3mU';
+  expect(convert(runOf(link), 1_039_600).captions.slice(-3)).toEqual([
+    'The client has been retrying x←3. S2 appends x←3. No other server has it.',
+    'S2 appends x←5 and replicates it to every follower. A majority has it, so it’s committed. x←8 and x←3 are committed along with it.',
+    'S2 answers x = 5. A majority confirms the leader first.',
+  ]);
+});
+
+test('each retry is told before its own request', () => {
+  const { run, until } = impatientRun(6);
+  expect(convert(run, until).captions.at(-1)).toMatch(/retrying x←16.*appends x←16.*retrying its read.*answers x = 16/);
+});
+
+describe('a read that a server answers by itself', () => {
+  const link = 'AcNw5LKRB_Gi8fGAozEzvEsBPRol-bfBBZ4PE4f8QQAAfGAjpuJjAMvO';
+  const read = (mode: 'stale' | 'lease', to: number): Action => ({
+    type: 'clientRequest',
+    client: 1,
+    operation: { type: 'read', key: 'x', mode },
+    to,
+    once: true,
+  });
+
+  test('is told in its turn, and the story goes on', () => {
+    expect(stepsOfLink(link, 793.999).join()).toMatch(
+      /S3 wins.*retrying its read.*S3 answers x = 8.*x←3.*S5 restarts/s,
+    );
+    expect(convert(runOf(link), 793_999, zh).warning).toBeNull();
+  });
+
+  test('gets its own step in a quiet cluster, whose picture shows the value', () => {
+    const run = withMoves(LED, [200, write('1')], [400, read('stale', 2)], [500, crash(3)]);
+    const { captions, scenes } = convert(run, 501 * MS);
+    expect(captions.slice(2)).toEqual([
+      'S2 answers x = 1. It doesn’t check with a majority, so the value could be stale.',
+      'S3 crashes.',
+    ]);
+    const { at } = scenes[0].steps[2];
+    expect(historyOf(scenes[0].run, at)(at).now.servers[1].lastApplied).toBe(2);
+  });
+
+  test('is called stale if it misses a committed write', () => {
+    const run = withMoves(LED, [190, { type: 'isolate', server: 2 }], [200, write('1')], [270, read('stale', 2)]);
+    expect(convert(run, 300 * MS).captions.at(-1)).toBe(
+      'S2 answers that x is empty, but x = 1 is already committed. That’s a stale read.',
+    );
+  });
+
+  test('is told even if no server gets it', () => {
+    const run = withMoves(LED, [200, crash(2)], [250, read('stale', 2)]);
+    expect(convert(run, 300 * MS).captions.at(-1)).toBe('The client asks S2 for x.');
+  });
+
+  test.each([
+    [true, 'It relies on its lease instead of checking with a majority.'],
+    [false, 'A majority confirms the leader first.'],
+  ])('says how a lease read is answered, if leases are on: %s', (stickyLeader, how) => {
+    const run = { ...LED, config: { ...LED.config, options: { ...LED.config.options, stickyLeader } } };
+    const { captions } = convert(withMoves(run, [200, write('1')], [400, read('lease', 1)]), 500 * MS);
+    expect(captions.at(-1)).toBe(`S1 answers x = 1. ${how}`);
+  });
+});
+
+describe('a heartbeat that spreads the commit index', () => {
+  const takeover: [number, Action][] = [
+    [400, crash(1)],
+    [420, { type: 'expireTimer', server: 2 }],
+  ];
+  const stepsOf = (...moves: [number, Action][]) =>
+    convert(withMoves(LED, ...moves, ...takeover), 470 * MS)
+      .text.split('\n\n')
+      .slice(2, -1);
+
+  test('ends the step of that commit, instead of leaving the leader as it crashes', () => {
+    expect(stepsOf([200, write('1')])).toEqual([
+      expect.stringMatching(/\nwrite x←1 at S1\nS1 sends heartbeats$/),
+      '> The leader, S1, crashes.\ncrash S1',
+    ]);
+  });
+
+  test('gets its own step if another move has come since', () => {
+    expect(stepsOf([200, write('1')], [262, crash(5)]).slice(1)).toEqual([
+      '> S5 crashes.\ncrash S5',
+      '> S1 tells S2, S3, and S4 that x←1 is committed.\nS1 sends heartbeats',
+      '> The leader, S1, crashes.\ncrash S1',
     ]);
   });
 });
@@ -418,7 +544,6 @@ test('a rule that’s switched in mid-run starts a scene, and says so', () => {
 test.each<[keyof typeof en.ends, Action]>([
   ['membership', { type: 'addServer' }],
   ['snapshot', { type: 'compact', server: 1 }],
-  ['read', { type: 'clientRequest', client: 1, operation: { type: 'read', key: 'x', mode: 'stale' }, to: 1 }],
 ])('the scenario stops and says why: %s', (reason, action) => {
   const { warning, text, captions } = convert(withMoves(LED, [200, action], [300, write('1')]), 500 * MS);
   expect([warning, captions.length, text.endsWith(`// ${warning}\n`)]).toEqual([en.ends[reason], 1, true]);

@@ -10,6 +10,7 @@ import { type Situation, situationSentence } from '../../i18n/situation-text-par
 import { traceOfStep } from '../step-stage';
 import type { SummaryPart } from './step-moves';
 import { type DraftSentence, summaryOfStep } from './step-summary';
+import { withUnshownRequests } from './unshown-requests';
 import { whyNoSteps } from './why-no-steps';
 
 export interface CaptionedSteps {
@@ -33,7 +34,9 @@ export function summaryOfStretch({ run, from, at, untold = [] }: Stretch, outlin
   const automatic = outlined ? appendsIn(outlined).filter(({ isAutomatic }) => isAutomatic) : [];
   const isBackground = ({ index, term }: Entry) =>
     automatic.some(({ entry }) => entry.index === index && entry.term === term);
-  return summaryOfStep(traceOfStep({ run }), from, at, { isBackground, untold, climbers: outlined?.climbers ?? [] });
+  const unmentioned = { isBackground, untold, climbers: outlined?.climbers ?? [] };
+  const sentences = summaryOfStep(traceOfStep({ run }), from, at, unmentioned, Boolean(outlined?.localReads?.length));
+  return outlined ? withUnshownRequests(sentences, outlined) : sentences;
 }
 
 export function draftCaption(stretch: Stretch, texts: DraftTexts, outlined?: OutlineStep): string {

@@ -1,5 +1,5 @@
 /** Chooses what to say about a step of a Raft run: each move in turn, and the most important thing that it led to. */
-import { type Entry, entriesBetween, type ServerId } from '../../engine/cluster-model';
+import { type Entry, entriesBetween, type Operation, type ServerId } from '../../engine/cluster-model';
 import { type FaultOrRepair, isFaultOrRepair } from '../../engine/outline/run-changes';
 import { EMPTY_LOG } from '../../engine/raft/log';
 import type { Microseconds, Transition } from '../../engine/sim';
@@ -7,7 +7,7 @@ import { formatOperation, isReadOperation } from '../../engine/sim/operation-tex
 import { NOOP_TEXT } from '../../engine/sim/raft-cluster';
 import { becameLeader, leaderSteppedDown } from '../../engine/trace/explain/detect-server-changes';
 import { frameAt } from '../../engine/trace/frame-at';
-import type { Frame, ServerView } from '../../engine/trace/frame-types';
+import type { Frame, MessageView, ServerView } from '../../engine/trace/frame-types';
 import { deletedEntries } from '../../engine/trace/harm';
 import { hasMajority, isUp, leadersOf, reachesMajority } from '../../engine/trace/reach';
 import { transitionsBetween } from '../../engine/trace/trace-operations';
@@ -28,6 +28,8 @@ export interface DraftSentence {
   readonly part: SummaryPart;
   readonly from: Microseconds;
   readonly at: Microseconds;
+  /** Set if it tells what only the original run shows. Its times are then the run's. */
+  readonly isOfRun?: true;
 }
 
 /** What a step's story leaves out. */
@@ -158,6 +160,26 @@ function spreadingCommit({ events, frame }: Step): SummaryPart[] {
   return [{ type: 'commitSpread', leader, index, write: entry ? nameOf(entry) : null, servers }];
 }
 
+/** The writes that became committed, apart from one that another of these sentences calls committed. */
+function committing({ trace, before, frame, isBackground }: Step, told: readonly SummaryPart[]): SummaryPart[] {
+  const [old, now] = [before, frame].map((one) => committedEntries(trace, one));
+  const [known, last] = [old, now].map((entries) => entries.toSorted((a, b) => b.index - a.index).at(0));
+  if (last === undefined) return [];
+  const said = told.flatMap((part) =>
+    part.type === 'replicated' && (part.outcome === 'onMajority' || part.outcome === 'commits') ? part.index : [],
+  );
+  const entries = entriesBetween(last, (known?.index ?? 0) + 1, last.index).filter(
+    (entry) => nameOf(entry) !== null && !isBackground(entry) && !said.includes(entry.index),
+  );
+  if (entries.length === 0) return [];
+  const previous = told.at(-1);
+  const isAlso =
+    previous?.type === 'replicated' &&
+    said.includes(previous.index) &&
+    entries.every(({ index }) => index < previous.index);
+  return [{ type: 'writesCommitted', writes: entries.flatMap((entry) => nameOf(entry) ?? []), isAlso }];
+}
+
 function overwrites(step: Step): SummaryPart[] {
   const { trace, frame } = step;
   const losses = step.events.flatMap(({ kind, before, after, server, flight }) =>
@@ -233,6 +255,26 @@ function losing(step: Step): SummaryPart[] {
 function running({ id, term, votes, configuration }: ServerView): SummaryPart {
   const received = votes?.filter((vote) => vote === 'granted').length ?? null;
   return { type: 'running', server: id, term, votes: received, all: configuration.voters.length };
+}
+
+/** The votes that the picture shows as cast in this step, although their candidates haven't counted them. */
+function votesInFlight({ frame, events }: Step): (StepFact & { type: 'votesInFlight' })[] {
+  const candidates = frame.servers.filter((one) => one.role === 'candidate' && isUp(one));
+  return candidates.flatMap(({ id, term, votes }) => {
+    const isComing = ({ from, to, message, dropReason, phase }: MessageView, voter: ServerId) =>
+      from === voter && to === id && message.type === 'RequestVoteResponse' && dropReason === null && phase !== 'held';
+    const voters = frame.servers.filter(
+      (one) =>
+        one.term === term &&
+        one.votedFor === id &&
+        votes?.[one.id - 1] !== 'granted' &&
+        frame.messages.some((message) => isComing(message, one.id)),
+    );
+    const isNews = events.some(
+      ({ server, flight }) => flight?.packet.type === 'RequestVote' && voters.some((one) => one.id === server),
+    );
+    return isNews ? { type: 'votesInFlight', server: id, voters: idsOf(voters) } : [];
+  });
 }
 
 /** Says so if a retry has put its write in the log again, which would otherwise seem to run twice. */
@@ -314,10 +356,28 @@ function requesting(step: Step, move: Transition, isTold: (entry: Entry | undefi
   return write === NOOP_TEXT ? [] : [{ type: 'requested', server, write, key: operation.key }];
 }
 
+const isAskedFor = ({ run }: Trace, operation: Operation) =>
+  run.actions.some(({ action }) => 'operation' in action && action.operation === operation);
+
+/** The requests that somebody asked for, and whose last stop was a server that isn't the leader. */
+function rejecting({ events, trace }: Step) {
+  const arrivals = new Map(
+    events.flatMap((event) => {
+      const packet = event.kind === 'deliver' ? event.flight?.packet : undefined;
+      return packet?.type === 'ClientRequest' ? [[packet.command.operation, event] as const] : [];
+    }),
+  );
+  return [...arrivals].flatMap(([operation, { at, server, rules, after }]) => {
+    const write = isReadOperation(operation) ? null : formatOperation(operation);
+    const isRejected = rules.includes('redirectClient') && after?.role !== 'leader';
+    return server && isRejected && isAskedFor(trace, operation)
+      ? { part: { type: 'rejected', server, write } as const, at }
+      : [];
+  });
+}
+
 /** Says so if a request that somebody asked for finds its server crashed. */
 function unreceived({ events, trace }: Step): SummaryPart[] {
-  const isAskedFor = (operation: unknown) =>
-    trace.run.actions.some(({ action }) => 'operation' in action && action.operation === operation);
   const lost = events
     .flatMap((one) => one.events)
     .findLast(
@@ -325,7 +385,7 @@ function unreceived({ events, trace }: Step): SummaryPart[] {
         one.type === 'lose' &&
         one.reason === 'crashed' &&
         one.flight.packet.type === 'ClientRequest' &&
-        isAskedFor(one.flight.packet.command.operation),
+        isAskedFor(trace, one.flight.packet.command.operation),
     );
   return lost?.type === 'lose' ? [{ type: 'lost', server: lost.flight.packet.to, what: 'request' }] : [];
 }
@@ -373,31 +433,40 @@ function outcomeOf(step: Step, isLast: boolean): SummaryPart[] {
   const isTold = (entry?: Entry) => read !== null || (!isRead && appended.some(({ term }) => term === entry?.term));
   const timed = [
     ...events.flatMap((move) => requesting(step, move, isTold).map((part) => ({ part, at: move.at }))),
+    ...rejecting(step),
     ...outcome.map((part) => ({ part, at: timeOf(part, step) })),
   ];
+  const told = timed.sort((a, b) => a.at - b.at).map(({ part }) => part);
+  // A read is answered only after the writes before it are committed.
+  const place = read && told.includes(read) ? told.indexOf(read) : told.length;
   return [
-    ...timed.sort((a, b) => a.at - b.at).map(({ part }) => part),
+    ...told.toSpliced(place, 0, ...committing(step, told.slice(0, place))),
     ...(appended.length > 0 || read ? [] : unreceived(step)),
     ...(retry?.type === 'retryRequest' ? repeating(step, retry.to) : []),
     ...cutShort(step),
   ];
 }
 
-/** Leaves out how far an uncommitted entry has come, which is worth a sentence only at the end of a step. */
-const inPassing = (part: SummaryPart): SummaryPart =>
-  part.type === 'replicated' && (part.outcome === 'tooFew' || part.outcome === 'unconfirmed')
+/** Leaves out how far an uncommitted entry or an election has come, which the end of the step may contradict. */
+function inPassing(part: SummaryPart): SummaryPart {
+  if (part.type === 'running') return { ...part, votes: null };
+  return part.type === 'replicated' && (part.outcome === 'tooFew' || part.outcome === 'unconfirmed')
     ? { ...part, outcome: null }
     : part;
+}
 
 /**
  * The sentences for the step after `from`, up to and including `at`, in the order of its events. None depends on
  * timing, so they stay true if the step is replayed with other delays.
+ *
+ * @param isToldAlready whether the caption has other sentences, so that it needs none if nothing happens
  */
 export function summaryOfStep(
   trace: Trace,
   from: Microseconds,
   at: Microseconds,
   unmentioned: Unmentioned,
+  isToldAlready = false,
 ): DraftSentence[] {
   const between = (start: Microseconds, end: Microseconds): Step => ({
     ...unmentioned,
@@ -416,6 +485,9 @@ export function summaryOfStep(
   });
   const starts = [from, ...moves.map((move) => move.at - 1)];
   const sentences: DraftSentence[] = [];
+  const coming = votesInFlight(whole);
+  const isOverruled = (part: SummaryPart) =>
+    part.type === 'running' && coming.some(({ server }) => server === part.server);
   // Faults or repairs of one type share a sentence if nothing comes between them.
   let waiting: { readonly action: FaultOrRepair; readonly at: Microseconds }[] = [];
   for (const [i, start] of starts.entries()) {
@@ -435,13 +507,21 @@ export function summaryOfStep(
       else sentences.push(...parts.map((part) => ({ part, ...span })));
       waiting = [];
     }
-    sentences.push(...outcome.map((part) => ({ part: next ? inPassing(part) : part, from: start, at: end })));
+    sentences.push(
+      ...outcome.map((part) => ({ part: next || isOverruled(part) ? inPassing(part) : part, from: start, at: end })),
+    );
   }
-  sentences.push(...delays.facts.map((part) => ({ part, from, at })));
+  const isIntroduced = (id: ServerId) =>
+    whole.before.servers[id - 1]?.role === 'candidate' ||
+    sentences.some(({ part }) => part.type === 'running' && part.server === id);
+  const votes = coming.flatMap((part) =>
+    isIntroduced(part.server) ? part : [inPassing(running(whole.frame.servers[part.server - 1])), part],
+  );
+  sentences.push(...[...votes, ...delays.facts].map((part) => ({ part, from, at })));
   const standing = withoutOneLeader(trace, whole.frame);
   const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
   if (sentences.length === 0)
-    return [{ part: spreadingCommit(whole)[0] ?? standing ?? stateOf(whole.frame), from, at }];
+    return isToldAlready ? [] : [{ part: spreadingCommit(whole)[0] ?? standing ?? stateOf(whole.frame), from, at }];
   const isOnlyMoves = sentences.every(({ part }) =>
     ['statusChange', 'cutOff', 'brokenLink', 'reconnected'].includes(part.type),
   );

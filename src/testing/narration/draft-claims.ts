@@ -1,5 +1,6 @@
 /** What a draft caption claims about a whole step, clause by clause. */
-import { formatOperation } from '../../engine/sim/operation-text';
+import type { Operation } from '../../engine/cluster-model';
+import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
 import type { StepFact } from '../../i18n/draft-text-params';
 import type { SummaryPart } from '../../steps/drafts/step-moves';
 import { falseClauses } from './claims';
@@ -11,6 +12,7 @@ import {
   isSameEntry,
   isWin,
   leads,
+  requestsIn,
   sentIn,
   serverOf,
   textOf,
@@ -21,6 +23,8 @@ interface StepPast extends RunPast {
   readonly before: World;
   readonly during: RunPast['steps'];
 }
+
+const writeIn = (operation: Operation) => (isReadOperation(operation) ? null : formatOperation(operation));
 
 const STATUS_AFTER = { crash: 'crashed', pause: 'paused', restart: 'up', resume: 'up', wipe: null };
 
@@ -63,6 +67,73 @@ const STEP_FACTS: {
           ? /^(?:get|read)$/.test(one.action.operation.type)
           : formatOperation(one.action.operation) === write) &&
         (one.action.type === 'submit' ? one.action.server === server : sentIn(one).some(({ to }) => to === server)),
+    ),
+  }),
+  rejected: ({ server, write }, { during }) => ({
+    'it rejected this request while it wasn’t the leader': during.some(
+      (one) =>
+        one.server === server &&
+        one.after?.role !== 'leader' &&
+        one.rules.includes('redirectClient') &&
+        one.flight?.packet.type === 'ClientRequest' &&
+        writeIn(one.flight.packet.command.operation) === write,
+    ),
+  }),
+  retrying: ({ write }, past) => ({
+    'the client made it before this step, and has sent it again': requestsIn(past).some(
+      ({ step, operation, isIn }) =>
+        writeIn(operation) === write &&
+        !past.during.includes(step) &&
+        past.steps.flatMap(sentIn).filter((one) => one.type === 'ClientRequest' && isIn(one)).length > 1,
+    ),
+  }),
+  localRead: ({ server, key, value, newer, isByLease }, past) => {
+    const answer = past.during.findLast(
+      (one) => one.server === server && one.rules.includes(isByLease ? 'readByLease' : 'readStale'),
+    );
+    const packet = answer?.flight?.packet;
+    const request = requestsIn(past).find(({ isIn }) => packet?.type === 'ClientRequest' && isIn(packet));
+    const returned = [...past.steps, ...past.future()]
+      .flatMap(({ events }) => events.filter((event) => event.type === 'return'))
+      .find(({ client, serial }) => client === request?.client && serial === request.serial);
+    const applied = past.steps
+      .slice(0, request?.step.seq)
+      .flatMap(({ events }) => events.filter((event) => event.type === 'apply'));
+    return {
+      'it answered a read of this key by itself': request?.operation.key === key,
+      'with this value': returned?.status !== 'ok' || returned.value === value,
+      'it missed this value':
+        newer === null ||
+        (newer !== value &&
+          applied.some((one) => one.entry.index > (answer?.after?.lastApplied ?? 0) && one.value === newer)),
+    };
+  },
+  writesCommitted: ({ writes }, past) => {
+    const earlier = committedIn({ ...past, steps: past.steps.slice(0, past.steps.length - past.during.length) });
+    const fresh = committedIn(past).filter((one) => !earlier.some((old) => isSameEntry(one, old)));
+    return {
+      'they became committed in this step': writes.every((write) =>
+        fresh.some(({ command }) => (textOf(command) ?? Reflect.get(command, 'text')) === write),
+      ),
+    };
+  },
+  votesInFlight: ({ server, voters }, past) => ({
+    'it is a candidate': serverOf(past, server).role === 'candidate',
+    'they voted for it': voters.every(
+      (id) =>
+        serverOf(past, id).votedFor === server && serverOf(past, id).currentTerm === serverOf(past, server).currentTerm,
+    ),
+    'their votes are in flight': voters.every((id) =>
+      past.steps
+        .flatMap(({ events }) => events.flatMap((event) => (event.type === 'send' ? event.flight : [])))
+        .some(
+          ({ key, packet }) =>
+            packet.type === 'RequestVoteResponse' &&
+            packet.voteGranted &&
+            packet.from === id &&
+            packet.to === server &&
+            !past.steps.some(({ kind, flight }) => flight?.key === key && (kind === 'deliver' || kind === 'lose')),
+        ),
     ),
   }),
   arrived: ({ write, index, term, servers }, past) => ({

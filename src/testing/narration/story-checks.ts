@@ -3,7 +3,7 @@ import type { Action, Flight, Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { SummaryPart } from '../../steps/drafts/step-moves';
 import type { DraftSentence } from '../../steps/drafts/step-summary';
-import { deletedIn, isWin, textOf } from './facts';
+import { committedIn, deletedIn, isWin, requestsIn, textOf } from './facts';
 import type { RunPast } from './history';
 
 /** A sentence, with the events of the part of its step that it speaks of. */
@@ -23,7 +23,8 @@ function tellsMove({ part, events }: Told, action: Action): boolean {
     const isRead = action.operation.type === 'get' || action.operation.type === 'read';
     const text = formatOperation(action.operation);
     if (part.type === 'requested') return part.write === (isRead ? null : text);
-    if (part.type !== 'replicated') return isRead && ['read', 'staleRead', 'reading', 'readWaits'].includes(part.type);
+    if (part.type !== 'replicated')
+      return isRead && ['read', 'staleRead', 'localRead', 'reading', 'readWaits'].includes(part.type);
     const appends = events.filter((one) => isAppend(one) && one.server === part.leader);
     return part.appended > 0 && appends.some(({ after }) => after && textOf(after.log.command) === text);
   }
@@ -55,6 +56,7 @@ function tells(told: Told, event: Transition): boolean {
   const { part } = told;
   if (part.type === 'won') return isWin(event) && event.server === part.server;
   if (part.type === 'replicated') return part.appended > 0 && isAppend(event) && event.server === part.leader;
+  if (part.type === 'rejected') return event.server === part.server && event.rules.includes('redirectClient');
   if (part.type === 'overwritten') return deletedIn(event).length > 0;
   if (part.type === 'deposed')
     return event.server === part.server && event.before?.role === 'leader' && event.after?.role !== 'leader';
@@ -102,6 +104,22 @@ export function unmentionedMoves(
     turn = Math.max(turn, next);
     return next < 0 ? action : [];
   });
+}
+
+/** The reader's writes that became committed in this span, although no sentence says so. */
+export function untoldCommits(story: readonly Told[], past: RunPast, from: number, to: number): string[] {
+  const [earlier, all] = [from, to].map((time) =>
+    committedIn({ ...past, steps: past.steps.filter(({ at }) => at <= time) }),
+  );
+  const isTold = (write: string) =>
+    story.some(({ part }) =>
+      part.type === 'replicated'
+        ? part.write === write && (part.outcome === 'onMajority' || part.outcome === 'commits')
+        : part.type === 'writesCommitted' && part.writes.includes(write),
+    );
+  return requestsIn(past).flatMap(({ step, isRead, isIn, text }) =>
+    step.action && !isRead && all.some(isIn) && !earlier.some(isIn) && !isTold(text) ? text : [],
+  );
 }
 
 const lossesIn = (steps: readonly Transition[]) =>

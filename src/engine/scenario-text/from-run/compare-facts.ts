@@ -24,7 +24,7 @@ export interface Distance {
 
 const roleOf = ({ role }: ServerFacts) => (role === 'precandidate' ? 'follower' : role);
 
-const needsCommit = ({ role, leadsWithCommit }: ServerFacts) => role === 'leader' || leadsWithCommit === true;
+const needsCommit = ({ role, showsCommit }: ServerFacts) => role === 'leader' || showsCommit === true;
 
 export const lacksCommit = (now: ServerFacts, goal: ServerFacts): boolean =>
   goal.learnsCommit === true && now.commit < goal.commit;

@@ -66,7 +66,7 @@ function isInFlightAt({ changes, losses }: RunChanges, time: Microseconds, from 
 export const endsInFlight = (outline: RunChanges, { at }: OutlineStep): boolean => isInFlightAt(outline, at + 1);
 
 /** What the run lost in a step. If the reader directs it, that leaves out what was sent while the cluster ran by itself. */
-function lossesIn({ losses }: RunChanges, step: OutlineStep) {
+export function lossesIn({ losses }: RunChanges, step: OutlineStep) {
   const directed = step.changes.every(({ isByHand }) => isByHand) ? (step.changes[0]?.began ?? 0) : 0;
   return losses.filter(({ began, at }) => at > step.from && directed <= began && began <= step.at);
 }
@@ -86,6 +86,7 @@ export const joinedStep = (steps: readonly OutlineStep[]): OutlineStep => ({
   ...steps[steps.length - 1],
   from: steps[0].from,
   changes: steps.flatMap(({ changes }) => changes),
+  localReads: steps.flatMap(({ localReads = [] }) => localReads),
 });
 
 /**

@@ -142,7 +142,7 @@ export class Goal {
     if (whole && whole.shown === 0) return whole;
     const pauses = [{ stopsWhenSent: true }, ...names.map((stopsAt) => ({ stopsAt }))];
     const later = best.recorder.isQuiet
-      ? [...this.pausedLines(best)].map((line) => [line])
+      ? [...this.wholeHeartbeats(best), ...this.pausedLines(best)].map((line) => [line])
       : pauses.map((pause) => [spelling.with(spelling.goOn, pause)]);
     const next = this.approach(best, later, depth - 1);
     if (next && next.shown < best.shown) best = next;
@@ -230,6 +230,13 @@ export class Goal {
   withLostReplies({ losses }: Written, id: ServerId, ways: readonly Suffixes[]): Suffixes[] {
     const isLost = unansweredIn(losses).has(id);
     return [...ways, ...(isLost ? ways.map((way) => ({ ...way, losesReplies: true })) : [])];
+  }
+
+  /** A heartbeat that only spreads the commit index can be over before the move that interrupted it in the run. */
+  private wholeHeartbeats({ facts }: Written): string[] {
+    const { spelling, names } = this.scene;
+    const leaders = names.filter((_, i) => facts.servers[i].status === 'up' && facts.servers[i].role === 'leader');
+    return this.isByHand ? [] : leaders.map(spelling.heartbeats);
   }
 
   /** The lines that stop when a leader's or a candidate's message reaches a server that's behind. */

@@ -6,9 +6,11 @@ import { advanceCluster, createRaftCluster, type Microseconds, type Run } from '
 import { compileLesson } from '../compile/compile-scenario';
 import type { Lesson } from '../scenario-types';
 import type { Spelling } from '../syntax/line-spelling';
-import { endsInFlight, joinedStep, writeSteps } from './find-lines';
+import { operationOf } from './compare-facts';
+import { endsInFlight, joinedStep, lossesIn, writeSteps } from './find-lines';
 import { siteLinesOf } from './print-scene';
 import { type SceneSettings, type StartedScene, startScene } from './start-scene';
+import { withLines } from './step-search';
 
 /** Why a scene starts from a table: a rule was switched, or no lines match the run, or only too many do. */
 export type TableReason = 'rules' | 'noMatch' | 'tooManyLines';
@@ -27,7 +29,12 @@ export interface WrittenScenario {
   readonly end: EarlyEnd | null;
 }
 
-type Draft = StartedScene & WrittenScene & { readonly hidesClient?: boolean };
+type Draft = StartedScene &
+  WrittenScene & {
+    readonly hidesClient?: boolean;
+    /** The lines that follow the header, before the first step. */
+    readonly prelude?: readonly string[];
+  };
 
 /** With more lines than this, which takes a busy client, a table says more briefly where a step ends. */
 const MOST_LINES = 24;
@@ -63,6 +70,47 @@ function firstScene(settings: SceneSettings): Draft | null {
   return { ...blank, header: [...blank.header, ...written.lines], written, reason: null, steps: [] };
 }
 
+/** Whether a step leads up to a commit, and not to a fault, a repair, or the answer to a read. */
+function endsWithCommit(step: OutlineStep): boolean {
+  const { changes, localReads = [] } = step;
+  const hasRead =
+    localReads.length > 0 ||
+    changes.some(({ origin }) => origin?.type === 'read') ||
+    appendsIn(step).some(({ entry }) => operationOf(entry)?.type === 'get');
+  const commits = changes.some(({ server }) => server && server.after.commit > server.before.commit);
+  return commits && !hasRead && changes.at(-1)?.origin?.type !== 'action';
+}
+
+/**
+ * Takes the heartbeats that come before a step's move out of that step, whose caption isn't about them. They go at the
+ * end of the step whose commit they spread, or else in a step of their own.
+ */
+function withHeartbeatsApart(draft: Draft, step: OutlineStep, lines: readonly string[]) {
+  const { scene, steps } = draft;
+  const [first] = step.changes;
+  const startsAt = Math.min(first?.began ?? Infinity, step.localReads?.at(0)?.at ?? Infinity);
+  const isMove = first ? first.origin !== undefined && !appendsNoop(first.origin) : startsAt < Infinity;
+  const isHeartbeat = (line: string) => scene.parsed.get(line)?.type === 'heartbeats';
+  const count = [...lines, ''].findIndex((line) => !isHeartbeat(line));
+  if (!isMove || step.bookmark || count === 0 || (first && count === lines.length)) return null;
+  const heartbeats = lines.slice(0, count);
+  const fits = (target: OutlineStep) => {
+    const written = withLines({ ...draft.written, losses: lossesIn(scene.outline, target) }, heartbeats, scene);
+    const isSame =
+      written && scene.comparer.distance(written.facts, factsBefore(scene.outline, target.at + 1)).shown === 0;
+    return isSame ? written : null;
+  };
+  const rest = { step, lines: lines.slice(count) };
+  const last = steps.at(-1);
+  if (!last && fits({ from: step.from, at: step.from, changes: [] })) return { prelude: heartbeats, steps, rest };
+  if (last && last.lines.length > 0 && endsWithCommit(last.step) && fits(last.step))
+    return { steps: steps.with(-1, { ...last, lines: [...last.lines, ...heartbeats] }), rest };
+  const own = { from: step.from, at: Math.max(step.from, startsAt - 1), changes: [] };
+  const spreads = fits(own)?.facts.servers.some(({ commit }, i) => commit > draft.written.facts.servers[i].commit);
+  if (!spreads) return null;
+  return { steps: [...steps, { step: own, lines: heartbeats }], rest: { ...rest, step: { ...step, from: own.at } } };
+}
+
 /** The scene with one more step, which stands for these steps of the run. */
 function withStep(draft: Draft, parts: readonly OutlineStep[], isInFlight: boolean): Draft | null {
   const { hasNoop, spelling } = draft.scene;
@@ -72,7 +120,11 @@ function withStep(draft: Draft, parts: readonly OutlineStep[], isInFlight: boole
   // No client asks for a no-op, so the picture doesn't show the one that its `write` line needs.
   const hidesClient = !hasNoop && appendsIn(step).some(appendsNoop);
   const view = hidesClient === Boolean(draft.hidesClient) ? [] : [spelling.client(!hidesClient)];
-  return { ...draft, written, hidesClient, steps: [...draft.steps, { step, lines: [...view, ...written.lines] }] };
+  const { steps, rest, ...start } = withHeartbeatsApart(draft, step, written.lines) ?? {
+    steps: draft.steps,
+    rest: { step, lines: written.lines },
+  };
+  return { ...draft, ...start, written, hidesClient, steps: [...steps, { ...rest, lines: [...view, ...rest.lines] }] };
 }
 
 /** @param tables the steps that have to end in a table, because their lines didn't match in the whole text */
@@ -194,7 +246,9 @@ function writeOutline(
       if (best?.drafts.every(({ reason }) => reason !== 'noMatch')) break;
     }
     if (best === null) return null;
-    const drafts = best.drafts.filter(({ steps }, i, all) => steps.length > 0 || (i === 0 && all.length === 1));
+    const drafts = best.drafts
+      .filter(({ steps }, i, all) => steps.length > 0 || (i === 0 && all.length === 1))
+      .map((draft) => ({ ...draft, header: [...draft.header, ...(draft.prelude ?? [])] }));
     const text = drafts.map(({ header, steps }) =>
       [...header, ...steps.flatMap(({ lines }) => ['>', ...lines])].join('\n'),
     );

@@ -13,6 +13,24 @@ const STATUS_CHANGES = {
   resume: ['resumes', 'resume'],
 };
 
+const WAYS_TO_READ = {
+  log: 'The read goes through the log, like a write.',
+  confirmed: 'A majority confirms the leader first.',
+  lease: 'It relies on its lease instead of checking with a majority.',
+  unchecked: 'It doesn’t check with a majority, so the value could be stale.',
+};
+
+const answers = (id: number, key: string, value: string | null) =>
+  `${server(id)} answers ${value === null ? `that ${key} is empty` : `${key} = ${value}`}`;
+
+/** The sandbox reports a read once it's over, but a caption tells it as it happens. */
+const situations: typeof situationSentences = {
+  ...situationSentences,
+  read: ({ server: id, key, value, how }) => `${answers(id, key, value)}. ${WAYS_TO_READ[how]}`,
+  staleRead: ({ server: id, key, value, newer }) =>
+    `${answers(id, key, value)}, but ${key} = ${newer} is already committed. That’s a stale read.`,
+};
+
 const facts: StepFactTexts = {
   statusChange: ({ change, servers: ids, site, wasLeader }) => {
     if (site && (change === 'crash' || change === 'restart'))
@@ -29,6 +47,17 @@ const facts: StepFactTexts = {
   transferring: ({ server: id, to }) => `${server(id)} starts to transfer leadership to ${server(to)}.`,
   requested: ({ server: id, write, key }) =>
     write === null ? `The client asks ${server(id)} for ${key}.` : `The client sends ${write} to ${server(id)}.`,
+  rejected: ({ server: id, write }) => `${server(id)} isn’t the leader, so it rejects ${write ?? 'the read'}.`,
+  retrying: ({ write, key }) => `The client has been retrying ${write ?? `its read of ${key}`}.`,
+  localRead: ({ server: id, key, value, newer, isByLease }) =>
+    newer === null
+      ? `${answers(id, key, value)}. ${WAYS_TO_READ[isByLease ? 'lease' : 'unchecked']}`
+      : `${answers(id, key, value)}, but ${key} = ${newer} is already committed. That’s a stale read.`,
+  writesCommitted: ({ writes, isAlso }) => {
+    const what =
+      writes.length > 3 ? `${capital(number(writes.length))} ${isAlso ? 'earlier ' : ''}writes` : list(writes);
+    return `${what} ${writes.length === 1 ? 'is' : 'are'} ${isAlso ? 'committed along with it' : 'now committed'}.`;
+  },
   arrived: ({ write, index, servers: ids }) =>
     `${write ?? `Entry ${index}`} was already in flight, so it still reaches ${servers(ids)}.`,
   commitSpread: ({ leader, write, index, servers: ids }) =>
@@ -44,6 +73,10 @@ const facts: StepFactTexts = {
     `${servers(ids)} still ${ids.length === 1 ? 'thinks it’s the leader' : 'think they’re leaders'}.`,
   running: ({ server: id, term, votes, all }) =>
     `${server(id)} is a candidate in term ${term}${votes === null ? '' : `, with ${votes === 1 ? 'only its own vote' : `${share(votes, all)} votes`}`}.`,
+  votesInFlight: ({ server: id, voters }) =>
+    voters.length === 1
+      ? `${servers(voters)} has voted for ${server(id)}, and its vote is on the way.`
+      : `${servers(voters)} have voted for ${server(id)}, and their votes are on the way.`,
   lost: ({ server: id, what }) =>
     ({
       replies: `${server(id)} doesn’t hear back.`,
@@ -133,7 +166,7 @@ export const draftTexts = {
   language: 'en',
   facts,
   title,
-  situations: situationSentences,
+  situations,
   together: (sentences: readonly string[]): string => sentences.join(' '),
   /** The comment above a scene that starts from a table. */
   tables: {
@@ -144,7 +177,6 @@ export const draftTexts = {
   ends: {
     membership: 'The figure stops where the run changes its membership, which can’t be converted.',
     snapshot: 'The figure stops where a server takes a snapshot, which can’t be converted.',
-    read: 'The figure stops at a lease read or a stale read, which can’t be converted.',
     tooLong: 'The figure stops here because the run is too long. Rewind to an earlier moment, or set bookmarks.',
     noTable: 'The figure stops here because a table can’t describe the logs that follow.',
   },

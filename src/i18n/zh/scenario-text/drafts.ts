@@ -20,6 +20,16 @@ const facts: StepFactTexts = {
   transferring: ({ server: id, to }) => `${server(id)} 开始把领导权交给 ${server(to)}。`,
   requested: ({ server: id, write, key }) =>
     write === null ? `客户端向 ${server(id)} 请求读取 ${key}。` : `客户端把 ${write} 发给 ${server(id)}。`,
+  rejected: ({ server: id, write }) =>
+    `${server(id)} 不是领导者，所以拒绝了${write === null ? '这次读取' : ` ${write}`}。`,
+  retrying: ({ write, key }) => `客户端此前一直在重试${write === null ? `读取 ${key}` : ` ${write}`}。`,
+  localRead: ({ server: id, key, value, newer, isByLease }) => {
+    const answer = `${server(id)} 回答 ${value === null ? `${key} 为空` : `${key} = ${value}`}`;
+    if (newer !== null) return `读到了旧值：${answer}，可 ${key} = ${newer} 早已提交。`;
+    return `${answer}。${isByLease ? '它凭租约直接回答，没有再确认。' : '它没有向多数派确认，这个值可能已经过时。'}`;
+  },
+  writesCommitted: ({ writes, isAlso }) =>
+    `${writes.length > 3 ? `${isAlso ? '之前的' : ''}${number(writes.length)}次写入` : `${list(writes)} `}${isAlso ? '也随之提交' : '现在已提交'}。`,
   arrived: ({ write, index, servers: ids }) =>
     `${write ?? `日志条目 ${index}`} 此前已经发出，所以 ${servers(ids)} 仍然收到了它。`,
   commitSpread: ({ leader, write, index, servers: ids }) =>
@@ -34,6 +44,7 @@ const facts: StepFactTexts = {
   stillLeads: ({ servers: ids }) => `${servers(ids)} 还以为自己是领导者。`,
   running: ({ server: id, term, votes, all }) =>
     `${server(id)} 是任期 ${term} 的候选人${votes === null ? '' : votes === 1 ? '，只有自己的一票' : `，得到了${number(all)}票中的${number(votes)}票`}。`,
+  votesInFlight: ({ server: id, voters }) => `${servers(voters)} 已经投票给 ${server(id)}，选票还在路上。`,
   lost: ({ server: id, what }) =>
     ({
       replies: `${server(id)} 没有收到回复。`,
@@ -122,7 +133,6 @@ export const draftTexts: typeof en = {
   ends: {
     membership: '插图到成员变更为止，因为成员变更无法转换。',
     snapshot: '插图到生成快照为止，因为快照无法转换。',
-    read: '插图到这次读取为止，因为租约读和陈旧读无法转换。',
     tooLong: '这次运行太长，插图到这里为止。请倒回到更早的时刻，或者设置书签。',
     noTable: '之后的日志无法用表格描述，插图到这里为止。',
   },

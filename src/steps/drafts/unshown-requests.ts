@@ -1,0 +1,75 @@
+/** What a draft caption says about the requests that a scenario's lines don't show: retries, and local reads. */
+import type { OutlineStep } from '../../engine/outline/outline-run';
+import type { Change, LocalRead } from '../../engine/outline/run-changes';
+import type { Microseconds } from '../../engine/sim';
+import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
+import type { SummaryPart } from './step-moves';
+import type { DraftSentence } from './step-summary';
+
+const MOVES = ['statusChange', 'cutOff', 'brokenLink', 'reconnected', 'merged', 'linkChange'];
+const READS = ['read', 'staleRead', 'reading', 'readWaits'];
+
+/** Whether a sentence tells of a change of this kind. */
+function tells(part: SummaryPart, { origin, server }: Change): boolean {
+  if (origin?.type === 'action') return MOVES.includes(part.type);
+  if (origin?.type === 'read') return READS.includes(part.type);
+  if (origin?.type === 'append' && !origin.isAutomatic)
+    return part.type === 'replicated' ? part.appended > 0 : READS.includes(part.type);
+  return part.type === 'won' && server?.after.role === 'leader' && server.before.role !== 'leader';
+}
+
+/** Where something that happened at this time goes: before the first sentence that's only about later changes. */
+function placeOf(time: Microseconds, sentences: readonly DraftSentence[], { changes }: OutlineStep): number {
+  const [earlier, later] = [changes.filter(({ at }) => at < time), changes.filter(({ at }) => at >= time)];
+  const lastTelling = (some: readonly Change[]) =>
+    sentences.findLastIndex(({ part, isOfRun }) => isOfRun || some.some((one) => tells(part, one)));
+  if (earlier.length === 0) return lastTelling([]) + 1;
+  const isLater = ({ part }: DraftSentence) =>
+    later.some((one) => tells(part, one)) && !earlier.some((one) => tells(part, one));
+  const place = sentences.findIndex(isLater);
+  return place < 0 ? sentences.length : place;
+}
+
+/** The sentence about a request that the client had been retrying, or -1 if there's none. */
+const placeOfRequest = (write: string | null, sentences: readonly DraftSentence[]) =>
+  sentences.findIndex(({ part }) =>
+    write === null ? READS.includes(part.type) : part.type === 'replicated' && part.appended > 0,
+  );
+
+/** The step's sentences, with those about the requests that only the run shows. */
+export function withUnshownRequests(sentences: readonly DraftSentence[], step: OutlineStep): DraftSentence[] {
+  const { from, changes, localReads = [] } = step;
+  const isOld = ({ retriedSince }: Change | LocalRead) => retriedSince !== undefined && retriedSince <= from;
+  const retries = changes.filter(isOld).flatMap(({ at, origin }) => {
+    if (origin?.type === 'read') return { at, part: { type: 'retrying', write: null, key: origin.key } as const };
+    if (origin?.type !== 'append' || origin.entry.command.type !== 'client') return [];
+    const { operation } = origin.entry.command;
+    const write = isReadOperation(operation) ? null : formatOperation(operation);
+    return { at, part: { type: 'retrying', write, key: operation.key } as const };
+  });
+  const reads = localReads.flatMap((read) => {
+    const { at, server, key, answer } = read;
+    const parts: SummaryPart[] = [
+      ...(isOld(read) ? [{ type: 'retrying', write: null, key } as const] : []),
+      answer ? { type: 'localRead', server, key, ...answer } : { type: 'requested', server, write: null, key },
+    ];
+    return parts.map((part) => ({ at, part }));
+  });
+  // Where the sentences describe the run itself, they may tell of the same read.
+  const hasOtherRead = changes.some(({ origin }) => {
+    const command = origin?.type === 'append' ? origin.entry.command : null;
+    const operation = origin?.type === 'request' ? origin.operation : command?.type === 'client' && command.operation;
+    return origin?.type === 'read' || (operation && isReadOperation(operation));
+  });
+  const isRepeated = ({ part }: DraftSentence) =>
+    reads.length > 0 &&
+    !hasOtherRead &&
+    (READS.includes(part.type) || (part.type === 'requested' && part.write === null));
+  const told = sentences.filter((one) => !isRepeated(one));
+  for (const { at, part } of reads) told.splice(placeOf(at, told, step), 0, { part, from, at, isOfRun: true });
+  for (const { at, part } of retries) {
+    const place = placeOfRequest(part.write, told);
+    told.splice(place < 0 ? placeOf(at, told, step) : place, 0, { part, from, at, isOfRun: true });
+  }
+  return told;
+}
