@@ -380,6 +380,16 @@ describe('a read that a server answers by itself', () => {
     );
   });
 
+  test('never ends an impatient reader’s story, and is always told', { timeout: 600_000 }, () => {
+    for (const seed of range(TEST_SEED, TEST_SEED + runsOf(30))) {
+      const { run, until } = impatientRun(seed, 5);
+      const last = run.actions.at(-1)?.at ?? 0;
+      const asked = withMove(run, Math.min(until, last + 1 + (seed % 7) * 20 * MS), [read('stale', 1 + (seed % 3))]);
+      const { warning, text } = convert(asked, until + 100 * MS);
+      expect([warning, text], `seed ${seed}`).toEqual([null, expect.stringMatching(/S\d answers|asks S\d for x/)]);
+    }
+  });
+
   test('is told even if no server gets it', () => {
     const run = withMoves(LED, [200, crash(2)], [250, read('stale', 2)]);
     expect(convert(run, 300 * MS).captions.at(-1)).toBe('The client asks S2 for x.');
