@@ -172,5 +172,7 @@ test('the snippets for embeds work in Markdown', async ({ page }) => {
     link: './',
   };
   const generated = (['iframe', 'element'] as const).map((kind) => embedSnippet(kind, parts));
-  for (const snippet of [...snippetsIn('docs/guides/embed.md'), ...generated]) await expectEmbed(page, snippet);
+  // Slidev's `<head>` goes in a file of its own, and embeds nothing.
+  const documented = snippetsIn('docs/guides/embed.md').filter((snippet) => !snippet.startsWith('<head>'));
+  for (const snippet of [...documented, ...generated]) await expectEmbed(page, snippet);
 });
