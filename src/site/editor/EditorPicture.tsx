@@ -1,42 +1,36 @@
 /** The editor's picture, where a story is acted out and captioned, and where its logs can be edited and analyzed. */
 import './picture.css';
-import { useEffect, useLayoutEffect, useRef, useState, useSyncExternalStore } from 'react';
+import { useEffect, useRef, useState, useSyncExternalStore } from 'react';
 import { flushSync } from 'react-dom';
-import { type PreviewStep, placeOfLine, previewOf, type ScenarioPreview } from '../../activities/editor/preview';
+import { type PreviewStep, previewOf, type ScenarioPreview } from '../../activities/editor/preview';
 import { StepReading } from '../../activities/editor/StepReading';
 import type { StoryEdit } from '../../activities/editor/story-edits';
 import { impossibilityIn } from '../../activities/editor/useLogAnswers';
 import { useTableEditor } from '../../activities/editor/useTableEditor';
 import type { ServerId } from '../../engine/cluster-model';
-import { continueRun, type LogTable, type ScenarioButton, type ScenarioError } from '../../engine/scenario-text';
-import { handOver } from '../../engine/sim';
+import type { LogTable, ScenarioError } from '../../engine/scenario-text';
 import type { PointTarget, StepSubject } from '../../engine/trace/step-subject';
 import { USUAL_WIDTH } from '../../figure/figure-content';
 import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
 import { heightOfFootnotes } from '../../picture/stage/points/footnotes';
 import { StepQuestion } from '../../steps/StepQuestion';
-import { narratedStepIndex, plainSentence } from '../../steps/step';
-import { createStepPlayer, type StepPlayer } from '../../steps/step-player';
+import { narratedStepIndex } from '../../steps/step';
+import type { StepPlayer } from '../../steps/step-player';
 import { labelsOfSteps } from '../../steps/step-stage';
 import { sequelOf } from '../../steps/turns';
-import { useAppStore } from '../../store';
-import { navigate } from '../../store/address/url-writer';
-import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
-import { storePlayback } from '../../store/playback/store-playback';
 import { Button, Icon, joinMenus, Menu } from '../../ui';
 import { announceChangesRef } from '../../ui/announcer';
-import { useEventListener } from '../../ui/useEventListener';
-import { useLatest } from '../../ui/useLatest';
 import { HandOverlay } from '../../views/by-hand/HandOverlay';
 import { LiveStage } from '../../views/LiveStage';
 import { RunCaveat } from '../../views/RunCaveat';
 import { CurrentViolationBadge } from '../../views/safety/CurrentViolationBadge';
-import { useSandboxContext } from '../../views/useSandboxContext';
 import { EditableCaption } from './EditableCaption';
 import { Happenings } from './Happenings';
 import { PictureMenu } from './PictureMenu';
 import { OutdatedAnswers, StepAnswers, useStepAnswers } from './StepAnswers';
+import { placeAmong, StepButtons } from './StepButtons';
 import { StoryControls, serverItemsOf } from './StoryControls';
+import { type Detour, useCursorPlayer } from './useCursorPlayer';
 import { useLabelEditor } from './useLabelEditor';
 import { useStoryEditing } from './useStoryEditing';
 
@@ -58,51 +52,8 @@ interface EditorPictureProps {
   readonly fault: ScenarioError | null;
 }
 
-/**
- * A side scenario that plays in place of the example without changing its text. It's either the proof of an answer
- * about the logs or the action of one of the scenario's buttons.
- */
-interface Detour extends ScenarioPreview {
-  /** The preview that the detour started from. The detour ends when the preview changes. */
-  readonly from: ScenarioPreview;
-}
-
 export function EditorPicture({ cursor, onEdit, onStep, ...props }: EditorPictureProps) {
-  const { preview } = props;
-  const store = useAppStore();
-  const [taken, setDetour] = useState<Detour | null>(null);
-  const detour = taken?.from === preview ? taken : null;
-  const [player, setPlayer] = useState<StepPlayer<PreviewStep> | null>(null);
-  const played = useRef<ScenarioPreview | null>(null);
-  const latest = useLatest(cursor);
-  /** The text that a move has just produced. Its step is played instead of only shown. */
-  const moved = useRef<string | null>(null);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: the cursor alone needs no new player.
-  useLayoutEffect(() => {
-    const { steps } = detour ?? preview;
-    const { index: first, turn } = placeOfLine(steps, detour === null ? cursor.line : 0);
-    const plays = detour === null && moved.current === props.text && first > 0;
-    moved.current = null;
-    const next = createStepPlayer(storePlayback(store), steps, { first: first - Number(plays) });
-    if (turn !== undefined) next.goTo(first, turn);
-    played.current = detour ?? preview;
-    setPlayer(next);
-    if (detour !== null || plays) next.next();
-    return next.dispose;
-  }, [store, preview, detour]);
-  // biome-ignore lint/correctness/useExhaustiveDependencies: only a move of the cursor moves the picture.
-  useEffect(() => {
-    const { index, turn } = placeOfLine(preview.steps, cursor.line);
-    setDetour(null);
-    // A move changes the text and the cursor at once, and the old text's player would then bring back its run.
-    if (player?.written === preview.steps && !tellsLine(player, cursor.line)) player.goTo(index, turn);
-  }, [cursor]);
-  useEffect(() => {
-    if (player === null || played.current !== preview) return;
-    return player.subscribe(() => {
-      if (!tellsLine(player, latest.current.line)) onStep(player.steps[narratedStepIndex(player.position())]);
-    });
-  }, [player, preview, onStep]);
+  const { player, detour, setDetour, playWhenShown } = useCursorPlayer(props.preview, props.text, cursor, onStep);
   if (player === null) return <div className="story-editor__picture column" />;
   return (
     <Steps
@@ -111,16 +62,11 @@ export function EditorPicture({ cursor, onEdit, onStep, ...props }: EditorPictur
       detour={detour}
       onEdit={(edit, isMove) => {
         const text = onEdit?.(edit);
-        if (isMove) moved.current = text ?? null;
+        if (isMove) playWhenShown(text);
       }}
-      onDetour={(next) => setDetour(next && { ...next, from: preview })}
+      onDetour={setDetour}
     />
   );
-}
-
-function tellsLine({ steps, written, position }: StepPlayer<PreviewStep>, line: number): boolean {
-  const { index, step } = placeOfLine(written, line);
-  return index === narratedStepIndex(position()) && step.line === steps[index].line;
 }
 
 interface StepsProps extends Omit<EditorPictureProps, 'cursor' | 'onStep' | 'onEdit'> {
@@ -134,7 +80,6 @@ interface StepsProps extends Omit<EditorPictureProps, 'cursor' | 'onStep' | 'onE
 function Steps(props: StepsProps) {
   const { player, preview, text, detour, fault, onTable, onEdit, onUndo, onDetour } = props;
   const texts = useTexts();
-  const { story } = texts.pages;
   const words = useTexts(EDITOR_TEXTS);
   const errors = useTexts(SCENARIO_ERROR_TEXTS);
   const position = useSyncExternalStore(player.subscribe, player.position);
@@ -145,7 +90,6 @@ function Steps(props: StepsProps) {
   const scenario = step.scene;
   const sequel = sequelOf(steps, position);
   const isAtTable = step.time === scenario.tableAt && position.goal === null && sequel !== 'takeBack';
-  const isLast = position.index === steps.length - 1 && position.goal === null && sequel === null;
 
   const [isAskedWhy, setAskedWhy] = useState(false);
   const areQuestionsOpen = props.areQuestionsOpen || isAskedWhy;
@@ -196,24 +140,6 @@ function Steps(props: StepsProps) {
   const makeMove = editing?.makeMove;
   const hasTableMenus = editsTable && step.picture?.arrangement === 'rows';
   const longest = Math.max(0, ...(editing?.frame.servers ?? []).map(({ log }) => log.index));
-  const takeOver = useTakeOver(steps[steps.length - 1]);
-  const offersTakeOver = isLast && !step.hasNoCluster;
-  // Next skips a later scene's initial log table, which isn't a lesson step. The editor's cursor can still select it.
-  const next = () =>
-    steps[narratedIndex + 1]?.isTable && sequel === null ? player.goTo(narratedIndex + 2) : player.next();
-  const back = () =>
-    narratedIndex > 1 && steps[narratedIndex - 1].isTable
-      ? player.goTo(narratedIndex - 2)
-      : player.back() || onDetour(null);
-  useEventListener('document', 'keydown', (event) => {
-    const action = { PageDown: next, ArrowRight: next, PageUp: back, ArrowLeft: back }[
-      unclaimedShortcutKey(event) ?? ''
-    ];
-    if (action === undefined || document.querySelector('dialog[open], [role="menu"]') !== null) return;
-    event.preventDefault();
-    action();
-  });
-  const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
   // biome-ignore lint/correctness/useExhaustiveDependencies: an edit or New may have removed the focused button.
   useEffect(() => {
     if (document.activeElement === document.body && navigator.userActivation?.isActive)
@@ -231,22 +157,6 @@ function Steps(props: StepsProps) {
     if (proof.preview !== null) onDetour(proof.preview);
     box.current?.focus();
   };
-  const carryOut = ({ label, action }: ScenarioButton) => {
-    const found = continueRun(step.run, step.time, action);
-    if (!found.ok) return setNote({ step, error: found.error });
-    const { run, end, unaskedLosses } = found.value;
-    const after = {
-      id: 'button',
-      run,
-      time: end,
-      sentence: plainSentence(label),
-      about: { untold: unaskedLosses },
-      scene: scenario,
-      number: 0,
-      line: null,
-    };
-    onDetour({ lesson, steps: [{ ...step, run }, after] });
-  };
   const { sentence } = steps[narratedIndex];
   const isPlain = !isOutdated && !isAsking && detour === null;
   const moveHint = editing?.isTiedToNext
@@ -257,8 +167,7 @@ function Steps(props: StepsProps) {
         ? words.labels.hint
         : null;
   const hint = editsTable && longest > 0 ? words.table.hint : moveHint;
-  const [number, count] = [countUpTo(narratedIndex + 1), countUpTo(steps.length)];
-  const place = steps[narratedIndex].isTable ? words.table.name : words.step.place(number, count);
+  const place = steps[narratedIndex].isTable ? words.table.name : words.step.place(...placeAmong(steps, narratedIndex));
   return (
     <div
       className="story-editor__picture column"
@@ -371,27 +280,7 @@ function Steps(props: StepsProps) {
         />
       )}
       <div className="story-editor__steps wrap">
-        {steps.length === 1 ? null : (
-          <>
-            <Button variant="plain" icon={<Icon name="previous" />} disabled={narratedIndex === 0} onClick={back}>
-              {story.back}
-            </Button>
-            <span className="quiet">{steps[narratedIndex].isTable ? words.table.name : story.step(number, count)}</span>
-          </>
-        )}
-        <Button
-          variant="plain"
-          icon={<Icon name={offersTakeOver ? 'hand' : 'next'} />}
-          disabled={isLast && !offersTakeOver}
-          onClick={isLast ? takeOver : next}
-        >
-          {offersTakeOver ? story.takeOver : story.next}
-        </Button>
-        {(isLast ? scenario.buttons : []).map((button) => (
-          <Button key={button.line} onClick={() => carryOut(button)}>
-            {button.label}
-          </Button>
-        ))}
+        <StepButtons {...{ player, lesson, onDetour }} onRefused={(problem) => setNote({ step, error: problem })} />
         {editing && !step.hasNoCluster && <PictureMenu editing={editing} />}
         {detour === null && (
           <Button variant="plain" disabled={onUndo === null} onClick={() => onUndo?.()}>
@@ -419,17 +308,4 @@ function Steps(props: StepsProps) {
       )}
     </div>
   );
-}
-
-/** Hands the cluster to the sandbox, where timers run. */
-function useTakeOver({ run, time }: PreviewStep): () => void {
-  const sandboxOf = useSandboxContext();
-  return () => {
-    const sandbox = sandboxOf();
-    const taken = handOver(run, time);
-    sandbox.replaceRun(taken.run, taken.time);
-    sandbox.dismissNotice();
-    if (!sandbox.isMotionReduced()) sandbox.play();
-    navigate('#play');
-  };
 }
