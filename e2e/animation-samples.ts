@@ -25,7 +25,7 @@ export async function main([count]: readonly string[]): Promise<number> {
   const samples: AnimationSamples = {
     ...(await drawAnimation(film, () => true))!,
     stills: frames.sort((a, b) => a - b).map((n) => ({ at: (n * film.frameMs) / 1000, svg: film.frame(n) })),
-    pauses: moving.filter((n) => range(n + 1, n + 25).every(film.isRepeat)).map(film.frame),
+    pauses: moving.filter((n) => range(n + 1, n + 1000 / film.frameMs).every(film.isRepeat)).map(film.frame),
   };
   process.stdout.write(JSON.stringify(samples));
   return 0;

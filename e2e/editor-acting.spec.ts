@@ -111,7 +111,8 @@ test('a reload keeps the step, the title, and a half-typed caption, and a paste 
   await expect(page.locator('.story-editor__sentence')).toHaveText('Half a');
   expect(await saved()).toEqual(['# Mine\nservers 3\n> One.\nelect S1\n> Half a\ncrash S2']);
 
-  await page.locator('.cm-content').fill('servers 5');
+  await page.locator('.cm-content').press('ControlOrMeta+a');
+  await page.keyboard.insertText('servers 5');
   await expect(page.getByText(en.editor.original.isKept('Mine', false))).toBeVisible();
   expect(await saved()).toHaveLength(2);
   await button(page, en.editor.original.replace).click();

@@ -197,8 +197,8 @@ test.describe('on a phone', () => {
     await openPage(page, editorAddress(QUESTION));
     await expect(page.locator('[data-server="3"]')).toBeInViewport();
     await expect(editorOf(page)).toHaveCount(0);
-    await page.locator('.cm-content').waitFor({ state: 'attached' });
     await button(page, en.editor.text).tap();
+    await expect(editorOf(page)).toBeFocused();
     await page.keyboard.press('ControlOrMeta+a');
     await page.keyboard.insertText('X: 1\nY: 1\nZ: 1 2');
     await expect(page.getByText(canWin('Z', ['X', 'Y', 'Z']))).toBeVisible();
