@@ -392,13 +392,13 @@ test('an example downloads as PNG, as a GIF that loops, and as a video that can 
     VideoEncoder.isConfigSupported({ codec: 'avc1.64001f', width: 1280, height: 720 }),
   );
   expect([png.name, gif.name, video.name]).toEqual([
-    'Crash.png',
-    'Crash.gif',
-    h264.supported ? 'Crash.mp4' : 'Crash.webm',
+    expect.stringMatching(/^crash-\w+\.png$/),
+    png.name.replace('.png', '.gif'),
+    png.name.replace('.png', h264.supported ? '.mp4' : '.webm'),
   ]);
   expect(png.bytes.toString('latin1', 1, 4)).toBe('PNG');
   await expect(page.getByRole('textbox', { name: startingWith(en.download.altText) })).toHaveValue(
-    'Crash\nIt crashes.',
+    'Crash.\nIt crashes.',
   );
   // The site's Content Security Policy blocks video, so play it in a separate page.
   const viewer = await page.context().newPage();
@@ -458,7 +458,7 @@ test('a copied link opens at the violation, whose caveat a phone shows without s
   await shareTo(page, 'link');
   await button(page, en.app.header.copy).click();
   await expect(page.getByText(en.app.header.copied)).toBeVisible();
-  await expect.poll(() => clipboardText(page)).toContain('#example');
+  await expect.poll(() => clipboardText(page)).toContain('#story=own');
   const phone = await context.newPage();
   await phone.setViewportSize({ width: 390, height: 664 });
   await phone.goto(await clipboardText(page));

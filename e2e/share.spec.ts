@@ -83,6 +83,7 @@ test('the sandbox’s Share leads to an iframe that starts before the move, and 
   await page.goBack();
   await runPaletteCommand(page, en.commands.share.label);
   await page.getByRole('link', { name: en.panels.share.embed }).click();
+  await expect(page.getByRole('dialog')).toBeHidden();
   await expect(code(page)).toContainText('t=800&');
   await button(page, en.embedBuilder.toFigure).click();
   await expect(editor).toContainText('crash S2');
