@@ -477,3 +477,9 @@ test('every unreadable line is marked at once, and the syntax page can be copied
   expect(published).toContain('```raft');
   await expect.poll(() => clipboardText(page)).toBe(published);
 });
+
+test('a safe entry on half of the servers isn’t drawn as committed', async ({ page }) => {
+  await openPage(page, editorAddress('S1: 1 1 2\nS2: 1 1 2\nS3: 1 1\nS4: 1'));
+  await expect(page.getByText(en.answer.safeOrCommitted)).toBeVisible();
+  await expect(page.locator('[data-cell="1 3"] .entry')).not.toContainClass('is-committed');
+});
