@@ -109,3 +109,8 @@ test('a poll without a cluster gets an answer slide only if it has a right answe
   expect(captions(steps)).toEqual(['Too fast?', 'Thanks.', 'Is 3 of 5 enough?', 'Is 3 of 5 enough?']);
   expect(captions(withoutSolutions(steps))).toEqual(['Too fast?', 'Thanks.', 'Is 3 of 5 enough?']);
 });
+
+test('an untitled scenario’s opening slide gets no words', async () => {
+  const { steps } = await planOfStory(storyOfLesson(lessonOrThrow('servers 3\n> It crashes.\ncrash S1')), 'en');
+  expect(steps[0]).toMatchObject({ id: '0', sentence: { text: '' }, explains: false });
+});

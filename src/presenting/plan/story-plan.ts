@@ -4,7 +4,7 @@ import { loadStory } from '../../activities/chapter/load-story';
 import { STEPS_BACK_AT_RULES } from '../../content/rule-steps';
 import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
-import { plainSentence, rightChoicesOf, type Step, type StepTurn, type Story, stepsWithWord } from '../../steps/step';
+import { rightChoicesOf, type Step, type StepTurn, type Story, stepsWithWord } from '../../steps/step';
 import { storedWord } from '../../store/stored-keys';
 import { adjacentChapters } from '../../store/texts/listed-chapters';
 import type { ClassPollQuestion } from '../poll';
@@ -25,8 +25,7 @@ export async function loadStoryPlan(
 export async function planOfStory(story: Story, language: Language, word = storedWord()): Promise<LecturePlan> {
   const words = await STEP_QUESTION_TEXTS.load(language);
   const slideOf = (step: Step, answer: readonly string[] = []): SlideStep => {
-    const isUnsaid = step.sentence.text === '' && !step.voice?.isForeign;
-    const sentence = isUnsaid && step.id === '0' ? plainSentence(words.start) : step.sentence;
+    const { sentence } = step;
     const section = step.teaching?.section;
     const source = step.source ?? (section === undefined ? undefined : { section, text: section });
     const notes = [step.speech, source?.text, step.notes, step.tryIt].filter(Boolean);
@@ -37,7 +36,6 @@ export async function planOfStory(story: Story, language: Language, word = store
       ...step,
       ...(STEPS_BACK_AT_RULES.includes(tourStep) && { isBackAtRules: true }),
       ...(story.id === null && { isCustom: true }),
-      sentence,
       name: sentence.text || formatInstant(step.time),
       source,
       task: (step as Partial<TextStep>).scene?.steps.find(({ goal }) => goal)?.sentence,
@@ -45,7 +43,7 @@ export async function planOfStory(story: Story, language: Language, word = store
       notes: [...notes, ...answer].join('\n'),
       ...(step.part !== undefined && { inPart: { title: step.part, notes: partNotes } }),
       showsFaults: story.lesson !== undefined,
-      explains: isUnsaid && sentence.text === '',
+      explains: sentence.text === '' && step.id !== '0' && !step.voice?.isForeign,
       origin: { story: story.id, stepId: step.id, word },
     };
   };

@@ -8,8 +8,6 @@ export const stepQuestionTexts = {
   wrongOption: 'incorrect',
   yourTurn: 'Your turn:',
   answerIs: (options: readonly string[]) => `Correct answer: ${options.join('; ')}`,
-  /** The first caption in a lecture, if the scenario's opening step has no text. */
-  start: 'Here’s how the cluster starts out.',
   right: 'You were right.',
   wrong: 'Not quite.',
 };

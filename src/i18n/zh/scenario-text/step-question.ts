@@ -8,7 +8,6 @@ export const stepQuestionTexts: typeof english = {
   wrongOption: '错误',
   yourTurn: '轮到你了：',
   answerIs: (options) => `正确答案：${options.join('；')}`,
-  start: '集群一开始的样子。',
   right: '答对了。',
   wrong: '这次没答对。',
 };
