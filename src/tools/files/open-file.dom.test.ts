@@ -1,9 +1,12 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import type { AppStore } from '../../store';
 import { currentHash } from '../../store/address/url-writer';
 import { openFiles } from './open-file';
 
-afterEach(() => history.replaceState(null, '', '#'));
+const clearAddress = () => history.replaceState(null, '', '#');
+// Test files share their window, so an earlier one may have left its address there.
+beforeEach(clearAddress);
+afterEach(clearAddress);
 
 /** The text that the editor gets, or the code of the error that the reader is shown. */
 async function open(bytes: Buffer, name = 'a.raft'): Promise<string | null> {
@@ -11,8 +14,7 @@ async function open(bytes: Buffer, name = 'a.raft'): Promise<string | null> {
   const isOpen = await openFiles({ notify } as unknown as AppStore, [new File([new Uint8Array(bytes)], name)]);
   if (!isOpen) return notify.mock.calls[0][0].error.code;
   // A text with comments opens once the code that hides them from the address bar has loaded.
-  await vi.waitUntil(currentHash, { timeout: 30_000 });
-  return new URLSearchParams(currentHash()).get('text');
+  return vi.waitUntil(() => new URLSearchParams(currentHash()).get('text'), { timeout: 30_000 });
 }
 
 test('a long scenario opens whole, even if UTF-16 doubles its size', async () => {
