@@ -240,7 +240,7 @@ test('the Embed page exports a chosen range of steps @slow', async ({ page }) =>
   );
   await page.goto('#embed');
   await page.getByRole('radio', { name: en.embedBuilder.figure.sources.own }).check();
-  await expect(sentence(page.getByRole('figure'))).toHaveText('One.');
+  await expect(sentence(page.getByRole('figure'))).toHaveText('Four.');
   await page.getByRole('radio', { name: en.share.destinations.image }).check();
   const dialog = page.locator('.download');
   await dialog.getByRole('combobox', { name: en.download.steps }).selectOption(en.download.range);
@@ -259,7 +259,7 @@ test('Share writes the code of a figure with its options, and that code works @s
   await page.getByRole('checkbox', { name: en.share.page.mark.timers }).first().uncheck();
   await expect(page.locator('.share__code')).toContainText(/# Election\nfigure without timers\n/);
   await openHost(page, (await page.locator('.share__code').textContent()) ?? '', '<meta charset="utf-8">');
-  await button(figureOf(page, 'Election'), en.figure.next).click();
+  await expect(button(figureOf(page, 'Election'), en.figure.fromStart)).toBeVisible();
   await expect(leaders(figureOf(page, 'Election'))).toHaveCount(1);
   await expect(figureOf(page, 'Election').locator('.rim')).toHaveCount(0);
 });
