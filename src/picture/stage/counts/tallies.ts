@@ -207,20 +207,20 @@ function raftCount(
   const late = (role === 'leader' ? arrowsOf(scene) : []).filter(
     (one) => one.topic === 'votes' && one.isReply && one.asker === id && one.term === term && !one.isPreVote,
   );
-  // The next step no longer has those arrows, and the tally mustn't count down while it fades.
-  const earlier = (role === 'leader' && scene.look.hasArrows ? replies : []).filter(
+  // A step can leave those arrows out, as the next one does, and the tally mustn't count down while it fades.
+  const undrawn = (role === 'leader' && scene.look.hasArrows ? replies : []).filter(
     ({ origin, end, flight: { packet } }) =>
       origin?.question.type === 'vote' &&
       !origin.question.isPreVote &&
       'term' in packet &&
       packet.term === term &&
       end?.isLost === false &&
-      end.at <= (scene.view.playedFrom ?? 0),
+      end.at <= scene.time,
   );
   const rows = voteTalliesPerVoterSet(configuration, (voter) => {
     const answer = late.find(({ other, fate, at }) => other === voter && fate === 'arrived' && at <= scene.time);
     if (answer) return answer.kind === 'vote' ? 'granted' : 'refused';
-    const given = earlier.find(({ flight }) => flight.packet.from === voter)?.origin?.answer;
+    const given = undrawn.find(({ flight }) => flight.packet.from === voter)?.origin?.answer;
     return given ? (given === 'yes' ? 'granted' : 'refused') : (votes?.[voter - 1] ?? 'unknown');
   });
   const election: ProtocolDecision = {
