@@ -27,7 +27,7 @@ function usualPictureOf({ figure: { arrangement, without, sandbox }, buttons }: 
  * the title.
  */
 export const stepsOfFigure = (lesson: Lesson): readonly TextStep[] =>
-  withOpenings(stepsOfLesson(lesson, { usual: usualPictureOf })).map((step) =>
+  withOpenings(stepsOfLesson(lesson, { usual: usualPictureOf, isCustom: true })).map((step) =>
     step.id === '0' ? { ...step, sentence: SILENCE } : step,
   );
 

@@ -6,9 +6,9 @@ import type { Story } from './step';
 export const storyOfLesson = (lesson: Lesson, id: string | null = null): Story => ({
   id,
   title: lesson.title ?? '',
-  steps: stepsOfLesson(lesson),
+  steps: stepsOfLesson(lesson, { isCustom: id === null }),
   lesson: {
     text: lesson.text,
-    stepsWith: (word) => stepsOfLesson(lesson, { word }),
+    stepsWith: (word) => stepsOfLesson(lesson, { word, isCustom: id === null }),
   },
 });

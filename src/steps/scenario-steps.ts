@@ -27,13 +27,18 @@ interface TellingOptions {
   readonly hasHues?: boolean;
   /** The default picture of a scene, which the text's own view lines override. */
   readonly usual?: (scene: CompiledScenario) => StepPicture;
+  /** Whether a user wrote the lesson, so that we add no words of our own to it. */
+  readonly isCustom?: boolean;
 }
 
 /**
  * A step's ID is its name, or its number if it has none. If a scene's first step has actions, we insert an opening step
  * so that the animation has a picture to start from.
  */
-export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingOptions = {}): readonly TextStep[] {
+export function stepsOfLesson(
+  lesson: Lesson,
+  { word, usual, hasHues, isCustom }: TellingOptions = {},
+): readonly TextStep[] {
   const voice = voiceOf(lesson);
   const { words, inText, inSentence, inTeaching } = wordingWith(lesson, word);
   const keepsHues =
@@ -80,6 +85,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
       isSkipped,
       isKey,
       isPoster,
+      isCustom,
       hasNoCluster: step.hasNoCluster,
       id: step.name ?? String(number),
       time: step.at,
@@ -131,6 +137,7 @@ export function stepsOfLesson(lesson: Lesson, { word, usual, hasHues }: TellingO
       hidesRules: asksFrom(scene, 0),
       hasImpossibleStart: scene.hasImpossibleStart,
       isLucky: scene.isLucky,
+      isCustom,
       id: place === 0 ? '0' : `${place + 1}-scene`,
       time: start,
       sentence: plainSentence(title ?? lesson.title ?? ''),

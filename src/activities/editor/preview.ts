@@ -65,7 +65,7 @@ function previewBefore(text: string, line: number): ScenarioPreview | null {
 
 function withSteps(lesson: Lesson): ScenarioPreview {
   const parsed = parseLesson(lesson.text);
-  const all = stepsOfLesson(lesson);
+  const all = stepsOfLesson(lesson, { isCustom: true });
   const steps = lesson.scenes.flatMap((scene, i): PreviewStep[] => {
     const [first, ...rest] = all.filter((step) => step.scene === scene);
     if (first === undefined) return [];

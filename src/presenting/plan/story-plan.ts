@@ -35,7 +35,6 @@ export async function planOfStory(story: Story, language: Language, word = store
     return {
       ...step,
       ...(STEPS_BACK_AT_RULES.includes(tourStep) && { isBackAtRules: true }),
-      ...(story.id === null && { isCustom: true }),
       name: sentence.text || formatInstant(step.time),
       source,
       task: (step as Partial<TextStep>).scene?.steps.find(({ goal }) => goal)?.sentence,

@@ -86,11 +86,6 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
   const run = id === 'own' ? `&run=${encodeAnyRun(GERMAN.scenes[0].run)}` : '';
   const story = (await loadStory('en', id)) ?? storyOfLesson(GERMAN);
   const page = sightsOf(stepsWithWord(story, 'owl'));
-  // An author's slides don't announce a new example, because their words are up to the author.
-  const onSlides = page.map((sight) => ({
-    ...sight,
-    marks: sight.marks.filter(({ key }) => id !== 'own' || key !== 'notice'),
-  }));
   const address = parseLectureAddress(`#lecture=${id}${run}`);
   const loaded = address && (await loadLecturePlan(address, texts, { decodeRun: decodeAnyRun }));
   assert(loaded !== null, 'it is a lecture');
@@ -103,7 +98,7 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
 
   test('on the projector, on paper and in a film', () => {
     const held = lectureVideoClipsOf(chapterSteps).filter(({ motion }) => motion === undefined);
-    expect(held.map(({ step }) => sightOf(step, stillOfSlide(step, chapterSteps)))).toEqual(onSlides);
+    expect(held.map(({ step }) => sightOf(step, stillOfSlide(step, chapterSteps)))).toEqual(page);
     for (const [i, { sentence, question }] of page.entries()) {
       const words = renderToStaticMarkup(<SlideWords step={chapterSteps[i]} />);
       for (const said of [sentence, question?.sentence ?? sentence, ...(question?.options ?? [])])
@@ -120,7 +115,7 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
       assert(shown?.step !== undefined, 'the phone gets a step');
       expect(shown.step.sentence).toEqual(page[i].sentence);
       expect(marksOf({ trace: createTrace(shown.run), time: shown.time, view: shown.step.view })).toEqual(
-        onSlides[i].marks,
+        page[i].marks,
       );
       expect(JSON.stringify(shown)).not.toContain('Geheim');
     }
@@ -151,8 +146,10 @@ describe.each(['tour', ...sampleUnlessFull(['majorities', 'partition'], 1), 'own
   });
 
   test.runIf(story.lesson)('in a figure', () => {
-    const told = stepsOfFigure(lessonOf(story.lesson?.text ?? '')).filter(({ standsAt }) => standsAt === undefined);
-    expect(sightsOf(told)).toEqual(sightsOf(story.steps));
+    // A figure's text is its author's own, even if it was copied from a tour.
+    const lesson = lessonOf(story.lesson?.text ?? '');
+    const told = stepsOfFigure(lesson).filter(({ standsAt }) => standsAt === undefined);
+    expect(sightsOf(told)).toEqual(sightsOf(storyOfLesson(lesson).steps));
   });
 });
 
