@@ -29,6 +29,8 @@ interface StepFacts {
   rejected: { readonly server: ServerId; readonly write: string | null };
   /** The client first sent this request in an earlier step, which doesn't show it. `write` is null for a read. */
   retrying: { readonly write: string | null; readonly key: string };
+  /** The client sent this request before a fault or a repair that the story has already told. */
+  sentEarlier: { readonly write: string | null; readonly key: string };
   /** A server answers a read without asking the others. `newer` is a value that it missed. */
   localRead: {
     readonly server: ServerId;

@@ -58,6 +58,8 @@ export interface Change {
   readonly origin?: Origin;
   /** For a request of the reader's that the client had to send again, when the reader made it. */
   readonly retriedSince?: Microseconds | undefined;
+  /** Set for a request of the reader's if a fault or a repair came between the click and this change. */
+  readonly isOvertaken?: boolean;
   /** The server that began the exchange. */
   readonly actor: ServerId | null;
   readonly isByHand: boolean;
@@ -84,6 +86,8 @@ export interface Loss {
   /** When it was sent, or for a reply, when its request was. */
   readonly began: Microseconds;
   readonly at: Microseconds;
+  /** Set if an action dropped it, as the first move by hand does with whatever is in flight. */
+  readonly isDropped: boolean;
 }
 
 /** Why a story ends before the time that was asked for. */
@@ -213,7 +217,7 @@ class ChangeReader {
           );
     const began = packet === null || isTransfer ? at : isReply ? sent.began : sent.at;
     this.times.set(seq, kind === 'diskWrite' ? sent : { at, since, began });
-    for (const one of events) if (one.type === 'lose') this.readLoss(one.flight, at);
+    for (const one of events) if (one.type === 'lose') this.readLoss(one.flight, at, action !== null);
     if (packet?.type === 'RequestVote' || packet?.type === 'PreVote')
       this.asked.push({ since, from: packet.from, to: packet.to });
     const base = {
@@ -231,9 +235,9 @@ class ChangeReader {
     if (id !== null) this.readServer(transition, base, serverFactsOf(cluster.hosts[id - 1]));
   }
 
-  readLoss({ packet, cause, sentAt }: Flight, at: Microseconds): void {
+  readLoss({ packet, cause, sentAt }: Flight, at: Microseconds, isDropped = false): void {
     const sent = this.times.get(cause);
-    this.losses.push({ packet, at, began: (isAnswer(packet) ? sent?.began : sent?.at) ?? sentAt });
+    this.losses.push({ packet, at, isDropped, began: (isAnswer(packet) ? sent?.began : sent?.at) ?? sentAt });
   }
 
   private readRequest({ action, events }: Transition, base: Change, cluster: SimulatedCluster): void {
@@ -292,11 +296,13 @@ class ChangeReader {
       this.servers[id - 1] = now;
       this.latest[id] = since;
       const isAsked = origin?.type === 'read' || (origin?.type === 'append' && !origin.isAutomatic);
+      const request = isAsked ? this.requestOf(transition) : undefined;
       this.changes.push({
         ...base,
         since,
         began: isAsked ? (transition.flight?.sentAt ?? base.began) : base.began,
-        retriedSince: isAsked ? retriedSince(this.requestOf(transition), transition) : undefined,
+        retriedSince: retriedSince(request, transition),
+        isOvertaken: request && this.changes.some((one) => one.origin?.type === 'action' && one.at > request.at),
         isMinor: isSame && !base.isByHand,
         origin: isSame ? undefined : origin,
         server: { id, before, after: now },

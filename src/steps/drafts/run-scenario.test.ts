@@ -27,6 +27,7 @@ import {
   toldIn,
   unmentionedMoves,
   untoldCommits,
+  untoldOverwrites,
 } from '../../testing/narration/story-checks';
 import { type Acting, actedRun, directing, impatientRun } from '../../testing/runs/acted-runs';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
@@ -55,7 +56,6 @@ function convert(run: Run, until: number, texts = en) {
   if (!converted.ok) return expect.fail(converted.message);
   const { scenes } = lessonOrThrow(converted.text);
   const original = historyOf(run, until);
-  const whole = [...original(until).steps, ...original(until).future()];
   const { opening, steps: slides } = captionedStepsOf(run, until, texts) ?? expect.fail('The run has no steps.');
   const count = run.config.voters || run.config.servers;
   const stretches = stretchesOf(written, run);
@@ -67,7 +67,8 @@ function convert(run: Run, until: number, texts = en) {
       inventedLosses(
         history(at).steps.filter((one) => one.at > from),
         scene.unaskedLosses,
-        whole,
+        // A message that only a later move destroys isn't lost yet.
+        [...original(span[1]).steps, ...original(span[1]).future()],
         span,
       );
     const start = written.scenes[i].steps.at(0);
@@ -98,8 +99,10 @@ function convert(run: Run, until: number, texts = en) {
   const end = converted.warning === null ? until : reached;
   if (converted.warning === null) expect(reached).toBe(slides.at(-1)?.at ?? opening);
   expect(unmentionedMoves(story, original(until), opening, end), converted.text).toEqual([]);
-  if (original(until).worlds.every(({ options }) => options.off.length === 0))
+  if (original(until).worlds.every(({ options }) => options.off.length === 0)) {
     expect(untoldCommits(story, original(until), opening, end), converted.text).toEqual([]);
+    expect(untoldOverwrites(story, original(until), opening, end), converted.text).toEqual([]);
+  }
   return { ...converted, scenes, captions: scenes.flatMap(({ steps }) => steps.map(({ sentence }) => sentence.text)) };
 }
 
@@ -578,7 +581,7 @@ test('several groups are refused', () => {
 test('the claims checker can fail', () => {
   const past = historyOf(LED, 100 * MS)(100 * MS);
   const won = { type: 'won', server: 1, term: 1, voters: [2], outdone: null } as const;
-  expect([won, { ...won, server: 2 }].map((part) => falseDraftClauses(part, past, 0).length)).toEqual([0, 2]);
+  expect([won, { ...won, server: 2 }].map((part) => falseDraftClauses(part, past, 0).length)).toEqual([0, 3]);
   expect(falseDraftClauses(won, past, 90 * MS)).toEqual(['it won in this step']);
 });
 

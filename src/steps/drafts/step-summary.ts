@@ -207,7 +207,19 @@ function winning(step: Step): SummaryPart[] {
   if (!win?.server || !win.after) return [];
   const { server: id, after } = win;
   const voters = frame.servers.filter((one) => one.id !== id && one.term === after.currentTerm && one.votedFor === id);
-  const byVotes = isLatest(frame, after.currentTerm) && voters.length + 1 < frame.servers.length ? idsOf(voters) : [];
+  // A vote that's lost or still in flight has no part in the win.
+  const hasArrived = (voter: ServerView) =>
+    frame.servers[id - 1].votes?.[voter.id - 1] === 'granted' ||
+    events.some(
+      ({ kind, flight }) =>
+        kind === 'deliver' &&
+        flight?.packet.type === 'RequestVoteResponse' &&
+        flight.packet.from === voter.id &&
+        flight.packet.to === id &&
+        flight.packet.term === after.currentTerm,
+    );
+  const isNotAll = isLatest(frame, after.currentTerm) && voters.length + 1 < frame.servers.length;
+  const byVotes = isNotAll ? idsOf(voters.filter(hasArrived)) : [];
   const rivals = leadersOf(frame).filter((one) => one.term < after.currentTerm);
   const doomed = followsRules(trace, frame) ? overwriting(trace, frame, step.from) : null;
   // A vote needs explaining if the voter has an entry that the winner lacks.
@@ -418,10 +430,10 @@ function outcomeOf(step: Step, isLast: boolean): SummaryPart[] {
   const held = heldBack(trace, frame);
   const isHeldNews = held && JSON.stringify(held) !== JSON.stringify(heldBack(trace, before));
   const afterWin = (parts: readonly SummaryPart[]) => (parts.length > 0 ? [...won.slice(0, 1), ...parts] : []);
+  const replaced = overwritten.length > 0 && won.length === 0 ? [...deposed, ...overwritten] : overwritten;
   const outcomes: SummaryPart[][] = [
     afterWin(isNew ? [violation] : []),
-    afterWin(read ? [read] : []),
-    afterWin(overwritten.length > 0 && won.length === 0 ? [...deposed, ...overwritten] : overwritten),
+    afterWin(read ? [...replaced, read] : replaced),
     afterWin(isHeldNews ? [held] : []),
     appended.length > 0 ? won.slice(0, 1) : won,
     [...losing(step), ...deposed],

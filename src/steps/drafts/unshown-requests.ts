@@ -1,4 +1,4 @@
-/** What a draft caption says about the requests that a scenario's lines don't show: retries, and local reads. */
+/** What a draft caption says about the requests that a scenario's lines don't show as they were made. */
 import type { OutlineStep } from '../../engine/outline/outline-run';
 import type { Change, LocalRead } from '../../engine/outline/run-changes';
 import type { Microseconds } from '../../engine/sim';
@@ -30,22 +30,26 @@ function placeOf(time: Microseconds, sentences: readonly DraftSentence[], { chan
   return place < 0 ? sentences.length : place;
 }
 
-/** The sentence about a request that the client had been retrying, or -1 if there's none. */
+/** The first sentence about a request that the client had made earlier, or -1 if there's none. */
 const placeOfRequest = (write: string | null, sentences: readonly DraftSentence[]) =>
-  sentences.findIndex(({ part }) =>
-    write === null ? READS.includes(part.type) : part.type === 'replicated' && part.appended > 0,
-  );
+  sentences.findIndex(({ part }) => {
+    if (part.type === 'requested') return part.write === write;
+    return write === null ? READS.includes(part.type) : part.type === 'replicated' && part.appended > 0;
+  });
 
 /** The step's sentences, with those about the requests that only the run shows. */
 export function withUnshownRequests(sentences: readonly DraftSentence[], step: OutlineStep): DraftSentence[] {
   const { from, changes, localReads = [] } = step;
   const isOld = ({ retriedSince }: Change | LocalRead) => retriedSince !== undefined && retriedSince <= from;
-  const retries = changes.filter(isOld).flatMap(({ at, origin }) => {
-    if (origin?.type === 'read') return { at, part: { type: 'retrying', write: null, key: origin.key } as const };
+  const earlier = changes.flatMap((change) => {
+    const { at, origin } = change;
+    const type: 'retrying' | 'sentEarlier' = isOld(change) ? 'retrying' : 'sentEarlier';
+    if (!isOld(change) && !change.isOvertaken) return [];
+    if (origin?.type === 'read') return { at, part: { type, write: null, key: origin.key } };
     if (origin?.type !== 'append' || origin.entry.command.type !== 'client') return [];
     const { operation } = origin.entry.command;
     const write = isReadOperation(operation) ? null : formatOperation(operation);
-    return { at, part: { type: 'retrying', write, key: operation.key } as const };
+    return { at, part: { type, write, key: operation.key } };
   });
   const reads = localReads.flatMap((read) => {
     const { at, server, key, answer } = read;
@@ -67,7 +71,7 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
     (READS.includes(part.type) || (part.type === 'requested' && part.write === null));
   const told = sentences.filter((one) => !isRepeated(one));
   for (const { at, part } of reads) told.splice(placeOf(at, told, step), 0, { part, from, at, isOfRun: true });
-  for (const { at, part } of retries) {
+  for (const { at, part } of earlier) {
     const place = placeOfRequest(part.write, told);
     told.splice(place < 0 ? placeOf(at, told, step) : place, 0, { part, from, at, isOfRun: true });
   }

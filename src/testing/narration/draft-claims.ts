@@ -87,6 +87,13 @@ const STEP_FACTS: {
         past.steps.flatMap(sentIn).filter((one) => one.type === 'ClientRequest' && isIn(one)).length > 1,
     ),
   }),
+  sentEarlier: ({ write }, past) => ({
+    'a fault or a repair came after the client made it': requestsIn(past).some(
+      ({ step, operation }) =>
+        writeIn(operation) === write &&
+        past.steps.some(({ at, action }) => at > step.at && action !== null && !('operation' in action)),
+    ),
+  }),
   localRead: ({ server, key, value, newer, isByLease }, past) => {
     const answer = past.during.findLast(
       (one) => one.server === server && one.rules.includes(isByLease ? 'readByLease' : 'readStale'),
@@ -191,6 +198,14 @@ const STEP_FACTS: {
     ),
     'they voted for it': voters.every(
       (id) => serverOf(past, id).votedFor === server && serverOf(past, id).currentTerm === term,
+    ),
+    'their votes reached it': voters.every((id) =>
+      past.steps.some(({ kind, flight }) => {
+        const packet = kind === 'deliver' ? flight?.packet : undefined;
+        return (
+          packet?.type === 'RequestVoteResponse' && packet.from === id && packet.to === server && packet.term === term
+        );
+      }),
     ),
   }),
   stillLeads: ({ servers }, past) => ({

@@ -122,6 +122,18 @@ export function untoldCommits(story: readonly Told[], past: RunPast, from: numbe
   );
 }
 
+/** The reader's writes that were overwritten in this span, on a server that no sentence says so about. */
+export function untoldOverwrites(story: readonly Told[], past: RunPast, from: number, to: number): string[] {
+  const isTold = (id: number | null) =>
+    story.some(({ part }) => part.type === 'overwritten' && part.servers.some((one) => one === id));
+  const deleted = past.steps.flatMap((one) =>
+    from < one.at && one.at <= to && one.kind === 'deliver' && !isTold(one.server) ? deletedIn(one) : [],
+  );
+  return requestsIn(past).flatMap(({ step, isRead, isIn, text }) =>
+    step.action && !isRead && deleted.some(isIn) ? text : [],
+  );
+}
+
 const lossesIn = (steps: readonly Transition[]) =>
   steps.flatMap(({ at, events }) => events.flatMap((one) => (one.type === 'lose' ? { at, flight: one.flight } : [])));
 

@@ -5,11 +5,12 @@ import {
   appendsNoop,
   type Change,
   factsBefore,
+  type Loss,
   type Origin,
   type RunChanges,
   sinceIn,
 } from '../../outline/run-changes';
-import type { Microseconds } from '../../sim';
+import { isLinkCut, isServerToServerPacket, type Microseconds } from '../../sim';
 import type { Suffixes } from '../syntax/line-spelling';
 import { quote } from '../syntax/quotes';
 import { printCommand } from '../syntax/words';
@@ -65,10 +66,21 @@ function isInFlightAt({ changes, losses }: RunChanges, time: Microseconds, from 
 
 export const endsInFlight = (outline: RunChanges, { at }: OutlineStep): boolean => isInFlightAt(outline, at + 1);
 
-/** What the run lost in a step. If the reader directs it, that leaves out what was sent while the cluster ran by itself. */
-export function lossesIn({ losses }: RunChanges, step: OutlineStep) {
+/**
+ * What the run lost in a step, apart from what only a later move destroys. If the reader directs the step, that also
+ * leaves out what was sent while the cluster ran by itself.
+ */
+export function lossesIn(outline: RunChanges, step: OutlineStep) {
   const directed = step.changes.every(({ isByHand }) => isByHand) ? (step.changes[0]?.began ?? 0) : 0;
-  return losses.filter(({ began, at }) => at > step.from && directed <= began && began <= step.at);
+  const nextMove = outline.changes.find((one) => isAction(one) && one.at > step.at)?.at ?? Infinity;
+  const { servers, links } = factsBefore(outline, step.at + 1);
+  const isDoomed = ({ packet }: Loss) =>
+    (packet.type !== 'ClientResponse' && servers[packet.to - 1]?.status === 'crashed') ||
+    (isServerToServerPacket(packet) && isLinkCut(links, packet.from, packet.to));
+  const isLater = (loss: Loss) => (loss.isDropped ? loss.at > step.at : loss.at >= nextMove) && !isDoomed(loss);
+  return outline.losses.filter(
+    (one) => one.at > step.from && directed <= one.began && one.began <= step.at && !isLater(one),
+  );
 }
 
 /** The faults and repairs that come next, before the messages that are in flight at this time have arrived. */

@@ -49,6 +49,7 @@ const facts: StepFactTexts = {
     write === null ? `The client asks ${server(id)} for ${key}.` : `The client sends ${write} to ${server(id)}.`,
   rejected: ({ server: id, write }) => `${server(id)} isn’t the leader, so it rejects ${write ?? 'the read'}.`,
   retrying: ({ write, key }) => `The client has been retrying ${write ?? `its read of ${key}`}.`,
+  sentEarlier: ({ write, key }) => `The client had already ${write === null ? `asked for ${key}` : `sent ${write}`}.`,
   localRead: ({ server: id, key, value, newer, isByLease }) =>
     newer === null
       ? `${answers(id, key, value)}. ${WAYS_TO_READ[isByLease ? 'lease' : 'unchecked']}`

@@ -23,6 +23,7 @@ const facts: StepFactTexts = {
   rejected: ({ server: id, write }) =>
     `${server(id)} 不是领导者，所以拒绝了${write === null ? '这次读取' : ` ${write}`}。`,
   retrying: ({ write, key }) => `客户端此前一直在重试${write === null ? `读取 ${key}` : ` ${write}`}。`,
+  sentEarlier: ({ write, key }) => `客户端此前已经发出了${write === null ? `读取 ${key} 的请求` : ` ${write}`}。`,
   localRead: ({ server: id, key, value, newer, isByLease }) => {
     const answer = `${server(id)} 回答 ${value === null ? `${key} 为空` : `${key} = ${value}`}`;
     if (newer !== null) return `读到了旧值：${answer}，可 ${key} = ${newer} 早已提交。`;
