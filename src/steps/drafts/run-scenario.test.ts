@@ -31,7 +31,7 @@ import {
 } from '../../testing/narration/story-checks';
 import { type Acting, actedRun, directing, impatientRun } from '../../testing/runs/acted-runs';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
-import { IS_FULL_TEST, runsOf, TEST_SEED } from '../../testing/seeded-sample';
+import { IS_FULL_TEST, runsOf, sampleUnlessFull, TEST_SEED } from '../../testing/seeded-sample';
 import { captionedScenario, scenarioOfRun, stretchesOf } from './run-scenario';
 import { captionAt, captionedStepsOf, draftCaption, summaryOfStretch } from './run-steps';
 
@@ -125,7 +125,7 @@ const write = (value: string, to = 1): Action => ({
 });
 
 describe('a random run matches its scenario at every step, and no draft is false', () => {
-  const seeds = range(TEST_SEED, TEST_SEED + runsOf(IS_FULL_TEST ? 200 : 80));
+  const seeds = range(TEST_SEED, TEST_SEED + (IS_FULL_TEST ? 200 : 4));
   test.each<[Acting | 'impatient', number]>([
     ['hand', 0],
     ['play', 0.25],
@@ -139,7 +139,7 @@ describe('a random run matches its scenario at every step, and no draft is false
     expect(withTables.length, `${withTables}`).toBeLessThanOrEqual(share * seeds.length);
   });
 
-  test.each(THEME_NAMES)('with every kind of action: %s', { timeout: 600_000 }, (theme) => {
+  test.each(sampleUnlessFull(THEME_NAMES, 1))('with every kind of action: %s', { timeout: 600_000 }, (theme) => {
     for (const seed of seeds.slice(0, runsOf(8))) convert(readerRun(theme, seed), READER_RUN_LENGTH);
   });
 });
@@ -302,6 +302,17 @@ describe('a newcomer who clicks while the cluster plays', () => {
     ]);
   });
 
+  test('isn’t told that a write was committed along with a later one, if the no-op did it', () => {
+    expect(stepsOfLink('AfXk6ZEQqTvKT4wFFBCywmWP_xgI4J4zlL_k_jCQmi0', 879.411).join()).toMatch(
+      /appends x←3[^>]* x←8 is now committed\./,
+    );
+  });
+
+  test('is told that a write was sent before the partition that overtakes it', () => {
+    const run = withMoves(LED, [200, write('1')], [201, { type: 'isolate', server: 3 }]);
+    expect(convert(run, 300 * MS).captions.join(' ')).toMatch(/S3 is cut off.*had already sent x←1\. S1 appends x←1/);
+  });
+
   test('is told of a write that never arrives', () => {
     expect(convert(withMoves(LED, [200, write('1')], [203, crash(1)]), 250 * MS).captions.slice(1)).toEqual([
       'The client sends x←1 to S1.',
@@ -338,7 +349,7 @@ test('a write that waited for a leader is told as a retry, and every write’s c
   const link = 'BwAAA8QBrAHGVBqmQQd4TxD4wFFW_HC0nroCN18Hyu4yv8QIAA7hKAAPjASznh9-MaCQ3mU';
   expect(convert(runOf(link), 1_039_600).captions.slice(-3)).toEqual([
     'The client has been retrying x←3. S2 appends x←3. No other server has it.',
-    'S2 appends x←5 and replicates it to every follower. A majority has it, so it’s committed. x←8 and x←3 are committed along with it.',
+    'S2 appends x←5 and replicates it to every follower. A majority has it, so it’s committed. x←8 and x←3 are now committed.',
     'S2 answers x = 5. A majority confirms the leader first.',
   ]);
 });
@@ -463,6 +474,15 @@ test.each([
 ])('a step of several lines is told in order: %j', (lines, caption) => {
   const [{ run, steps, unaskedLosses }] = lessonOrThrow(`servers 5\nelect S1\n>\n${lines}`).scenes;
   expect(draftCaption({ run, ...steps[0], untold: unaskedLosses }, en)).toBe(caption);
+});
+
+test('a commit is told before an overwrite that follows it', () => {
+  const [{ run, steps, unaskedLosses }] = lessonOrThrow(
+    'S1: 1 2:x←1, leader\nS2: 1\nS3: 1 1:x←2\n>\nS1 sends heartbeats, sent only to S2\nS1 sends heartbeats',
+  ).scenes;
+  expect(draftCaption({ run, ...steps[0], untold: unaskedLosses }, en)).toMatch(
+    /^x←1 is now committed\. S1 overwrites x←2 on S3/,
+  );
 });
 
 test('replies that a figure doesn’t draw aren’t called lost', () => {

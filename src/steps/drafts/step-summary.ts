@@ -161,23 +161,27 @@ function spreadingCommit({ events, frame }: Step): SummaryPart[] {
 }
 
 /** The writes that became committed, apart from one that another of these sentences calls committed. */
-function committing({ trace, before, frame, isBackground }: Step, told: readonly SummaryPart[]): SummaryPart[] {
+function committing({ trace, before, frame, events, isBackground }: Step, told: readonly SummaryPart[]) {
   const [old, now] = [before, frame].map((one) => committedEntries(trace, one));
   const [known, last] = [old, now].map((entries) => entries.toSorted((a, b) => b.index - a.index).at(0));
-  if (last === undefined) return [];
+  if (last === undefined) return null;
   const said = told.flatMap((part) =>
     part.type === 'replicated' && (part.outcome === 'onMajority' || part.outcome === 'commits') ? part.index : [],
   );
   const entries = entriesBetween(last, (known?.index ?? 0) + 1, last.index).filter(
     (entry) => nameOf(entry) !== null && !isBackground(entry) && !said.includes(entry.index),
   );
-  if (entries.length === 0) return [];
+  if (entries.length === 0) return null;
+  const commitOf = (index: number) =>
+    events.find(({ after }) => after?.role === 'leader' && after.commitIndex >= index);
   const previous = told.at(-1);
   const isAlso =
     previous?.type === 'replicated' &&
     said.includes(previous.index) &&
-    entries.every(({ index }) => index < previous.index);
-  return [{ type: 'writesCommitted', writes: entries.flatMap((entry) => nameOf(entry) ?? []), isAlso }];
+    entries.every(({ index }) => index < previous.index && commitOf(index) === commitOf(previous.index));
+  const writes = entries.flatMap((entry) => nameOf(entry) ?? []);
+  const at = commitOf(entries[entries.length - 1].index)?.at ?? frame.time;
+  return { part: { type: 'writesCommitted', writes, isAlso } as const, at };
 }
 
 function overwrites(step: Step): SummaryPart[] {
@@ -451,8 +455,10 @@ function outcomeOf(step: Step, isLast: boolean): SummaryPart[] {
   const told = timed.sort((a, b) => a.at - b.at).map(({ part }) => part);
   // A read is answered only after the writes before it are committed.
   const place = read && told.includes(read) ? told.indexOf(read) : told.length;
+  const commit = committing(step, told.slice(0, place));
+  const later = timed.findIndex(({ part, at }) => commit && part.type === 'overwritten' && at > commit.at);
   return [
-    ...told.toSpliced(place, 0, ...committing(step, told.slice(0, place))),
+    ...(commit ? told.toSpliced(later < 0 || commit.part.isAlso ? place : later, 0, commit.part) : told),
     ...(appended.length > 0 || read ? [] : unreceived(step)),
     ...(retry?.type === 'retryRequest' ? repeating(step, retry.to) : []),
     ...cutShort(step),

@@ -115,10 +115,15 @@ const STEP_FACTS: {
           applied.some((one) => one.entry.index > (answer?.after?.lastApplied ?? 0) && one.value === newer)),
     };
   },
-  writesCommitted: ({ writes }, past) => {
+  writesCommitted: ({ writes, isAlso }, past) => {
     const earlier = committedIn({ ...past, steps: past.steps.slice(0, past.steps.length - past.during.length) });
     const fresh = committedIn(past).filter((one) => !earlier.some((old) => isSameEntry(one, old)));
     return {
+      'one decision committed them and a later entry':
+        !isAlso ||
+        past.during.some(
+          ({ before, after }) => before && after && after.commitIndex - before.commitIndex > writes.length,
+        ),
       'they became committed in this step': writes.every((write) =>
         fresh.some(({ command }) => (textOf(command) ?? Reflect.get(command, 'text')) === write),
       ),
