@@ -78,12 +78,12 @@ const CAMEL_CASE = /^(?:viewBox|textLength|lengthAdjust)$/;
 
 const attributeOf = (prop: string) => (CAMEL_CASE.test(prop) ? prop : prop.replace(/[A-Z]/g, '-$&').toLowerCase());
 
-const kebab = (props: object): Style =>
-  Object.fromEntries(
-    Object.entries(props).flatMap(([name, value]) =>
-      value == null || PAGE_ONLY.test(name) ? [] : [[attributeOf(name), String(value)]],
-    ),
-  );
+function kebab(props: object): Record<string, string> {
+  const attributes: Record<string, string> = {};
+  for (const [name, value] of Object.entries(props))
+    if (value != null && !PAGE_ONLY.test(name)) attributes[attributeOf(name)] = String(value);
+  return attributes;
+}
 
 /** Attributes that fix a text to the width that the layout assumed, whatever font the viewer has. */
 function lengthOf(words: ReactNode, style: Style): Style {
@@ -117,8 +117,11 @@ interface TreeOptions {
   readonly css?: string;
   /** Whether the file embeds the font that the layout assumes, so that its texts can keep their natural widths. */
   readonly hasFont?: boolean;
-  /** What each memoized component drew last. With the same map for every frame of a film, most marks are drawn once. */
-  readonly drawn?: Map<string, { readonly props: Props; readonly nodes: SvgNode[] }>;
+  /**
+   * What each memoized component drew last, by its parent's path and its mark's key. With the same map for every frame
+   * of a film, most marks are drawn once.
+   */
+  readonly drawn?: Map<string, Map<string | undefined, { readonly props: Props; readonly nodes: SvgNode[] }>>;
 }
 
 interface Props {
@@ -148,11 +151,12 @@ export function svgTree(content: ReactNode, { classes, css = '', hasFont, drawn 
       compare?: (a: Props, b: Props) => boolean;
     };
     if (typeof tag === 'function') {
-      const id = compare && `${parent.path} ${node.props.mark?.key}`;
-      const last = id ? drawn?.get(id) : undefined;
+      if (compare && drawn?.has(parent.path) === false) drawn.set(parent.path, new Map());
+      const siblings = compare && drawn?.get(parent.path);
+      const last = siblings?.get(node.props.mark?.key);
       if (last && compare?.(last.props, node.props)) return last.nodes;
       const nodes = render(tag(node.props), parent, inherited, key, node.props.mark ?? mark);
-      if (id) drawn?.set(id, { props: node.props, nodes });
+      siblings?.set(node.props.mark?.key, { props: node.props, nodes });
       return nodes;
     }
     const { children, className = '', style: inline = {}, ...props } = node.props;
@@ -161,7 +165,7 @@ export function svgTree(content: ReactNode, { classes, css = '', hasFont, drawn 
     const style = { ...styleAt(place), ...kebab(inline) };
     if (style.visibility === 'hidden' || place.classes.includes('hit')) return [];
     const variables = { ...inherited };
-    const attributes = { ...kebab(props) };
+    const attributes = kebab(props);
     for (const name in style) {
       if (name.startsWith('--')) variables[name] = style[name];
       else if (PAINTED.test(name)) attributes[name] = style[name];

@@ -67,7 +67,7 @@ export function addFrame(tracks: Track[], nodes: readonly SvgNode[], from: numbe
   for (const [i, element] of elements.entries()) {
     const identity = identities[i];
     // A track that's out of sight can be used again, if that keeps the elements in order.
-    const next = continued.find((track, k) => k >= i && track !== undefined);
+    const next = continued[i] ?? continued.find((track, k) => k >= i && track !== undefined);
     const end = next === undefined ? tracks.length : tracks.indexOf(next, place + 1);
     const found = continued[i] ? end : tracks.findIndex((one, k) => k > place && k < end && one.identity === identity);
     place = found === -1 ? place + 1 : found;

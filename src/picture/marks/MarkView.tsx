@@ -14,14 +14,22 @@ interface MarkViewProps {
   readonly reach?: 'none' | 'pointer' | 'keyboard';
 }
 
+type Fields = Readonly<Record<string, unknown>>;
+
 const PLACEMENT = ['x', 'y', 'opacity'];
 
 function isEqual(a: unknown, b: unknown, ignored: readonly string[] = []): boolean {
   if (a === b) return true;
   if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
-  for (const field in b)
-    if (!ignored.includes(field) && !isEqual(Reflect.get(a, field), Reflect.get(b, field))) return false;
-  return Object.keys(a).length === Object.keys(b).length;
+  let unmatched = 0;
+  for (const field in b) {
+    const one = (a as Fields)[field];
+    const other = (b as Fields)[field];
+    if (one !== other && !ignored.includes(field) && !isEqual(one, other)) return false;
+    unmatched++;
+  }
+  for (const _ in a) unmatched--;
+  return unmatched === 0;
 }
 
 /** A mark's shape, memoized so that it isn't redrawn when the mark only moves or fades. */
