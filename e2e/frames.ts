@@ -1,6 +1,6 @@
 /**
  * Measures the page in Chromium, and reports main-thread time, frames, long tasks, and heap size as JSON. Run by `npm
- * run bench`.
+ * run bench`. With `RAFTARIUM_URL`, it measures that site, such as another version's build.
  *
  * `cpu` is the time that the main thread was actually running, and `wall` is the time from the start to the end of its
  * tasks. On a busy machine, only `cpu` reflects the page. A frame's work is everything that the main thread does
@@ -26,20 +26,23 @@ export async function main(argv: string[]): Promise<number> {
     return 3;
   }
   const only = argv.filter((argument) => !argument.startsWith('--'));
-  if (!argv.includes('--built')) await build({ logLevel: 'error' });
-  const server = await serveBuiltSite();
+  if (!argv.includes('--built') && !process.env.RAFTARIUM_URL) await build({ logLevel: 'error' });
+  const { RAFTARIUM_URL: url } = process.env;
+  const server = url ? { url, close: undefined } : await serveBuiltSite();
   const browser = await chromium.launch({ executablePath: finding.browser.path, args: [...finding.browser.args] });
   try {
     process.stdout.write(`${JSON.stringify(await measureAll(browser, server.url, only), null, 2)}\n`);
   } finally {
     await browser.close();
-    await server.close();
+    await server.close?.();
   }
   return 0;
 }
 
-/** @param only names of the measurements; all if empty */
-async function measureAll(browser: Browser, url: string, only: readonly string[]) {
+/** @param names of the measurements, such as `atRest` or `interactions.write`; all if empty */
+async function measureAll(browser: Browser, url: string, names: readonly string[]) {
+  const only = names.map((name) => name.split('.')[0]);
+  const inputs = names.flatMap((name) => name.split('.').slice(1));
   const load = linkTo(url, loadRun(), 400);
   const crowd = linkTo(url, crowdedRun(), 3000);
   const measures = {
@@ -57,7 +60,7 @@ async function measureAll(browser: Browser, url: string, only: readonly string[]
     messages200Throttled: () => measure(browser, crowd, { seconds: 10, speed: '1/20', throttle: 4 }),
     diagram: () => measure(browser, `${linkTo(url, loadRun(), 60_000)}&view=diagram`, { seconds: 10, speed: '1×' }),
     embedThrottled: () => measureEmbed(browser, url),
-    interactions: () => measureInteractions(browser, url),
+    interactions: () => measureInteractions(browser, url, inputs),
     figures: () => measureFigures(browser, url),
     scenarioList: () => measureScenarioList(browser, url),
     atRest: () => measure(browser, load, { seconds: 5 }),

@@ -6,6 +6,7 @@ import { createLecture, encodeLecture, type Lecture, lectureToJson } from '../sr
 import { exactly, MILLISECOND, pairsOf, type Run, SECOND, withRecordedAction } from '../src/engine/sim';
 import { simulate } from '../src/index';
 import { editorAddress } from '../src/store/route';
+import { lessonOrThrow } from '../src/testing/runs/scenario-helpers';
 import { ANY, en, matching, startingWith } from '../src/testing/wording';
 import { outermost, type TraceEvent, traceDuring } from './browser-trace.ts';
 import { beginDrag } from './drag.ts';
@@ -76,6 +77,8 @@ const acrossSites = (run: Run) => ({
 const scenarioOf = (steps: number): string =>
   ['servers 5', 'elect S1', ...range(steps).flatMap((i) => [`> Write ${i}.`, `write x=${i} at S1`])].join('\n');
 
+const readerLink = (text: string) => linkTo(lessonOrThrow(text).scenes[0].run, 0).replace('#', '#story=own&');
+
 const lectureOf = (size: number): Lecture =>
   createLecture(
     '',
@@ -93,6 +96,21 @@ async function editLecture(page: Page, size: number): Promise<void> {
     .locator('.lectures input[accept*=raft]')
     .setInputFiles({ name: 'a.json', mimeType: 'application/json', buffer });
   await page.locator('.editor__what').first().click();
+}
+
+async function typeLabel(page: Page): Promise<void> {
+  await page.locator('[data-server="1"] .hit').click();
+  await button(en.editor.labels.add)(page).click();
+  await page.locator('.story-editor__label input').fill('Waits');
+}
+
+async function chooseScenarios(page: Page, size: number): Promise<void> {
+  const texts = range(6 * size).map((i) => `# Story ${i}\n${scenarioOf(5)}`);
+  await page.evaluate((all) => {
+    for (const [i, text] of all.entries()) localStorage.setItem(`raftarium.example.${i + 1}`, text);
+  }, texts);
+  await button(en.lectureEditor.new)(page).click();
+  await page.getByLabel(en.lectureEditor.scenarios.all).check();
 }
 
 /** Each visit opens a URL and performs its inputs in order. */
@@ -153,6 +171,22 @@ const VISITS: readonly (readonly [(size: number) => string, Record<string, Input
       moveInScenario: click(button(en.move.partition)),
     },
   ],
+  [
+    (size) => editorAddress(scenarioOf(5 * size)),
+    {
+      addLabel: after(typeLabel, press('Enter')),
+      openShare: click(button(en.editor.actions.share)),
+    },
+  ],
+  [(size) => readerLink(scenarioOf(5 * size)), { nextInSharedScenario: press('ArrowRight') }],
+  [
+    () => '#teach',
+    {
+      addScenariosToLecture: after(chooseScenarios, (page, size) =>
+        click(button(en.lectureEditor.scenarios.add(6 * size)))(page, size),
+      ),
+    },
+  ],
   [(size) => `#lecture=named&steps=${encodeLecture(lectureOf(size))}`, { nextSlide: press('PageDown') }],
   [
     (size) => `#handout=named&steps=${encodeLecture(lectureOf(size))}`,
@@ -187,10 +221,16 @@ async function timeInput(page: Page, input: Input, size: number) {
   };
 }
 
-/** For each input and size, the median milliseconds of CPU until the next paint, and of the longest task. */
-export async function measureInteractions(browser: Browser, url: string) {
+/**
+ * For each input and size, the median milliseconds of CPU until the next paint, and of the longest task.
+ *
+ * @param only the names of the inputs whose visits are made; all if empty
+ */
+export async function measureInteractions(browser: Browser, url: string, only: readonly string[]) {
+  const visits = VISITS.filter(([, inputs]) => only.length === 0 || only.some((name) => name in inputs));
+  if (visits.length === 0) throw new Error(`There is no input "${only[0]}".`);
   const results: Record<string, Record<string, { paintMs: number; longestMs: number }>> = {};
-  for (const [hashOf, inputs] of VISITS)
+  for (const [hashOf, inputs] of visits)
     for (const [sizeName, size] of Object.entries(SIZES)) {
       const rounds: Awaited<ReturnType<typeof timeInput>>[][] = [];
       for (const round of range(ROUNDS)) {

@@ -34,6 +34,13 @@ const chaosOf = (size: number) => ({ run: chaosRun(1, 5, 10 * size * SECOND), un
 const FEATURES: Record<string, Feature> = {
   compileScenario: withScenario(readRun),
   drawScenario: withScenario(draw),
+  drawLabels: (size) => {
+    const text = scenarioOf(size).replace(
+      /^write.*/gm,
+      '$&, replies lost\npoint at S2 to S1 "This reply never arrives"',
+    );
+    return () => draw(text, { step: 'all' });
+  },
   drawSequenceDiagram: withScenario(drawSequenceDiagram),
   drawAnimation: (size) => () => drawLessonAnimation(lessonIn(scenarioOf(size / 10), {})),
   askAboutDivergingLogs: (size) => {
