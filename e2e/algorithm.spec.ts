@@ -41,7 +41,7 @@ test('from the home page, Next lights one line at a time, and then offers a writ
   await expect(litLine(page)).toHaveAttribute('data-line', 'appendCommand');
 });
 
-test('a line has a switch and a story, which leads back to the same step', async ({ page }) => {
+test('a line has a switch and a story, which leads back to the same step @slow', async ({ page }) => {
   await page.goto(`./${ALGORITHM_START_ADDRESS}`);
   await nextLights(page, ...ELECTION, ...REPLICATION.slice(0, 3));
   await litLine(page).getByRole('switch').click();
@@ -57,7 +57,7 @@ test('a line has a switch and a story, which leads back to the same step', async
   await expect(litLine(page).getByRole('switch')).not.toBeChecked();
 });
 
-test('a story that was opened from Practice leads back to its rule, even after a reload', async ({ page }) => {
+test('a story that was opened from Practice leads back to its rule, even after a reload @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#practice');
   await page.getByRole('link', { name: en.practice.groups['one-vote']?.[0] }).click();
@@ -74,7 +74,7 @@ for (const [width, height] of [
   [390, 664],
   [844, 390],
 ]) {
-  test(`at ${width} × ${height}, the picture, the line, its reason, and Next are visible together`, async ({
+  test(`at ${width} × ${height}, the picture, the line, its reason, and Next are visible together @slow`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height });
@@ -96,14 +96,14 @@ for (const [width, height] of [
   });
 }
 
-test('#algorithm opens five servers, paused', async ({ page }) => {
+test('#algorithm opens five servers, paused @slow', async ({ page }) => {
   await presetSettings(page, { motion: 'full' });
   await page.goto('./#algorithm');
   await expect(serversInState(page, 'follower')).toHaveCount(5);
   await expect(page.getByRole('button', { name: en.app.transport.play, exact: true })).toBeVisible();
 });
 
-test('Stop here lights its own line, which a reload keeps', async ({ page }) => {
+test('Stop here lights its own line, which a reload keeps @slow', async ({ page }) => {
   await page.goto(`./${ALGORITHM_START_ADDRESS}`);
   await nextLights(page, ...ELECTION, 'appendMissing');
   await expand(page, 'acknowledge');
@@ -114,7 +114,7 @@ test('Stop here lights its own line, which a reload keeps', async ({ page }) => 
   await expect(litLine(page)).toHaveAttribute('data-line', 'acknowledge');
 });
 
-test('the end of a part shows its rule as code, which runs in the pane', async ({ page }) => {
+test('the end of a part shows its rule as code, which runs in the pane @slow', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#story=tour-2&cue=on-majority-closing');
   for (const part of ['.tour__stage .stage-svg', '.tour__sentence', '.excerpt'])

@@ -29,7 +29,7 @@ test('the article opens with a running cluster on the first screen, and links to
 });
 
 for (const file of ['book.html', 'book.zh.html'])
-  test(`every figure in ${file} paints all its marks, on a phone and on a laptop`, async ({ page }) => {
+  test(`every figure in ${file} paints all its marks, on a phone and on a laptop @slow`, async ({ page }) => {
     await page.goto(`./${file}#timeouts`);
     await page.locator('details').evaluateAll((notes) => {
       for (const note of notes) note.setAttribute('open', '');
@@ -42,7 +42,9 @@ for (const file of ['book.html', 'book.zh.html'])
     await expectMarksPainted(page);
   });
 
-test('under Save-Data, the engine loads on first use, and figures work without moving the text', async ({ page }) => {
+test('under Save-Data, the engine loads on first use, and figures work without moving the text @slow', async ({
+  page,
+}) => {
   await page.addInitScript('Object.defineProperty(navigator, "connection", { value: { saveData: true } })');
   const scripts: string[] = [];
   page.on('request', (request) => request.resourceType() === 'script' && scripts.push(request.url()));
@@ -108,7 +110,7 @@ test('under Save-Data, the engine loads on first use, and figures work without m
   expect(scripts).toHaveLength(1);
 });
 
-test('the contents follow the reader, and jumps, reloads, and printing cope with deferred sections', async ({
+test('the contents follow the reader, and jumps, reloads, and printing cope with deferred sections @slow', async ({
   page,
 }) => {
   const topOf = (id: string) => page.locator(`#${id}`).evaluate((one) => Math.round(one.getBoundingClientRect().top));
@@ -145,7 +147,7 @@ test('the contents follow the reader, and jumps, reloads, and printing cope with
 test.describe('without JavaScript', () => {
   test.use({ javaScriptEnabled: false, colorScheme: 'dark' });
 
-  test('the article shows its stills in the system’s theme, with no dead buttons', async ({ page }) => {
+  test('the article shows its stills in the system’s theme, with no dead buttons @slow', async ({ page }) => {
     await page.goto('./book.zh.html#why-consensus');
     await expect(figureOf(page, 'tour#copies..disagree').locator('.is-narrow svg')).toBeVisible();
     await expect(page.locator('html')).toHaveCSS('color-scheme', 'dark');

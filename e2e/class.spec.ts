@@ -5,7 +5,7 @@ import { ANY, captionOf, en, matching, turnOf } from '../src/testing/wording';
 import { chunkNamed } from './chunks';
 import { test } from './class-fixture.ts';
 
-test('an empty list of lectures in class says why it may be empty', async ({ page, classServer: { forYou } }) => {
+test('an empty list of lectures in class says why it may be empty @slow', async ({ page, classServer: { forYou } }) => {
   await page.goto(forYou);
   await page.getByRole('link', { name: en.classPoll.desk.lectures }).click();
   await expect(page.getByText(en.lectureEditor.emptyInClass(new URL(forYou).host))).toBeVisible();
@@ -100,7 +100,7 @@ test('a lecture asks the class, and a phone plays a server of the cluster on the
   await context.close();
 });
 
-test('both windows show another tab’s edit after the projector reloads', async ({
+test('both windows show another tab’s edit after the projector reloads @slow', async ({
   page,
   context,
   classServer: { forYou },

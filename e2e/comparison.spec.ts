@@ -49,7 +49,9 @@ test('Rules names what the run depended on, and its link plays the run beside th
   await expect(page).not.toHaveURL(/compare/);
 });
 
-test('after a lucky crash, Rules offers a near miss that fits a phone and leaves the run alone', async ({ page }) => {
+test('after a lucky crash, Rules offers a near miss that fits a phone and leaves the run alone @slow', async ({
+  page,
+}) => {
   const CRASHED = '#run=AUH0EDPWogCbOg&t=900';
   const story = { type: 'tie', server: 2, rival: 3, left: 38_000, hasWon: true } as const;
   const harm = { type: 'twoLeaders', at: 0, servers: [2, 3], term: 2 } as const;

@@ -53,7 +53,7 @@ test('the sequence diagram: a link, the keyboard, a fold, the exports, and a pho
   await expect(page).not.toHaveURL(/view=diagram/);
 });
 
-test('the editor downloads a scenario’s diagram from its first caption, also for phones', async ({ page }) => {
+test('the editor downloads a scenario’s diagram from its first caption, also for phones @slow', async ({ page }) => {
   await page.goto('./#example');
   await page.locator('.cm-content').fill('servers 3\nelect S1\n> Tea is served.\nwrite x←tea at S1');
   await expect(page.getByText('Tea is served.')).toHaveCount(2);

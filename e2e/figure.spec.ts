@@ -30,7 +30,7 @@ test('figure.js keeps its weight', () => {
   expect(gzipSync(readFileSync('dist/figure.js')).length).toBeLessThan(302_000);
 });
 
-test('the article is read with keys, words, a button and scrolling, under a strict policy', async ({ page }) => {
+test('the article is read with keys, words, a button and scrolling, under a strict policy @slow', async ({ page }) => {
   const [asked, complaints]: string[][] = [[], []];
   page.on('request', (request) => asked.push(request.url().replace(/.*\//, '')));
   page.on('console', (message) => complaints.push(message.text()));
@@ -109,7 +109,7 @@ test('a loop plays only while it is in sight and not paused @slow', async ({ pag
   await expect.poll(isMoving).toBe(true);
 });
 
-test('a figure takes font and theme from its page, and nothing else', async ({ page }) => {
+test('a figure takes font and theme from its page, and nothing else @slow', async ({ page }) => {
   const hostile = `<style>
     body { font-family: monospace; color: #102030; background: #ffeedd; letter-spacing: 1em; --ink: red; --surface: red }
     body.night { color: oklch(0.95 0 0); background: #202020 }
@@ -132,7 +132,9 @@ test('a figure takes font and theme from its page, and nothing else', async ({ p
   await expect.poll(() => fillOf(figure.locator('.server.is-leader .server__disc'))).toBe('rgb(1, 2, 3)');
 });
 
-test('a faulty text says why, and later figures work, in their language and in the room reserved', async ({ page }) => {
+test('a faulty text says why, and later figures work, in their language and in the room reserved @slow', async ({
+  page,
+}) => {
   const element = `<raftarium-figure lang="zh" style="display:block;height:400px">${ELECTION}</raftarium-figure>`;
   await openHost(page, block('servers 3\ncrash S7\ncrash S8') + element, '<script defer src="figure.js"></script>');
   await expect(page.getByRole('figure').first()).toHaveText(
@@ -149,7 +151,7 @@ test('a faulty text says why, and later figures work, in their language and in t
   await expect(figureOf(page, 'Late').getByRole('img')).toHaveCount(3);
 });
 
-test('in a sandbox the reader may do anything, and a link opens the same', async ({ page }) => {
+test('in a sandbox the reader may do anything, and a link opens the same @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openHost(page, block('# Yours\nfigure sandbox\nservers 5\nelect S1'));
   const figure = figureOf(page, 'Yours');
@@ -166,7 +168,7 @@ test('in a sandbox the reader may do anything, and a link opens the same', async
   await expect(page.locator('#root').getByRole('button', { name: serverLabel(3, 'crashed') })).toBeVisible();
 });
 
-test('a sandbox has no link when only figure.js was uploaded', async ({ page }) => {
+test('a sandbox has no link when only figure.js was uploaded @slow', async ({ page }) => {
   await page.route('**/alone/figure.js', (route) => route.fulfill({ path: 'dist/figure.js' }));
   const probed = page.waitForResponse('**/alone/cluster.svg');
   await openHost(page, block('# Yours\nfigure sandbox\nservers 3'), '<script src="alone/figure.js"></script>');
@@ -217,7 +219,7 @@ test('one download and one paste give a post a cluster to partition, write to, a
   expect(requests).toEqual(['post.html', 'figure.js']);
 });
 
-test('the Embed page follows the editor, and the iframe builder keeps what was typed across a reload', async ({
+test('the Embed page follows the editor, and the iframe builder keeps what was typed across a reload @slow', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -273,7 +275,7 @@ test('an embed can go without narration, or show logs alone', { tag: '@slow' }, 
   await expect(embed.locator('.embed__stage')).toHaveCount(0);
 });
 
-test('a React app changes and removes figures, also in a frame, and a broken one leaves it standing', async ({
+test('a React app changes and removes figures, also in a frame, and a broken one leaves it standing @slow', async ({
   page,
 }) => {
   const errors: Error[] = [];
@@ -295,7 +297,7 @@ test('a React app changes and removes figures, also in a frame, and a broken one
   expect(errors).toEqual([]);
 });
 
-test('a figure stays at its step when it is moved, follows a jump of the page, and counts from the left', async ({
+test('a figure stays at its step when it is moved, follows a jump of the page, and counts from the left @slow', async ({
   page,
 }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -315,7 +317,7 @@ test('a figure stays at its step when it is moved, follows a jump of the page, a
   await expect(leaders(figureOf(page, 'Election'))).toHaveCount(1);
 });
 
-test('print shows all steps with their sentences, dark on light, from a dark page', async ({ page }) => {
+test('print shows all steps with their sentences, dark on light, from a dark page @slow', async ({ page }) => {
   const dark = '<style>body { background: #000; color: #fff }</style><script src="figure.js"></script>';
   await openHost(page, block(`${ELECTION}\n> It crashes.\ncrash S1`), dark);
   await page.emulateMedia({ media: 'print' });
@@ -329,7 +331,7 @@ test('print shows all steps with their sentences, dark on light, from a dark pag
   await expect(sheet.locator('svg')).toHaveCount(0);
 });
 
-test('in reveal.js a figure fills its slide, and the clicker steps it both ways', async ({ page }) => {
+test('in reveal.js a figure fills its slide, and the clicker steps it both ways @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.setViewportSize({ width: 1920, height: 1080 });
   const slides = ['First', block(ELECTION), 'Last'].map((slide) => `<section>${slide}</section>`).join('');
@@ -354,7 +356,7 @@ test('in reveal.js a figure fills its slide, and the clicker steps it both ways'
   await expect(shown).toHaveText('First');
 });
 
-test('a translator does not rewrite the text of a figure', async ({ page }) => {
+test('a translator does not rewrite the text of a figure @slow', async ({ page }) => {
   await openHost(page, `${block('servers 1')}<raftarium-figure id="own">${ELECTION}</raftarium-figure>`);
   await expect(page.locator('pre')).toHaveAttribute('translate', 'no');
   await page.evaluate(`own.innerHTML = '<font>drei Server</font>'`);
@@ -362,12 +364,12 @@ test('a translator does not rewrite the text of a figure', async ({ page }) => {
   await expect(sentence(figureOf(page, 'Election'))).toHaveText('S1 wins.');
 });
 
-test('a figure takes the whole width of a flex parent', async ({ page }) => {
+test('a figure takes the whole width of a flex parent @slow', async ({ page }) => {
   await openHost(page, `<div style="display: flex; width: 736px">${block(ELECTION)}</div>`);
   await expect(figureOf(page, 'Election')).toHaveCSS('width', '736px');
 });
 
-test('Marp prints a page for each step, and a picture of the slide keeps the answer back', async ({ page }) => {
+test('Marp prints a page for each step, and a picture of the slide keeps the answer back @slow', async ({ page }) => {
   const text = `${ELECTION}\n? Who is next?\n- [x] S2\n- [ ] S3\n> S2 is.\nS2 times out`;
   const slide = `<foreignObject width="1280" height="720"><section style="height: 720px">${block(text)}</section></foreignObject>`;
   await openHost(page, `<svg data-marpit-svg viewBox="0 0 1280 720">${slide}</svg>`);

@@ -18,7 +18,7 @@ import {
   toggleTool,
 } from './helpers.ts';
 
-test('by default one sees timers, a vote, a term, a heartbeat and an entry; a crash and a cut have their effect', async ({
+test('by default one sees timers, a vote, a term, a heartbeat and an entry; a crash and a cut have their effect @slow', async ({
   page,
 }) => {
   const press = (name: string | RegExp) => page.getByRole('button', { name }).first().click();
@@ -76,7 +76,7 @@ test('the leader can be crashed at once, and Undo brings it back', { tag: '@slow
   await expect(page.getByRole('button', { name: en.app.few.task })).toBeHidden();
 });
 
-test('choosing a message pauses, so that it can be dropped', async ({ page }) => {
+test('choosing a message pauses, so that it can be dropped @slow', async ({ page }) => {
   await openPage(page, '#seed=3');
   const play = page.getByRole('button', { name: en.app.transport.play, exact: true });
   await expect(async () => {
@@ -92,14 +92,14 @@ test('choosing a message pauses, so that it can be dropped', async ({ page }) =>
   );
 });
 
-test('an embed without parameters is a running cluster in which only the reader writes', async ({ page }) => {
+test('an embed without parameters is a running cluster in which only the reader writes @slow', async ({ page }) => {
   await page.goto('./embed.html');
   await expect(serversInState(page, 'leader')).toHaveCount(1);
   await page.getByRole('button', { name: en.move.write() }).click();
   await expect(page.locator('[data-cell]', { hasText: '←' })).toHaveText(Array(5).fill(/x←8/));
 });
 
-test('after Enter on a server, the next stop crashes it', async ({ page }) => {
+test('after Enter on a server, the next stop crashes it @slow', async ({ page }) => {
   await openPage(page, linkTo(quietRun(), 400));
   for (const hasInspector of [false, true]) {
     if (hasInspector) await expect(await openInspector(page)).toBeVisible();
@@ -112,7 +112,7 @@ test('after Enter on a server, the next stop crashes it', async ({ page }) => {
   }
 });
 
-test('another protocol is a new cluster, and looks the same', async ({ page }) => {
+test('another protocol is a new cluster, and looks the same @slow', async ({ page }) => {
   await openPage(page, '#seed=3');
   await chooseFromMenu(page, en.app.few.more, en.commands.newCluster.label);
   await page.getByRole('combobox', { name: en.app.header.protocol }).selectOption(en.app.header.protocols.paxos);

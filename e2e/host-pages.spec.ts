@@ -26,7 +26,7 @@ test('a figure has a natural width, which gives way on a phone', async ({ page }
   await expect.poll(widths).toEqual(styles.map(() => 344));
 });
 
-test('figures out of view wait their turn, but all of them print, even under Trusted Types', async ({ page }) => {
+test('figures out of view wait their turn, but all of them print, even under Trusted Types @slow', async ({ page }) => {
   await page.addInitScript(() => {
     Reflect.set(window, 'setTimeout', () => 0);
     // This runs before the figures clear their printed steps.
@@ -44,7 +44,7 @@ test('figures out of view wait their turn, but all of them print, even under Tru
   expect(await page.title()).toBe('3'.repeat(8));
 });
 
-test('a printed iframe shows every server', async ({ page }) => {
+test('a printed iframe shows every server @slow', async ({ page }) => {
   await openHost(
     page,
     '<iframe src="embed.html#scenario=split-vote&t=500&views=cluster" width="640" height="420"></iframe>',
@@ -64,7 +64,7 @@ test('a printed iframe shows every server', async ({ page }) => {
   expect(await page.frames()[1].title()).toBe('0 cropped');
 });
 
-test('the text after a figure that starts late drives only that figure', async ({ page }) => {
+test('the text after a figure that starts late drives only that figure @slow', async ({ page }) => {
   const later = `<div style="height:200vh"></div>${block(STEPS)}<p data-raft-scroll="2">Then</p>`;
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await openHost(
@@ -74,7 +74,7 @@ test('the text after a figure that starts late drives only that figure', async (
   await expect(page.locator('.figure__caption')).toHaveText(['', 'It writes.']);
 });
 
-test('each caption has its own direction, whatever the page’s is', async ({ page }) => {
+test('each caption has its own direction, whatever the page’s is @slow', async ({ page }) => {
   const text = 'servers 3\nfigure still\n> S1 מנצח בבחירות.\nS1 times out';
   await openHost(page, `${SCRIPT}${block(text)}<div dir="rtl">${block(STEPS)}${block('servers 3\nfigure live')}</div>`);
   const directions = () =>
@@ -89,7 +89,7 @@ test('the scripts that other pages load read the same in any encoding', () => {
     expect(/\P{ASCII}/u.exec(readFileSync(`dist/${name}`, 'utf8'))?.[0], name).toBeUndefined();
 });
 
-test('the element follows a theme that changes no attribute', async ({ page }) => {
+test('the element follows a theme that changes no attribute @slow', async ({ page }) => {
   await openHost(page, '<raftarium-embed scenario="split-vote"></raftarium-embed><script src="embed.js"></script>');
   const root = page.frameLocator('iframe').locator('html');
   await expect(root).toHaveAttribute('data-theme', 'light');
@@ -97,7 +97,9 @@ test('the element follows a theme that changes no attribute', async ({ page }) =
   await expect(root).toHaveAttribute('data-theme', 'dark');
 });
 
-test('a tour’s captions and questions show without the cluster, and a question without narration', async ({ page }) => {
+test('a tour’s captions and questions show without the cluster, and a question without narration @slow', async ({
+  page,
+}) => {
   const question = 'story=tour&t=cue:leader';
   await page.goto(`embed.html#${question}`);
   const asked = await page.locator('.tour__question').first().innerText();
@@ -108,7 +110,7 @@ test('a tour’s captions and questions show without the cluster, and a question
   }
 });
 
-test('the Embed page offers no code for a mistake, and no layout that the steps override', async ({ page }) => {
+test('the Embed page offers no code for a mistake, and no layout that the steps override @slow', async ({ page }) => {
   const { copy, fixFirst, page: words } = en.share;
   const texts = en.embedBuilder.figure;
   await page.addInitScript((text) => localStorage.setItem('raftarium.example', text), 'servers 3\nelect S9');
@@ -124,7 +126,7 @@ test('the Embed page offers no code for a mistake, and no layout that the steps 
 });
 
 for (const name of ['far', 'Far away'])
-  test(`a link plays a step of a figure that hasn’t started yet (${name})`, async ({ page }) => {
+  test(`a link plays a step of a figure that hasn’t started yet (${name}) @slow`, async ({ page }) => {
     // Without timers, the figure waits until the click.
     await page.addInitScript(() => {
       const { setTimeout } = window;
@@ -138,7 +140,7 @@ for (const name of ['far', 'Far away'])
     await expect(page.locator('.figure__caption')).toHaveText('It writes.');
   });
 
-test('a custom element without an image prints its frame', async ({ page }) => {
+test('a custom element without an image prints its frame @slow', async ({ page }) => {
   await openHost(
     page,
     '<raftarium-embed scenario="split-vote"><p>A vote</p></raftarium-embed><script src="embed.js"></script>',

@@ -51,7 +51,7 @@ test('the address contains run and instant: a reload resumes exactly, and the co
   expect(await pageState(page)).toBe(state);
 });
 
-test('while playing, the address follows, and a reload returns to the same time', async ({ page }) => {
+test('while playing, the address follows, and a reload returns to the same time @slow', async ({ page }) => {
   await openPage(page, '#seed=3&servers=4');
   await expect.poll(() => timeInAddress(page)).toBeGreaterThan(40);
   await expect(page.getByRole('button', { name: /^S\d, / })).toHaveCount(4);
@@ -80,7 +80,7 @@ async function expectFresh(page: Page, sentence: string): Promise<void> {
   await expect.poll(() => displayedTime(page)).toBeGreaterThan(0);
 }
 
-test('an invalid link is explained in one clear sentence, beside a new cluster', async ({ page }) => {
+test('an invalid link is explained in one clear sentence, beside a new cluster @slow', async ({ page }) => {
   for (const [i, [what, hash, sentence]] of BAD.entries()) {
     await test.step(what, async () => {
       // The first link is tested on page load, and the others by navigating from a valid link.
@@ -96,7 +96,7 @@ test('an invalid link is explained in one clear sentence, beside a new cluster',
   }
 });
 
-test('an invalid time opens the run at its start', async ({ page }) => {
+test('an invalid time opens the run at its start @slow', async ({ page }) => {
   await openPage(page, `#run=${encoded}&t=99999999999`);
   await expect(
     page.getByRole('status').filter({ hasText: en.notices.badLink({ part: 'time', error: null }) }),
@@ -106,7 +106,7 @@ test('an invalid time opens the run at its start', async ({ page }) => {
 
 const scenarios = () => chunkNamed('linkable-scenarios');
 
-test('an address is followed while another run plays, however long it takes to read', async ({ page }) => {
+test('an address is followed while another run plays, however long it takes to read @slow', async ({ page }) => {
   await page.route(scenarios(), async (route) => {
     await new Promise((resolve) => setTimeout(resolve, 900));
     await route.continue();
@@ -119,7 +119,9 @@ test('an address is followed while another run plays, however long it takes to r
 });
 
 for (const from of ['#learn', linkTo(quietRun(), 400)]) {
-  test(`going back before an address has been read stays there and loses nothing, from ${from}`, async ({ page }) => {
+  test(`going back before an address has been read stays there and loses nothing, from ${from} @slow`, async ({
+    page,
+  }) => {
     const answer = await delayRequests(page, scenarios());
     await page.goto(`./${from}`);
     await expect(page.getByRole('navigation', { name: en.pages.nav })).toBeVisible();
@@ -141,7 +143,7 @@ for (const from of ['#learn', linkTo(quietRun(), 400)]) {
   });
 }
 
-test('an address that changes while the page still loads is the one that opens', async ({ page }) => {
+test('an address that changes while the page still loads is the one that opens @slow', async ({ page }) => {
   const needed = /\/assets\/(?!index-)[^/]*js$/;
   const answer = await delayRequests(page, needed);
   const asked = page.waitForRequest(needed);
@@ -152,7 +154,7 @@ test('an address that changes while the page still loads is the one that opens',
   await expect(serversInState(page, 'leader')).toHaveCount(2);
 });
 
-test('actions in a run return after another run was opened over it', async ({ page }) => {
+test('actions in a run return after another run was opened over it @slow', async ({ page }) => {
   await openPage(page, linkTo(quietRun(), 400));
   await page.keyboard.press('2');
   await page.keyboard.press('c');
@@ -164,7 +166,7 @@ test('actions in a run return after another run was opened over it', async ({ pa
   await expect(page.getByText(startingWith(en.scenarioNames['figure-8']))).toBeHidden();
 });
 
-test('an address edited in the open page is followed, valid or not', async ({ page }) => {
+test('an address edited in the open page is followed, valid or not @slow', async ({ page }) => {
   await openAt(page, quietRun(), 400);
   await goTo(page, '#run=broken');
   await expectFresh(page, badRun('damaged'));
@@ -173,7 +175,7 @@ test('an address edited in the open page is followed, valid or not', async ({ pa
   await expect.poll(() => displayedTime(page)).toBe(300);
 });
 
-test('without storage the page works, and forgets only its settings', async ({ page }) => {
+test('without storage the page works, and forgets only its settings @slow', async ({ page }) => {
   await page.addInitScript(() => {
     Object.defineProperty(window, 'localStorage', {
       get: () => {

@@ -120,7 +120,7 @@ async function expectEmbed(page: Page, snippet: string): Promise<void> {
   await expect(page.frameLocator('iframe').locator('[data-server]').first()).toBeVisible();
 }
 
-test('the snippets for figures work in Markdown, without delaying or moving the post', async ({ page }) => {
+test('the snippets for figures work in Markdown, without delaying or moving the post @slow', async ({ page }) => {
   const [live] = snippetsIn('README.md');
   const [inGuide, ...prose] = snippetsIn('docs/guides/figures.md');
   expect(inGuide).toBe(live);
@@ -147,7 +147,7 @@ test('the snippets for figures work in Markdown, without delaying or moving the 
   await expectFigure(page, live);
 });
 
-test('a live figure can be crashed and partitioned before it has a leader', async ({ page }) => {
+test('a live figure can be crashed and partitioned before it has a leader @slow', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'no-preference' });
   // A figure that's off screen stays at its start.
   const leaderless = snippetsIn('README.md')[0].replace('elect S1\n', '');
@@ -161,7 +161,7 @@ test('a live figure can be crashed and partitioned before it has a leader', asyn
   }
 });
 
-test('the snippets for embeds work in Markdown', async ({ page }) => {
+test('the snippets for embeds work in Markdown @slow', async ({ page }) => {
   const parts = {
     options: {},
     base: './',

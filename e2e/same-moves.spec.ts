@@ -73,8 +73,7 @@ async function eventsIn(place: Place, moves: number, since: number): Promise<str
 
 for (const hasSites of [false, true])
   for (const reducedMotion of ['no-preference', 'reduce'] as const) {
-    const isQuick = hasSites && reducedMotion === 'reduce';
-    test(`sites: ${hasSites}, motion: ${reducedMotion}${isQuick ? '' : ' @slow'}`, async ({ page }) => {
+    test(`sites: ${hasSites}, motion: ${reducedMotion}`, async ({ page }) => {
       await page.emulateMedia({ reducedMotion });
       const text = `${hasSites ? threeSites(en.stage.sites.examples) : 'servers 5'}\n> Go.\nelect S1`;
       const figure = await openFigure(page, text);

@@ -165,7 +165,7 @@ test('settings, runs, answers, and drafts survive a walk through the site', asyn
 });
 
 for (const [i, kind] of KINDS.entries()) {
-  test(`every other kind of page works before and after ${kind} @slow`, async ({ page }) => {
+  test(`every other kind of page works before and after ${kind}`, async ({ page }) => {
     const reader = await returningReader(page);
     await reader.visit(kind);
     // Back takes each pair in the other order.

@@ -21,7 +21,7 @@ test('a page for link previews redirects to its content, and foreign scripts are
   }
 });
 
-test('an outdated browser gets an explanation in its language', async ({ page, browser, baseURL }) => {
+test('an outdated browser gets an explanation in its language @slow', async ({ page, browser, baseURL }) => {
   const old = () => {
     Reflect.deleteProperty(Array.prototype, 'toSorted');
   };

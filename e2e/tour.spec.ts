@@ -116,7 +116,7 @@ test('it plays by itself, and opens as a text, which can be read @slow', async (
   await expect(page).toHaveURL(/#story=own&run=.*&cue=kept-closing$/);
 });
 
-test('a missed turn is played, corrected, followed by another case, and offered again', async ({ page }) => {
+test('a missed turn is played, corrected, followed by another case, and offered again @slow', async ({ page }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=turn-vote');
   const press = (name: string) => page.getByRole('button', { name, exact: true }).click();
@@ -140,7 +140,9 @@ test('a missed turn is played, corrected, followed by another case, and offered 
   await expect(page.locator('#narration')).toContainText(en.progress.cases['log-behind']![0]);
 });
 
-test('a term in bold opens its line, and a chapter that was opened from a step leads back to it', async ({ page }) => {
+test('a term in bold opens its line, and a chapter that was opened from a step leads back to it @slow', async ({
+  page,
+}) => {
   await emulateReducedMotion(page);
   await openPage(page, '#story=tour-2&cue=log-matching');
   await page.getByRole('button', { name: en.glossary['log-matching'].forms[0] }).click();
@@ -155,7 +157,7 @@ test('a term in bold opens its line, and a chapter that was opened from a step l
   await expect(page).toHaveURL(/#story=tour-2&cue=log-matching$/);
 });
 
-test('a lecture plays the class’s choice, also in its other window', async ({ page, context }) => {
+test('a lecture plays the class’s choice, also in its other window @slow', async ({ page, context }) => {
   await emulateReducedMotion(page);
   await openPage(page, '#lecture=tour-2&cue=turn-vote');
   await page.getByRole('button', { name: en.classPoll.hands }).click();

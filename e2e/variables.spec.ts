@@ -51,7 +51,7 @@ test('Follow leaves the focus on the stage @slow', async ({ page }) => {
   await expect(page.locator('#stage')).toBeFocused();
 });
 
-test('a link opens the same views and both branches, without changing the settings', async ({ page }) => {
+test('a link opens the same views and both branches, without changing the settings @slow', async ({ page }) => {
   await page.context().grantPermissions(['clipboard-read', 'clipboard-write']);
   await openPage(page, REPAIR);
   await toggleTool(page, en.app.tools.names.timeline);

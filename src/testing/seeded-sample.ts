@@ -17,5 +17,5 @@ export const IS_FULL_TEST = process.env.RAFTARIUM_FULL === '1';
 export const sampleUnlessFull = <Item>(all: readonly Item[], count: number): readonly Item[] =>
   IS_FULL_TEST ? all : randomSample(all, count);
 
-/** How many times to run a property test, which is `all` in the full test and a quarter of that otherwise. */
-export const runsOf = (all: number): number => (IS_FULL_TEST ? all : Math.ceil(all / 4));
+/** How many times to run a property test, which is `all` in the full test and a tenth of that otherwise. */
+export const runsOf = (all: number): number => (IS_FULL_TEST ? all : Math.ceil(all / 10));

@@ -91,7 +91,7 @@ describe('with two servers in each of two sites and one in a third', () => {
   });
 
   test('timing out one by one elects the server that the sentence names', () => {
-    for (const seed of range(100)) {
+    for (const seed of sampleUnlessFull(range(100), 10)) {
       const at = SECOND + 50 * MS;
       const trace = traceOf(withMove(crashOfLeader(seed), at, [{ type: 'spreadTimers' }]), 2 * SECOND);
       const [move] = transitionsBetween(trace as RaftTrace, at - 1, at);
@@ -106,7 +106,7 @@ describe('with two servers in each of two sites and one in a third', () => {
   });
 
   test('with PreVote, the other side of a comparison crashes its leader too', () => {
-    for (const seed of sampleUnlessFull(range(100), 40))
+    for (const seed of sampleUnlessFull(range(100), 5))
       for (const run of [crashOfLeader(seed), withLinkOverrides(crashOfLeader(seed))]) {
         const other = compareRuns(run, 1, traceOf(run), { rule: 'noPreVote' }, false).run as Run;
         expect(other.actions.at(-1), `seed ${seed}`).toMatchObject({ action: { server: leaderAt(other, SECOND - 1) } });

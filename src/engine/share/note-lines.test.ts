@@ -1,5 +1,6 @@
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { parseLesson } from '../scenario-text';
 import { isRecord } from '../utils';
 import { withoutNoteLines } from './note-lines';
@@ -86,7 +87,10 @@ test.each(['# Title\nservers 3\n# xyzzy\n> One.', '## Part\nservers 3\n# xyzzy\n
   },
 );
 
-test.each(globSync('src/content/**/*.raft'))('%s reads the same without its notes and comments', (path) => {
-  const text = readFileSync(path, 'utf8');
-  expect(shownOf(withoutNoteLines(text))).toBe(shownOf(text));
-});
+test.each(sampleUnlessFull(globSync('src/content/**/*.raft'), 1))(
+  '%s reads the same without its notes and comments',
+  (path) => {
+    const text = readFileSync(path, 'utf8');
+    expect(shownOf(withoutNoteLines(text))).toBe(shownOf(text));
+  },
+);

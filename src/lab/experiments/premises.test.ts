@@ -1,6 +1,7 @@
 import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { availableLeader, type Run, SECOND, simulateRaftRun } from '../../engine/sim';
+import { runsOf } from '../../testing/seeded-sample';
 import {
   type Experiment,
   experimentSeriesOf,
@@ -85,7 +86,7 @@ test.each(CLAIMS)(
         fc.pre(trial.outcome.value !== null);
         check(trial);
       }),
-      { seed: 1, numRuns: 15, endOnFailure: true },
+      { seed: 1, numRuns: runsOf(15), endOnFailure: true },
     );
   },
   60_000,

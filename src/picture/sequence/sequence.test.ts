@@ -40,13 +40,13 @@ const scenarios = PROTOCOL_IDS.flatMap((protocol) =>
   scenarioIdsOf(protocol).map((id) => qualifiedScenarioName(protocol, id)),
 );
 
-test.each(sampleUnlessFull(scenarios, 8))('the diagram of %s is true', async (name) => {
+test.each(sampleUnlessFull(scenarios, 3))('the diagram of %s is true', async (name) => {
   const { run, until } = (await loadScenario(name))!;
   expectTrue(run, Math.min(until, 5 * SECOND));
 });
 
 test.each(
-  sampleUnlessFull(THEME_NAMES, 4).flatMap((theme) => seedsOfTest(runsOf(4)).map((seed) => [theme, seed] as const)),
+  sampleUnlessFull(THEME_NAMES, 1).flatMap((theme) => seedsOfTest(runsOf(4)).map((seed) => [theme, seed] as const)),
 )('the diagram of a messy run is true: %s, seed %i', (theme, seed) =>
   expectTrue(readerRun(theme, seed), READER_RUN_LENGTH),
 );

@@ -183,7 +183,7 @@ describe('every arrow is true, and covers nothing', () => {
   });
 
   const kinds = cross(range(3, 10), [false, true], ['rows', 'ring'] as const);
-  test.each(sampleUnlessFull(kinds, 8))('%i servers, sites: %s, in %s', (servers, hasSites, arrangement) => {
+  test.each(sampleUnlessFull(kinds, 2))('%i servers, sites: %s, in %s', (servers, hasSites, arrangement) => {
     for (const seed of sampleUnlessFull(range(4), 1)) {
       const lesson = randomStory(1000 * TEST_SEED + 10 * servers + seed, { servers, hasSites, arrangement });
       const steps = stepsOfFigure(lesson);
@@ -196,7 +196,7 @@ describe('every arrow is true, and covers nothing', () => {
     }
   });
 
-  test.each(sampleUnlessFull(STAGED_CHAPTER_IDS, 3))('%s', async (id) => {
+  test.each(sampleUnlessFull(STAGED_CHAPTER_IDS, 1))('%s', async (id) => {
     const played = playedStepsOf(await stepsOfChapter(id)).filter(
       ({ step }) => !step.figure && step.run.protocol === undefined,
     );

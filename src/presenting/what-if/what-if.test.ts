@@ -10,6 +10,7 @@ import { createTrace } from '../../engine/trace/trace-operations';
 import { LECTURE_TEXTS } from '../../i18n';
 import { traceOfStep } from '../../steps/step-stage';
 import { expectGolden } from '../../testing/golden';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import type { SlideStep } from '../plan/lecture-plan';
 import { loadStoryPlan } from '../plan/story-plan';
 import { captionOfMoment } from './moment-caption';
@@ -105,7 +106,7 @@ test.each([
 ])('%s reaches a true outcome from every slide that has a leader', (_, change) => {
   const led = slides.filter((slide) => leadersOf(frameOf(slide)).length > 0);
   expect(led.length).toBeGreaterThan(100);
-  for (const slide of led) {
+  for (const slide of sampleUnlessFull(led, 20)) {
     const stops = playOut(slide, change);
     const { run, at, says } = stops[stops.length - 1];
     const [outcome] = says;

@@ -4,6 +4,7 @@ import { type Action, type Run, simulateRaftRun } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { homePageTexts } from '../../i18n/en/site/home';
+import { sampleUnlessFull } from '../../testing/seeded-sample';
 import { nextDemoAction } from './demo-script';
 import { createHomeNarrator, type HomeNarrationEvent, putsIn } from './home-narration';
 import { createHomePageRun, HOME_PAGE_RUN_START_TIME, storeWordAction, withOneKey } from './home-page-run';
@@ -291,7 +292,10 @@ test('within a minute, the demo explains terms, writes in each, and loses an unc
   }
 });
 
-test.each([3200, 3250, 3400, 4000])('the demo goes on and on when it waits %i ms between actions', (pause) => {
-  const { shown } = playDemo(300, pause);
-  expect(shown.filter(({ event }) => event.type === 'replaced').length).toBeGreaterThanOrEqual(4);
-});
+test.each(sampleUnlessFull([3200, 3250, 3400, 4000], 1))(
+  'the demo goes on and on when it waits %i ms between actions',
+  (pause) => {
+    const { shown } = playDemo(300, pause);
+    expect(shown.filter(({ event }) => event.type === 'replaced').length).toBeGreaterThanOrEqual(4);
+  },
+);

@@ -19,7 +19,7 @@ import { holdSentence } from './hold-sentence';
 
 const falseOnes = (verdicts: readonly Verdict[]) => verdicts.filter(({ wrong }) => wrong.length > 0);
 
-test.each(sampleUnlessFull(THEME_NAMES, 4))('no sentence is false in random runs: %s', (theme) => {
+test.each(sampleUnlessFull(THEME_NAMES, 1))('no sentence is false in random runs: %s', (theme) => {
   const verdicts = seedsOfTest(IS_FULL_TEST ? 20 : 1).flatMap((seed) =>
     judge(readerRun(theme, seed), READER_RUN_LENGTH).map((verdict) => ({ seed, ...verdict })),
   );

@@ -20,7 +20,7 @@ import { sideView } from './side-view';
 
 const scenarioRun = (id: string) => resolveScenarioByName(id)?.run as Run;
 
-test.each(sampleUnlessFull(range(1, 151), 6))('every sentence and mark is true in messy run %i', (seed) => {
+test.each(sampleUnlessFull(range(1, 151), 1))('every sentence and mark is true in messy run %i', (seed) => {
   const run = messyRun(seed);
   // The shorter run is likelier to have a near miss.
   checkRulesPanel({ ...run, actions: run.actions.slice(0, 2 + (seed % 5)) });
@@ -31,7 +31,7 @@ test.each(sampleUnlessFull(range(1, 151), 6))('every sentence and mark is true i
         expect(falseSentences(caption, record), rule).toEqual([]);
 });
 
-test.each(sampleUnlessFull(scenarioIdsOf('raft'), 6))('every sentence and mark is true in the scenario %s', (id) => {
+test.each(sampleUnlessFull(scenarioIdsOf('raft'), 2))('every sentence and mark is true in the scenario %s', (id) => {
   checkRulesPanel(scenarioRun(id));
 });
 

@@ -20,7 +20,7 @@ import { UserCodeException } from './errors';
 const hunt = (id: UserFunctionId, source: string, runs = 40): FunctionFuzzResult =>
   runGeneratorToEnd(fuzzUserFunction, { id, source, seed: 1, runs });
 
-test.each(sampleUnlessFull(Object.entries(REFERENCE_USER_FUNCTIONS), 3))(
+test.each(sampleUnlessFull(Object.entries(REFERENCE_USER_FUNCTIONS), 1))(
   'a right %s agrees with Raft in every decision',
   (id, source) => {
     const found = hunt(id as UserFunctionId, source, 12);
@@ -57,7 +57,7 @@ describe('a mistake is found, with the rule that it breaks', () => {
     ['takeSnapshot', 'return me.lastLogIndex;', 'leaderCompleteness', 'takeSnapshot'],
     ['takeSnapshot', 'return Math.min(me.commitIndex + 1, me.lastLogIndex);', 'leaderCompleteness', 'takeSnapshot'],
   ] as const;
-  test.each(sampleUnlessFull(mistakes, 2))('%s: %s', (id, body, property, rule) => {
+  test.each(sampleUnlessFull(mistakes, 1))('%s: %s', (id, body, property, rule) => {
     const found = hunt(id, `function ${id}(me, request) { ${body} }`, 30);
     expect(found).toMatchObject({ type: 'broken', violation: { property }, because: { rule } });
     if (found.type !== 'broken') return;

@@ -182,7 +182,7 @@ describe('a label is whole, and covers nothing', () => {
     'a long label '.repeat(4),
   ];
   const kinds = cross(range(3, 10), [false, true], ['rows', 'ring'] as const);
-  test.each(sampleUnlessFull(kinds, 5))('%i servers, sites: %s, in %s', (servers, hasSites, arrangement) => {
+  test.each(sampleUnlessFull(kinds, 2))('%i servers, sites: %s, in %s', (servers, hasSites, arrangement) => {
     const seed = 1000 * TEST_SEED + servers;
     let draws = 0;
     const pick = <Item>(items: readonly Item[]) => items[Math.floor(seededRandom(seed, 1, draws++) % items.length)];
