@@ -9,7 +9,7 @@ import { polylinePath } from '../picture/primitives/polyline';
 import { stepIndexAt } from '../steps/step';
 import type { AppStore } from '../store';
 import { createFakeEnvironment } from '../testing/fake-environment';
-import { runsOf } from '../testing/seeded-sample';
+import { runsOf, sampleUnlessFull } from '../testing/seeded-sample';
 import { en } from '../testing/wording';
 import { pollMoveOf } from './class-poll-state';
 import { parseLectureAddress } from './lecture-address';
@@ -137,7 +137,7 @@ describe('with the four buttons of a remote', () => {
     expect(lecture.index()).toBe(0);
   });
 
-  test.each([...LECTURE_EDITIONS, ...TOURS.map(({ id }) => id)])(
+  test.each(sampleUnlessFull([...LECTURE_EDITIONS, ...TOURS.map(({ id }) => id)], 1))(
     'quick presses show every caption of %s in order, stop at its questions, and never take it off script',
     async (id) => {
       const plan = await chapterPlan(id);

@@ -12,7 +12,7 @@ import { actionArbitrary } from '../testing/arbitrary/arbitrary-actions';
 import { createFakeEnvironment } from '../testing/fake-environment';
 import { presetSites } from '../testing/runs/preset-sites';
 import { lessonOrThrow } from '../testing/runs/scenario-helpers';
-import { runsOf } from '../testing/seeded-sample';
+import { IS_FULL_TEST } from '../testing/seeded-sample';
 import { linkCodec } from './address/link-codec';
 import type { AppStore } from './app-store';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
@@ -98,6 +98,6 @@ test('Undo after a reload restores exactly the run before the last move', async 
       }
     },
   );
-  await fc.assert(property, { numRuns: runsOf(600) });
+  await fc.assert(property, { numRuns: IS_FULL_TEST ? 600 : 100 });
   expect(undone).toBeGreaterThan(100);
 });

@@ -2,7 +2,7 @@ import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { scenarioErrorTexts } from '../../i18n/en/scenario-text/scenario-errors';
 import { scenarioErrorTexts as chinese } from '../../i18n/zh/scenario-text/scenario-errors';
-import { runsOf } from '../../testing/seeded-sample';
+import { IS_FULL_TEST, runsOf } from '../../testing/seeded-sample';
 import { compileScenario } from '.';
 
 const anyServer = fc.record({
@@ -88,6 +88,6 @@ test('the lines that an error says to add make its line work, in both languages'
       expect(compileScenario([story, ...added, line].join('\n')).ok, `${story}\n${line}\n${message}`).toBe(true);
     }
   });
-  await fc.assert(property, { numRuns: runsOf(300) });
+  await fc.assert(property, { numRuns: IS_FULL_TEST ? 300 : 75 });
   expect(advised).toBeGreaterThan(50);
 });

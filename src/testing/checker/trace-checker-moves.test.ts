@@ -18,7 +18,7 @@ import {
   withMove,
 } from '../../engine/sim';
 import { ungroupedActionsByType } from '../arbitrary/arbitrary-run';
-import { runsOf, TEST_SEED } from '../seeded-sample';
+import { runsOf, sampleUnlessFull, TEST_SEED } from '../seeded-sample';
 import { checkTrace } from './trace-checker';
 import { exportedTraceLines } from './trace-editing-helpers';
 
@@ -85,27 +85,30 @@ const start = fc
   .tuple(fc.nat(999), fc.constantFrom(defaultRunConfig(SERVERS), ...TABLES.map((t) => readRun(t).run.config)), options)
   .map(([seed, config, options]) => createRaftRun(seed, { ...config, options }));
 
-test.each(Object.entries(ACTIONS))('runs with %s among other moves follow the rules', async (type, action) => {
-  const others = fc.oneof(...FREQUENT.map((type) => ACTIONS[type]), fc.oneof(...Object.values(ACTIONS)));
-  const moves = fc.array(moveOf(fc.oneof(action, others, others)), { minLength: 1, maxLength: 16, size: 'max' });
-  const follows = fc.property(start, moves, (first, moves) => {
-    let run = first;
-    for (const { action, gap, atLeader } of moves) {
-      const time = lastActionTime(run) + gap;
-      const cluster = simulateRaftRun(run, time - 1);
-      const leader = cluster.hosts.find(({ server }) => server.role === 'leader');
-      const flights = allMessagesInFlight(cluster);
-      const aimed = { ...action };
-      if ('server' in aimed && atLeader && leader) aimed.server = leader.id;
-      if ('message' in aimed) aimed.message = flights[aimed.message % flights.length]?.key ?? 0;
-      if ('client' in aimed) aimed.client = 1;
-      run = withMove(run, time, [aimed]);
-    }
-    expect(violationsOf(run, lastActionTime(run) + SECOND / 2), JSON.stringify(run.actions)).toEqual([]);
-  });
-  await fc.assert(follows, {
-    endOnFailure: true,
-    numRuns: runsOf(24),
-    seed: TEST_SEED + Object.keys(ACTIONS).indexOf(type),
-  });
-});
+test.each(sampleUnlessFull(Object.entries(ACTIONS), 5))(
+  'runs with %s among other moves follow the rules',
+  async (type, action) => {
+    const others = fc.oneof(...FREQUENT.map((type) => ACTIONS[type]), fc.oneof(...Object.values(ACTIONS)));
+    const moves = fc.array(moveOf(fc.oneof(action, others, others)), { minLength: 1, maxLength: 16, size: 'max' });
+    const follows = fc.property(start, moves, (first, moves) => {
+      let run = first;
+      for (const { action, gap, atLeader } of moves) {
+        const time = lastActionTime(run) + gap;
+        const cluster = simulateRaftRun(run, time - 1);
+        const leader = cluster.hosts.find(({ server }) => server.role === 'leader');
+        const flights = allMessagesInFlight(cluster);
+        const aimed = { ...action };
+        if ('server' in aimed && atLeader && leader) aimed.server = leader.id;
+        if ('message' in aimed) aimed.message = flights[aimed.message % flights.length]?.key ?? 0;
+        if ('client' in aimed) aimed.client = 1;
+        run = withMove(run, time, [aimed]);
+      }
+      expect(violationsOf(run, lastActionTime(run) + SECOND / 2), JSON.stringify(run.actions)).toEqual([]);
+    });
+    await fc.assert(follows, {
+      endOnFailure: true,
+      numRuns: runsOf(24),
+      seed: TEST_SEED + Object.keys(ACTIONS).indexOf(type),
+    });
+  },
+);

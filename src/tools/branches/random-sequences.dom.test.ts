@@ -8,7 +8,7 @@ import { isStartOf } from '../../store/run-relations';
 import { branchHere, savedBranches } from '../../store/saved-branches';
 import { rulesOf } from '../../testing/comparison/check-rules-panel';
 import { type FakeTab, openFakeTab } from '../../testing/fake-tab';
-import { runsOf } from '../../testing/seeded-sample';
+import { IS_FULL_TEST } from '../../testing/seeded-sample';
 import { deleteListedBranch, openListedBranch, renameListedBranch } from './listed-branches';
 
 const LINKS = [
@@ -221,5 +221,5 @@ test('nothing that the reader saved is gone or doubled, and the screen always eq
       tab.close();
     }
   });
-  await fc.assert(play, { numRuns: runsOf(120), plugins: [fc.unbiased()] });
+  await fc.assert(play, { numRuns: IS_FULL_TEST ? 120 : 3, plugins: [fc.unbiased()] });
 });

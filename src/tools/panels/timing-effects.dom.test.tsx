@@ -25,7 +25,7 @@ import { loadAllTextsSync } from '../../i18n/all-texts-eager';
 import { type AppStore, StoreProvider } from '../../store';
 import { createFakeEnvironment } from '../../testing/fake-environment';
 import { enableReactAct } from '../../testing/react-act';
-import { runsOf, TEST_SEED } from '../../testing/seeded-sample';
+import { runsOf, sampleUnlessFull, TEST_SEED } from '../../testing/seeded-sample';
 import { createStrictRoot } from '../../testing/strict-root';
 import { showOutage } from '../../views/show-outage';
 import { TimingPanel } from './TimingPanel';
@@ -218,7 +218,7 @@ test.each(Object.keys(CONTROLS))('%s overrides a user’s own lines, with sites 
   for (const start of Object.values(WRITTEN)) await expectEffect(start, control);
 });
 
-test.each(Object.keys(CONTROLS))(
+test.each(sampleUnlessFull(Object.keys(CONTROLS), 3))(
   'with an outage selected, %s changes the run only when it’s applied',
   async (control) => {
     const [use, judge] = CONTROLS[control];

@@ -144,7 +144,7 @@ const VERDICTS = [
   ['takeSnapshot', texts.exercises.takeSnapshot.reasons.tooFew, 'return me.commitIndex - 1;'],
 ] as const;
 
-test.each(sampleUnlessFull(VERDICTS, 2))('the verdict on %s follows from its call: %s', (id, reason, body) => {
+test.each(sampleUnlessFull(VERDICTS, 1))('the verdict on %s follows from its call: %s', (id, reason, body) => {
   // A shorter log with a later term is rare, so that case needs more runs.
   const runs = body.includes('lastLogTerm &&') ? 200 : 6;
   const source = `function ${id}(me, request) { ${body} }`;

@@ -4,7 +4,7 @@ import { PUZZLES } from '../../../content/puzzles';
 import { puzzleTexts as en } from '../../../i18n/en/board/puzzles';
 import { runGeneratorToEnd } from '../../../lab/run-generator-task';
 import { movesIn, play, puzzleIn } from '../../../testing/board-games';
-import { IS_FULL_TEST, TEST_SEED } from '../../../testing/seeded-sample';
+import { IS_FULL_TEST, sampleUnlessFull, TEST_SEED } from '../../../testing/seeded-sample';
 import { entriesBetween } from '../../cluster-model';
 import type { ServerHost } from '../../sim';
 import { type BoardMove, formatMoves, type Game, gameAfter, movesOfGame, positionOf, replay, winOf } from '..';
@@ -50,7 +50,12 @@ describe('search and board agree move by move, with each rule off and on', () =>
   const tasks = PUZZLES.map(({ id }) => taskOf(en[id]));
   const texts = [...tasks, ...tasks.map(withRuleOn), ...tasks.map(withAllMoves), ...ODD_TABLES];
   const picks = fc.array(fc.nat(), { minLength: 12, maxLength: 24 });
-  test.each(texts.map((text, i) => [i, text] as const))('in puzzle %i', async (i, text) => {
+  test.each(
+    sampleUnlessFull(
+      texts.map((text, i) => [i, text] as const),
+      2,
+    ),
+  )('in puzzle %i', async (i, text) => {
     const puzzle = puzzleIn(text);
     await fc.assert(
       fc.property(picks, fc.nat(6), (numbers, begun) => {

@@ -5,6 +5,7 @@ import type { AnyRun } from '../../../engine/sim';
 import { createTrace } from '../../../engine/trace/trace-operations';
 import { loadAllTextsSync } from '../../../i18n/all-texts-eager';
 import { findCoveredMarks } from '../../../testing/pictures/find-covered-marks';
+import { sampleUnlessFull } from '../../../testing/seeded-sample';
 import type { Mark } from '../../marks/mark-types';
 import { linesOfName } from '../layout/site-layout';
 import type { StageOptions } from '../scene/stage-instant';
@@ -66,35 +67,28 @@ const PLACES = {
   ],
 } satisfies Record<string, [unknown, Partial<StageView>]>;
 
-test.each(['1+1', '3+2', '1+1+1', '2+2+1', '3+3+3', '1+1+1+1', '2+2+2+1', '1+1+1+1+1', '2+2+2+1+1'])(
-  'sites of %s servers are all named and have round trips, and nothing covers them',
-  (layout) => {
-    const sizes = layout.split('+').map(Number);
-    const problems = cross([CITIES, REGIONS], sum(sizes) < 9 ? [undefined, 0] : [undefined]).flatMap(
-      ([names, joins]) => {
-        const run = runOf(sizes, ['elect S1', 'write x=1 at S1'], names, joins);
-        return cross(['ring', 'rows'] as const, Object.entries(PLACES)).flatMap(
-          ([arrangement, [place, [size, view]]]) => {
-            const picture = pictureOf(run, { arrangement, ...view }, { size });
-            const trips = wordsOf(picture.marks, /^round trip/).join(' ');
-            const shown = wordsOf(picture.marks, /^site/);
-            return [
-              ...findCoveredMarks(picture).filter((problem) => /site|round trip/.test(problem)),
-              ...(shown.length === sizes.length &&
-              (names === REGIONS || (place === 'handout' && sum(sizes) > 6) || !/…/.test(`${shown}`))
-                ? []
-                : [`names ${shown}`]),
-              ...range(1, sizes.length).flatMap((site) =>
-                trips.match(`RTT.* ${20 * site} ms`) ? [] : `no trip ${site}`,
-              ),
-            ].map((problem) => `${names[0]}, ${joins ?? 'none'} joins, ${arrangement}, ${place}: ${problem}`);
-          },
-        );
-      },
-    );
-    expect(problems).toEqual([]);
-  },
-);
+test.each(
+  sampleUnlessFull(['1+1', '3+2', '1+1+1', '2+2+1', '3+3+3', '1+1+1+1', '2+2+2+1', '1+1+1+1+1', '2+2+2+1+1'], 2),
+)('sites of %s servers are all named and have round trips, and nothing covers them', (layout) => {
+  const sizes = layout.split('+').map(Number);
+  const problems = cross([CITIES, REGIONS], sum(sizes) < 9 ? [undefined, 0] : [undefined]).flatMap(([names, joins]) => {
+    const run = runOf(sizes, ['elect S1', 'write x=1 at S1'], names, joins);
+    return cross(['ring', 'rows'] as const, Object.entries(PLACES)).flatMap(([arrangement, [place, [size, view]]]) => {
+      const picture = pictureOf(run, { arrangement, ...view }, { size });
+      const trips = wordsOf(picture.marks, /^round trip/).join(' ');
+      const shown = wordsOf(picture.marks, /^site/);
+      return [
+        ...findCoveredMarks(picture).filter((problem) => /site|round trip/.test(problem)),
+        ...(shown.length === sizes.length &&
+        (names === REGIONS || (place === 'handout' && sum(sizes) > 6) || !/…/.test(`${shown}`))
+          ? []
+          : [`names ${shown}`]),
+        ...range(1, sizes.length).flatMap((site) => (trips.match(`RTT.* ${20 * site} ms`) ? [] : `no trip ${site}`)),
+      ].map((problem) => `${names[0]}, ${joins ?? 'none'} joins, ${arrangement}, ${place}: ${problem}`);
+    });
+  });
+  expect(problems).toEqual([]);
+});
 
 test.each(['ring', 'rows'] as const)(
   "a crowded %s has the selected site's round trips, or else the leader's",
@@ -120,23 +114,28 @@ test('right-to-left names are isolated from the round trips around them', () => 
   );
 });
 
-test.each(['1+1+1', '2+2+1', '1+1+1+1+1', '3+3+3', 'no'])('the clock covers nothing, with %s sites', (layout) => {
-  const sizes = layout === 'no' ? [] : layout.split('+').map(Number);
-  const lines = ['S1 times out', 'write x=1 at S1'];
-  const plain = compileScenario(['servers 5', 'delay S1 S2 9 ms', ...lines].join('\n'));
-  if (!plain.ok) throw new Error(JSON.stringify(plain.error));
-  const runs = sizes.length
-    ? [CITIES, [...'ABCDE'], REGIONS].map((names) => runOf(sizes, lines, names))
-    : [{ trace: createTrace(plain.value.run as AnyRun), time: plain.value.end }];
-  const claim = { type: 'copies', server: 1, index: 1 } as const;
-  const problems = cross(runs, Object.entries(PLACES)).flatMap(([run, [place, [size, view]]]) =>
-    (['ring', 'rows'] as const).flatMap((arrangement) => {
-      const picture = pictureOf(run, { ...view, arrangement, isTimed: true, subject: { claim } }, { size });
-      return findCoveredMarks(picture).flatMap((one) => (/clock/.test(one) ? `${place}, ${arrangement}: ${one}` : []));
-    }),
-  );
-  expect(problems).toEqual([]);
-});
+test.each(sampleUnlessFull(['1+1+1', '2+2+1', '1+1+1+1+1', '3+3+3', 'no'], 1))(
+  'the clock covers nothing, with %s sites',
+  (layout) => {
+    const sizes = layout === 'no' ? [] : layout.split('+').map(Number);
+    const lines = ['S1 times out', 'write x=1 at S1'];
+    const plain = compileScenario(['servers 5', 'delay S1 S2 9 ms', ...lines].join('\n'));
+    if (!plain.ok) throw new Error(JSON.stringify(plain.error));
+    const runs = sizes.length
+      ? [CITIES, [...'ABCDE'], REGIONS].map((names) => runOf(sizes, lines, names))
+      : [{ trace: createTrace(plain.value.run as AnyRun), time: plain.value.end }];
+    const claim = { type: 'copies', server: 1, index: 1 } as const;
+    const problems = cross(runs, Object.entries(PLACES)).flatMap(([run, [place, [size, view]]]) =>
+      (['ring', 'rows'] as const).flatMap((arrangement) => {
+        const picture = pictureOf(run, { ...view, arrangement, isTimed: true, subject: { claim } }, { size });
+        return findCoveredMarks(picture).flatMap((one) =>
+          /clock/.test(one) ? `${place}, ${arrangement}: ${one}` : [],
+        );
+      }),
+    );
+    expect(problems).toEqual([]);
+  },
+);
 
 test('in an image, every time says what it is', () => {
   const [size, view] = PLACES.image;
