@@ -85,11 +85,14 @@ const labeledIn = ({ subject }: ScenarioStep, { servers }: ClusterFacts): Labele
  * The effect and the draft caption of each step in these scenes, by its line.
  *
  * @param since the first line that may have changed. The steps that end above it are left out, except the last one.
+ * @param until the last line that may have changed
  */
-function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts, since: number) {
+function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts, since: number, until: number) {
   const effects = new Map<number, { readonly effect: string; readonly draft: string; readonly labeled: Labeled }>();
   for (const scene of scenes) {
-    const steps = scene.steps.filter((_, i) => (scene.steps[i + 2]?.line ?? since) >= since);
+    const steps = scene.steps.filter(
+      (_, i) => (scene.steps[i + 2]?.line ?? since) >= since && (scene.steps[i - 1]?.line ?? 0) <= until,
+    );
     const cluster = createRaftCluster(scene.run);
     advanceCluster(cluster, scene.run, steps[0]?.from ?? scene.start);
     let before = clusterFactsOf(cluster);
@@ -109,7 +112,7 @@ function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts, since
       const { effect, draft, named, labeled } = played[i];
       // The step after a question is its answer.
       const answer = (options || prediction) && played[i + 1]?.effect;
-      effects.set(line, { effect: JSON.stringify([effect, named, answer]), draft, labeled });
+      if (line <= until) effects.set(line, { effect: JSON.stringify([effect, named, answer]), draft, labeled });
     }
   }
   return effects;
@@ -155,10 +158,16 @@ export function checkCaptions(old: CheckedText, revision: Revision, texts: Draft
   const shift = lines.length - before.length;
   const first = matches.findIndex((was, i) => was !== i) + 1 || lines.length;
   const last = Math.max(first, matches.findLastIndex((was, i) => was !== i - shift) + 2);
+  // Rewording captions changes no other step.
+  const isReworded =
+    shift === 0 &&
+    withOldName === undefined &&
+    drafted === undefined &&
+    lines.every((one, i) => one === before[i] || (one.startsWith('>') && before[i].startsWith('>')));
+  const [since, until] = [isReworded || revision.scope !== undefined ? first : 0, isReworded ? last : Infinity];
   // A deleted line may have been the last one of the scene above.
-  const since = revision.scope === undefined ? 0 : first;
-  const was = effectsIn(scenesWithin(old.text, first - 1, last - shift), texts, since);
-  const is = effectsIn(scenesWithin(scope, first - 1, last), texts, since);
+  const was = effectsIn(scenesWithin(old.text, first - 1, last - shift), texts, since, until);
+  const is = effectsIn(scenesWithin(scope, first - 1, last), texts, since, until);
   const [wasInterrupted, isInterrupted] = [old.text, scope].map(interruptedLineIn);
 
   const basisAt = (line: number): Basis | undefined => {
