@@ -5,6 +5,7 @@ import {
   CHALLENGE_LIST_TEXTS,
   CHAPTER_LIST_TEXTS,
   CLASS_POLL_TEXTS,
+  DRAFT_TEXTS,
   EDITOR_TEXTS,
   EMBED_BUILDER_TEXTS,
   EXPLANATION_TEXTS,
@@ -78,7 +79,7 @@ export const PAGE_IMPORTS = {
   ),
   example: page(
     async () => (await import('./editor/EditorPage')).EditorPage,
-    [EDITOR_TEXTS, BOARD_TEXTS, ANSWER_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES],
+    [EDITOR_TEXTS, DRAFT_TEXTS, BOARD_TEXTS, ANSWER_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES],
   ),
   questions: page(async () => (await import('./questions/FaqPage')).FaqPage),
   challenge: page(
