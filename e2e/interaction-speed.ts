@@ -99,6 +99,7 @@ async function editLecture(page: Page, size: number): Promise<void> {
 }
 
 async function typeLabel(page: Page): Promise<void> {
+  await page.locator('.cm-line', { hasText: /^>/ }).first().click();
   await page.locator('[data-server="1"] .hit').click();
   await button(en.editor.labels.add)(page).click();
   await page.locator('.story-editor__label input').fill('Waits');
