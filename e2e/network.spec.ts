@@ -130,6 +130,7 @@ test('messages in transit are dropped, duplicated and delivered one by one', asy
   await openWithHeartbeats(page);
   await expect.poll(() => messages(page).count()).toBeGreaterThanOrEqual(4);
   const inspector = await openInspector(page);
+  await expect(page.getByRole('heading', { name: en.app.regions.inspector })).toBeFocused();
   const press = (name: string) => inspector.getByRole('button', { name, exact: true }).click();
 
   const before = await messages(page).count();

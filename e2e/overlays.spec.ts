@@ -35,6 +35,7 @@ const STORED = {
 const SANDBOX = linkTo(withWrites(quietRun(), 500, 600), 1000);
 const SERVER = '[data-server="1"] .hit';
 const LESSON = `${threeSites(en.stage.sites.examples)}\n> Go.\nname go\nelect S1`;
+const LOST_REPLIES = 'servers 3\nelect S1\n> Go.\nname go\nwrite x←tea at S1, replies lost';
 const [sites] = lessonOrThrow(LESSON).scenes;
 
 /** The title of each of the sandbox's panels. */
@@ -118,7 +119,7 @@ const VISITS: Readonly<Record<string, (screen: Screen) => Promise<void>>> = {
     await screen.press('F2');
     await screen.checkDialog(en.lectureEditor.slide.title);
   },
-  'site/scenarios/RenameDialog.tsx': async (screen) => {
+  'views/RenameDialog.tsx': async (screen) => {
     await screen.open('#scenarios', '.scenario-card', { 'raftarium.example.1700000000000': '# Mine\nservers 3' });
     await screen.click(en.scenarioList.more('Mine'));
     await screen.checkMenu();
@@ -186,6 +187,19 @@ const VISITS: Readonly<Record<string, (screen: Screen) => Promise<void>>> = {
     await screen.press('Enter', { on: '.table-editor [aria-haspopup]' });
     await screen.checkMenu();
   },
+  'site/editor/useLabelEditor.tsx': async (screen) => {
+    await screen.open(editorAddress(LOST_REPLIES, 'go'));
+    await screen.click(en.editor.labels.title(en.stage.verdicts.arrows.targets.entry('S2', 1)));
+    await screen.checkMenu();
+  },
+  'site/editor/useTeachingDialogs.tsx': async (screen) => {
+    const { teaching, step } = en.editor;
+    for (const name of [teaching.addNote, teaching.addQuestion]) {
+      await screen.open(editorAddress(LOST_REPLIES, 'go'));
+      await screen.click(...(screen.size === SIZES.phone ? [step.menu] : []), name);
+      await screen.checkDialog(name);
+    }
+  },
   'site/editor/EditorPicture.tsx': async (screen) => {
     await screen.open(editorAddress(LESSON, 'go'));
     await screen.rightClick(SERVER);
@@ -196,7 +210,7 @@ const VISITS: Readonly<Record<string, (screen: Screen) => Promise<void>>> = {
 test('every file that renders an overlay has a visit', () => {
   const files = globSync('**/*.tsx', { cwd: 'src', exclude: ['**/*.test.tsx', 'ui/{Dialog,Menu,SideSheet}.tsx'] })
     .filter((file) =>
-      /<[Dd]ialog\b|<SideSheet\b|<Menu\b|role="(dialog|menu)"/.test(readFileSync(`src/${file}`, 'utf8')),
+      /<[Dd]ialog\b|<SideSheet\b|<Menu\b|\srole="(dialog|menu)"/.test(readFileSync(`src/${file}`, 'utf8')),
     )
     .map((file) => file.replaceAll('\\', '/'));
   expect(Object.keys(VISITS).sort()).toEqual(files.sort());

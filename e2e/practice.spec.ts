@@ -157,7 +157,7 @@ test('a student writes an explanation, grades it, and moves it to another device
   await expect(page.getByRole('checkbox', { checked: true })).toHaveCount(1);
 });
 
-test('a backup from the Teach page brings back a lecture and a scenario, and lists them at once', async ({ page }) => {
+test('a backup from the Teach page brings back a lecture and a scenario, and lists both', async ({ page }) => {
   await page.goto('./#teach');
   await button(page, en.lectureEditor.new).tap();
   await page.evaluate(() => localStorage.setItem('raftarium.example.1', '# Three servers\nservers 3'));
@@ -173,7 +173,9 @@ test('a backup from the Teach page brings back a lecture and a scenario, and lis
   await expect(rows).toHaveCount(0);
   await (await chooser).setFiles(file);
   await expect(page.getByText(en.progress.file.opened)).toBeVisible();
-  await expect(rows).toContainText(['Three servers', en.lectureEditor.unnamed(1)]);
+  await expect(rows).toContainText([en.lectureEditor.unnamed(1)]);
+  await page.goto('./#scenarios');
+  await expect(page.locator('.scenario-card')).toContainText(['Three servers']);
 });
 
 test('Practice offers the test at first, and then every mistake, however many rounds that takes', async ({ page }) => {
