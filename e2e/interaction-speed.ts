@@ -23,6 +23,7 @@ type Input = (page: Page, size: number) => Promise<() => Promise<unknown>>;
 const click =
   (find: (page: Page) => Locator): Input =>
   async (page) => {
+    if (await find(page).first().isDisabled()) throw new Error(`${find(page)} is disabled.`);
     await find(page).first().hover({ force: true });
     return () => Promise.all([page.mouse.down(), page.mouse.up()]);
   };
@@ -78,6 +79,10 @@ const scenarioOf = (steps: number): string =>
   ['servers 5', 'elect S1', ...range(steps).flatMap((i) => [`> Write ${i}.`, `write x=${i} at S1`])].join('\n');
 
 const readerLink = (text: string) => linkTo(lessonOrThrow(text).scenes[0].run, 0).replace('#', '#story=own&');
+
+/** No move can follow an invitation, so this leaves out the one in the first step. */
+const secondTour = (): string =>
+  readFileSync('src/content/tours/tour-2.en.raft', 'utf8').replace(/^invite write\nnext .*\n/m, '');
 
 const lectureOf = (size: number): Lecture =>
   createLecture(
@@ -166,7 +171,7 @@ const VISITS: readonly (readonly [(size: number) => string, Record<string, Input
   [(size) => `${busyLink(size)}&compare=noElectionRestriction`, { writeInComparison: click(button(en.move.write())) }],
   [
     // Fifty steps, and the second tour.
-    (size) => editorAddress(size === 1 ? scenarioOf(50) : readFileSync('src/content/tours/tour-2.en.raft', 'utf8')),
+    (size) => editorAddress(size === 1 ? scenarioOf(50) : secondTour()),
     {
       typeInScenario: after((page) => page.locator('.cm-line', { hasText: /^>/ }).first().click(), press('x')),
       moveInScenario: click(button(en.move.partition)),
