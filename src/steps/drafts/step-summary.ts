@@ -168,12 +168,20 @@ function committing({ trace, before, frame, events, isBackground }: Step, told: 
   const said = told.flatMap((part) =>
     part.type === 'replicated' && (part.outcome === 'onMajority' || part.outcome === 'commits') ? part.index : [],
   );
+  // With a rule off, a leader's commitIndex can already cover an entry that it appends later.
+  const commitOf = (index: number) =>
+    events.find(
+      ({ before: was, after }) =>
+        was &&
+        after &&
+        [was.role, after.role].includes('leader') &&
+        was.commitIndex < index &&
+        index <= after.commitIndex,
+    );
   const entries = entriesBetween(last, (known?.index ?? 0) + 1, last.index).filter(
-    (entry) => nameOf(entry) !== null && !isBackground(entry) && !said.includes(entry.index),
+    (entry) => nameOf(entry) !== null && !isBackground(entry) && !said.includes(entry.index) && commitOf(entry.index),
   );
   if (entries.length === 0) return null;
-  const commitOf = (index: number) =>
-    events.find(({ after }) => after?.role === 'leader' && after.commitIndex >= index);
   const previous = told.at(-1);
   const isAlso =
     previous?.type === 'replicated' &&

@@ -72,7 +72,11 @@ function tells(told: Told, event: Transition): boolean {
 export function outOfOrder(caption: readonly Told[]): SummaryPart[] {
   let now = 0;
   return caption.flatMap((told) => {
-    const times = told.events.filter((event) => tells(told, event)).map(({ at }) => at);
+    // “Is now committed” can tell of the commit itself, or of how the part ends.
+    const isCommit = (event: Transition) =>
+      told.part.type === 'writesCommitted' &&
+      (event === told.events.at(-1) || (event.after?.commitIndex ?? 0) > (event.before?.commitIndex ?? 0));
+    const times = told.events.filter((event) => tells(told, event) || isCommit(event)).map(({ at }) => at);
     // A sentence that tells of no event describes the cluster at the end of its part.
     const time = times.length > 0 ? times.find((at) => at >= now) : (told.events.at(-1)?.at ?? now);
     if (time === undefined || time < now) return told.part;
