@@ -622,6 +622,11 @@ describe('the story checks can fail', () => {
     expect(outOfOrder([story[1], story[0]])).toEqual([story[0].part]);
   });
 
+  test('on an overwrite that’s left out', () => {
+    const healed = runOf('Af3jVNHQiG7bA4IyYV_jAUTqdf_jAR5NLLy06w');
+    expect(untoldOverwrites([], historyOf(healed, 1160 * MS)(1160 * MS), 0, 1160 * MS)).toEqual(['x←8']);
+  });
+
   test('on moves that are left out or swapped', () => {
     expect([story, story.slice(1), story.slice(0, -1), story.toReversed()].map(missing)).toEqual([
       [],

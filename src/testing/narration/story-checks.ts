@@ -126,16 +126,18 @@ export function untoldCommits(story: readonly Told[], past: RunPast, from: numbe
   );
 }
 
-/** The reader's writes that were overwritten in this span, on a server that no sentence says so about. */
+/**
+ * The reader's writes that were overwritten in this span, although no sentence says so. One server is enough, because a
+ * figure leaves out a copy that comes and goes between two pictures.
+ */
 export function untoldOverwrites(story: readonly Told[], past: RunPast, from: number, to: number): string[] {
-  const isTold = (id: number | null) =>
-    story.some(({ part }) => part.type === 'overwritten' && part.servers.some((one) => one === id));
-  const deleted = past.steps.flatMap((one) =>
-    from < one.at && one.at <= to && one.kind === 'deliver' && !isTold(one.server) ? deletedIn(one) : [],
-  );
-  return requestsIn(past).flatMap(({ step, isRead, isIn, text }) =>
-    step.action && !isRead && deleted.some(isIn) ? text : [],
-  );
+  const isTold = ({ server }: Transition) =>
+    story.some(({ part }) => part.type === 'overwritten' && part.servers.some((id) => id === server));
+  const deliveries = past.steps.filter(({ at, kind }) => from < at && at <= to && kind === 'deliver');
+  return requestsIn(past).flatMap(({ step, isRead, isIn, text }) => {
+    const deletions = step.action && !isRead ? deliveries.filter((one) => deletedIn(one).some(isIn)) : [];
+    return deletions.length > 0 && !deletions.some(isTold) ? text : [];
+  });
 }
 
 const lossesIn = (steps: readonly Transition[]) =>
