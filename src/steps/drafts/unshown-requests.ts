@@ -21,9 +21,7 @@ function tells(part: SummaryPart, { origin, server }: Change): boolean {
 /** Where something that happened at this time goes: before the first sentence that's only about later changes. */
 function placeOf(time: Microseconds, sentences: readonly DraftSentence[], { changes }: OutlineStep): number {
   const [earlier, later] = [changes.filter(({ at }) => at < time), changes.filter(({ at }) => at >= time)];
-  const lastTelling = (some: readonly Change[]) =>
-    sentences.findLastIndex(({ part, isOfRun }) => isOfRun || some.some((one) => tells(part, one)));
-  if (earlier.length === 0) return lastTelling([]) + 1;
+  if (earlier.length === 0) return sentences.findLastIndex(({ isOfRun }) => isOfRun) + 1;
   const isLater = ({ part }: DraftSentence) =>
     later.some((one) => tells(part, one)) && !earlier.some((one) => tells(part, one));
   const place = sentences.findIndex(isLater);
