@@ -92,6 +92,8 @@ interface StepFacts {
     readonly index: LogIndex;
     readonly term: Term;
     readonly appended: number;
+    /** If the leader appended two entries, the first one's write. */
+    readonly previousWrite: string | null;
     readonly copiedTo: readonly ServerId[];
     readonly copies: number;
     readonly all: number;

@@ -98,7 +98,9 @@ function convert(run: Run, until: number, texts = en) {
   }
   const end = converted.warning === null ? until : reached;
   if (converted.warning === null) expect(reached).toBe(slides.at(-1)?.at ?? opening);
-  expect(unmentionedMoves(story, original(until), opening, end), converted.text).toEqual([]);
+  // A figure has no spare servers, so it can't show what happens to their links.
+  const isShown = (move: Action) => !('from' in move) || Math.max(move.from, move.to) <= count;
+  expect(unmentionedMoves(story, original(until), opening, end).filter(isShown), converted.text).toEqual([]);
   if (original(until).worlds.every(({ options }) => options.off.length === 0)) {
     expect(untoldCommits(story, original(until), opening, end), converted.text).toEqual([]);
     expect(untoldOverwrites(story, original(until), opening, end), converted.text).toEqual([]);

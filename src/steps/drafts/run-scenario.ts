@@ -1,31 +1,18 @@
 /** Turns a run into the text of a scenario, with a draft title and draft captions. */
 import { compileLesson } from '../../engine/scenario-text/compile/compile-scenario';
 import { type WrittenScenario, writeScenario } from '../../engine/scenario-text/from-run/write-scenario';
-import { stepLineOf, withoutTrailingNote } from '../../engine/scenario-text/syntax/line-kinds';
-import { type Spelling, spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
-import { markdownOf } from '../../engine/scenario-text/syntax/sentences';
+import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import type { AnyRun, Microseconds, Run } from '../../engine/sim';
 import type { DraftTexts } from '../../i18n';
-import { plainSentence } from '../step';
 import { captionOfStep, type Stretch } from './run-steps';
 import { draftTitle } from './run-title';
+import { captionLine, noteLines } from './text-lines';
 import { whyNoSteps } from './why-no-steps';
 
 export type ScenarioOfRun =
   /** `warning` says why the scenario ends before the time that was asked for. */
   | { readonly ok: true; readonly text: string; readonly warning: string | null }
   | { readonly ok: false; readonly reason: keyof DraftTexts['refusals']; readonly message: string };
-
-/** A caption's line. Its text stays text, whatever Markdown or line breaks it has. */
-export const captionLine = (caption: string): string =>
-  `> ${markdownOf(plainSentence(caption.replace(/\s+/g, ' ').trim()))}`.trimEnd();
-
-/** A note's lines. One that wouldn't be read as a note, such as `note 3`, which is a server's row, is put in quotes. */
-const noteLines = (notes: string, { note }: Spelling): string[] =>
-  notes.split(/[\n\r\u2028\u2029]/).flatMap((typed) => {
-    const line = typed.trim();
-    return line === '' ? [] : note(stepLineOf(withoutTrailingNote(note(line))) ? line : `“${line}”`);
-  });
 
 const refusal = (reason: keyof DraftTexts['refusals'], texts: DraftTexts): ScenarioOfRun => ({
   ok: false,

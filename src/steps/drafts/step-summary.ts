@@ -63,7 +63,12 @@ const nameOf = (entry: Entry): string | null => {
 };
 
 /** Where an entry stands: who has it, and whether its leader has committed it. */
-function standingOf(step: Step, leader: ServerView, entry: Entry, appended: number): StepFact & { type: 'replicated' } {
+function standingOf(
+  step: Step,
+  leader: ServerView,
+  entry: Entry,
+  appended: readonly Entry[] = [],
+): StepFact & { type: 'replicated' } {
   const { frame, trace } = step;
   const holders = holdersOf(frame, entry);
   const isCommitted = committedEntries(trace, frame).some((last) => holds(last, entry));
@@ -80,6 +85,7 @@ function standingOf(step: Step, leader: ServerView, entry: Entry, appended: numb
         holds(after.log, entry),
     );
   const outcome = () => {
+    if (!holds(leader.log, entry)) return null;
     if (!isCommitted && isOnMajority) return isOwn ? 'unconfirmed' : null;
     if (!isCommitted) return isOwn && isUp(leader) && !reachesMajority(frame, leader) ? 'noMajority' : 'tooFew';
     if (leader.commitIndex < entry.index || wasIn(step, leader).commitIndex >= entry.index) return null;
@@ -91,7 +97,8 @@ function standingOf(step: Step, leader: ServerView, entry: Entry, appended: numb
     write: nameOf(entry),
     index: entry.index,
     term: entry.term,
-    appended,
+    appended: appended.length,
+    previousWrite: appended.length === 2 ? nameOf(appended[0]) : null,
     copiedTo: idsOf(holders.filter((one) => one !== leader && gotIt(one))),
     copies: holders.length,
     all: leader.configuration.voters.length,
@@ -99,17 +106,16 @@ function standingOf(step: Step, leader: ServerView, entry: Entry, appended: numb
   };
 }
 
-/** The reader's own writes in the step, for each leader that still has them. */
+/** The reader's own writes in the step, for each leader that appended some. */
 function appending(step: Step) {
   const appends = step.events.flatMap(({ rules, after, server }) =>
     rules.includes('acceptCommand') && after && !step.isBackground(after.log) && writeOf(after.log) !== NOOP_TEXT
       ? { entry: after.log, server: server as ServerId }
       : [],
   );
-  return [...new Set(appends.map(({ server }) => server))].flatMap((id) => {
-    const own = appends.filter(({ server }) => server === id);
-    const [leader, { entry }] = [step.frame.servers[id - 1], own[own.length - 1]];
-    return holds(leader.log, entry) ? standingOf(step, leader, entry, own.length) : [];
+  return [...new Set(appends.map(({ server }) => server))].map((id) => {
+    const own = appends.flatMap(({ server, entry }) => (server === id ? entry : []));
+    return standingOf(step, step.frame.servers[id - 1], own[own.length - 1], own);
   });
 }
 
@@ -125,7 +131,7 @@ function spreading(step: Step): SummaryPart[] {
     const entry =
       news.findLast((one) => holds(old.log, one) && nameOf(one) !== null) ??
       news.findLast((one) => holds(old.log, one));
-    const told = entry && standingOf(step, leader, entry, 0);
+    const told = entry && standingOf(step, leader, entry);
     if (told && (told.copiedTo.length > 0 || told.outcome === 'commits' || told.outcome === 'onMajority'))
       return [told];
   }
@@ -286,7 +292,13 @@ function votesInFlight({ frame, events }: Step): (StepFact & { type: 'votesInFli
   const candidates = frame.servers.filter((one) => one.role === 'candidate' && isUp(one));
   return candidates.flatMap(({ id, term, votes }) => {
     const isComing = ({ from, to, message, dropReason, phase }: MessageView, voter: ServerId) =>
-      from === voter && to === id && message.type === 'RequestVoteResponse' && dropReason === null && phase !== 'held';
+      from === voter &&
+      to === id &&
+      message.type === 'RequestVoteResponse' &&
+      'term' in message &&
+      message.term === term &&
+      dropReason === null &&
+      phase !== 'held';
     const voters = frame.servers.filter(
       (one) =>
         one.term === term &&

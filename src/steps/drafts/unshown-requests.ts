@@ -68,7 +68,18 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
     !hasOtherRead &&
     (READS.includes(part.type) || (part.type === 'requested' && part.write === null));
   const told = sentences.filter((one) => !isRepeated(one));
-  for (const { at, part } of reads) told.splice(placeOf(at, told, step), 0, { part, from, at, isOfRun: true });
+  // A request that no leader takes up changes nothing, so the scenario matches the run even without a line for it.
+  const unwritten = changes.flatMap(({ at, origin }) => {
+    if (origin?.type !== 'request') return [];
+    const { server, operation } = origin;
+    const write = isReadOperation(operation) ? null : formatOperation(operation);
+    const isTold = told.some(({ part }) =>
+      part.type === 'requested' ? part.write === write : write === null && READS.includes(part.type),
+    );
+    return isTold ? [] : { at, part: { type: 'requested', server, write, key: operation.key } as const };
+  });
+  for (const { at, part } of [...reads, ...unwritten])
+    told.splice(placeOf(at, told, step), 0, { part, from, at, isOfRun: true });
   for (const { at, part } of earlier) {
     const place = placeOfRequest(part.write, told);
     told.splice(place < 0 ? placeOf(at, told, step) : place, 0, { part, from, at, isOfRun: true });

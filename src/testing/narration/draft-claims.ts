@@ -1,5 +1,5 @@
 /** What a draft caption claims about a whole step, clause by clause. */
-import type { Operation } from '../../engine/cluster-model';
+import type { Entry, Operation } from '../../engine/cluster-model';
 import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
 import type { StepFact } from '../../i18n/draft-text-params';
 import type { SummaryPart } from '../../steps/drafts/step-moves';
@@ -272,8 +272,14 @@ const STEP_FACTS: {
   leads: ({ server, term }, past) => ({
     'it is the leader': serverOf(past, server).role === 'leader' && serverOf(past, server).currentTerm === term,
   }),
-  replicated: ({ leader, write, index, term, appended, copiedTo, copies, all, outcome }, past) => {
-    const entry = entriesOf(serverOf(past, leader).log).find((one) => one.index === index && one.term === term);
+  replicated: ({ leader, write, index, term, appended, previousWrite, copiedTo, copies, all, outcome }, past) => {
+    const appends = past.during.flatMap(({ server, rules, after }) =>
+      server === leader && after && rules.includes('acceptCommand') ? after.log : [],
+    );
+    const entry = (appended > 0 ? appends : entriesOf(serverOf(past, leader).log)).find(
+      (one) => one.index === index && one.term === term,
+    );
+    const writeIn = ({ command }: Entry) => textOf(command) ?? Reflect.get(command, 'text');
     const has = ({ servers }: World, id: number) => stores(servers[id - 1], { index, term });
     const isCommitted = committedIn(past).some((one) => entry && isSameEntry(one, entry));
     const sentBy = (id: number) =>
@@ -282,8 +288,9 @@ const STEP_FACTS: {
           server === id && flight?.packet.from === leader && after && stores(after, { index, term }),
       );
     return {
-      'it is this write':
-        entry && (write === null || (textOf(entry.command) ?? Reflect.get(entry.command, 'text')) === write),
+      'it is this write': entry && (write === null || writeIn(entry) === write),
+      'it appended the other write first':
+        previousWrite === null || appends.some((one) => one.index < index && writeIn(one) === previousWrite),
       'it was appended in this step or earlier, as stated': appended > 0 !== has(past.before, leader),
       'they got it from this leader in this step': copiedTo.every((id) => !has(past.before, id) && sentBy(id)),
       'this many have it': past.now.servers.filter(({ id }) => has(past.now, id)).length === copies,

@@ -23,12 +23,14 @@ const WAYS_TO_READ = {
 const answers = (id: number, key: string, value: string | null) =>
   `${server(id)} answers ${value === null ? `that ${key} is empty` : `${key} = ${value}`}`;
 
+const answersStale = (id: number, key: string, value: string | null, newer: string) =>
+  `${answers(id, key, value)}, but ${key} = ${newer} is already committed. That’s a stale read.`;
+
 /** The sandbox reports a read once it's over, but a caption tells it as it happens. */
 const situations: typeof situationSentences = {
   ...situationSentences,
   read: ({ server: id, key, value, how }) => `${answers(id, key, value)}. ${WAYS_TO_READ[how]}`,
-  staleRead: ({ server: id, key, value, newer }) =>
-    `${answers(id, key, value)}, but ${key} = ${newer} is already committed. That’s a stale read.`,
+  staleRead: ({ server: id, key, value, newer }) => answersStale(id, key, value, newer),
 };
 
 const facts: StepFactTexts = {
@@ -53,7 +55,7 @@ const facts: StepFactTexts = {
   localRead: ({ server: id, key, value, newer, isByLease }) =>
     newer === null
       ? `${answers(id, key, value)}. ${WAYS_TO_READ[isByLease ? 'lease' : 'unchecked']}`
-      : `${answers(id, key, value)}, but ${key} = ${newer} is already committed. That’s a stale read.`,
+      : answersStale(id, key, value, newer),
   writesCommitted: ({ writes, isAlso }) => {
     const what =
       writes.length > 3 ? `${capital(number(writes.length))} ${isAlso ? 'earlier ' : ''}writes` : list(writes);
@@ -95,16 +97,17 @@ const facts: StepFactTexts = {
   unelected: ({ server: id }) => `${server(id)} asks for votes but isn’t elected.`,
   resigned: ({ server: id }) => `${server(id)} steps down.`,
   leads: ({ server: id, term }) => `${server(id)} is the leader in term ${term}.`,
-  replicated: ({ leader, write, index, appended, copiedTo, copies, all, outcome }) => {
+  replicated: ({ leader, write, index, appended, previousWrite, copiedTo, copies, all, outcome }) => {
     const [who, what] = [server(leader), write ?? `entry ${index}`];
     const to = copiedTo.length + 1 === all && all > 2 ? 'every follower' : servers(copiedTo);
     const it = appended > 1 ? what : 'it';
+    const several = write && previousWrite ? list([previousWrite, write]) : `${number(appended)} entries`;
     const deeds = [
-      appended > 0 && `appends ${appended > 1 ? `${number(appended)} entries` : what}`,
+      appended > 0 && `appends ${appended > 1 ? several : what}`,
       copiedTo.length > 0 && `replicates ${appended > 0 ? it : what} to ${to}`,
     ].filter((deed) => deed !== false);
     if (deeds.length === 0) return `${who} commits ${what}.`;
-    const did = `${who} ${list(deeds)}.`;
+    const did = `${who} ${deeds.join(write && previousWrite ? ', and ' : ' and ')}.`;
     if (outcome === 'onMajority') return `${did} A majority has it, so it’s committed.`;
     if (outcome === 'commits') return `${did} It’s now committed.`;
     if (outcome === 'noMajority') return `${did} It can’t reach a majority, so ${what} stays uncommitted.`;

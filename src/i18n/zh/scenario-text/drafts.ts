@@ -59,11 +59,12 @@ const facts: StepFactTexts = {
   unelected: ({ server: id }) => `${server(id)} 请求投票，但没能当选。`,
   resigned: ({ server: id }) => `${server(id)} 退位了。`,
   leads: ({ server: id, term }) => `${server(id)} 是任期 ${term} 的领导者。`,
-  replicated: ({ leader, write, index, appended, copiedTo, copies, all, outcome }) => {
+  replicated: ({ leader, write, index, appended, previousWrite, copiedTo, copies, all, outcome }) => {
     const [who, what] = [server(leader), write === null ? `日志条目 ${index} ` : ` ${write} `];
     const to = copiedTo.length + 1 === all && all > 2 ? '所有跟随者' : ` ${servers(copiedTo)}`;
+    const several = write && previousWrite ? ` ${list([previousWrite, write])}` : `${number(appended)}个条目`;
     const deeds = [
-      appended > 0 && (appended > 1 ? `追加了${number(appended)}个条目` : `追加了${what.trimEnd()}`),
+      appended > 0 && `追加了${appended > 1 ? several : what.trimEnd()}`,
       copiedTo.length > 0 && `把${appended === 1 ? '它' : what}复制给${to}`,
     ].filter((deed) => deed !== false);
     if (deeds.length === 0) return `${who} 提交了${what.trimEnd()}。`;
