@@ -98,8 +98,9 @@ function convert(run: Run, until: number, texts = en) {
   }
   const end = converted.warning === null ? until : reached;
   if (converted.warning === null) expect(reached).toBe(slides.at(-1)?.at ?? opening);
-  // A figure has no spare servers, so it can't show what happens to their links.
-  const isShown = (move: Action) => !('from' in move) || Math.max(move.from, move.to) <= count;
+  // A figure has no spare servers, so it can't show what happens to them or their links.
+  const isShown = (move: Action) =>
+    ('from' in move ? [move.from, move.to] : 'server' in move ? [move.server] : []).every((id) => id <= count);
   expect(unmentionedMoves(story, original(until), opening, end).filter(isShown), converted.text).toEqual([]);
   if (original(until).worlds.every(({ options }) => options.off.length === 0)) {
     expect(untoldCommits(story, original(until), opening, end), converted.text).toEqual([]);
@@ -144,6 +145,19 @@ describe('a random run matches its scenario at every step, and no draft is false
   test.each(sampleUnlessFull(THEME_NAMES, 1))('with every kind of action: %s', { timeout: 600_000 }, (theme) => {
     for (const seed of seeds.slice(0, runsOf(8))) convert(readerRun(theme, seed), READER_RUN_LENGTH);
   });
+});
+
+test('a request that no line reproduces is still told', () => {
+  const { run, until } = actedRun('play', 173);
+  expect(convert(run, until).text).toContain('The client sends x←26 to S3.');
+});
+
+test('a write that’s overwritten in its own step is still appended first', () => {
+  expect(convert(readerRun('overlapping', 6), READER_RUN_LENGTH).text).toMatch(/S6 appends x←13\..*overwrites x←13/);
+});
+
+test('an answer from an older term isn’t a vote on its way', () => {
+  expect(convert(readerRun('timing', 7), READER_RUN_LENGTH).text).not.toContain('in term 14. S1 and S3 have voted');
 });
 
 test('Figure 8 by hand takes about a dozen steps', () => {

@@ -244,12 +244,10 @@ export class Goal {
     const { spelling, names } = this.scene;
     for (const [i, name] of names.entries()) {
       const { status, role } = facts.servers[i];
-      const behind = status === 'up' && role !== 'follower' ? this.behind(facts, i + 1) : [];
-      const stops = behind.map((other) => names[other - 1]);
-      for (const stopsAt of stops)
+      for (const other of status === 'up' && role !== 'follower' ? this.behind(facts, i + 1) : []) {
+        const stopsAt = names[other - 1];
         yield spelling.with(role === 'leader' ? spelling.heartbeats(name) : spelling.ask(name, stopsAt), { stopsAt });
-      if (role !== 'leader' || behind.length < 2 || behind.length === names.length - 1) continue;
-      for (const stopsAt of stops) yield spelling.with(spelling.heartbeats(name), { sentTo: stops, stopsAt });
+      }
     }
   }
 
