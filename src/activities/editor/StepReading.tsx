@@ -43,7 +43,7 @@ export function ReadingNotes({ lesson, step }: ReadingNotesProps) {
   const { assumedAtStart } = useTexts(EDITOR_TEXTS).reading;
   const { note } = useTexts(SCENARIO_ERROR_TEXTS);
   // Finding the notes replays every scene, which the picture shouldn't wait for.
-  const checked = useDeferredValue(lesson);
+  const checked = useDeferredValue(lesson, null);
   const notes = useMemo(() => (checked ? notesOfLesson(checked, STEP_IDS) : []), [checked]);
   // A scene that's only a table has its assumptions next to the answers about it.
   const scene = lesson && step && step.scene.end > step.scene.tableAt ? step.scene : null;

@@ -8,6 +8,7 @@ import { subjectOf } from '../../engine/scenario-text/syntax/sentences';
 import { advanceCluster, createRaftCluster } from '../../engine/sim';
 import { deletedEntries } from '../../engine/trace/harm';
 import { keyOfTarget } from '../../engine/trace/step-subject';
+import { memoize } from '../../engine/utils';
 import type { DraftTexts } from '../../i18n';
 import { draftCaption } from '../../steps/drafts/run-steps';
 import { captionLine } from '../../steps/drafts/text-lines';
@@ -19,6 +20,8 @@ import { captionLineOf, isMarkLine, printCaptionLine, typedCaptionAt } from './s
 interface Basis {
   /** What its step did then. It's null if only the author can remove the mark, as after opening or a rename. */
   readonly effect: string | null;
+  /** Its drafts count too, because they also speak of servers that the step leaves alone. */
+  readonly drafts?: string;
   readonly isDraft: boolean;
   readonly labeled: Labeled;
 }
@@ -37,11 +40,8 @@ export const asChecked = (text: string): CheckedText => ({ text, bases: new Map(
 
 const commandsOf = (entries: readonly Entry[]) => entries.map(operationOf);
 
-/**
- * What a step does to each server, in a form that ignores at which indexes it happens. Its draft caption counts too,
- * because it also speaks of servers that the step leaves alone.
- */
-function effectOf(before: ClusterFacts, after: ClusterFacts, answers: unknown, draft: string): string {
+/** What a step does to each server, in a form that ignores at which indexes it happens. */
+function effectOf(before: ClusterFacts, after: ClusterFacts, answers: unknown): string {
   const servers = after.servers.map(({ status, role, term, vote, log, commit }, i) => {
     const old = before.servers[i] ?? after.servers[i];
     const isMoved = old.status !== status || old.role !== role || old.term !== term || old.vote !== vote;
@@ -53,14 +53,22 @@ function effectOf(before: ClusterFacts, after: ClusterFacts, answers: unknown, d
     ];
   });
   const [was, is] = [before, after].map(({ links }) => JSON.stringify(links));
-  return JSON.stringify([servers, was !== is && is, answers, draft]);
+  return JSON.stringify([servers, was !== is && is, answers]);
 }
 
-export const draftOf = (
-  { run, unaskedLosses }: CompiledScenario,
-  { from, at }: ScenarioStep,
+const draftsOfStep = memoize((_: ScenarioStep) => new Map<DraftTexts, string>());
+
+export function draftOf(
+  { run, unaskedLosses: untold }: CompiledScenario,
+  step: ScenarioStep,
   texts: DraftTexts,
-): string => captionLine(draftCaption({ run, from, at, untold: unaskedLosses }, texts)).slice('> '.length);
+): string {
+  const { from, at } = step;
+  const draft =
+    draftsOfStep(step).get(texts) ?? captionLine(draftCaption({ run, from, at, untold }, texts)).slice('> '.length);
+  draftsOfStep(step).set(texts, draft);
+  return draft;
+}
 
 /** The entries at the indexes that a sentence names. */
 const entriesNamedIn = (sentence: string, { servers }: ClusterFacts) =>
@@ -81,6 +89,15 @@ const labeledIn = ({ subject }: ScenarioStep, { servers }: ClusterFacts): Labele
     }),
   );
 
+/** Drafting is the slow part of a check, and a caption of the author's needs no new draft if its effect has changed. */
+interface PlayedStep {
+  readonly effect: string;
+  readonly labeled: Labeled;
+  draft(): string;
+  /** The draft, and for a question, that of its answer. */
+  drafts(): string;
+}
+
 /**
  * The effect and the draft caption of each step in these scenes, by its line.
  *
@@ -88,7 +105,7 @@ const labeledIn = ({ subject }: ScenarioStep, { servers }: ClusterFacts): Labele
  * @param until the last line that may have changed
  */
 function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts, since: number, until: number) {
-  const effects = new Map<number, { readonly effect: string; readonly draft: string; readonly labeled: Labeled }>();
+  const effects = new Map<number, PlayedStep>();
   for (const scene of scenes) {
     const steps = scene.steps.filter(
       (_, i) => (scene.steps[i + 2]?.line ?? since) >= since && (scene.steps[i - 1]?.line ?? 0) <= until,
@@ -102,8 +119,8 @@ function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts, since
       const answers = cluster.clients.flatMap(({ recent }) =>
         recent.flatMap(({ finishedAt, status, value }) => (finishedAt > step.from ? [status, value] : [])),
       );
-      const draft = draftOf(scene, step, texts);
-      const effect = effectOf(before, after, answers, draft);
+      const draft = () => draftOf(scene, step, texts);
+      const effect = effectOf(before, after, answers);
       const named = [before, after].map((facts) => entriesNamedIn(step.sentence.text, facts));
       before = after;
       return { effect, draft, named, labeled: labeledIn(step, after) };
@@ -111,8 +128,10 @@ function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts, since
     for (const [i, { line, options, prediction }] of steps.entries()) {
       const { effect, draft, named, labeled } = played[i];
       // The step after a question is its answer.
-      const answer = (options || prediction) && played[i + 1]?.effect;
-      if (line <= until) effects.set(line, { effect: JSON.stringify([effect, named, answer]), draft, labeled });
+      const answer = options || prediction ? played.at(i + 1) : undefined;
+      const drafts = () => `${draft()}\n${answer?.draft() ?? ''}`;
+      if (line <= until)
+        effects.set(line, { effect: JSON.stringify([effect, named, answer?.effect]), labeled, draft, drafts });
     }
   }
   return effects;
@@ -174,8 +193,8 @@ export function checkCaptions(old: CheckedText, revision: Revision, texts: Draft
     const played = was.get(line);
     if (old.bases.has(line) || played === undefined) return old.bases.get(line);
     const isKnown = !isMarkLine(before[line] ?? '') && line !== wasInterrupted;
-    const isDraft = typedCaptionAt(before, line) === played.draft;
-    return { effect: isKnown ? played.effect : null, isDraft, labeled: played.labeled };
+    const isDraft = typedCaptionAt(before, line) === played.draft();
+    return { effect: isKnown ? played.effect : null, drafts: played.drafts(), isDraft, labeled: played.labeled };
   };
   const steps = (previewOf(scope).preview?.lesson.scenes ?? []).flatMap((scene) => scene.steps.map(({ line }) => line));
   /** Whether lines were added to a step, and none was changed or removed. */
@@ -204,13 +223,15 @@ export function checkCaptions(old: CheckedText, revision: Revision, texts: Draft
     const isWhole = played !== undefined && line !== isInterrupted;
     const isRedrafted = parts && played && (line === drafted || (isWhole && basis?.isDraft));
     checked.push(
-      isRedrafted && parts.caption !== played.draft ? printCaptionLine({ ...parts, caption: played.draft }) : source,
+      isRedrafted && parts.caption !== played.draft()
+        ? printCaptionLine({ ...parts, caption: played.draft() })
+        : source,
     );
     // A label is the author's even where the caption is ours.
     if (!(played ?? basis)?.labeled.size && (isRedrafted || !parts?.caption)) {
       dropsMark = parts !== null;
     } else if (withOldName !== undefined) {
-      // Effects include a draft, and so the names. No later edit can bring back the one that a marked caption had.
+      // Drafts have the names in them. No later edit can bring back the one that a marked caption had.
       const isOutdated = isMarked || withOldName.includes(line);
       if (isOutdated) bases.set(checked.length, { effect: null, isDraft: Boolean(isRedrafted), labeled: new Map() });
       if (isOutdated && !isMarked) checked.push(spellingOf(texts.language).mark);
@@ -220,6 +241,7 @@ export function checkCaptions(old: CheckedText, revision: Revision, texts: Draft
       bases.set(checked.length, basis);
     } else if (
       played.effect === basis.effect &&
+      played.drafts() === basis.drafts &&
       [...played.labeled].every(([key, is]) => (basis.labeled.get(key) ?? is) === is)
     ) {
       dropsMark = true;

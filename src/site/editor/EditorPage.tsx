@@ -15,12 +15,14 @@ import {
 import { ReadingNotes } from '../../activities/editor/StepReading';
 import { hasBackupLabel } from '../../activities/editor/saved-texts';
 import type { StoryEdit } from '../../activities/editor/story-edits';
+import { useDraftsAhead } from '../../activities/editor/useDraftsAhead';
 import { type EditorText, useEditorAddress, useEditorText } from '../../activities/editor/useEditorText';
 import { usePreview } from '../../activities/editor/usePreview';
 import { eachError, hasPuzzle, isImpossibleRow, linesOf, withTable } from '../../engine/scenario-text';
 import { DRAFT_TEXTS, EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, SCENARIO_EXAMPLES, useTexts } from '../../i18n';
 import { historyState, navigate, updateHistoryState } from '../../store/address/url-writer';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
+import { lazyComponent } from '../../store/loading/lazy-component';
 import { type EditorLink, editorAddress } from '../../store/route';
 import { useMayLoseWork } from '../../store/useMayLoseWork';
 import { Button, MenuButton, type MenuItem, menuItem, useFocusableScroll } from '../../ui';
@@ -40,9 +42,7 @@ import { EditorActions } from './EditorActions';
 import { EditorPicture } from './EditorPicture';
 import { OriginalNotice } from './OriginalNotice';
 import { Outline } from './Outline';
-import { PuzzleCheck } from './PuzzleCheck';
 import { ScenarioLectures } from './ScenarioLectures';
-import { SyntaxReference } from './SyntaxReference';
 import { TitleField } from './TitleField';
 import { useBeforeLeaving } from './useBeforeLeaving';
 
@@ -50,6 +50,9 @@ import { useBeforeLeaving } from './useBeforeLeaving';
 const LONG_TEXT = 4000;
 const TYPING_PAUSE_MS = 300;
 const BLANK_SIZES = [3, 5];
+
+const PuzzleCheck = lazyComponent(async () => (await import('./PuzzleCheck')).PuzzleCheck);
+const SyntaxReference = lazyComponent(async () => (await import('./SyntaxReference')).SyntaxReference);
 
 export function EditorPage({ link }: { readonly link: EditorLink }) {
   const draft = useEditorText(link, useTexts(SCENARIO_EXAMPLES).threeLogs, useTexts(DRAFT_TEXTS));
@@ -91,6 +94,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   // `cursor` is the line that the picture should show, and `goal` is the line that the editor should jump to.
   const [cursor, setCursor] = useState(() => ({ line: firstLineIn(steps, draft) }));
   const index = stepIndexOfLine(steps, cursor.line);
+  useDraftsAhead(steps[index].scene, useTexts(DRAFT_TEXTS));
   const selectedLine = lineOfStep(steps[index]);
   useEffect(() => updateHistoryState({ line: selectedLine }), [selectedLine]);
   const [goal, setGoal] = useState(cursor);

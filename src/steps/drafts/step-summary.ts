@@ -506,12 +506,18 @@ export function summaryOfStep(
   unmentioned: Unmentioned,
   isToldAlready = false,
 ): DraftSentence[] {
+  const frames = new Map<Microseconds, Frame>();
+  const frameOf = (time: Microseconds) => {
+    const frame = frames.get(time) ?? frameAt(trace, time);
+    frames.set(time, frame);
+    return frame;
+  };
   const between = (start: Microseconds, end: Microseconds): Step => ({
     ...unmentioned,
     trace,
     from: start,
-    before: frameAt(trace, start),
-    frame: frameAt(trace, end),
+    before: frameOf(start),
+    frame: frameOf(end),
     events: transitionsBetween(trace as RaftTrace, start, end),
   });
   const whole = between(from, at);
@@ -537,8 +543,8 @@ export function summaryOfStep(
       const span = { from: waiting[0].at - 1, at: move.at };
       const parts = summaryOfActions(
         waiting.map(({ action }) => action),
-        frameAt(trace, span.from),
-        frameAt(trace, span.at),
+        frameOf(span.from),
+        frameOf(span.at),
       );
       const released = type === 'release' ? releasedIn(between(span.from, end)) : [];
       if (released.length > 0) sentences.push(...released.map((part) => ({ part, from: span.from, at: end })));
