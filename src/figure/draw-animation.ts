@@ -4,7 +4,7 @@ import { roundToTenth, type Size } from '../picture/primitives/geometry';
 import { type Drawing, type DrawingOptions, fileOfTree } from './draw-stills';
 import { animatedTreeOf } from './smil';
 import { type SvgElement, type SvgNode, svgTree } from './svg-markup';
-import { addFrame, type Track } from './svg-tracks';
+import { addFrame, finishTracks, type Track } from './svg-tracks';
 
 /** Frames of the same size that end in a pause, such as those from `drawFilm`. */
 export interface FilmFrames extends Size {
@@ -59,6 +59,7 @@ export async function drawAnimation(
     await new Promise((done) => setTimeout(done));
     reported = performance.now();
   }
+  finishTracks(tracks);
   const tree: SvgElement[] = [
     { tag: 'style', attributes: {}, children: [PLAYS] },
     { tag: 'g', attributes: { id: 'still' }, children: still },

@@ -142,7 +142,12 @@ export function svgTree(content: ReactNode, { classes, css = '', hasFont, drawn 
   };
 
   const render = (node: ReactNode, parent: Place, inherited: Style, owner?: string | null, mark?: Mark): SvgNode[] => {
-    if (Array.isArray(node)) return node.flatMap((child) => render(child, parent, inherited, owner, mark));
+    if (Array.isArray(node)) {
+      // `flatMap` is slower, and an animation does this for every mark of every frame.
+      const nodes: SvgNode[] = [];
+      for (const child of node) nodes.push(...render(child, parent, inherited, owner, mark));
+      return nodes;
+    }
     if (!isValidElement<Props>(node)) return typeof node === 'string' || typeof node === 'number' ? [`${node}`] : [];
     const key = node.key ?? owner;
     // `memo` keeps its component under `type`.

@@ -20,6 +20,8 @@ export interface Track {
   /** The element as it last appeared. */
   latest?: SvgElement;
   readonly shown: FrameSpan[];
+  /** Set while the element stays the same. Its values and children have been recorded only up to this frame. */
+  unchangedSince?: number | undefined;
   /** The values of each attribute that can change gradually. */
   readonly values: Map<string, Held[]>;
   /** From back to front. */
@@ -49,13 +51,27 @@ const identityOf = memoize(({ tag, key, children, attributes: own }: SvgElement)
   return identity;
 });
 
-/** Lets an element that hasn't changed, and everything in it, last until `to`. */
-function prolong({ shown, values, children }: Track, from: number, to: number): void {
-  const span = shown[shown.length - 1];
-  if (span.to !== from) return;
-  span.to = to;
+/** Lets the values and children of an element that hasn't changed last as long as the element has. */
+function catchUp(track: Track): void {
+  const { shown, values, children, unchangedSince } = track;
+  if (unchangedSince === undefined) return;
+  const { to } = shown[shown.length - 1];
   for (const series of values.values()) series[series.length - 1].to = to;
-  for (const child of children) prolong(child, from, to);
+  for (const child of children) {
+    const span = child.shown[child.shown.length - 1];
+    if (span.to !== unchangedSince) continue;
+    span.to = to;
+    child.unchangedSince ??= unchangedSince;
+  }
+  track.unchangedSince = undefined;
+}
+
+/** Completes the tracks after their last frame. */
+export function finishTracks(tracks: readonly Track[]): void {
+  for (const track of tracks) {
+    catchUp(track);
+    finishTracks(track.children);
+  }
 }
 
 /** Records a frame that lasts from `from` to `to`. Frames must be added in order. */
@@ -76,9 +92,11 @@ export function addFrame(tracks: Track[], nodes: readonly SvgNode[], from: numbe
     const { shown, values, children } = track;
     const span = shown.at(-1);
     if (track.latest === element && span?.to === from) {
-      prolong(track, from, to);
+      span.to = to;
+      track.unchangedSince ??= from;
       continue;
     }
+    catchUp(track);
     track.latest = element;
     if (span?.to === from) span.to = to;
     else shown.push({ from, to });
