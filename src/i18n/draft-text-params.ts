@@ -31,6 +31,10 @@ interface StepFacts {
   retrying: { readonly write: string | null; readonly key: string };
   /** The client sent this request before a fault or a repair that the story has already told. */
   sentEarlier: { readonly write: string | null; readonly key: string };
+  /** The reader sent this request to a server that didn't take it, and the client then found the leader. */
+  triedFirst: { readonly server: ServerId; readonly write: string | null; readonly key: string };
+  /** The reader made this server time out. */
+  timedOut: { readonly server: ServerId };
   /** A server answers a read without asking the others. `newer` is a value that it missed. */
   localRead: {
     readonly server: ServerId;
@@ -39,8 +43,11 @@ interface StepFacts {
     readonly newer: string | null;
     readonly isByLease: boolean;
   };
-  /** These writes become committed. It's `isAlso` if the sentence before says that a later entry did. */
-  writesCommitted: { readonly writes: readonly string[]; readonly isAlso: boolean };
+  /**
+   * These writes become committed. They're `isEarlier` if the sentence before says that a later entry did, and `isAlso`
+   * if one decision committed them all.
+   */
+  writesCommitted: { readonly writes: readonly string[]; readonly isEarlier: boolean; readonly isAlso: boolean };
   /** An entry reaches these servers after the leader that sent it has crashed. */
   arrived: {
     readonly write: string | null;

@@ -1,5 +1,5 @@
 /** Reduces a Raft run to the events that changed something, and traces each back to when it was set in motion. */
-import type { Entry, Operation, ServerId } from '../cluster-model';
+import type { Entry, Operation, ServerId, Term } from '../cluster-model';
 import { isAnswer } from '../scenario-text/compile/line-ends';
 import {
   type Action,
@@ -60,6 +60,10 @@ export interface Change {
   readonly retriedSince?: Microseconds | undefined;
   /** Set for a request of the reader's if a fault or a repair came between the click and this change. */
   readonly isOvertaken?: boolean;
+  /** For a request that the reader sent to another server than the one that takes it up, that other server. */
+  readonly triedFirst?: ServerId | undefined;
+  /** Set for a timeout or a request if the reader chose its server. */
+  readonly isChosen?: boolean;
   /** The server that began the exchange. */
   readonly actor: ServerId | null;
   readonly isByHand: boolean;
@@ -104,6 +108,8 @@ export interface RunChanges {
   readonly localReads: readonly LocalRead[];
   /** The vote requests that arrived, including those that changed nothing. */
   readonly asked: readonly { readonly since: Microseconds; readonly from: ServerId; readonly to: ServerId }[];
+  /** The leaders whose AppendEntries a server refused because it had a later term. */
+  readonly outdated: readonly { readonly leader: ServerId; readonly term: Term }[];
   /** These include the messages that are still in flight at the end, but are bound to be lost. */
   readonly losses: readonly Loss[];
   readonly until: Microseconds;
@@ -135,6 +141,13 @@ const isLocalAnswer = ({ rules }: Transition) => rules.includes('readStale') || 
 const retriedSince = (request: Change | undefined, { flight }: Transition) =>
   request && flight && flight.sentAt > request.at ? request.at : undefined;
 
+/** The sender of an AppendEntries that this transition refuses because of its term. */
+export function outdatedLeaderIn({ kind, flight, before }: Transition): RunChanges['outdated'][number] | null {
+  const packet = kind === 'deliver' ? flight?.packet : undefined;
+  const isRefused = packet?.type === 'AppendEntries' && before && packet.term < before.currentTerm;
+  return isRefused ? { leader: packet.from, term: packet.term } : null;
+}
+
 export function changesOfRun(run: Run, until: Microseconds): RunChanges {
   const marks = (run.bookmarks ?? []).map(({ at }) => at).filter((at) => at <= until);
   const move = movesOf(run).find(({ at, actions }) => at <= until && settingOf(actions[0].action, run) === null);
@@ -165,14 +178,15 @@ export function changesOfRun(run: Run, until: Microseconds): RunChanges {
     const isKept = server && (server.after.role === 'leader' || server.after.showsCommit);
     if (isKept && server.before.commit === server.after.commit) server.before.showsCommit = true;
   }
-  const { asked, losses } = reader;
+  const { asked, outdated, losses } = reader;
   const localReads = [...reader.localReads.values()].sort((a, b) => a.at - b.at);
-  return { begins, start, changes, localReads, asked, losses, until: end ? end.at - 1 : until, end };
+  return { begins, start, changes, localReads, asked, outdated, losses, until: end ? end.at - 1 : until, end };
 }
 
 class ChangeReader {
   readonly changes: Change[] = [];
   readonly asked: RunChanges['asked'][number][] = [];
+  readonly outdated: RunChanges['outdated'][number][] = [];
   readonly losses: Loss[] = [];
   /** The `request` changes that an append or a read has since taken the place of. */
   readonly takenUp = new Set<Change>();
@@ -187,6 +201,8 @@ class ChangeReader {
   private readonly times = new Map<number, Pick<Change, 'at' | 'since' | 'began'>>();
   /** When each server's latest change became certain. Its later ones can't count from before that. */
   private readonly latest: Microseconds[] = [];
+  /** When the reader last ran out each server's timer, which then fires in the next microsecond. */
+  private readonly expiredAt: Microseconds[] = [];
   /** When the links last changed. */
   private relinkedAt: Microseconds = 0;
   /** The requests that the reader or a script sent, by client and serial number. */
@@ -220,6 +236,9 @@ class ChangeReader {
     for (const one of events) if (one.type === 'lose') this.readLoss(one.flight, at, action !== null);
     if (packet?.type === 'RequestVote' || packet?.type === 'PreVote')
       this.asked.push({ since, from: packet.from, to: packet.to });
+    const outdated = outdatedLeaderIn(transition);
+    if (outdated) this.outdated.push(outdated);
+    if (action?.type === 'expireTimer') this.expiredAt[action.server] = at;
     const base = {
       at,
       since,
@@ -245,7 +264,8 @@ class ChangeReader {
     if (invoked === undefined) return;
     const server = events.find((one) => one.type === 'send')?.flight.packet.to;
     const origin = server && action && 'operation' in action && { server, operation: action.operation };
-    const change: Change = origin ? { ...base, actor: server, origin: { type: 'request', ...origin } } : base;
+    const isChosen = action?.type === 'clientRequest' && action.to !== null;
+    const change: Change = origin ? { ...base, actor: server, isChosen, origin: { type: 'request', ...origin } } : base;
     const name = `${invoked.client} ${invoked.serial}`;
     this.requested.set(name, change);
     if (!origin) return;
@@ -303,6 +323,8 @@ class ChangeReader {
         began: isAsked ? (transition.flight?.sentAt ?? base.began) : base.began,
         retriedSince: retriedSince(request, transition),
         isOvertaken: request && this.changes.some((one) => one.origin?.type === 'action' && one.at > request.at),
+        triedFirst: request?.isChosen && request.actor !== id ? (request.actor ?? undefined) : undefined,
+        isChosen: origin?.type === 'timeout' && base.at - this.expiredAt[id] <= 1,
         isMinor: isSame && !base.isByHand,
         origin: isSame ? undefined : origin,
         server: { id, before, after: now },

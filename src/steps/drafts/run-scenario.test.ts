@@ -22,6 +22,7 @@ import { entriesOf, historyOf, isBlocked, type World } from '../../testing/narra
 import { READER_RUN_LENGTH, readerRun, THEME_NAMES } from '../../testing/narration/reader-runs';
 import {
   inventedLosses,
+  inventedRefusals,
   outOfOrder,
   type Told,
   toldIn,
@@ -71,6 +72,7 @@ function convert(run: Run, until: number, texts = en) {
         [...original(span[1]).steps, ...original(span[1]).future()],
         span,
       );
+    expect(inventedRefusals(history(scene.end).steps, original(until).steps), converted.text).toEqual([]);
     const start = written.scenes[i].steps.at(0);
     expect(lossesIn(-1, scene.start, [-1, start?.step.at ?? until]), converted.text).toEqual([]);
     for (const [k, { step }] of written.scenes[i].steps.entries()) {
@@ -320,13 +322,25 @@ describe('a newcomer who clicks while the cluster plays', () => {
 
   test('isn’t told that a write was committed along with a later one, if the no-op did it', () => {
     expect(stepsOfLink('AfXk6ZEQqTvKT4wFFBCywmWP_xgI4J4zlL_k_jCQmi0', 879.411).join()).toMatch(
-      /appends x←3[^>]* x←8 is now committed\./,
+      /appends x←3[^>]* So is x←8, which came earlier\./,
     );
   });
 
   test('is told that a write was sent before the partition that overtakes it', () => {
     const run = withMoves(LED, [200, write('1')], [201, { type: 'isolate', server: 3 }]);
     expect(convert(run, 300 * MS).captions.join(' ')).toMatch(/S3 is cut off.*had already sent x←1\. S1 appends x←1/);
+  });
+
+  test('sees no heartbeat of a leader that never sent it, and no client that contradicts the caption', () => {
+    const steps = stepsOfLink('Aca5jT0RBn0bTAG1fxgKK8sD7j5_4wEdLtyOQQ_xjQZHbxHz5gCxiQ', 599.336);
+    expect(steps[4]).toBe('> The client sends x←3 to S3.\nhide client');
+    expect(steps[5]).not.toContain('S3 sends heartbeats');
+  });
+
+  test('is told of a write to a follower, and of a timeout in isolation', () => {
+    const story = stepsOfLink('Ae16yh-RB-m6ggKDS78EMnD9e3-gI5pVX4wdfXF-B-MaCI9c8MZT', 724.195).join('\n');
+    expect(story).toContain('> The client first sent x←3 to S2. S1 appends x←3');
+    expect(story).toContain('> S5 is cut off from the rest. S5 is a candidate in term 2,');
   });
 
   test('is told of a write that never arrives', () => {
@@ -365,7 +379,7 @@ test('a write that waited for a leader is told as a retry, and every write’s c
   const link = 'BwAAA8QBrAHGVBqmQQd4TxD4wFFW_HC0nroCN18Hyu4yv8QIAA7hKAAPjASznh9-MaCQ3mU';
   expect(convert(runOf(link), 1_039_600).captions.slice(-3)).toEqual([
     'The client has been retrying x←3. S2 appends x←3. No other server has it.',
-    'S2 appends x←5 and replicates it to every follower. A majority has it, so it’s committed. x←8 and x←3 are now committed.',
+    'S2 appends x←5 and replicates it to every follower. A majority has it, so it’s committed. So are x←8 and x←3, which came earlier.',
     'S2 answers x = 5. A majority confirms the leader first.',
   ]);
 });
@@ -641,6 +655,16 @@ describe('the story checks can fail', () => {
   test('on an overwrite that’s left out', () => {
     const healed = runOf('Af3jVNHQiG7bA4IyYV_jAUTqdf_jAR5NLLy06w');
     expect(untoldOverwrites([], historyOf(healed, 1160 * MS)(1160 * MS), 0, 1160 * MS)).toEqual(['x←8']);
+  });
+
+  test('on a timeout that’s left out', () => {
+    expect(unmentionedMoves([], past, 0, 100 * MS)).toEqual([{ type: 'expireTimer', server: 1 }]);
+  });
+
+  test('on a leader that’s refused only in the figure', () => {
+    const [scene] = lessonOrThrow('servers 3\nelect S1\nS2 times out, sent only to S3\nS1 sends heartbeats').scenes;
+    const { steps } = historyOf(scene.run, scene.end)(scene.end);
+    expect([past.steps, steps].map((run) => inventedRefusals(steps, run))).toEqual([['S1 in term 1'], []]);
   });
 
   test('on moves that are left out or swapped', () => {

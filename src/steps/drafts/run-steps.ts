@@ -35,7 +35,9 @@ export function summaryOfStretch({ run, from, at, untold = [] }: Stretch, outlin
   const isBackground = ({ index, term }: Entry) =>
     automatic.some(({ entry }) => entry.index === index && entry.term === term);
   const unmentioned = { isBackground, untold, climbers: outlined?.climbers ?? [] };
-  const sentences = summaryOfStep(traceOfStep({ run }), from, at, unmentioned, Boolean(outlined?.localReads?.length));
+  const hasRequest =
+    Boolean(outlined?.localReads?.length) || outlined?.changes.some(({ origin }) => origin?.type === 'request');
+  const sentences = summaryOfStep(traceOfStep({ run }), from, at, unmentioned, hasRequest);
   return outlined ? withUnshownRequests(sentences, outlined) : sentences;
 }
 

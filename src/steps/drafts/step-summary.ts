@@ -189,13 +189,14 @@ function committing({ trace, before, frame, events, isBackground }: Step, told: 
   );
   if (entries.length === 0) return null;
   const previous = told.at(-1);
-  const isAlso =
+  const isEarlier =
     previous?.type === 'replicated' &&
     said.includes(previous.index) &&
-    entries.every(({ index }) => index < previous.index && commitOf(index) === commitOf(previous.index));
+    entries.every(({ index }) => index < previous.index);
+  const isAlso = isEarlier && entries.every(({ index }) => commitOf(index) === commitOf(previous.index));
   const writes = entries.flatMap((entry) => nameOf(entry) ?? []);
   const at = commitOf(entries[entries.length - 1].index)?.at ?? frame.time;
-  return { part: { type: 'writesCommitted', writes, isAlso } as const, at };
+  return { part: { type: 'writesCommitted', writes, isEarlier, isAlso } as const, at };
 }
 
 function overwrites(step: Step): SummaryPart[] {
@@ -273,10 +274,13 @@ function losing(step: Step): SummaryPart[] {
   );
   if (ran.every(({ id }) => step.climbers.includes(id))) return [];
   const voting = election(trace, frame);
-  if (voting?.type === 'splitVote') return [voting];
+  const isAlone = ran.length === 1 && ran[0].role === 'candidate';
+  if (voting?.type === 'splitVote') return isAlone ? [inPassing(running(ran[0])), voting] : [voting];
   if (voting?.type === 'staleCandidate' && isLatest(frame, voting.term)) return [{ ...voting, deposed: undefined }];
   const usual = routine(trace, frame);
-  if (usual.type === 'termClimbs' || usual.type === 'termStays') return [usual];
+  const was = step.before.servers.at(ran[0].id - 1);
+  const isFirstTry = isAlone && was?.role === 'follower' && ran[0].term === was.term + 1;
+  if ((usual.type === 'termClimbs' && !isFirstTry) || usual.type === 'termStays') return [usual];
   const last = ran.reduce((a, b) => (b.term > a.term ? b : a));
   if (last.role !== 'candidate') return [{ type: 'unelected', server: last.id }];
   return [running(last)];
@@ -478,7 +482,7 @@ function outcomeOf(step: Step, isLast: boolean): SummaryPart[] {
   const commit = committing(step, told.slice(0, place));
   const later = timed.findIndex(({ part, at }) => commit && part.type === 'overwritten' && at > commit.at);
   return [
-    ...(commit ? told.toSpliced(later < 0 || commit.part.isAlso ? place : later, 0, commit.part) : told),
+    ...(commit ? told.toSpliced(later < 0 || commit.part.isEarlier ? place : later, 0, commit.part) : told),
     ...(appended.length > 0 || read ? [] : unreceived(step)),
     ...(retry?.type === 'retryRequest' ? repeating(step, retry.to) : []),
     ...cutShort(step),

@@ -1,4 +1,5 @@
-/** What a draft caption says about the requests that a scenario's lines don't show as they were made. */
+/** What a draft caption says about the requests and timeouts that a scenario's lines don't show as they were made. */
+import type { ServerId } from '../../engine/cluster-model';
 import type { OutlineStep } from '../../engine/outline/outline-run';
 import type { Change, LocalRead } from '../../engine/outline/run-changes';
 import type { Microseconds } from '../../engine/sim';
@@ -35,19 +36,33 @@ const placeOfRequest = (write: string | null, sentences: readonly DraftSentence[
     return write === null ? READS.includes(part.type) : part.type === 'replicated' && part.appended > 0;
   });
 
+/** The request that a leader takes up in a change, if any. */
+function takenUpBy({ origin }: Change): { readonly write: string | null; readonly key: string } | null {
+  if (origin?.type === 'read') return { write: null, key: origin.key };
+  if (origin?.type !== 'append' || origin.entry.command.type !== 'client') return null;
+  const { operation } = origin.entry.command;
+  return { write: isReadOperation(operation) ? null : formatOperation(operation), key: operation.key };
+}
+
+const ELECTIONS = ['won', 'running', 'unelected', 'staleCandidate', 'termClimbs', 'termStays'];
+
+const tellsOfElection = (part: SummaryPart, id: ServerId) =>
+  ELECTIONS.includes(part.type) &&
+  ('server' in part ? part.server === id : 'servers' in part && part.servers?.includes(id));
+
 /** The step's sentences, with those about the requests that only the run shows. */
 export function withUnshownRequests(sentences: readonly DraftSentence[], step: OutlineStep): DraftSentence[] {
   const { from, changes, localReads = [] } = step;
   const isOld = ({ retriedSince }: Change | LocalRead) => retriedSince !== undefined && retriedSince <= from;
   const earlier = changes.flatMap((change) => {
-    const { at, origin } = change;
-    const type: 'retrying' | 'sentEarlier' = isOld(change) ? 'retrying' : 'sentEarlier';
-    if (!isOld(change) && !change.isOvertaken) return [];
-    if (origin?.type === 'read') return { at, part: { type, write: null, key: origin.key } };
-    if (origin?.type !== 'append' || origin.entry.command.type !== 'client') return [];
-    const { operation } = origin.entry.command;
-    const write = isReadOperation(operation) ? null : formatOperation(operation);
-    return { at, part: { type, write, key: operation.key } };
+    const { at, triedFirst } = change;
+    const request = takenUpBy(change);
+    if (request === null) return [];
+    const parts: (SummaryPart & typeof request)[] = [];
+    if (triedFirst !== undefined) parts.push({ type: 'triedFirst', server: triedFirst, ...request });
+    if (isOld(change)) parts.push({ type: 'retrying', ...request });
+    else if (change.isOvertaken && parts.length === 0) parts.push({ type: 'sentEarlier', ...request });
+    return parts.map((part) => ({ at, part }));
   });
   const reads = localReads.flatMap((read) => {
     const { at, server, key, answer } = read;
@@ -78,11 +93,18 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
     );
     return isTold ? [] : { at, part: { type: 'requested', server, write, key: operation.key } as const };
   });
-  for (const { at, part } of [...reads, ...unwritten])
+  const timeouts = changes.flatMap(({ at, origin, isChosen }) =>
+    origin?.type === 'timeout' && isChosen && !told.some(({ part }) => tellsOfElection(part, origin.server))
+      ? { at, part: { type: 'timedOut', server: origin.server } as const }
+      : [],
+  );
+  for (const { at, part } of [...reads, ...unwritten, ...timeouts].sort((a, b) => a.at - b.at))
     told.splice(placeOf(at, told, step), 0, { part, from, at, isOfRun: true });
   for (const { at, part } of earlier) {
     const place = placeOfRequest(part.write, told);
-    told.splice(place < 0 ? placeOf(at, told, step) : place, 0, { part, from, at, isOfRun: true });
+    // “Had already sent” and “sends” together would sound like two requests.
+    const replaces = part.type === 'sentEarlier' && told[place]?.part.type === 'requested';
+    told.splice(place < 0 ? placeOf(at, told, step) : place, Number(replaces), { part, from, at, isOfRun: true });
   }
   return told;
 }

@@ -94,6 +94,17 @@ const STEP_FACTS: {
         past.steps.some(({ at, action }) => at > step.at && action !== null && !('operation' in action)),
     ),
   }),
+  triedFirst: ({ server, write }, past) => ({
+    'the client sent it there, and then elsewhere': requestsIn(past).some(({ operation, isIn }) => {
+      const stops = past.steps
+        .flatMap(sentIn)
+        .flatMap((one) => (one.type === 'ClientRequest' && isIn(one) ? one.to : []));
+      return writeIn(operation) === write && stops[0] === server && stops.some((to) => to !== server);
+    }),
+  }),
+  timedOut: ({ server }, { during }) => ({
+    'it timed out in this step': during.some((one) => one.kind === 'electionTimeout' && one.server === server),
+  }),
   localRead: ({ server, key, value, newer, isByLease }, past) => {
     const answer = past.during.findLast(
       (one) => one.server === server && one.rules.includes(isByLease ? 'readByLease' : 'readStale'),

@@ -3,7 +3,7 @@ import type { Action, Flight, Transition } from '../../engine/sim';
 import { formatOperation } from '../../engine/sim/operation-text';
 import type { SummaryPart } from '../../steps/drafts/step-moves';
 import type { DraftSentence } from '../../steps/drafts/step-summary';
-import { committedIn, deletedIn, isWin, requestsIn, textOf } from './facts';
+import { committedIn, deletedIn, isWin, requestsIn, sentIn, textOf } from './facts';
 import type { RunPast } from './history';
 
 /** A sentence, with the events of the part of its step that it speaks of. */
@@ -22,7 +22,7 @@ function tellsMove({ part, events }: Told, action: Action): boolean {
   if ('operation' in action) {
     const isRead = action.operation.type === 'get' || action.operation.type === 'read';
     const text = formatOperation(action.operation);
-    if (part.type === 'requested') return part.write === (isRead ? null : text);
+    if (part.type === 'requested' || part.type === 'sentEarlier') return part.write === (isRead ? null : text);
     if (part.type !== 'replicated')
       return isRead && ['read', 'staleRead', 'localRead', 'reading', 'readWaits'].includes(part.type);
     const appends = events.filter((one) => isAppend(one) && one.server === part.leader);
@@ -85,7 +85,12 @@ export function outOfOrder(caption: readonly Told[]): SummaryPart[] {
   });
 }
 
-/** The requests that no sentence tells of, and the faults and repairs that none tells of in their turn. */
+const namesCandidate = (part: SummaryPart, id: number) =>
+  part.type === 'termClimbs' || part.type === 'termStays'
+    ? part.servers.includes(id)
+    : /^(?:won|running|unelected|staleCandidate|timedOut)$/.test(part.type) && Reflect.get(part, 'server') === id;
+
+/** The requests and timeouts that no sentence tells of, and the faults and repairs that none tells of in their turn. */
 export function unmentionedMoves(
   story: readonly Told[],
   { steps, worlds }: RunPast,
@@ -96,6 +101,16 @@ export function unmentionedMoves(
   return steps.flatMap(({ at, action, before, after }, i) => {
     if (action === null || at <= from || at > to) return [];
     if ('operation' in action) return story.some((told) => tellsMove(told, action)) ? [] : action;
+    if (action.type === 'expireTimer') {
+      const stands = steps.some(
+        (one) =>
+          one.at === at + 1 &&
+          one.kind === 'electionTimeout' &&
+          one.after !== one.before &&
+          one.after?.role !== 'follower',
+      );
+      return !stands || at === to || story.some(({ part }) => namesCandidate(part, action.server)) ? [] : action;
+    }
     const [was, is] = [worlds[i], worlds[i + 1]].map(({ sides, isolated, cuts, held }) =>
       JSON.stringify([
         sides.map((side) => sides.indexOf(side)),
@@ -169,4 +184,19 @@ export function inventedLosses(
   return lossesIn(shown).flatMap(({ flight }) =>
     untold.includes(flight.key) || real.includes(nameOf(flight)) ? [] : nameOf(flight),
   );
+}
+
+const refusedLeadersIn = (steps: readonly Transition[]) =>
+  steps.flatMap((step) => {
+    const asked = step.flight?.packet;
+    const isRefusal = sentIn(step).some(
+      (reply) => reply.type === 'AppendEntriesResponse' && asked?.type === 'AppendEntries' && reply.term > asked.term,
+    );
+    return isRefusal && asked?.type === 'AppendEntries' ? `S${asked.from} in term ${asked.term}` : [];
+  });
+
+/** The leaders that a figure shows being refused for their term, although no server refused them in the run. */
+export function inventedRefusals(shown: readonly Transition[], run: readonly Transition[]): string[] {
+  const real = refusedLeadersIn(run);
+  return [...new Set(refusedLeadersIn(shown))].filter((leader) => !real.includes(leader));
 }

@@ -2,7 +2,7 @@
 import type { ServerId } from '../../cluster-model';
 import { type ClusterFacts, clusterFactsOf } from '../../outline/cluster-facts';
 import type { RunOutline } from '../../outline/outline-run';
-import type { Loss } from '../../outline/run-changes';
+import { type Loss, outdatedLeaderIn } from '../../outline/run-changes';
 import { type Flight, isLinkCut, isServerToServerPacket, type Microseconds } from '../../sim';
 import { memoize } from '../../utils';
 import { InstructionRunner } from '../compile/carry-out';
@@ -44,13 +44,23 @@ const MOST_PAUSES = 3;
 
 export const gapOf = ({ shown, hidden }: Distance) => 100 * shown + hidden;
 
-/** The scene after more lines, or null if the compiler refuses one of them or they lose a message that the run didn't. */
+/**
+ * The scene after more lines. Null if the compiler refuses one of them, if they lose a message that the run didn't, or if
+ * they have a leader turned away that the run didn't.
+ */
 export function withLines(written: Written, lines: readonly string[], scene: SceneSearch): Written | null {
   const names = withSites(scene.names, scene.sites);
   const recorder = written.recorder.fork();
   const lost: Flight[] = [];
-  recorder.observer = ({ events }) => {
-    for (const event of events) if (event.type === 'lose') lost.push(event.flight);
+  let hasInventedRefusal = false;
+  recorder.observer = (transition) => {
+    for (const event of transition.events) if (event.type === 'lose') lost.push(event.flight);
+    const refused = outdatedLeaderIn(transition);
+    if (
+      refused &&
+      !scene.outline.outdated.some(({ leader, term }) => leader === refused.leader && term === refused.term)
+    )
+      hasInventedRefusal = true;
   };
   const runner = new InstructionRunner(recorder, names, scene.sites !== undefined);
   const played = attempt(() => {
@@ -64,7 +74,7 @@ export function withLines(written: Written, lines: readonly string[], scene: Sce
   const isInvented = ({ key, packet: { type, from, to } }: Flight) =>
     !recorder.unaskedLosses.includes(key) &&
     !written.losses.some(({ packet }) => packet.type === type && packet.from === from && packet.to === to);
-  if (!played.ok || lost.some(isInvented)) return null;
+  if (!played.ok || hasInventedRefusal || lost.some(isInvented)) return null;
   return { ...written, recorder, facts: clusterFactsOf(recorder.cluster), lines: [...written.lines, ...lines] };
 }
 
@@ -284,6 +294,8 @@ export class Goal {
         if (index > 0 && index < own.log.index) yield spelling.copy(name, names[other - 1], index);
       }
     }
-    if (!this.isByHand) yield* this.pausedLines(written);
+    if (this.isByHand) return;
+    if (!recorder.isQuiet) for (const stopsAt of names) yield spelling.with(spelling.goOn, { stopsAt });
+    yield* this.pausedLines(written);
   }
 }

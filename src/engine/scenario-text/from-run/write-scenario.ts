@@ -118,7 +118,12 @@ function withStep(draft: Draft, parts: readonly OutlineStep[], isInFlight: boole
   const written = writeSteps(draft.scene, draft.written, parts, isInFlight);
   if (written === null) return null;
   // No client asks for a no-op, so the picture doesn't show the one that its `write` line needs.
-  const hidesClient = !hasNoop && appendsIn(step).some(appendsNoop);
+  const hasOwnNoop = !hasNoop && appendsIn(step).some(appendsNoop);
+  // If only the caption tells of a request, the client would still show the one before it.
+  const hasRequest =
+    (step.localReads ?? []).length > 0 || step.changes.some(({ origin }) => origin?.type === 'request');
+  const isUnshown = hasRequest && written.lines.every((line) => draft.scene.parsed.get(line)?.type !== 'request');
+  const hidesClient = hasOwnNoop || isUnshown;
   const view = hidesClient === Boolean(draft.hidesClient) ? [] : [spelling.client(!hidesClient)];
   const { steps, rest, ...start } = withHeartbeatsApart(draft, step, written.lines) ?? {
     steps: draft.steps,

@@ -52,13 +52,18 @@ const facts: StepFactTexts = {
   rejected: ({ server: id, write }) => `${server(id)} isn’t the leader, so it rejects ${write ?? 'the read'}.`,
   retrying: ({ write, key }) => `The client has been retrying ${write ?? `its read of ${key}`}.`,
   sentEarlier: ({ write, key }) => `The client had already ${write === null ? `asked for ${key}` : `sent ${write}`}.`,
+  triedFirst: ({ server: id, write, key }) =>
+    `The client first ${write === null ? `asked ${server(id)} for ${key}` : `sent ${write} to ${server(id)}`}.`,
+  timedOut: ({ server: id }) => `${server(id)} times out.`,
   localRead: ({ server: id, key, value, newer, isByLease }) =>
     newer === null
       ? `${answers(id, key, value)}. ${WAYS_TO_READ[isByLease ? 'lease' : 'unchecked']}`
       : answersStale(id, key, value, newer),
-  writesCommitted: ({ writes, isAlso }) => {
+  writesCommitted: ({ writes, isEarlier, isAlso }) => {
     const what =
-      writes.length > 3 ? `${capital(number(writes.length))} ${isAlso ? 'earlier ' : ''}writes` : list(writes);
+      writes.length > 3 ? `${capital(number(writes.length))} ${isEarlier ? 'earlier ' : ''}writes` : list(writes);
+    if (isEarlier && !isAlso && writes.length <= 3)
+      return `So ${writes.length === 1 ? 'is' : 'are'} ${what}, which came earlier.`;
     return `${what} ${writes.length === 1 ? 'is' : 'are'} ${isAlso ? 'committed along with it' : 'now committed'}.`;
   },
   arrived: ({ write, index, servers: ids }) =>

@@ -24,13 +24,18 @@ const facts: StepFactTexts = {
     `${server(id)} 不是领导者，所以拒绝了${write === null ? '这次读取' : ` ${write}`}。`,
   retrying: ({ write, key }) => `客户端此前一直在重试${write === null ? `读取 ${key}` : ` ${write}`}。`,
   sentEarlier: ({ write, key }) => `客户端此前已经发出了${write === null ? `读取 ${key} 的请求` : ` ${write}`}。`,
+  triedFirst: ({ server: id, write, key }) =>
+    `客户端起初${write === null ? `向 ${server(id)} 请求读取 ${key}` : `把 ${write} 发给了 ${server(id)}`}。`,
+  timedOut: ({ server: id }) => `${server(id)} 超时了。`,
   localRead: ({ server: id, key, value, newer, isByLease }) => {
     const answer = `${server(id)} 回答 ${value === null ? `${key} 为空` : `${key} = ${value}`}`;
     if (newer !== null) return `读到了旧值：${answer}，可 ${key} = ${newer} 早已提交。`;
     return `${answer}。${isByLease ? '它凭租约直接回答，没有再确认。' : '它没有向多数派确认，这个值可能已经过时。'}`;
   },
-  writesCommitted: ({ writes, isAlso }) =>
-    `${writes.length > 3 ? `${isAlso ? '之前的' : ''}${number(writes.length)}次写入` : `${list(writes)} `}${isAlso ? '也随之提交' : '现在已提交'}。`,
+  writesCommitted: ({ writes, isEarlier, isAlso }) => {
+    const what = writes.length > 3 ? `${number(writes.length)}次写入` : `${isEarlier ? ' ' : ''}${list(writes)} `;
+    return isEarlier ? `之前的${what}${isAlso ? '也随之提交' : '也已提交'}。` : `${what}现在已提交。`;
+  },
   arrived: ({ write, index, servers: ids }) =>
     `${write ?? `日志条目 ${index}`} 此前已经发出，所以 ${servers(ids)} 仍然收到了它。`,
   commitSpread: ({ leader, write, index, servers: ids }) =>
