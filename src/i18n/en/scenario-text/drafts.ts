@@ -106,13 +106,14 @@ const facts: StepFactTexts = {
     const [who, what] = [server(leader), write ?? `entry ${index}`];
     const to = copiedTo.length + 1 === all && all > 2 ? 'every follower' : servers(copiedTo);
     const it = appended > 1 ? what : 'it';
-    const several = write && previousWrite ? list([previousWrite, write]) : `${number(appended)} entries`;
+    const isPair = appended === 2 && write !== null && previousWrite !== null;
+    const several = isPair ? list([previousWrite, write]) : `${number(appended)} entries`;
     const deeds = [
       appended > 0 && `appends ${appended > 1 ? several : what}`,
       copiedTo.length > 0 && `replicates ${appended > 0 ? it : what} to ${to}`,
     ].filter((deed) => deed !== false);
     if (deeds.length === 0) return `${who} commits ${what}.`;
-    const did = `${who} ${deeds.join(write && previousWrite ? ', and ' : ' and ')}.`;
+    const did = `${who} ${deeds.join(isPair ? ', and ' : ' and ')}.`;
     if (outcome === 'onMajority') return `${did} A majority has it, so it’s committed.`;
     if (outcome === 'commits') return `${did} It’s now committed.`;
     if (outcome === 'noMajority') return `${did} It can’t reach a majority, so ${what} stays uncommitted.`;

@@ -67,7 +67,8 @@ const facts: StepFactTexts = {
   replicated: ({ leader, write, index, appended, previousWrite, copiedTo, copies, all, outcome }) => {
     const [who, what] = [server(leader), write === null ? `日志条目 ${index} ` : ` ${write} `];
     const to = copiedTo.length + 1 === all && all > 2 ? '所有跟随者' : ` ${servers(copiedTo)}`;
-    const several = write && previousWrite ? ` ${list([previousWrite, write])}` : `${number(appended)}个条目`;
+    const isPair = appended === 2 && write !== null && previousWrite !== null;
+    const several = isPair ? ` ${list([previousWrite, write])}` : `${number(appended)}个条目`;
     const deeds = [
       appended > 0 && `追加了${appended > 1 ? several : what.trimEnd()}`,
       copiedTo.length > 0 && `把${appended === 1 ? '它' : what}复制给${to}`,
