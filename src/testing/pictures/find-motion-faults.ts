@@ -21,7 +21,12 @@ export function findMotionFaults(film: Film, duration: number, size: Size): stri
   const last = visibleByKey(film(duration));
   let before = visibleByKey(film(0));
   const first = before;
-  const lasting = [...before.values()].filter((mark) => saysTheSame(mark, last.get(mark.key)));
+  // Two runs number their messages alike, so a key can name an arrow between other servers.
+  const isOfOtherArrow = ({ key }: Mark) => {
+    const [from, to] = [first, last].map((marks) => marks.get(/^arrow \d+/.exec(key)?.[0] ?? ''));
+    return from?.type === 'path' && to?.type === 'path' && JSON.stringify(from.ways) !== JSON.stringify(to.ways);
+  };
+  const lasting = [...before.values()].filter((mark) => saysTheSame(mark, last.get(mark.key)) && !isOfOtherArrow(mark));
   const atRest = new Set([...before.values(), ...last.values()].map(standingOf));
   const seen = new Map(before);
   const [missed, covered, changed] = [new Set<string>(), new Set<string>(), new Set<string>()];
