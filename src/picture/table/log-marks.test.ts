@@ -43,3 +43,8 @@ test('a deleted entry without a command goes by its term', () => {
   const marks = marksOf(['S1: 3', 'S2: 3 3 4', 'S3: 3 3 5', '> Repair.', 'S3 times out'], { width: 358, height: 210 });
   expect(marks.find(({ key }) => key === 'deleted 2')).toMatchObject({ text: expect.stringContaining('4') });
 });
+
+test('an entry that a caption names twice is outlined once', () => {
+  const marks = marksOf(['S1: 1', 'S2: 1', '> Both have entry 1, and entry 1 is safe.']);
+  expect(marks.flatMap(({ key }) => (key.startsWith('named ') ? key : []))).toEqual(['named 1 1 1', 'named 2 1 1']);
+});

@@ -63,7 +63,8 @@ export function logMarks(scene: StageScene): Mark[] {
   return [
     ...rows,
     ...slotMarks(scene, logs),
-    ...named,
+    // A caption can name an entry twice, and a repeated key would leave its outline behind in later steps.
+    ...new Map(named.map((mark) => [mark.key, mark])).values(),
     ...pointedMarks(scene),
     ...(logs.table === null ? [] : [...indexMarks(scene, logs.table), ...pointerMarks(scene)]),
   ];
