@@ -29,7 +29,7 @@ interface StepFacts {
   rejected: { readonly server: ServerId; readonly write: string | null };
   /** The client first sent this request in an earlier step, which doesn't show it. `write` is null for a read. */
   retrying: { readonly write: string | null; readonly key: string };
-  /** The client sent this request before a fault or a repair that the story has already told. */
+  /** The client sent this request before something that the story has already told. */
   sentEarlier: { readonly write: string | null; readonly key: string };
   /** The reader sent this request to a server that didn't take it, and the client then found the leader. */
   triedFirst: { readonly server: ServerId; readonly write: string | null; readonly key: string };

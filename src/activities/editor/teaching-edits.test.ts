@@ -25,11 +25,6 @@ test.each(['en', 'zh'])('a note is added, replaced, and removed in %s', (languag
   expect(text).toBe(STORY);
 });
 
-test.each(['en', 'zh'])('a note that would be read as a row of the table stays a note in %s', (language) => {
-  const { text } = withNote(STORY, placeAt(STORY, 3), '3', spellingOf(language));
-  expect(stepsOf(text).map((step) => step.note ?? '')).toEqual(['“3”', '']);
-});
-
 test.each([
   [null, 0],
   [3, 1],

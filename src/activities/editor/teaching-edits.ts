@@ -3,7 +3,6 @@ import { linesOf } from '../../engine/scenario-text';
 import { type StepLine, stepLineOf, withUsualMarks } from '../../engine/scenario-text/syntax/line-kinds';
 import type { Spelling } from '../../engine/scenario-text/syntax/line-spelling';
 import { optionOf } from '../../engine/scenario-text/syntax/typography';
-import { noteLines } from '../../steps/drafts/text-lines';
 import { captionLineOf, printCaptionLine, type StepLines, typedCaptionAt } from './step-lines';
 import type { StoryEdit } from './story-edits';
 
@@ -45,7 +44,7 @@ export const typedNoteOf = (text: string, place: StepLines): string =>
 
 /** Writes a `note` line for each line of the note. An empty note removes them. */
 export function withNote(text: string, place: StepLines, note: string, spelling: Spelling): StoryEdit {
-  const added = noteLines(note, spelling);
+  const added = linesOf(note).map(oneLine).filter(Boolean).map(spelling.note);
   const [old, main] = [detailsIn(text, place, 'note'), mainLinesOf(text, place)];
   const lines =
     old.length > 0

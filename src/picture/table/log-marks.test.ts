@@ -45,6 +45,6 @@ test('a deleted entry without a command goes by its term', () => {
 });
 
 test('an entry that a caption names twice is outlined once', () => {
-  const marks = marksOf(['S1: 1', 'S2: 1', '> Both have entry 1, and entry 1 is safe.']);
+  const marks = marksOf(['S1: 1', 'S2: 1', 'S3:', '> Both have entry 1, and entry 1 is safe.']);
   expect(marks.flatMap(({ key }) => (key.startsWith('named ') ? key : []))).toEqual(['named 1 1 1', 'named 2 1 1']);
 });

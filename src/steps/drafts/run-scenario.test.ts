@@ -1,4 +1,4 @@
-import { range } from 'd3';
+import { max, range } from 'd3';
 import { describe, expect, test } from 'vitest';
 import { decodeAnyRun } from '../../engine/protocols/run-link';
 import { notesOfReplay } from '../../engine/scenario-text/compile/compile-scenario';
@@ -18,7 +18,7 @@ import { draftTexts as en } from '../../i18n/en/scenario-text/drafts';
 import { draftTexts as zh } from '../../i18n/zh/scenario-text/drafts';
 import { falseDraftClauses } from '../../testing/narration/draft-claims';
 import { textOf } from '../../testing/narration/facts';
-import { entriesOf, historyOf, isBlocked, type World } from '../../testing/narration/history';
+import { entriesOf, historyOf, isBlocked, type RunPast, type World } from '../../testing/narration/history';
 import { READER_RUN_LENGTH, readerRun, THEME_NAMES } from '../../testing/narration/reader-runs';
 import {
   inventedLosses,
@@ -49,6 +49,9 @@ const pictureOf = (world: World, count: number, firstIndex = 1) =>
       ),
     cutFrom: range(1, count + 1).filter((other) => other !== id && isBlocked(world, id, other)),
   }));
+
+const lastCommittedIn = ({ worlds }: RunPast) =>
+  max(worlds, ({ servers }) => max(servers, ({ commitIndex }) => commitIndex)) ?? 0;
 
 /** Converts a run, and checks every step and every draft of the compiled text. */
 function convert(run: Run, until: number, texts = en) {
@@ -82,6 +85,8 @@ function convert(run: Run, until: number, texts = en) {
         pictureOf(now, count, scene.table.firstIndex),
       );
       expect(shown, where).toEqual(wanted);
+      const [ownCommit, realCommit] = [history(at), original(step.at)].map(lastCommittedIn);
+      expect(ownCommit, where).toBeLessThanOrEqual(Math.max(realCommit, scene.table.firstIndex - 1));
       expect(lossesIn(from, at, [reached, step.at]), where).toEqual([]);
       reached = step.at;
       const source = stretches[i][k].run === run ? original : history;
@@ -332,15 +337,25 @@ describe('a newcomer who clicks while the cluster plays', () => {
   });
 
   test('sees no heartbeat of a leader that never sent it, and no client that contradicts the caption', () => {
-    const steps = stepsOfLink('Aca5jT0RBn0bTAG1fxgKK8sD7j5_4wEdLtyOQQ_xjQZHbxHz5gCxiQ', 599.336);
-    expect(steps[4]).toBe('> The client sends x←3 to S3.\nhide client');
-    expect(steps[5]).not.toContain('S3 sends heartbeats');
+    const { text } = convert(runOf('Aca5jT0RBn0bTAG1fxgKK8sD7j5_4wEdLtyOQQ_xjQZHbxHz5gCxiQ'), 599_336);
+    expect(text).toContain('> The client sends x←3 to S3.\nhide client');
+    expect(text).not.toContain('S3 sends heartbeats');
   });
 
   test('is told of a write to a follower, and of a timeout in isolation', () => {
     const story = stepsOfLink('Ae16yh-RB-m6ggKDS78EMnD9e3-gI5pVX4wdfXF-B-MaCI9c8MZT', 724.195).join('\n');
     expect(story).toContain('> The client first sent x←3 to S2. S1 appends x←3');
     expect(story).toContain('> S5 is cut off from the rest. S5 is a candidate in term 2,');
+  });
+
+  test('sees no commit by a leader that stepped down before its acks arrived', () => {
+    const { text } = convert(runOf('BwAABNAABrAD7F82KFCpgOc3ZbMuX2qlw8wL0ER-6VUMM1TLHHZoeNc6pJ95fg'), 751_663);
+    expect(text).not.toMatch(/now committed|it’s committed/);
+  });
+
+  test('is told of a read in a step that’s a table', () => {
+    const { captions } = convert(runOf('AeDp0QMREX3_4wFFw4Jk2Oj8YSO6At8lIKAjAKL1'), 642_715);
+    expect(captions[3]).toMatch(/^The client had already asked for x\. S1 appends/);
   });
 
   test('is told of a write that never arrives', () => {

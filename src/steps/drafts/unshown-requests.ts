@@ -44,6 +44,11 @@ function takenUpBy({ origin }: Change): { readonly write: string | null; readonl
   return { write: isReadOperation(operation) ? null : formatOperation(operation), key: operation.key };
 }
 
+const isAutomatic = ({ origin }: Change) => origin?.type === 'append' && origin.isAutomatic;
+
+const tellsOfRead = (part: SummaryPart) =>
+  READS.includes(part.type) || (part.type === 'requested' && part.write === null);
+
 const ELECTIONS = ['won', 'running', 'unelected', 'staleCandidate', 'termClimbs', 'termStays'];
 
 const tellsOfElection = (part: SummaryPart, id: ServerId) =>
@@ -58,10 +63,17 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
     const { at, triedFirst } = change;
     const request = takenUpBy(change);
     if (request === null) return [];
+    // If a step is a table, no line makes the read that the client had sent just before it.
+    const isUntoldRead =
+      request.write === null &&
+      change.began <= from &&
+      !isAutomatic(change) &&
+      !sentences.some(({ part }) => tellsOfRead(part));
     const parts: (SummaryPart & typeof request)[] = [];
     if (triedFirst !== undefined) parts.push({ type: 'triedFirst', server: triedFirst, ...request });
     if (isOld(change)) parts.push({ type: 'retrying', ...request });
-    else if (change.isOvertaken && parts.length === 0) parts.push({ type: 'sentEarlier', ...request });
+    else if ((change.isOvertaken || isUntoldRead) && parts.length === 0)
+      parts.push({ type: 'sentEarlier', ...request });
     return parts.map((part) => ({ at, part }));
   });
   const reads = localReads.flatMap((read) => {
@@ -78,10 +90,7 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
     const operation = origin?.type === 'request' ? origin.operation : command?.type === 'client' && command.operation;
     return origin?.type === 'read' || (operation && isReadOperation(operation));
   });
-  const isRepeated = ({ part }: DraftSentence) =>
-    reads.length > 0 &&
-    !hasOtherRead &&
-    (READS.includes(part.type) || (part.type === 'requested' && part.write === null));
+  const isRepeated = ({ part }: DraftSentence) => reads.length > 0 && !hasOtherRead && tellsOfRead(part);
   const told = sentences.filter((one) => !isRepeated(one));
   // A request that no leader takes up changes nothing, so the scenario matches the run even without a line for it.
   const unwritten = changes.flatMap(({ at, origin }) => {
@@ -89,7 +98,7 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
     const { server, operation } = origin;
     const write = isReadOperation(operation) ? null : formatOperation(operation);
     const isTold = told.some(({ part }) =>
-      part.type === 'requested' ? part.write === write : write === null && READS.includes(part.type),
+      write === null ? tellsOfRead(part) : part.type === 'requested' && part.write === write,
     );
     return isTold ? [] : { at, part: { type: 'requested', server, write, key: operation.key } as const };
   });

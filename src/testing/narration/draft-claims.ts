@@ -88,10 +88,11 @@ const STEP_FACTS: {
     ),
   }),
   sentEarlier: ({ write }, past) => ({
-    'a fault or a repair came after the client made it': requestsIn(past).some(
+    'the client made it before this step, or before a fault or a repair': requestsIn(past).some(
       ({ step, operation }) =>
         writeIn(operation) === write &&
-        past.steps.some(({ at, action }) => at > step.at && action !== null && !('operation' in action)),
+        (!past.during.includes(step) ||
+          past.steps.some(({ at, action }) => at > step.at && action !== null && !('operation' in action))),
     ),
   }),
   triedFirst: ({ server, write }, past) => ({

@@ -1,5 +1,5 @@
 /** Finds the lines that take a scenario from one state of the run to the next, by trying them on the simulator. */
-import type { Entry, ServerId } from '../../cluster-model';
+import type { Entry, LogIndex, ServerId } from '../../cluster-model';
 import type { OutlineStep } from '../../outline/outline-run';
 import {
   appendsNoop,
@@ -82,6 +82,13 @@ export function lossesIn(outline: RunChanges, step: OutlineStep) {
     (one) => one.at > step.from && directed <= one.began && one.began <= step.at && !isLater(one),
   );
 }
+
+/** The last index that any server has known to be committed by this time. */
+const committedBy = ({ start, changes }: RunChanges, time: Microseconds): LogIndex =>
+  changes.reduce(
+    (last, { at, server }) => (server && at <= time ? Math.max(last, server.after.commit) : last),
+    Math.max(...start.facts.servers.map(({ commit }) => commit)),
+  );
 
 /** The faults and repairs that come next, before the messages that are in flight at this time have arrived. */
 function sequelAt(scene: SceneSearch, time: Microseconds): Sequel {
@@ -224,7 +231,7 @@ function linesBetween(
 
 function writeStep(scene: SceneSearch, before: Written, step: OutlineStep, ending: Ending): Written | null {
   const changes = step.changes.toSorted((a, b) => sinceIn(step.from, a) - sinceIn(step.from, b));
-  const start = { ...before, losses: lossesIn(scene.outline, step) };
+  const start = { ...before, losses: lossesIn(scene.outline, step), committed: committedBy(scene.outline, step.at) };
   const hasLine = ({ origin }: Change) => origin !== undefined && !(scene.hasNoop && appendsNoop(origin));
   const isStop = (change: Change, i: number) =>
     hasLine(change) || (change.since !== changes[i - 1]?.since && !appendsNoop(change.origin));

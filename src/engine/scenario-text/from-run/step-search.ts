@@ -1,5 +1,5 @@
 /** Tries lines on the simulator, in search of one state of the run. */
-import type { ServerId } from '../../cluster-model';
+import type { LogIndex, ServerId } from '../../cluster-model';
 import { type ClusterFacts, clusterFactsOf } from '../../outline/cluster-facts';
 import type { RunOutline } from '../../outline/outline-run';
 import { type Loss, outdatedLeaderIn } from '../../outline/run-changes';
@@ -24,6 +24,8 @@ export interface Written {
   readonly lines: readonly string[];
   /** What the run lost in the current step. A line may not show any other loss. */
   readonly losses: readonly Loss[];
+  /** The last index that the run has committed by the end of the current step. A line may not commit a later one. */
+  readonly committed?: LogIndex | undefined;
 }
 
 export interface SceneSearch extends Wording {
@@ -45,22 +47,20 @@ const MOST_PAUSES = 3;
 export const gapOf = ({ shown, hidden }: Distance) => 100 * shown + hidden;
 
 /**
- * The scene after more lines. Null if the compiler refuses one of them, if they lose a message that the run didn't, or if
- * they have a leader turned away that the run didn't.
+ * The scene after more lines. Null if the compiler refuses one of them, or if they show something that didn't happen in
+ * the run and that the servers' states may not reveal: a lost message, a leader that's turned away, or a commit.
  */
 export function withLines(written: Written, lines: readonly string[], scene: SceneSearch): Written | null {
   const names = withSites(scene.names, scene.sites);
   const recorder = written.recorder.fork();
   const lost: Flight[] = [];
-  let hasInventedRefusal = false;
+  let strays = false;
   recorder.observer = (transition) => {
     for (const event of transition.events) if (event.type === 'lose') lost.push(event.flight);
     const refused = outdatedLeaderIn(transition);
-    if (
-      refused &&
-      !scene.outline.outdated.some(({ leader, term }) => leader === refused.leader && term === refused.term)
-    )
-      hasInventedRefusal = true;
+    const isReal = (one: typeof refused) => one?.leader === refused?.leader && one?.term === refused?.term;
+    strays ||= refused !== null && !scene.outline.outdated.some(isReal);
+    strays ||= (transition.after?.commitIndex ?? 0) > (written.committed ?? Infinity);
   };
   const runner = new InstructionRunner(recorder, names, scene.sites !== undefined);
   const played = attempt(() => {
@@ -74,7 +74,7 @@ export function withLines(written: Written, lines: readonly string[], scene: Sce
   const isInvented = ({ key, packet: { type, from, to } }: Flight) =>
     !recorder.unaskedLosses.includes(key) &&
     !written.losses.some(({ packet }) => packet.type === type && packet.from === from && packet.to === to);
-  if (!played.ok || hasInventedRefusal || lost.some(isInvented)) return null;
+  if (!played.ok || strays || lost.some(isInvented)) return null;
   return { ...written, recorder, facts: clusterFactsOf(recorder.cluster), lines: [...written.lines, ...lines] };
 }
 
@@ -125,7 +125,7 @@ export class Goal {
       const rested = withLines(written, [scene.spelling.goOn], scene);
       return rested !== null && scene.comparer.distance(rested.facts, this.facts).shown === 0;
     }
-    const moved = withLines({ ...written, losses: sequel.losses }, sequel.lines, scene);
+    const moved = withLines({ ...written, losses: sequel.losses, committed: undefined }, sequel.lines, scene);
     return moved !== null && (moved.recorder.isQuiet || withLines(moved, [scene.spelling.goOn], scene) !== null);
   }
 
