@@ -12,7 +12,7 @@ import {
   toward,
 } from '../primitives/geometry';
 import { curvePath } from '../primitives/svg-paths';
-import { type ArrowRoute, BEFORE_CROSS } from '../stage/network/arrow-route';
+import { type ArrowRoute, BEFORE_CROSS, CROSS } from '../stage/network/arrow-route';
 import { BLOCKED_AT, shareAtCut } from '../stage/network/network-marks';
 import { type Arrow, exchangeOf, fanOf, receiverOf, senderOf } from '../stage/scene/exchanges';
 import type { StageScene } from '../stage/scene/stage-scene';
@@ -64,7 +64,9 @@ const before = (curve: QuadraticCurve, t: number, pixels: number): number =>
 /** How far along its path a message got, or null if it arrived. */
 function shareReached({ cuts, layout }: StageScene, { fate, isReply }: Arrow, curve: QuadraticCurve): number | null {
   if (fate === 'arrived') return null;
-  if (fate === 'cut') return before(curve, shareAtCut(curve, cuts) ?? BLOCKED_AT.broken, BEFORE_CROSS);
+  // Even if the partition line passes close to the sender, the cross's corners stay off its disc.
+  const least = (Math.SQRT2 * CROSS - GAP) / distance(curve.a, curve.b);
+  if (fate === 'cut') return Math.max(least, before(curve, shareAtCut(curve, cuts) ?? BLOCKED_AT.broken, BEFORE_CROSS));
   // A lost request gets near its receiver, so that the reader can tell whom it was for.
   return isReply
     ? Math.min(LOST.share, (LOST.radii * layout.r) / distance(curve.a, curve.b))
