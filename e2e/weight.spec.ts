@@ -68,6 +68,13 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
   });
 }
 
+test('the editor shows its table before the search about it ends', async ({ page }) => {
+  await delayRequests(page, chunkNamed('workers'));
+  await page.goto('./#example', { waitUntil: 'commit' });
+  await expect(page.locator('.log-questions[aria-busy=true]')).toBeVisible();
+  await expect(page.locator('[data-prerendered]')).toHaveCount(0);
+});
+
 test('the custom element and the fonts stay small', () => {
   expect(kilobytes([gzipped('embed.js')])).toBeLessThanOrEqual(5);
   const fonts = readdirSync('dist/assets').filter((name) => name.endsWith('.woff2'));

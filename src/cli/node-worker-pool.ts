@@ -1,12 +1,7 @@
 import { fileURLToPath } from 'node:url';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
-import {
-  createMainThreadWorkerPort,
-  createWorkerHandler,
-  createWorkerPool,
-  type WorkerPool,
-  type WorkerPort,
-} from '../workers';
+import { createWorkerHandler, createWorkerPool, type WorkerPool, type WorkerPort } from '../workers';
+import { createMainThreadWorkerPort } from '../workers/main-thread-port';
 import { WORKER_TASKS } from '../workers/task-registry';
 
 /** A pool of `jobs` threads. With one job, the work runs on this thread. Close the pool, or the program won't exit. */

@@ -4,7 +4,8 @@ import { scenarioFromPlan } from '../content/protocols/scenario-plan';
 import { loadAllProtocols } from '../engine/protocols/kit-registry';
 import type { NonRaftProtocolId } from '../engine/protocols/protocol-definition';
 import { IS_FULL_TEST, sampleUnlessFull } from '../testing/seeded-sample';
-import { createMainThreadWorkerPort, createWorkerPool } from '../workers';
+import { createWorkerPool } from '../workers';
+import { createMainThreadWorkerPort } from '../workers/main-thread-port';
 import { searchMovesPerRound } from './guided-search';
 import { ROUNDS_BEFORE_CORNER_CASE_SEARCH } from './raft/raft-only-searches';
 

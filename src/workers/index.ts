@@ -1,4 +1,4 @@
-export { createBrowserWorkerPool, createMainThreadWorkerPort } from './browser-pool';
+export { createBrowserWorkerPool } from './browser-pool';
 export type { WorkerPort, WorkerRequest, WorkerResponse } from './message-handler';
 export { createWorkerHandler } from './message-handler';
 export { JobCanceledError } from './worker-job';

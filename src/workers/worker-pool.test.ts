@@ -2,14 +2,8 @@ import { expect, test } from 'vitest';
 import { defaultRaftOptions } from '../engine/raft';
 import { SECOND } from '../engine/sim';
 import { type FuzzInput, fuzzUntilViolation, runGeneratorToEnd } from '../lab';
-import {
-  createMainThreadWorkerPort,
-  createWorkerPool,
-  JobCanceledError,
-  type WorkerPort,
-  type WorkerRequest,
-  type WorkerResponse,
-} from '.';
+import { createWorkerPool, JobCanceledError, type WorkerPort, type WorkerRequest, type WorkerResponse } from '.';
+import { createMainThreadWorkerPort } from './main-thread-port';
 
 const options = defaultRaftOptions();
 const trials = (seed: number, changes: Partial<FuzzInput> = {}): FuzzInput => ({

@@ -1,6 +1,7 @@
 import { afterEach, expect, it, vi } from 'vitest';
 import { type Experiment, experimentSeriesOf, runTrial } from '../../lab';
-import { createMainThreadWorkerPort, createWorkerPool, type WorkerPool, type WorkerPort } from '../../workers';
+import { createWorkerPool, type WorkerPool, type WorkerPort } from '../../workers';
+import { createMainThreadWorkerPort } from '../../workers/main-thread-port';
 import { createExperimentRunner, type ExperimentRunner } from './experiment-runner';
 import { experimentPreset } from './lab-address';
 

@@ -12,8 +12,12 @@ export interface PrerenderedEmbeds {
 export const prerenderedFileOf = (address: string, language: string): string =>
   `first/${address.slice(1).replace(/[=/&]/g, '-')}.${language}.html`;
 
-/** Whether the page has rendered and isn't waiting for anything to load. */
-const isReady = (root: HTMLElement) => root.textContent !== '' && root.querySelector('[aria-busy=true]') === null;
+/**
+ * Whether the page has rendered and isn't waiting for anything to load. The editor's search about its logs doesn't count,
+ * because it can take seconds and shows its own progress.
+ */
+const isReady = (root: HTMLElement) =>
+  root.textContent !== '' && root.querySelector('[aria-busy=true]:not(.log-questions)') === null;
 
 /** The attributes that the real page will also set on its root element. */
 export interface HtmlRootAttributes {
