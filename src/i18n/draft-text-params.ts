@@ -48,6 +48,8 @@ interface StepFacts {
    * if one decision committed them all.
    */
   writesCommitted: { readonly writes: readonly string[]; readonly isEarlier: boolean; readonly isAlso: boolean };
+  /** These servers also got a write in this step, after the sentence that told of its replication. */
+  alsoStored: { readonly write: string; readonly servers: readonly ServerId[] };
   /** An entry reaches these servers after the leader that sent it has crashed. */
   arrived: {
     readonly write: string | null;

@@ -358,6 +358,12 @@ describe('a newcomer who clicks while the cluster plays', () => {
     expect(captions[3]).toMatch(/^The client had already asked for x\. S1 appends/);
   });
 
+  test('is told of a timeout before what it causes, and of every server that got a write', () => {
+    expect(convert(runOf('Afo6J4JQ0niz4wFERmu__GAjlwJievICUP0j'), 837_872).captions[0]).toBe(
+      'S1 appends x←8 and replicates it to S2. S3 times out. S1 learns about term 2 and steps down. S3 can’t win term 2 because its log is behind. S4 and S5 have x←8 by now, too.',
+    );
+  });
+
   test('is told of a write that never arrives', () => {
     expect(convert(withMoves(LED, [200, write('1')], [203, crash(1)]), 250 * MS).captions.slice(1)).toEqual([
       'The client sends x←1 to S1.',

@@ -489,6 +489,18 @@ function outcomeOf(step: Step, isLast: boolean): SummaryPart[] {
   ];
 }
 
+/** Completes a list of the servers that a write was replicated to, if others got it later in the step. */
+function storingToo({ before, frame }: Step, told: readonly SummaryPart[]): SummaryPart[] {
+  const last = told.findLast((part) => part.type === 'replicated' && part.copiedTo.length > 0);
+  if (last?.type !== 'replicated' || last.write === null) return [];
+  const named = told.flatMap((part) =>
+    part.type === 'replicated' ? [part.leader, ...part.copiedTo] : part.type === 'arrived' ? part.servers : [],
+  );
+  const has = ({ servers }: Frame, id: ServerId) => holds(servers[id - 1]?.log ?? EMPTY_LOG, last);
+  const servers = idsOf(frame.servers).filter((id) => has(frame, id) && !has(before, id) && !named.includes(id));
+  return servers.length > 0 ? [{ type: 'alsoStored', write: last.write, servers }] : [];
+}
+
 /** Leaves out how far an uncommitted entry or an election has come, which the end of the step may contradict. */
 function inPassing(part: SummaryPart): SummaryPart {
   if (part.type === 'running') return { ...part, votes: null };
@@ -565,7 +577,11 @@ export function summaryOfStep(
   const votes = coming.flatMap((part) =>
     isIntroduced(part.server) ? part : [inPassing(running(whole.frame.servers[part.server - 1])), part],
   );
-  sentences.push(...[...votes, ...delays.facts].map((part) => ({ part, from, at })));
+  const stored = storingToo(
+    whole,
+    sentences.map(({ part }) => part),
+  );
+  sentences.push(...[...stored, ...votes, ...delays.facts].map((part) => ({ part, from, at })));
   const standing = withoutOneLeader(trace, whole.frame);
   const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
   if (sentences.length === 0)

@@ -13,6 +13,9 @@ const READS = ['read', 'staleRead', 'reading', 'readWaits'];
 /** Whether a sentence tells of a change of this kind. */
 function tells(part: SummaryPart, { origin, server }: Change): boolean {
   if (origin?.type === 'action') return MOVES.includes(part.type);
+  if (origin?.type === 'timeout' && part.type === 'staleCandidate') return part.server === origin.server;
+  if (part.type === 'deposed')
+    return server?.id === part.server && server.before.role === 'leader' && server.after.role !== 'leader';
   if (origin?.type === 'read') return READS.includes(part.type);
   if (origin?.type === 'append' && !origin.isAutomatic)
     return part.type === 'replicated' ? part.appended > 0 : READS.includes(part.type);
@@ -49,7 +52,8 @@ const isAutomatic = ({ origin }: Change) => origin?.type === 'append' && origin.
 const tellsOfRead = (part: SummaryPart) =>
   READS.includes(part.type) || (part.type === 'requested' && part.write === null);
 
-const ELECTIONS = ['won', 'running', 'unelected', 'staleCandidate', 'termClimbs', 'termStays'];
+/** The sentences that say in so many words that a server has stood for election. */
+const ELECTIONS = ['won', 'running', 'unelected', 'termClimbs', 'termStays'];
 
 const tellsOfElection = (part: SummaryPart, id: ServerId) =>
   ELECTIONS.includes(part.type) &&

@@ -160,6 +160,12 @@ const STEP_FACTS: {
         ),
     ),
   }),
+  alsoStored: ({ write, servers }, { before, now }) => {
+    const copies = ({ servers: all }: World, id: number) =>
+      entriesOf(all[id - 1].log).filter(({ command }) => (textOf(command) ?? Reflect.get(command, 'text')) === write)
+        .length;
+    return { 'they got it in this step': servers.every((id) => copies(now, id) > copies(before, id)) };
+  },
   arrived: ({ write, index, term, servers }, past) => ({
     'they got it in this step from a server that was down': servers.every((id) =>
       past.during.some(

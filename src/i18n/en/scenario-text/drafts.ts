@@ -29,6 +29,10 @@ const answersStale = (id: number, key: string, value: string | null, newer: stri
 /** The sandbox reports a read once it's over, but a caption tells it as it happens. */
 const situations: typeof situationSentences = {
   ...situationSentences,
+  reading: (facts, isOwn) =>
+    facts.isChecked
+      ? `${server(facts.server)} gets the client’s read, but needs replies from a majority before it can answer.`
+      : situationSentences.reading(facts, isOwn),
   read: ({ server: id, key, value, how }) => `${answers(id, key, value)}. ${WAYS_TO_READ[how]}`,
   staleRead: ({ server: id, key, value, newer }) => answersStale(id, key, value, newer),
 };
@@ -66,6 +70,7 @@ const facts: StepFactTexts = {
       return `So ${writes.length === 1 ? 'is' : 'are'} ${what}, which came earlier.`;
     return `${what} ${writes.length === 1 ? 'is' : 'are'} ${isAlso ? 'committed along with it' : 'now committed'}.`;
   },
+  alsoStored: ({ write, servers: ids }) => `${servers(ids)} ${ids.length === 1 ? 'has' : 'have'} ${write} by now, too.`,
   arrived: ({ write, index, servers: ids }) =>
     `${write ?? `Entry ${index}`} was already in flight, so it still reaches ${servers(ids)}.`,
   commitSpread: ({ leader, write, index, servers: ids }) =>

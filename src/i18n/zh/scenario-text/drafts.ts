@@ -36,6 +36,7 @@ const facts: StepFactTexts = {
     const what = writes.length > 3 ? `${number(writes.length)}次写入` : `${isEarlier ? ' ' : ''}${list(writes)} `;
     return isEarlier ? `之前的${what}${isAlso ? '也随之提交' : '也已提交'}。` : `${what}现在已提交。`;
   },
+  alsoStored: ({ write, servers: ids }) => `这时 ${servers(ids)} 也已经存下了 ${write}。`,
   arrived: ({ write, index, servers: ids }) =>
     `${write ?? `日志条目 ${index}`} 此前已经发出，所以 ${servers(ids)} 仍然收到了它。`,
   commitSpread: ({ leader, write, index, servers: ids }) =>
