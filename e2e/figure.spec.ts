@@ -249,7 +249,7 @@ test('the Embed page exports a chosen range of steps @slow', async ({ page }) =>
   await dialog.getByLabel(en.download.firstStep).selectOption({ index: 1 });
   await dialog.getByLabel(en.download.lastStep).selectOption({ index: 2 });
   await button(dialog, en.download.formats.picture).click();
-  await expect(dialog.getByRole('textbox')).toHaveValue('1. Two.\n2. Three.');
+  await expect(dialog.getByRole('textbox')).toHaveValue('Step 1: Two.\nStep 2: Three.');
 });
 
 test('Share writes the code of a figure with its options, and that code works @slow', async ({ page }) => {
