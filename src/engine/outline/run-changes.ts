@@ -1,5 +1,5 @@
 /** Reduces a Raft run to the events that changed something, and traces each back to when it was set in motion. */
-import type { Entry, Operation, ServerId, Term } from '../cluster-model';
+import type { Entry, Operation, ServerId } from '../cluster-model';
 import { isAnswer } from '../scenario-text/compile/line-ends';
 import {
   type Action,
@@ -25,6 +25,7 @@ import {
   type ServerFacts,
   serverFactsOf,
 } from './cluster-facts';
+import { nameOfRequest, refusalIn } from './refusals';
 
 export const FAULTS = ['crash', 'pause', 'wipe', 'partition', 'isolate', 'cut', 'hold'] as const;
 export const REPAIRS = ['restart', 'resume', 'heal', 'rejoin', 'repair', 'release'] as const;
@@ -108,8 +109,8 @@ export interface RunChanges {
   readonly localReads: readonly LocalRead[];
   /** The vote requests that arrived, including those that changed nothing. */
   readonly asked: readonly { readonly since: Microseconds; readonly from: ServerId; readonly to: ServerId }[];
-  /** The leaders whose AppendEntries a server refused because it had a later term. */
-  readonly outdated: readonly { readonly leader: ServerId; readonly term: Term }[];
+  /** The requests that were refused, and those still in flight at the end, which may be. */
+  readonly refusals: ReadonlySet<string>;
   /** These include the messages that are still in flight at the end, but are bound to be lost. */
   readonly losses: readonly Loss[];
   readonly until: Microseconds;
@@ -141,13 +142,6 @@ const isLocalAnswer = ({ rules }: Transition) => rules.includes('readStale') || 
 const retriedSince = (request: Change | undefined, { flight }: Transition) =>
   request && flight && flight.sentAt > request.at ? request.at : undefined;
 
-/** The sender of an AppendEntries that this transition refuses because of its term. */
-export function outdatedLeaderIn({ kind, flight, before }: Transition): RunChanges['outdated'][number] | null {
-  const packet = kind === 'deliver' ? flight?.packet : undefined;
-  const isRefused = packet?.type === 'AppendEntries' && before && packet.term < before.currentTerm;
-  return isRefused ? { leader: packet.from, term: packet.term } : null;
-}
-
 export function changesOfRun(run: Run, until: Microseconds): RunChanges {
   const marks = (run.bookmarks ?? []).map(({ at }) => at).filter((at) => at <= until);
   const move = movesOf(run).find(({ at, actions }) => at <= until && settingOf(actions[0].action, run) === null);
@@ -171,22 +165,25 @@ export function changesOfRun(run: Run, until: Microseconds): RunChanges {
   for (const flight of cluster.flights) {
     const isToCrashed =
       flight.packet.type !== 'ClientResponse' && cluster.hosts[flight.packet.to - 1]?.status === 'crashed';
+    const request = nameOfRequest(flight.packet);
     if (flight.dropReason !== null || isToCrashed) reader.readLoss(flight, flight.due);
+    // A leader has heartbeats in flight half of the time, so those say nothing.
+    else if (request !== null && flight.packet.type !== 'AppendEntries') reader.refusals.add(request);
   }
   const changes = reader.changes.filter((one) => !reader.takenUp.has(one));
   for (const { server } of changes.toReversed()) {
     const isKept = server && (server.after.role === 'leader' || server.after.showsCommit);
     if (isKept && server.before.commit === server.after.commit) server.before.showsCommit = true;
   }
-  const { asked, outdated, losses } = reader;
+  const { asked, refusals, losses } = reader;
   const localReads = [...reader.localReads.values()].sort((a, b) => a.at - b.at);
-  return { begins, start, changes, localReads, asked, outdated, losses, until: end ? end.at - 1 : until, end };
+  return { begins, start, changes, localReads, asked, refusals, losses, until: end ? end.at - 1 : until, end };
 }
 
 class ChangeReader {
   readonly changes: Change[] = [];
   readonly asked: RunChanges['asked'][number][] = [];
-  readonly outdated: RunChanges['outdated'][number][] = [];
+  readonly refusals = new Set<string>();
   readonly losses: Loss[] = [];
   /** The `request` changes that an append or a read has since taken the place of. */
   readonly takenUp = new Set<Change>();
@@ -236,8 +233,8 @@ class ChangeReader {
     for (const one of events) if (one.type === 'lose') this.readLoss(one.flight, at, action !== null);
     if (packet?.type === 'RequestVote' || packet?.type === 'PreVote')
       this.asked.push({ since, from: packet.from, to: packet.to });
-    const outdated = outdatedLeaderIn(transition);
-    if (outdated) this.outdated.push(outdated);
+    const refusal = refusalIn(transition);
+    if (refusal !== null) this.refusals.add(refusal);
     if (action?.type === 'expireTimer') this.expiredAt[action.server] = at;
     const base = {
       at,

@@ -75,7 +75,10 @@ function convert(run: Run, until: number, texts = en) {
         [...original(span[1]).steps, ...original(span[1]).future()],
         span,
       );
-    expect(inventedRefusals(history(scene.end).steps, original(until).steps), converted.text).toEqual([]);
+    expect(
+      inventedRefusals(history(scene.end).steps, [...original(until).steps, ...original(until).future()]),
+      converted.text,
+    ).toEqual([]);
     const start = written.scenes[i].steps.at(0);
     expect(lossesIn(-1, scene.start, [-1, start?.step.at ?? until]), converted.text).toEqual([]);
     for (const [k, { step }] of written.scenes[i].steps.entries()) {
@@ -362,6 +365,12 @@ describe('a newcomer who clicks while the cluster plays', () => {
     expect(convert(runOf('Afo6J4JQ0niz4wFERmu__GAjlwJievICUP0j'), 837_872).captions[0]).toBe(
       'S1 appends x←8 and replicates it to S2. S3 times out. S1 learns about term 2 and steps down. S3 can’t win term 2 because its log is behind. S4 and S5 have x←8 by now, too.',
     );
+  });
+
+  test('isn’t told that a write was rejected, if the leader appended it just before it stepped down', () => {
+    const { text } = convert(runOf('AeRCwJHRB3YAI-MBRVEzwhtWV3Ae-CxTJ_4wmZ0l2C7fp_d_GAjwBsM'), 827_734);
+    expect(text).toContain('S5 appends x←3');
+    expect(text).not.toMatch(/rejects x←3|S1 asks S4/);
   });
 
   test('is told of a write that never arrives', () => {
@@ -686,6 +695,14 @@ describe('the story checks can fail', () => {
     const [scene] = lessonOrThrow('servers 3\nelect S1\nS2 times out, sent only to S3\nS1 sends heartbeats').scenes;
     const { steps } = historyOf(scene.run, scene.end)(scene.end);
     expect([past.steps, steps].map((run) => inventedRefusals(steps, run))).toEqual([['S1 in term 1'], []]);
+  });
+
+  test.each([
+    ['S2 times out, not sent\nS3 times out', 'S3 by S2 in term 1'],
+    ['write x←1 at S2', 'x←1 at S2'],
+  ])('on the refusal in “%s”', (lines, refusal) => {
+    const [scene] = lessonOrThrow(`servers 3\n${lines}`).scenes;
+    expect(inventedRefusals(historyOf(scene.run, scene.end)(scene.end).steps, past.steps)).toContain(refusal);
   });
 
   test('on moves that are left out or swapped', () => {

@@ -186,17 +186,21 @@ export function inventedLosses(
   );
 }
 
-const refusedLeadersIn = (steps: readonly Transition[]) =>
+const refusalsIn = (steps: readonly Transition[]) =>
   steps.flatMap((step) => {
-    const asked = step.flight?.packet;
-    const isRefusal = sentIn(step).some(
+    const asked = step.kind === 'deliver' ? step.flight?.packet : undefined;
+    if (asked?.type === 'ClientRequest')
+      return step.rules.includes('redirectClient') ? `${formatOperation(asked.command.operation)} at S${asked.to}` : [];
+    if (asked?.type === 'RequestVote' && step.after?.votedFor !== asked.from)
+      return `S${asked.from} by S${asked.to} in term ${asked.term}`;
+    const isOutdated = sentIn(step).some(
       (reply) => reply.type === 'AppendEntriesResponse' && asked?.type === 'AppendEntries' && reply.term > asked.term,
     );
-    return isRefusal && asked?.type === 'AppendEntries' ? `S${asked.from} in term ${asked.term}` : [];
+    return isOutdated && asked?.type === 'AppendEntries' ? `S${asked.from} in term ${asked.term}` : [];
   });
 
-/** The leaders that a figure shows being refused for their term, although no server refused them in the run. */
+/** The leaders, candidates, and client requests that a figure shows being refused, although the run didn't refuse them. */
 export function inventedRefusals(shown: readonly Transition[], run: readonly Transition[]): string[] {
-  const real = refusedLeadersIn(run);
-  return [...new Set(refusedLeadersIn(shown))].filter((leader) => !real.includes(leader));
+  const real = refusalsIn(run);
+  return [...new Set(refusalsIn(shown))].filter((one) => !real.includes(one));
 }

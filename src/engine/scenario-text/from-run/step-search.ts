@@ -2,7 +2,8 @@
 import type { LogIndex, ServerId } from '../../cluster-model';
 import { type ClusterFacts, clusterFactsOf } from '../../outline/cluster-facts';
 import type { RunOutline } from '../../outline/outline-run';
-import { type Loss, outdatedLeaderIn } from '../../outline/run-changes';
+import { refusalIn } from '../../outline/refusals';
+import type { Loss } from '../../outline/run-changes';
 import { type Flight, isLinkCut, isServerToServerPacket, type Microseconds } from '../../sim';
 import { memoize } from '../../utils';
 import { InstructionRunner } from '../compile/carry-out';
@@ -48,7 +49,7 @@ export const gapOf = ({ shown, hidden }: Distance) => 100 * shown + hidden;
 
 /**
  * The scene after more lines. Null if the compiler refuses one of them, or if they show something that didn't happen in
- * the run and that the servers' states may not reveal: a lost message, a leader that's turned away, or a commit.
+ * the run and that the servers' states may not reveal: a lost message, a refusal, or a commit.
  */
 export function withLines(written: Written, lines: readonly string[], scene: SceneSearch): Written | null {
   const names = withSites(scene.names, scene.sites);
@@ -57,9 +58,8 @@ export function withLines(written: Written, lines: readonly string[], scene: Sce
   let strays = false;
   recorder.observer = (transition) => {
     for (const event of transition.events) if (event.type === 'lose') lost.push(event.flight);
-    const refused = outdatedLeaderIn(transition);
-    const isReal = (one: typeof refused) => one?.leader === refused?.leader && one?.term === refused?.term;
-    strays ||= refused !== null && !scene.outline.outdated.some(isReal);
+    const refusal = refusalIn(transition);
+    strays ||= refusal !== null && !scene.outline.refusals.has(refusal);
     strays ||= (transition.after?.commitIndex ?? 0) > (written.committed ?? Infinity);
   };
   const runner = new InstructionRunner(recorder, names, scene.sites !== undefined);

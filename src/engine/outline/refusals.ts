@@ -1,0 +1,23 @@
+/** Names the requests that servers refuse, so that two runs can be compared. A refusal leaves no trace in their states. */
+import type { Packet, Transition } from '../sim';
+import { formatOperation } from '../sim/operation-text';
+
+/** Null for a packet that can't be refused. A leader steps down at its first refusal, so it doesn't matter whose that is. */
+export function nameOfRequest(packet: Packet): string | null {
+  if (packet.type === 'AppendEntries') return `leader ${packet.from} ${packet.term}`;
+  if (packet.type === 'RequestVote') return `vote ${packet.from} ${packet.to} ${packet.term}`;
+  return packet.type === 'ClientRequest' ? `client ${packet.to} ${formatOperation(packet.command.operation)}` : null;
+}
+
+/** The request that a transition refuses. Entries that only don't fit yet aren't refused, because the leader goes on. */
+export function refusalIn({ kind, flight, before, after, rules }: Transition): string | null {
+  if (kind !== 'deliver' || !flight || !before || !after) return null;
+  const { packet } = flight;
+  const isRefused =
+    packet.type === 'RequestVote'
+      ? after.currentTerm !== packet.term || after.votedFor !== packet.from
+      : packet.type === 'AppendEntries'
+        ? packet.term < before.currentTerm
+        : rules.includes('redirectClient');
+  return isRefused ? nameOfRequest(packet) : null;
+}
