@@ -21,6 +21,7 @@ import { textOf } from '../../testing/narration/facts';
 import { entriesOf, historyOf, isBlocked, type RunPast, type World } from '../../testing/narration/history';
 import { READER_RUN_LENGTH, readerRun, THEME_NAMES } from '../../testing/narration/reader-runs';
 import {
+  inventedDeeds,
   inventedLosses,
   inventedRefusals,
   outOfOrder,
@@ -79,6 +80,7 @@ function convert(run: Run, until: number, texts = en) {
       inventedRefusals(history(scene.end).steps, [...original(until).steps, ...original(until).future()]),
       converted.text,
     ).toEqual([]);
+    expect(inventedDeeds(history(scene.end).steps, original(until).steps), converted.text).toEqual([]);
     const start = written.scenes[i].steps.at(0);
     expect(lossesIn(-1, scene.start, [-1, start?.step.at ?? until]), converted.text).toEqual([]);
     for (const [k, { step }] of written.scenes[i].steps.entries()) {
@@ -703,6 +705,12 @@ describe('the story checks can fail', () => {
   ])('on the refusal in “%s”', (lines, refusal) => {
     const [scene] = lessonOrThrow(`servers 3\n${lines}`).scenes;
     expect(inventedRefusals(historyOf(scene.run, scene.end)(scene.end).steps, past.steps)).toContain(refusal);
+  });
+
+  test('on a win and an append that only the figure has', () => {
+    const [scene] = lessonOrThrow('servers 3\nelect S2\nwrite x←1 at S2').scenes;
+    const { steps } = historyOf(scene.run, scene.end)(scene.end);
+    expect(inventedDeeds(steps, past.steps)).toEqual(['S2 wins term 1', 'S2 appends x←1']);
   });
 
   test('on moves that are left out or swapped', () => {

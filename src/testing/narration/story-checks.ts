@@ -204,3 +204,17 @@ export function inventedRefusals(shown: readonly Transition[], run: readonly Tra
   const real = refusalsIn(run);
   return [...new Set(refusalsIn(shown))].filter((one) => !real.includes(one));
 }
+
+const deedsIn = (steps: readonly Transition[]) =>
+  steps.flatMap((step) => {
+    const { server, after } = step;
+    const write = isAppend(step) && after && textOf(after.log.command);
+    if (write) return `S${server} appends ${write}`;
+    return isWin(step) ? `S${server} wins term ${after?.currentTerm}` : [];
+  });
+
+/** The wins and the appended writes that a figure shows, although the run doesn't have them. */
+export function inventedDeeds(shown: readonly Transition[], run: readonly Transition[]): string[] {
+  const real = deedsIn(run);
+  return deedsIn(shown).filter((one) => !real.includes(one) && !one.endsWith('no-op'));
+}

@@ -1,10 +1,11 @@
 /** Tries lines on the simulator, in search of one state of the run. */
-import type { LogIndex, ServerId } from '../../cluster-model';
+import type { Entry, LogIndex, ServerId } from '../../cluster-model';
 import { type ClusterFacts, clusterFactsOf } from '../../outline/cluster-facts';
 import type { RunOutline } from '../../outline/outline-run';
 import { refusalIn } from '../../outline/refusals';
 import type { Loss } from '../../outline/run-changes';
-import { type Flight, isLinkCut, isServerToServerPacket, type Microseconds } from '../../sim';
+import { type Flight, isLinkCut, isServerToServerPacket, type Microseconds, type Transition } from '../../sim';
+import { formatOperation } from '../../sim/operation-text';
 import { memoize } from '../../utils';
 import { InstructionRunner } from '../compile/carry-out';
 import { isAnswer } from '../compile/line-ends';
@@ -16,7 +17,7 @@ import type { Suffixes } from '../syntax/line-spelling';
 import { normalize } from '../syntax/typography';
 import { withSites } from '../syntax/words';
 import { namesOf, type Wording } from './action-lines';
-import { type Distance, type FactComparer, lacksCommit } from './compare-facts';
+import { type Distance, type FactComparer, lacksCommit, operationOf } from './compare-facts';
 
 /** A scene as far as it's written. `lines` are those of the current step. */
 export interface Written {
@@ -47,9 +48,31 @@ const MOST_PAUSES = 3;
 
 export const gapOf = ({ shown, hidden }: Distance) => 100 * shown + hidden;
 
+const nameOfAppend = (entry: Entry) => {
+  const operation = operationOf(entry);
+  return `append ${entry.term} ${operation ? formatOperation(operation) : ''}`;
+};
+
+/** Who won which term in the run, and what the leaders appended. */
+const deedsIn = memoize(
+  ({ changes }: RunOutline) =>
+    new Set(
+      changes.flatMap(({ server, origin }) => {
+        if (origin?.type === 'append') return nameOfAppend(origin.entry);
+        return server?.after.role === 'leader' ? `lead ${server.id} ${server.after.term}` : [];
+      }),
+    ),
+);
+
+function isInventedDeed({ rules, server, after }: Transition, outline: RunOutline): boolean {
+  if (after === null) return false;
+  if (rules.includes('winElection')) return !deedsIn(outline).has(`lead ${server} ${after.currentTerm}`);
+  return rules.includes('acceptCommand') && !deedsIn(outline).has(nameOfAppend(after.log));
+}
+
 /**
  * The scene after more lines. Null if the compiler refuses one of them, or if they show something that didn't happen in
- * the run and that the servers' states may not reveal: a lost message, a refusal, or a commit.
+ * the run and that the servers' states may not reveal: a lost message, a refusal, a commit, a win, or an append.
  */
 export function withLines(written: Written, lines: readonly string[], scene: SceneSearch): Written | null {
   const names = withSites(scene.names, scene.sites);
@@ -61,6 +84,7 @@ export function withLines(written: Written, lines: readonly string[], scene: Sce
     const refusal = refusalIn(transition);
     strays ||= refusal !== null && !scene.outline.refusals.has(refusal);
     strays ||= (transition.after?.commitIndex ?? 0) > (written.committed ?? Infinity);
+    strays ||= isInventedDeed(transition, scene.outline);
   };
   const runner = new InstructionRunner(recorder, names, scene.sites !== undefined);
   const played = attempt(() => {
