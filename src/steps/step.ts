@@ -99,7 +99,10 @@ export interface Step
   readonly isSequel?: boolean;
   /** Set on a slide that an instructor made. The stage adds no notice to it, because the words are up to them. */
   readonly isCustom?: boolean;
-  /** The time to play this step's run from if the previous step has another run. By default, the player cuts to it. */
+  /**
+   * The time from which this step labels what happens, and from which it plays if the previous step has another run. By
+   * default, the player cuts to such a step.
+   */
   readonly playsFrom?: Microseconds;
   /** Whether the step describes a steady state, in which case its picture keeps looping. */
   readonly isSteady?: boolean;

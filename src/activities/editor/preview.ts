@@ -75,7 +75,9 @@ function withSteps(lesson: Lesson): ScenarioPreview {
     const { run, picture, number } = first;
     const sentence = plainSentence(lesson.title ?? '');
     const table = { id: 'table', run, scene, number, picture, from, line: null, sentence, time: scene.tableAt };
-    return [{ ...table, isTable: true }, { ...first, from: setup.line }, ...rest];
+    // Readers never see the table, so a caption with no lines of its own mustn't get the setup's labels and arrows.
+    const start = first.line !== null && first.time === scene.start && { playsFrom: first.time };
+    return [{ ...table, isTable: true }, { ...first, ...start, from: setup.line }, ...rest];
   });
   return { lesson, steps };
 }
