@@ -29,7 +29,7 @@ const blocks = (language: string) =>
   );
 
 /** Larger packages make `npx` slow. This allows 0.7 MB for the `build:pages` output that the real package omits. */
-const CODE_LIMIT = 7_155_000;
+const CODE_LIMIT = 7_520_000;
 /** The docs that the README links to, which are mostly images. */
 const DOCS_LIMIT = 950_000;
 

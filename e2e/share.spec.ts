@@ -81,6 +81,8 @@ test('the sandbox’s Share leads to an iframe that starts before the move, and 
   await button(page.getByRole('dialog'), makeFigure).click();
   await expect(editor).toContainText('crash S2');
   await page.goBack();
+  await expect(editor).toBeHidden();
+  await expect(page.locator('[data-server="1"]')).toBeVisible();
   await runPaletteCommand(page, en.commands.share.label);
   await page.getByRole('link', { name: en.panels.share.embed }).click();
   await expect(page.getByRole('dialog')).toBeHidden();

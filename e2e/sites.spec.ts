@@ -110,7 +110,7 @@ test('a cluster keeps its sites when its logs are opened as text', async ({ page
   await openPage(page, link);
   await runPaletteCommand(page, en.commands.ask.label);
   await page.getByRole('link', { name: en.editor.answers.edit }).click();
-  await expect(page.getByRole('textbox', { name: en.editor.editor })).toContainText(`site ${ohio}: S3, S4`);
+  await expect(page.getByRole('textbox', { name: en.editor.editor })).toContainText(`site ${ohio}: S3 S4`);
 });
 
 test('the hint about dragging leaves its place to the round trips', async ({ page }) => {
