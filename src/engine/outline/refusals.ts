@@ -2,10 +2,10 @@
 import type { Packet, Transition } from '../sim';
 import { formatOperation } from '../sim/operation-text';
 
-/** Null for a packet that can't be refused. A leader steps down at its first refusal, so it doesn't matter whose that is. */
+/** Null for a packet that can't be refused. */
 export function nameOfRequest(packet: Packet): string | null {
-  if (packet.type === 'AppendEntries') return `leader ${packet.from} ${packet.term}`;
-  if (packet.type === 'RequestVote') return `vote ${packet.from} ${packet.to} ${packet.term}`;
+  if (packet.type === 'AppendEntries' || packet.type === 'RequestVote')
+    return `${packet.type} ${packet.from} ${packet.to} ${packet.term}`;
   return packet.type === 'ClientRequest' ? `client ${packet.to} ${formatOperation(packet.command.operation)}` : null;
 }
 

@@ -59,7 +59,7 @@ export interface Change {
   readonly origin?: Origin;
   /** For a request of the reader's that the client had to send again, when the reader made it. */
   readonly retriedSince?: Microseconds | undefined;
-  /** Set for a request of the reader's if a fault or a repair came between the click and this change. */
+  /** Set for a request of the reader's if a fault, a repair, or the reader's timeout came between the click and this change. */
   readonly isOvertaken?: boolean;
   /** For a request that the reader sent to another server than the one that takes it up, that other server. */
   readonly triedFirst?: ServerId | undefined;
@@ -139,6 +139,9 @@ const appliedTo = (key: string, { hosts }: SimulatedCluster): AppliedState[] =>
 
 const isLocalAnswer = ({ rules }: Transition) => rules.includes('readStale') || rules.includes('readByLease');
 
+const isFaultOrTimeout = ({ origin, isChosen }: Change) =>
+  origin?.type === 'action' || (origin?.type === 'timeout' && isChosen);
+
 const retriedSince = (request: Change | undefined, { flight }: Transition) =>
   request && flight && flight.sentAt > request.at ? request.at : undefined;
 
@@ -167,8 +170,7 @@ export function changesOfRun(run: Run, until: Microseconds): RunChanges {
       flight.packet.type !== 'ClientResponse' && cluster.hosts[flight.packet.to - 1]?.status === 'crashed';
     const request = nameOfRequest(flight.packet);
     if (flight.dropReason !== null || isToCrashed) reader.readLoss(flight, flight.due);
-    // A leader has heartbeats in flight half of the time, so those say nothing.
-    else if (request !== null && flight.packet.type !== 'AppendEntries') reader.refusals.add(request);
+    else if (request !== null) reader.refusals.add(request);
   }
   const changes = reader.changes.filter((one) => !reader.takenUp.has(one));
   for (const { server } of changes.toReversed()) {
@@ -319,7 +321,7 @@ class ChangeReader {
         since,
         began: isAsked ? (transition.flight?.sentAt ?? base.began) : base.began,
         retriedSince: retriedSince(request, transition),
-        isOvertaken: request && this.changes.some((one) => one.origin?.type === 'action' && one.at > request.at),
+        isOvertaken: request && this.changes.some((one) => isFaultOrTimeout(one) && one.at > request.at),
         triedFirst: request?.isChosen && request.actor !== id ? (request.actor ?? undefined) : undefined,
         isChosen: origin?.type === 'timeout' && base.at - this.expiredAt[id] <= 1,
         isMinor: isSame && !base.isByHand,

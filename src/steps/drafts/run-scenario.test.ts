@@ -375,6 +375,19 @@ describe('a newcomer who clicks while the cluster plays', () => {
     expect(text).not.toMatch(/rejects x←3|S1 asks S4/);
   });
 
+  test('is told of two timeouts in their order', () => {
+    const { captions } = convert(
+      runOf('BwAABMgAawAB3_CRc5EndFpBhV7slXtAUOob2FSLcrAK38QYAA7hqAAPjAR2-ffjCWDX-A'),
+      550_726,
+    );
+    expect(captions[0]).toContain('S1 times out. S2 times out. S5 learns about term 2');
+  });
+
+  test('is told that a read was sent before the timeout that overtakes it', () => {
+    const { text } = convert(runOf('Ac12w2tRB-5OZ8YCipDT-CY8i_xhKHz9zMvjADavCMn8YCOqo3yA9nY'), 725_183);
+    expect(text).toContain('The client had already asked for x.');
+  });
+
   test('is told of a write that never arrives', () => {
     expect(convert(withMoves(LED, [200, write('1')], [203, crash(1)]), 250 * MS).captions.slice(1)).toEqual([
       'The client sends x←1 to S1.',
@@ -696,7 +709,10 @@ describe('the story checks can fail', () => {
   test('on a leader that’s refused only in the figure', () => {
     const [scene] = lessonOrThrow('servers 3\nelect S1\nS2 times out, sent only to S3\nS1 sends heartbeats').scenes;
     const { steps } = historyOf(scene.run, scene.end)(scene.end);
-    expect([past.steps, steps].map((run) => inventedRefusals(steps, run))).toEqual([['S1 in term 1'], []]);
+    expect([past.steps, steps].map((run) => inventedRefusals(steps, run).toSorted())).toEqual([
+      ['S1 as leader of term 1 by S2', 'S1 as leader of term 1 by S3'],
+      [],
+    ]);
   });
 
   test.each([

@@ -13,7 +13,11 @@ const READS = ['read', 'staleRead', 'reading', 'readWaits'];
 /** Whether a sentence tells of a change of this kind. */
 function tells(part: SummaryPart, { origin, server }: Change): boolean {
   if (origin?.type === 'action') return MOVES.includes(part.type);
-  if (origin?.type === 'timeout' && part.type === 'staleCandidate') return part.server === origin.server;
+  if (
+    origin?.type === 'timeout' &&
+    (part.type === 'staleCandidate' || part.type === 'running' || part.type === 'unelected')
+  )
+    return part.server === origin.server;
   if (part.type === 'deposed')
     return server?.id === part.server && server.before.role === 'leader' && server.after.role !== 'leader';
   if (origin?.type === 'read') return READS.includes(part.type);
@@ -106,11 +110,12 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
     );
     return isTold ? [] : { at, part: { type: 'requested', server, write, key: operation.key } as const };
   });
-  const timeouts = changes.flatMap(({ at, origin, isChosen }) =>
-    origin?.type === 'timeout' && isChosen && !told.some(({ part }) => tellsOfElection(part, origin.server))
-      ? { at, part: { type: 'timedOut', server: origin.server } as const }
-      : [],
+  const chosen = changes.flatMap(({ at, origin, isChosen }) =>
+    origin?.type === 'timeout' && isChosen ? { at, part: { type: 'timedOut', server: origin.server } as const } : [],
   );
+  // A sentence about how an election ends doesn't say when it began, so several timeouts are each told in their turn.
+  const isImplied = chosen.length === 1 && told.some(({ part }) => tellsOfElection(part, chosen[0].part.server));
+  const timeouts = isImplied ? [] : chosen;
   for (const { at, part } of [...reads, ...unwritten, ...timeouts].sort((a, b) => a.at - b.at))
     told.splice(placeOf(at, told, step), 0, { part, from, at, isOfRun: true });
   for (const { at, part } of earlier) {

@@ -196,7 +196,9 @@ const refusalsIn = (steps: readonly Transition[]) =>
     const isOutdated = sentIn(step).some(
       (reply) => reply.type === 'AppendEntriesResponse' && asked?.type === 'AppendEntries' && reply.term > asked.term,
     );
-    return isOutdated && asked?.type === 'AppendEntries' ? `S${asked.from} in term ${asked.term}` : [];
+    return isOutdated && asked?.type === 'AppendEntries'
+      ? `S${asked.from} as leader of term ${asked.term} by S${asked.to}`
+      : [];
   });
 
 /** The leaders, candidates, and client requests that a figure shows being refused, although the run didn't refuse them. */
