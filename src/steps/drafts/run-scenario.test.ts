@@ -31,7 +31,7 @@ import {
   untoldCommits,
   untoldOverwrites,
 } from '../../testing/narration/story-checks';
-import { type Acting, actedRun, directing, impatientRun } from '../../testing/runs/acted-runs';
+import { type Acting, actedRun, directing, hastyRun, impatientRun } from '../../testing/runs/acted-runs';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { IS_FULL_TEST, runsOf, sampleUnlessFull, TEST_SEED } from '../../testing/seeded-sample';
 import { captionedScenario, scenarioOfRun, stretchesOf } from './run-scenario';
@@ -93,6 +93,7 @@ function convert(run: Run, until: number, texts = en) {
       const [ownCommit, realCommit] = [history(at), original(step.at)].map(lastCommittedIn);
       expect(ownCommit, where).toBeLessThanOrEqual(Math.max(realCommit, scene.table.firstIndex - 1));
       expect(lossesIn(from, at, [reached, step.at]), where).toEqual([]);
+      const span = { from: reached, at: step.at };
       reached = step.at;
       const source = stretches[i][k].run === run ? original : history;
       const sentences = summaryOfStretch(stretches[i][k], step);
@@ -104,6 +105,13 @@ function convert(run: Run, until: number, texts = en) {
       const [shownOnes, others] = [undefined, true].map((is) => sentences.filter(({ isOfRun }) => isOfRun === is));
       const caption = toldIn(shownOnes, source(stretches[i][k].at));
       expect(outOfOrder(caption), where).toEqual([]);
+      // A figure may let an election end before a crash that came while its votes were in flight.
+      for (const other of ['won', 'statusChange']) {
+        const turns = sentences.flatMap((one) =>
+          ['timedOut', other].includes(one.part.type) ? { ...one, ...span } : [],
+        );
+        expect(outOfOrder(toldIn(turns, original(step.at))), where).toEqual([]);
+      }
       story.push(...caption, ...toldIn(others, original(step.at)));
       expect(sentence.text).not.toMatch(/\d ms|毫秒/);
     }
@@ -154,9 +162,21 @@ describe('a random run matches its scenario at every step, and no draft is false
     expect(withTables.length, `${withTables}`).toBeLessThanOrEqual(share * seeds.length);
   });
 
+  test('with timeouts among hasty moves', { timeout: 600_000 }, () => {
+    for (const seed of seeds.slice(0, runsOf(80))) {
+      const { run, until } = hastyRun(seed);
+      convert(run, until);
+    }
+  });
+
   test.each(sampleUnlessFull(THEME_NAMES, 1))('with every kind of action: %s', { timeout: 600_000 }, (theme) => {
     for (const seed of seeds.slice(0, runsOf(8))) convert(readerRun(theme, seed), READER_RUN_LENGTH);
   });
+});
+
+test('a write is committed if the run committed it just before its leader stepped down', () => {
+  const { run, until } = hastyRun(68);
+  expect(convert(run, until).text).toMatch(/x←12[^>]*committed/);
 });
 
 test('a request that no line reproduces is still told', () => {
@@ -386,6 +406,11 @@ describe('a newcomer who clicks while the cluster plays', () => {
   test('is told that a read was sent before the timeout that overtakes it', () => {
     const { text } = convert(runOf('Ac12w2tRB-5OZ8YCipDT-CY8i_xhKHz9zMvjADavCMn8YCOqo3yA9nY'), 725_183);
     expect(text).toContain('The client had already asked for x.');
+  });
+
+  test('is told of a timeout before the win that it leads to', () => {
+    const { captions } = convert(runOf('AcouAMiQ8u5NjfGAooxzPQBfjAR5LEUPxhMAO8w'), 727_235);
+    expect(captions[0]).toMatch(/S5 times out\. S5 wins the election for term 3\.$/);
   });
 
   test('is told of a write that never arrives', () => {

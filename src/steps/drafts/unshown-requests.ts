@@ -7,12 +7,17 @@ import { formatOperation, isReadOperation } from '../../engine/sim/operation-tex
 import type { SummaryPart } from './step-moves';
 import type { DraftSentence } from './step-summary';
 
-const MOVES = ['statusChange', 'cutOff', 'brokenLink', 'reconnected', 'merged', 'linkChange'];
+const LINK_MOVES = ['cutOff', 'brokenLink', 'reconnected', 'merged', 'linkChange'];
 const READS = ['read', 'staleRead', 'reading', 'readWaits'];
 
 /** Whether a sentence tells of a change of this kind. */
 function tells(part: SummaryPart, { origin, server }: Change): boolean {
-  if (origin?.type === 'action') return MOVES.includes(part.type);
+  if (origin?.type === 'action') {
+    const { action } = origin;
+    // A change with a server is a crash, a restart, or the like. The others are about links.
+    if (part.type !== 'statusChange') return !server && LINK_MOVES.includes(part.type);
+    return part.change === action.type && part.servers.includes(action.server);
+  }
   if (
     origin?.type === 'timeout' &&
     (part.type === 'staleCandidate' || part.type === 'running' || part.type === 'unelected')
@@ -23,7 +28,12 @@ function tells(part: SummaryPart, { origin, server }: Change): boolean {
   if (origin?.type === 'read') return READS.includes(part.type);
   if (origin?.type === 'append' && !origin.isAutomatic)
     return part.type === 'replicated' ? part.appended > 0 : READS.includes(part.type);
-  return part.type === 'won' && server?.after.role === 'leader' && server.before.role !== 'leader';
+  return (
+    part.type === 'won' &&
+    server?.after.term === part.term &&
+    server.after.role === 'leader' &&
+    server.before.role !== 'leader'
+  );
 }
 
 /** Where something that happened at this time goes: before the first sentence that's only about later changes. */

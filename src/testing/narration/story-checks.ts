@@ -55,6 +55,7 @@ function tellsMove({ part, events }: Told, action: Action): boolean {
 function tells(told: Told, event: Transition): boolean {
   const { part } = told;
   if (part.type === 'won') return isWin(event) && event.server === part.server;
+  if (part.type === 'timedOut') return event.kind === 'electionTimeout' && event.server === part.server;
   if (part.type === 'replicated') return part.appended > 0 && isAppend(event) && event.server === part.leader;
   if (part.type === 'rejected') return event.server === part.server && event.rules.includes('redirectClient');
   if (part.type === 'overwritten') return deletedIn(event).length > 0;
@@ -191,7 +192,7 @@ const refusalsIn = (steps: readonly Transition[]) =>
     const asked = step.kind === 'deliver' ? step.flight?.packet : undefined;
     if (asked?.type === 'ClientRequest')
       return step.rules.includes('redirectClient') ? `${formatOperation(asked.command.operation)} at S${asked.to}` : [];
-    if (asked?.type === 'RequestVote' && step.after?.votedFor !== asked.from)
+    if (asked?.type === 'RequestVote' && (step.after?.votedFor !== asked.from || step.after.currentTerm > asked.term))
       return `S${asked.from} by S${asked.to} in term ${asked.term}`;
     const isOutdated = sentIn(step).some(
       (reply) => reply.type === 'AppendEntriesResponse' && asked?.type === 'AppendEntries' && reply.term > asked.term,

@@ -94,3 +94,21 @@ export function impatientRun(seed: number, moves = 8): { readonly run: Run; read
   }
   return { run: runNow(), until: store.time() + between(0, 600) * MS };
 }
+
+/** A reader who makes servers time out, between other moves that come only milliseconds apart. */
+export function hastyRun(seed: number, moves = 6): { readonly run: Run; readonly until: number } {
+  let draws = 0;
+  const between = (low: number, high: number) => seededRandomBetween(seed, 93, draws++, low, high);
+  const store = directing(createNewClusterRun(5, seed, () => seed, { isQuiet: true }) as Run, 0);
+  for (let i = 0; i < moves; i++) {
+    seekSynchronously(store, store.time() + (i % 3 === 0 ? between(150, 300) : between(2, 25)) * MS);
+    const [{ trace }, frame] = [store.getState().session, store.frame()];
+    const buttons = clusterMovesAt(trace, frame, { value: String(i + 10) }).filter(({ refusal }) => !refusal);
+    const timeouts = frame.servers.flatMap(({ id, role, status }) =>
+      status === 'up' && role !== 'leader' ? { actions: [{ type: 'expireTimer', server: id } as const] } : [],
+    );
+    const choices = [...buttons, ...timeouts];
+    store.actTogether(choices[between(0, choices.length - 1)].actions);
+  }
+  return { run: store.getState().session.run as Run, until: store.time() + between(0, 300) * MS };
+}

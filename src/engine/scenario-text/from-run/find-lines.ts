@@ -270,6 +270,9 @@ export function writeSteps(
     (written, step, i) => written && writeStep(scene, written, step, i < steps.length - 1 ? 'loose' : ending),
     start,
   );
+  // A leader that commits and then steps down can look the same as one whose acks came too late.
+  const [old, last] = [steps[0].from, steps[steps.length - 1].at].map((time) => committedBy(scene.outline, time));
+  const checked = (written: Written | null) => (last === old || (written?.hasCommitted ?? 0) >= last ? written : null);
   // As a last resort, the messages that a move interrupted arrive before it.
-  return inTurn ?? (steps.length > 1 ? writeStep(scene, start, joinedStep(steps), ending) : null);
+  return checked(inTurn) ?? (steps.length > 1 ? checked(writeStep(scene, start, joinedStep(steps), ending)) : null);
 }

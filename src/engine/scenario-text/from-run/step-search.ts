@@ -28,6 +28,8 @@ export interface Written {
   readonly losses: readonly Loss[];
   /** The last index that the run has committed by the end of the current step. A line may not commit a later one. */
   readonly committed?: LogIndex | undefined;
+  /** The last index that the scene's lines have committed, which a server forgets when it crashes. */
+  readonly hasCommitted?: LogIndex;
 }
 
 export interface SceneSearch extends Wording {
@@ -79,11 +81,13 @@ export function withLines(written: Written, lines: readonly string[], scene: Sce
   const recorder = written.recorder.fork();
   const lost: Flight[] = [];
   let strays = false;
+  let { hasCommitted = 0 } = written;
   recorder.observer = (transition) => {
     for (const event of transition.events) if (event.type === 'lose') lost.push(event.flight);
     const refusal = refusalIn(transition);
     strays ||= refusal !== null && !scene.outline.refusals.has(refusal);
-    strays ||= (transition.after?.commitIndex ?? 0) > (written.committed ?? Infinity);
+    hasCommitted = Math.max(hasCommitted, transition.after?.commitIndex ?? 0);
+    strays ||= hasCommitted > (written.committed ?? Infinity);
     strays ||= isInventedDeed(transition, scene.outline);
   };
   const runner = new InstructionRunner(recorder, names, scene.sites !== undefined);
@@ -99,7 +103,13 @@ export function withLines(written: Written, lines: readonly string[], scene: Sce
     !recorder.unaskedLosses.includes(key) &&
     !written.losses.some(({ packet }) => packet.type === type && packet.from === from && packet.to === to);
   if (!played.ok || strays || lost.some(isInvented)) return null;
-  return { ...written, recorder, facts: clusterFactsOf(recorder.cluster), lines: [...written.lines, ...lines] };
+  return {
+    ...written,
+    recorder,
+    hasCommitted,
+    facts: clusterFactsOf(recorder.cluster),
+    lines: [...written.lines, ...lines],
+  };
 }
 
 /** The servers to which a reply was lost. */
