@@ -200,8 +200,8 @@ class ChangeReader {
   private readonly times = new Map<number, Pick<Change, 'at' | 'since' | 'began'>>();
   /** When each server's latest change became certain. Its later ones can't count from before that. */
   private readonly latest: Microseconds[] = [];
-  /** When the reader last ran out each server's timer, which then fires in the next microsecond. */
-  private readonly expiredAt: Microseconds[] = [];
+  /** The transitions in which the reader ran out a server's timer. */
+  private readonly expiries = new Set<number>();
   /** When the links last changed. */
   private relinkedAt: Microseconds = 0;
   /** The requests that the reader or a script sent, by client and serial number. */
@@ -237,7 +237,7 @@ class ChangeReader {
       this.asked.push({ since, from: packet.from, to: packet.to });
     const refusal = refusalIn(transition);
     if (refusal !== null) this.refusals.add(refusal);
-    if (action?.type === 'expireTimer') this.expiredAt[action.server] = at;
+    if (action?.type === 'expireTimer') this.expiries.add(seq);
     const base = {
       at,
       since,
@@ -323,7 +323,7 @@ class ChangeReader {
         retriedSince: retriedSince(request, transition),
         isOvertaken: request && this.changes.some((one) => isFaultOrTimeout(one) && one.at > request.at),
         triedFirst: request?.isChosen && request.actor !== id ? (request.actor ?? undefined) : undefined,
-        isChosen: origin?.type === 'timeout' && base.at - this.expiredAt[id] <= 1,
+        isChosen: origin?.type === 'timeout' && this.expiries.has(transition.cause),
         isMinor: isSame && !base.isByHand,
         origin: isSame ? undefined : origin,
         server: { id, before, after: now },

@@ -413,6 +413,16 @@ describe('a newcomer who clicks while the cluster plays', () => {
     expect(captions[0]).toMatch(/S5 times out\. S5 wins the election for term 3\.$/);
   });
 
+  test('is told of a timeout that had to wait for the timers to start again', () => {
+    const { captions } = convert(runOf('AfkJRBJRBvsWAfGAouSx_jCWbV8EwwbyZGwjJteUkOgI5wWPQEpACA'), 478_467);
+    expect(captions[0]).toContain('S1 times out. S3 times out. S4 learns about term 2');
+  });
+
+  test('isn’t told that a write was sent earlier, if it’s already in its turn', () => {
+    const { captions } = convert(runOf('AeU13c-Q8X19g_GAolBfVBCZ5BARiUCD9w'), 802_552);
+    expect(captions[1]).toMatch(/^The client sends x←8 to S2\. S3 crashes\./);
+  });
+
   test('is told of a write that never arrives', () => {
     expect(convert(withMoves(LED, [200, write('1')], [203, crash(1)]), 250 * MS).captions.slice(1)).toEqual([
       'The client sends x←1 to S1.',

@@ -501,6 +501,16 @@ function storingToo({ before, frame }: Step, told: readonly SummaryPart[]): Summ
   return servers.length > 0 ? [{ type: 'alsoStored', write: last.write, servers }] : [];
 }
 
+/** Whether a sentence about an election adds nothing to the picture before the step, or to the sentences after it. */
+function isRedundant(part: SummaryPart, later: readonly DraftSentence[], before: Frame): boolean {
+  if (part.type === 'staleCandidate' || part.type === 'splitVote')
+    return later.some((one) => JSON.stringify(one.part) === JSON.stringify(part));
+  if (part.type !== 'running' || part.votes !== null) return false;
+  const [was, next] = [before.servers.at(part.server - 1), later.at(0)?.part];
+  const isKnown = was?.role === 'candidate' && was.term === part.term && next !== undefined;
+  return isKnown || (next?.type === 'won' && next.server === part.server && next.term === part.term);
+}
+
 /** Leaves out how far an uncommitted entry or an election has come, which the end of the step may contradict. */
 function inPassing(part: SummaryPart): SummaryPart {
   if (part.type === 'running') return { ...part, votes: null };
@@ -589,5 +599,6 @@ export function summaryOfStep(
   const isOnlyMoves = sentences.every(({ part }) =>
     ['statusChange', 'cutOff', 'brokenLink', 'reconnected'].includes(part.type),
   );
-  return isStalled && isOnlyMoves ? [...sentences, { part: standing, from: at, at }] : sentences;
+  if (isStalled && isOnlyMoves) return [...sentences, { part: standing, from: at, at }];
+  return sentences.filter(({ part }, i) => !isRedundant(part, sentences.slice(i + 1), whole.before));
 }

@@ -20,7 +20,7 @@ function tells(part: SummaryPart, { origin, server }: Change): boolean {
   }
   if (
     origin?.type === 'timeout' &&
-    (part.type === 'staleCandidate' || part.type === 'running' || part.type === 'unelected')
+    (part.type === 'timedOut' || part.type === 'staleCandidate' || part.type === 'running' || part.type === 'unelected')
   )
     return part.server === origin.server;
   if (part.type === 'deposed')
@@ -78,7 +78,7 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
   const { from, changes, localReads = [] } = step;
   const isOld = ({ retriedSince }: Change | LocalRead) => retriedSince !== undefined && retriedSince <= from;
   const earlier = changes.flatMap((change) => {
-    const { at, triedFirst } = change;
+    const { triedFirst } = change;
     const request = takenUpBy(change);
     if (request === null) return [];
     // If a step is a table, no line makes the read that the client had sent just before it.
@@ -92,7 +92,7 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
     if (isOld(change)) parts.push({ type: 'retrying', ...request });
     else if ((change.isOvertaken || isUntoldRead) && parts.length === 0)
       parts.push({ type: 'sentEarlier', ...request });
-    return parts.map((part) => ({ at, part }));
+    return parts.map((part) => ({ change, part }));
   });
   const reads = localReads.flatMap((read) => {
     const { at, server, key, answer } = read;
@@ -128,10 +128,14 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
   const timeouts = isImplied ? [] : chosen;
   for (const { at, part } of [...reads, ...unwritten, ...timeouts].sort((a, b) => a.at - b.at))
     told.splice(placeOf(at, told, step), 0, { part, from, at, isOfRun: true });
-  for (const { at, part } of earlier) {
+  for (const { change, part } of earlier) {
+    const { at, began } = change;
     const place = placeOfRequest(part.write, told);
-    // “Had already sent” and “sends” together would sound like two requests.
+    // “Had already sent” and “sends” together would sound like two requests, so only the one that fits stays.
     const replaces = part.type === 'sentEarlier' && told[place]?.part.type === 'requested';
+    const overtakes = (one: DraftSentence) =>
+      changes.some((other) => other.origin && began < other.at && other.at < at && tells(one.part, other));
+    if (replaces && began > from && !told.slice(0, place).some(overtakes)) continue;
     told.splice(place < 0 ? placeOf(at, told, step) : place, Number(replaces), { part, from, at, isOfRun: true });
   }
   return told;

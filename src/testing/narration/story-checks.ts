@@ -103,14 +103,12 @@ export function unmentionedMoves(
     if (action === null || at <= from || at > to) return [];
     if ('operation' in action) return story.some((told) => tellsMove(told, action)) ? [] : action;
     if (action.type === 'expireTimer') {
-      const stands = steps.some(
-        (one) =>
-          one.at === at + 1 &&
-          one.kind === 'electionTimeout' &&
-          one.after !== one.before &&
-          one.after?.role !== 'follower',
-      );
-      return !stands || at === to || story.some(({ part }) => namesCandidate(part, action.server)) ? [] : action;
+      const next = steps.find((one, k) => k > i && one.server === action.server && one.kind !== 'diskWrite');
+      const stands = next?.kind === 'electionTimeout' && next.at <= to && next.after?.role !== 'follower';
+      const isTold = ({ part, events }: Told) =>
+        namesCandidate(part, action.server) &&
+        (part.type !== 'timedOut' || events.some((one) => one.seq === next?.seq));
+      return !stands || story.some(isTold) ? [] : action;
     }
     const [was, is] = [worlds[i], worlds[i + 1]].map(({ sides, isolated, cuts, held }) =>
       JSON.stringify([
