@@ -51,6 +51,9 @@ const pictureOf = (world: World, count: number, firstIndex = 1) =>
     cutFrom: range(1, count + 1).filter((other) => other !== id && isBlocked(world, id, other)),
   }));
 
+/** The sentences that have to be in the run's own order, and not only in the figure's. */
+const TURNS = ['timedOut', 'won', 'deposed', 'statusChange'];
+
 const lastCommittedIn = ({ worlds }: RunPast) =>
   max(worlds, ({ servers }) => max(servers, ({ commitIndex }) => commitIndex)) ?? 0;
 
@@ -64,18 +67,22 @@ function convert(run: Run, until: number, texts = en) {
   const { opening, steps: slides } = captionedStepsOf(run, until, texts) ?? expect.fail('The run has no steps.');
   const count = run.config.voters || run.config.servers;
   const stretches = stretchesOf(written, run);
+  const withRandomLosses = original(until).steps.map((step) => ({
+    ...step,
+    events: step.events.filter((one) => one.type === 'lose' && one.reason === 'loss'),
+  }));
   const story: Told[] = [];
   let reached = opening;
   for (const [i, scene] of scenes.entries()) {
     const history = historyOf(scene.run, scene.end);
-    const lossesIn = (from: number, at: number, span: [number, number]) =>
-      inventedLosses(
-        history(at).steps.filter((one) => one.at > from),
-        scene.unaskedLosses,
-        // A message that only a later move destroys isn't lost yet.
-        [...original(span[1]).steps, ...original(span[1]).future()],
-        span,
+    const lossesIn = (from: number, at: number, span: [number, number]) => {
+      const shown = history(at).steps.filter((one) => one.at > from);
+      // A message that only a later move destroys isn't lost yet, but one that the network happens to lose is.
+      const [untouched, real] = [[...original(span[1]).steps, ...original(span[1]).future()], withRandomLosses].map(
+        (steps) => inventedLosses(shown, scene.unaskedLosses, steps, span),
       );
+      return untouched.filter((loss) => real.includes(loss));
+    };
     expect(
       inventedRefusals(history(scene.end).steps, [...original(until).steps, ...original(until).future()]),
       converted.text,
@@ -105,13 +112,8 @@ function convert(run: Run, until: number, texts = en) {
       const [shownOnes, others] = [undefined, true].map((is) => sentences.filter(({ isOfRun }) => isOfRun === is));
       const caption = toldIn(shownOnes, source(stretches[i][k].at));
       expect(outOfOrder(caption), where).toEqual([]);
-      // A figure may let an election end before a crash that came while its votes were in flight.
-      for (const other of ['won', 'statusChange']) {
-        const turns = sentences.flatMap((one) =>
-          ['timedOut', other].includes(one.part.type) ? { ...one, ...span } : [],
-        );
-        expect(outOfOrder(toldIn(turns, original(step.at))), where).toEqual([]);
-      }
+      const turns = sentences.flatMap((one) => (TURNS.includes(one.part.type) ? { ...one, ...span } : []));
+      expect(outOfOrder(toldIn(turns, original(step.at))), where).toEqual([]);
       story.push(...caption, ...toldIn(others, original(step.at)));
       expect(sentence.text).not.toMatch(/\d ms|毫秒/);
     }
@@ -421,6 +423,11 @@ describe('a newcomer who clicks while the cluster plays', () => {
   test('isn’t told that a write was sent earlier, if it’s already in its turn', () => {
     const { captions } = convert(runOf('AeU13c-Q8X19g_GAolBfVBCZ5BARiUCD9w'), 802_552);
     expect(captions[1]).toMatch(/^The client sends x←8 to S2\. S3 crashes\./);
+  });
+
+  test('is told of a restart before the step-down that it precedes', () => {
+    const { text } = convert(runOf('Ae9BQGHQ6F_5T4wFGRpU_jGgwcUfGOCb-MBHmf1XBB8_kBzkgJN6'), 977_991);
+    expect(text).toContain('S2 restarts. S5 learns about term 3');
   });
 
   test('is told of a write that never arrives', () => {

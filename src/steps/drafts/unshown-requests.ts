@@ -67,7 +67,7 @@ const tellsOfRead = (part: SummaryPart) =>
   READS.includes(part.type) || (part.type === 'requested' && part.write === null);
 
 /** The sentences that say in so many words that a server has stood for election. */
-const ELECTIONS = ['won', 'running', 'unelected', 'termClimbs', 'termStays'];
+const ELECTIONS = ['running', 'unelected', 'termClimbs', 'termStays'];
 
 const tellsOfElection = (part: SummaryPart, id: ServerId) =>
   ELECTIONS.includes(part.type) &&

@@ -89,7 +89,7 @@ export function outOfOrder(caption: readonly Told[]): SummaryPart[] {
 const namesCandidate = (part: SummaryPart, id: number) =>
   part.type === 'termClimbs' || part.type === 'termStays'
     ? part.servers.includes(id)
-    : /^(?:won|running|unelected|timedOut)$/.test(part.type) && Reflect.get(part, 'server') === id;
+    : /^(?:running|unelected|timedOut)$/.test(part.type) && Reflect.get(part, 'server') === id;
 
 /** The requests and timeouts that no sentence tells of, and the faults and repairs that none tells of in their turn. */
 export function unmentionedMoves(

@@ -1,7 +1,7 @@
 /** Wherever a story appears, it gets the same verdict on whether its start is possible and whether safety broke. */
 import * as fc from 'fast-check';
 import { act, type ReactNode } from 'react';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { ask, draw, drawSequenceDiagram, linkTo, readRun } from '../..';
 import { previewOf } from '../../activities/editor/preview';
 import { drawRun } from '../../cli/draw-run';
@@ -16,11 +16,20 @@ import { EditorPicture } from '../../site/editor/EditorPicture';
 import { AskPanel } from '../../site/overlays/AskPanel';
 import { StoreProvider } from '../../store/store-hooks';
 import { StagePane } from '../../views/StagePane';
+import * as workers from '../../workers';
+import { createMainThreadWorkerPort } from '../../workers/main-thread-port';
 import { createFakeEnvironment } from '../fake-environment';
 import { enableReactAct } from '../react-act';
 import { runsOf } from '../seeded-sample';
 import { createStrictRoot } from '../strict-root';
 import { en } from '../wording';
+
+// happy-dom has no workers.
+beforeEach(() => {
+  const pool = vi.spyOn(workers, 'createBrowserWorkerPool');
+  pool.mockImplementation(() => workers.createWorkerPool(1, createMainThreadWorkerPort));
+  return () => pool.mockRestore();
+});
 
 enableReactAct();
 

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'react';
+import { useTexts } from '../../i18n';
 import { type HeldSentence, holdSentence } from '../../steps/narration/hold-sentence';
 import type { NarratedSituation } from '../../steps/narration/narrated-situation';
 import { useAppState, useAppStore, useSettledFrame } from '../../store';
@@ -13,6 +14,10 @@ export function useUntilRead(present: NarratedSituation | null): readonly [Narra
   const trace = useAppState(({ session }) => session.trace);
   const frame = useSettledFrame();
   const [held, setHeld] = useState<HeldSentence | null>(null);
+  // A sentence is held with its words, which another language can't use.
+  const { language } = useTexts();
+  // biome-ignore lint/correctness/useExhaustiveDependencies: only a new language lets go of the sentence.
+  useEffect(() => setHeld(null), [language]);
   const next = holdSentence(isPlaying || held?.told === present ? held : null, present, trace, frame, store.now());
   if (next !== held) setHeld(next);
   const isWaiting = next.told !== present;

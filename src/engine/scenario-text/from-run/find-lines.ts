@@ -17,6 +17,7 @@ import { printCommand } from '../syntax/words';
 import { linesOfActions } from './action-lines';
 import { operationOf } from './compare-facts';
 import { Goal, gapOf, type SceneSearch, type Sequel, type Tried, type Written, withLines } from './step-search';
+import { isTurn, keepsOrder } from './turns';
 
 type Sending = Exclude<Origin, { type: 'action' | 'rules' }>;
 
@@ -229,6 +230,13 @@ function linesBetween(
   return goalOf(begins, end).measured(written);
 }
 
+/** Whether a server wins or steps down after a move, because of a message that was sent before it. */
+const turnsAcrossMove = ({ from, changes }: OutlineStep): boolean =>
+  changes.some(
+    (turn) =>
+      isTurn(turn) && changes.some((move) => isAction(move) && sinceIn(from, turn) < move.at && move.at < turn.at),
+  );
+
 function writeStep(scene: SceneSearch, before: Written, step: OutlineStep, ending: Ending): Written | null {
   const changes = step.changes.toSorted((a, b) => sinceIn(step.from, a) - sinceIn(step.from, b));
   const start = { ...before, losses: lossesIn(scene.outline, step), committed: committedBy(scene.outline, step.at) };
@@ -237,7 +245,8 @@ function writeStep(scene: SceneSearch, before: Written, step: OutlineStep, endin
     hasLine(change) || (change.since !== changes[i - 1]?.since && !appendsNoop(change.origin));
   const begun = step.changes.filter(hasLine).sort((a, b) => startIn(step, a) - startIn(step, b));
   const overlaps =
-    begun.length <= MOST_OVERLAPPING && begun.slice(1).some((one) => isInFlightAt(scene.outline, startIn(step, one)));
+    begun.length <= MOST_OVERLAPPING &&
+    (turnsAcrossMove(step) || begun.slice(1).some((one) => isInFlightAt(scene.outline, startIn(step, one))));
   const tries = [
     ...(overlaps ? [{ stops: begun, isLive: true }] : []),
     { stops: changes.filter(hasLine), isLive: false },
@@ -247,7 +256,8 @@ function writeStep(scene: SceneSearch, before: Written, step: OutlineStep, endin
   let closest: Tried | null = null;
   for (const { stops, isLive } of tries) {
     const written = linesBetween(start, step, stops, scene, ending, isLive);
-    if (written.shown === 0) return written;
+    const own = written.turns?.slice(before.turns?.length) ?? [];
+    if (written.shown === 0 && keepsOrder(own, step.changes)) return written;
     closest ??= written;
   }
   return ending === 'loose' ? closest : null;
@@ -264,7 +274,7 @@ export function writeSteps(
   steps: readonly OutlineStep[],
   isCutOff = false,
 ): Written | null {
-  const start = { ...before, lines: [] };
+  const start = { ...before, lines: [], turns: [] };
   const ending = isCutOff ? 'cutOff' : 'asInRun';
   const inTurn = steps.reduce<Written | null>(
     (written, step, i) => written && writeStep(scene, written, step, i < steps.length - 1 ? 'loose' : ending),
@@ -272,7 +282,12 @@ export function writeSteps(
   );
   // A leader that commits and then steps down can look the same as one whose acks came too late.
   const [old, last] = [steps[0].from, steps[steps.length - 1].at].map((time) => committedBy(scene.outline, time));
-  const checked = (written: Written | null) => (last === old || (written?.hasCommitted ?? 0) >= last ? written : null);
+  const checked = (written: Written | null) =>
+    written &&
+    (last === old || (written.hasCommitted ?? 0) >= last) &&
+    keepsOrder(written.turns ?? [], joinedStep(steps).changes)
+      ? written
+      : null;
   // As a last resort, the messages that a move interrupted arrive before it.
   return checked(inTurn) ?? (steps.length > 1 ? checked(writeStep(scene, start, joinedStep(steps), ending)) : null);
 }

@@ -18,6 +18,7 @@ import { normalize } from '../syntax/typography';
 import { withSites } from '../syntax/words';
 import { namesOf, type Wording } from './action-lines';
 import { type Distance, type FactComparer, lacksCommit, operationOf } from './compare-facts';
+import { turnsOfTransition } from './turns';
 
 /** A scene as far as it's written. `lines` are those of the current step. */
 export interface Written {
@@ -30,6 +31,8 @@ export interface Written {
   readonly committed?: LogIndex | undefined;
   /** The last index that the scene's lines have committed, which a server forgets when it crashes. */
   readonly hasCommitted?: LogIndex;
+  /** The moves, wins, and step-downs of the current step's lines. */
+  readonly turns?: readonly string[];
 }
 
 export interface SceneSearch extends Wording {
@@ -80,10 +83,12 @@ export function withLines(written: Written, lines: readonly string[], scene: Sce
   const names = withSites(scene.names, scene.sites);
   const recorder = written.recorder.fork();
   const lost: Flight[] = [];
+  const turns = [...(written.turns ?? [])];
   let strays = false;
   let { hasCommitted = 0 } = written;
   recorder.observer = (transition) => {
     for (const event of transition.events) if (event.type === 'lose') lost.push(event.flight);
+    turns.push(...turnsOfTransition(transition));
     const refusal = refusalIn(transition);
     strays ||= refusal !== null && !scene.outline.refusals.has(refusal);
     hasCommitted = Math.max(hasCommitted, transition.after?.commitIndex ?? 0);
@@ -107,6 +112,7 @@ export function withLines(written: Written, lines: readonly string[], scene: Sce
     ...written,
     recorder,
     hasCommitted,
+    turns,
     facts: clusterFactsOf(recorder.cluster),
     lines: [...written.lines, ...lines],
   };
