@@ -79,6 +79,7 @@ export interface LocalRead {
   /** When it was answered, or if it never was, when it was sent. */
   readonly at: Microseconds;
   readonly retriedSince?: Microseconds | undefined;
+  readonly isOvertaken?: boolean;
   readonly server: ServerId;
   readonly key: string;
   /** `newer` is a value that had been applied before the read was sent, and that the answer misses. */
@@ -287,7 +288,14 @@ class ChangeReader {
     const value = values.get(key) ?? null;
     const newer = missedValue({ servers }, key, { index, value }) ?? null;
     const answer = { value, newer, isByLease: rules.includes('readByLease') };
-    this.localReads.set(name, { at, retriedSince: retriedSince(request, transition), server, key, answer });
+    this.localReads.set(name, {
+      at,
+      retriedSince: retriedSince(request, transition),
+      isOvertaken: this.isOvertaken(request),
+      server,
+      key,
+      answer,
+    });
     this.takenUp.add(request);
     // The picture shows the server's state, which has to agree with its answer.
     this.servers[server - 1].showsCommit = true;
@@ -321,7 +329,7 @@ class ChangeReader {
         since,
         began: isAsked ? (transition.flight?.sentAt ?? base.began) : base.began,
         retriedSince: retriedSince(request, transition),
-        isOvertaken: request && this.changes.some((one) => isFaultOrTimeout(one) && one.at > request.at),
+        isOvertaken: request && this.isOvertaken(request),
         triedFirst: request?.isChosen && request.actor !== id ? (request.actor ?? undefined) : undefined,
         isChosen: origin?.type === 'timeout' && this.expiries.has(transition.cause),
         isMinor: isSame && !base.isByHand,
@@ -338,6 +346,10 @@ class ChangeReader {
     const matches = after.matches.with(id, Math.max(after.commit, log.index - 1));
     add({ ...after, log: log.previous as Entry, matches }, this.originOf(transition, after));
     add(after, { type: 'append', server: id, entry: log, isAutomatic: true }, base.since + 0.5);
+  }
+
+  private isOvertaken(request: Change): boolean {
+    return this.changes.some((one) => isFaultOrTimeout(one) && one.at > request.at);
   }
 
   private requestOf({ flight }: Transition): Change | undefined {

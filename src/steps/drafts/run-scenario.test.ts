@@ -430,6 +430,11 @@ describe('a newcomer who clicks while the cluster plays', () => {
     expect(text).toContain('S2 restarts. S5 learns about term 3');
   });
 
+  test('is told that a stale read was sent before the timeout that overtakes it', () => {
+    const { captions } = convert(runOf('Af3zsmzRBvshufGAotV7-MBHacPwTF2_bnboCWLkP4vhn_-MaK3z9oCWPg'), 668_065);
+    expect(captions.at(-1)).toMatch(/^S3 times out\. The client had already asked for x\. S4 answers/);
+  });
+
   test('is told of a write that never arrives', () => {
     expect(convert(withMoves(LED, [200, write('1')], [203, crash(1)]), 250 * MS).captions.slice(1)).toEqual([
       'The client sends x←1 to S1.',

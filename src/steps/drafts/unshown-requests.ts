@@ -97,7 +97,9 @@ export function withUnshownRequests(sentences: readonly DraftSentence[], step: O
   const reads = localReads.flatMap((read) => {
     const { at, server, key, answer } = read;
     const parts: SummaryPart[] = [
-      ...(isOld(read) ? [{ type: 'retrying', write: null, key } as const] : []),
+      ...(isOld(read) || read.isOvertaken
+        ? [{ type: isOld(read) ? 'retrying' : 'sentEarlier', write: null, key } as const]
+        : []),
       answer ? { type: 'localRead', server, key, ...answer } : { type: 'requested', server, write: null, key },
     ];
     return parts.map((part) => ({ at, part }));
