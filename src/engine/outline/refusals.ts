@@ -9,7 +9,7 @@ export function nameOfRequest(packet: Packet): string | null {
   return packet.type === 'ClientRequest' ? `client ${packet.to} ${formatOperation(packet.command.operation)}` : null;
 }
 
-/** The request that a transition refuses. Entries that only don't fit yet aren't refused, because the leader goes on. */
+/** The request that a transition refuses. A failed consistency check doesn't count, because the leader just backs up. */
 export function refusalIn({ kind, flight, before, after, rules }: Transition): string | null {
   if (kind !== 'deliver' || !flight || !before || !after) return null;
   const { packet } = flight;

@@ -59,7 +59,7 @@ export interface Change {
   readonly origin?: Origin;
   /** For a request of the reader's that the client had to send again, when the reader made it. */
   readonly retriedSince?: Microseconds | undefined;
-  /** Set for a request of the reader's if a fault, a repair, or the reader's timeout came between the click and this change. */
+  /** Set for a reader's request if a fault, a repair, or a chosen timeout came between the click and this change. */
   readonly isOvertaken?: boolean;
   /** For a request that the reader sent to another server than the one that takes it up, that other server. */
   readonly triedFirst?: ServerId | undefined;
