@@ -302,6 +302,8 @@ test('a busy, playing picture exposes only its servers and the leader’s +, und
   await expect(picture.getByRole('button')).toHaveCount(6);
   const leader = await serverIdOf(serversInState(page, 'leader'));
   await expect(picture.getByRole('button', { name: en.app.byHand.write(leader) })).toBeVisible();
+  // A paused picture's names include the logs, and it takes a moment to leave that state.
+  await expect(picture.getByRole('button', { name: /no-op/ })).toHaveCount(0);
   const exposed = await picture.ariaSnapshot();
   await expect.poll(() => displayedTime(page)).toBeGreaterThan(900);
   await expect(picture.locator('[data-message]').first()).toBeAttached();

@@ -118,13 +118,12 @@ test.describe('with a touch screen, and without what iOS 16.4 lacks', () => {
         .evaluateAll((all) =>
           all.filter((one) => Number.parseFloat(getComputedStyle(one).fontSize) < 16).map((one) => one.className),
         );
-      const rigid = await page
-        .locator(':has(.server__disc)')
-        .evaluateAll((all) =>
-          all
-            .filter((one) => !/auto|manipulation|pinch/.test(getComputedStyle(one).touchAction))
-            .map((one) => one.getAttribute('class')),
-        );
+      const rigid = await page.locator(':has(.server__disc)').evaluateAll((all) =>
+        all
+          // An element that has just been replaced has no styles at all.
+          .filter((one) => one.isConnected && !/auto|manipulation|pinch/.test(getComputedStyle(one).touchAction))
+          .map((one) => one.getAttribute('class')),
+      );
       expect.soft({ small, rigid }, address).toEqual({ small: [], rigid: [] });
     }
   });
