@@ -11,6 +11,7 @@ import {
   type Origin,
   REPAIRS,
   type RunChanges,
+  wins,
 } from './run-changes';
 
 export interface OutlineStep {
@@ -71,8 +72,6 @@ function dividedAtMoves(burst: Burst, run: Run): Burst[] {
 type Idea =
   | { readonly type: 'fault' | 'repair' | 'leaderDown' | 'rules' | 'background' | 'climb' | 'commitNews' }
   | { readonly type: 'election' | 'split' | 'write' | 'read' | 'spread' | 'effect'; readonly actor: ServerId | null };
-
-const wins = ({ server }: Change) => server?.after.role === 'leader' && server.before.role !== 'leader';
 
 const candidatesIn = (changes: Burst) =>
   changes.flatMap(({ origin }) => (origin?.type === 'timeout' ? origin.server : []));

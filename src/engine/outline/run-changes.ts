@@ -126,6 +126,8 @@ const LEAD_IN = SECOND;
 const isNoop = ({ command }: Entry) => command.type === 'noop';
 export const appendsNoop = (origin: Origin | undefined): boolean => origin?.type === 'append' && isNoop(origin.entry);
 
+export const wins = ({ server }: Change): boolean => server?.after.role === 'leader' && server.before.role !== 'leader';
+
 function reasonToEnd({ action, events }: Transition): EarlyEnd['reason'] | null {
   if (action?.type === 'changeMembers' || action?.type === 'addServer') return 'membership';
   return events.some(({ type }) => type === 'takeSnapshot' || type === 'restore') ? 'snapshot' : null;

@@ -1,7 +1,7 @@
 /** What a draft caption says about the requests and timeouts that a scenario's lines don't show as they were made. */
 import type { ServerId } from '../../engine/cluster-model';
 import type { OutlineStep } from '../../engine/outline/outline-run';
-import type { Change, LocalRead } from '../../engine/outline/run-changes';
+import { type Change, type LocalRead, wins } from '../../engine/outline/run-changes';
 import type { Microseconds } from '../../engine/sim';
 import { formatOperation, isReadOperation } from '../../engine/sim/operation-text';
 import type { SummaryPart } from './step-moves';
@@ -11,7 +11,8 @@ const LINK_MOVES = ['cutOff', 'brokenLink', 'reconnected', 'merged', 'linkChange
 const READS = ['read', 'staleRead', 'reading', 'readWaits'];
 
 /** Whether a sentence tells of a change of this kind. */
-function tells(part: SummaryPart, { origin, server }: Change): boolean {
+function tells(part: SummaryPart, change: Change): boolean {
+  const { origin, server } = change;
   if (origin?.type === 'action') {
     const { action } = origin;
     // A change with a server is a crash, a restart, or the like. The others are about links.
@@ -28,12 +29,7 @@ function tells(part: SummaryPart, { origin, server }: Change): boolean {
   if (origin?.type === 'read') return READS.includes(part.type);
   if (origin?.type === 'append' && !origin.isAutomatic)
     return part.type === 'replicated' ? part.appended > 0 : READS.includes(part.type);
-  return (
-    part.type === 'won' &&
-    server?.after.term === part.term &&
-    server.after.role === 'leader' &&
-    server.before.role !== 'leader'
-  );
+  return part.type === 'won' && wins(change) && server?.after.term === part.term;
 }
 
 /** Where something that happened at this time goes: before the first sentence that's only about later changes. */

@@ -1,7 +1,7 @@
 /** Writes a run as a scenario whose lines say what happened, and checks that it tells the same story. */
 import { clusterFactsOf } from '../../outline/cluster-facts';
 import { appendsIn, type OutlineStep, outlineOfRun, type RunOutline } from '../../outline/outline-run';
-import { appendsNoop, type EarlyEnd, factsBefore } from '../../outline/run-changes';
+import { appendsNoop, type EarlyEnd, factsBefore, wins } from '../../outline/run-changes';
 import { advanceCluster, createRaftCluster, type Microseconds, type Run } from '../../sim';
 import { compileLesson } from '../compile/compile-scenario';
 import type { Lesson } from '../scenario-types';
@@ -42,13 +42,10 @@ const MOST_LINES = 24;
 /** How many steps before and after a step can be joined with it, if messages are in flight between them. */
 const MOST_JOINED = 3;
 
-const wins = ({ changes }: OutlineStep) =>
-  changes.filter(({ server }) => server?.after.role === 'leader' && server.before.role !== 'leader');
-
 /** Whether every new leader appends its no-op in the step in which it wins. One that's elected by hand doesn't. */
 const hasNoops = (steps: readonly OutlineStep[]) =>
-  steps.some((step) => wins(step).length > 0) &&
-  steps.every((step) => wins(step).length === appendsIn(step).filter(appendsNoop).length);
+  steps.some(({ changes }) => changes.some(wins)) &&
+  steps.every((step) => step.changes.filter(wins).length === appendsIn(step).filter(appendsNoop).length);
 
 /** A scene that starts where the run is after this time. */
 function sceneAt(settings: SceneSettings, time: Microseconds, reason: TableReason | null): Draft | null {
@@ -232,7 +229,7 @@ function writeOutline(
   };
   const hasNoop =
     hasNoops(outline.steps) ||
-    (outline.steps.every((step) => wins(step).length === 0) &&
+    (outline.steps.every(({ changes }) => !changes.some(wins)) &&
       config.options.noop &&
       !outline.changes.some((one) => one.isByHand));
   const tables = new Set<OutlineStep>();
