@@ -21,6 +21,10 @@ export function paxosDecisionOf(
     const evidence = numberComparisonEvidence('ballot', packet.promised, packet.ballot);
     return { question: { type: 'stepDown' }, answer: 'no', evidence };
   }
+  if (packet.type === 'Heartbeat' && rules.includes('stepDown')) {
+    const evidence = numberComparisonEvidence('ballot', packet.ballot, before.ballot);
+    return { question: { type: 'stepDown' }, answer: 'no', evidence };
+  }
   if (packet.type === 'Promise' && after.counted.promises !== before.counted.promises) {
     const promised = [...before.counted.promises, packet.from];
     const answer = promised.length >= view.majority ? 'yes' : 'open';

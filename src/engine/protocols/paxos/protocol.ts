@@ -60,6 +60,7 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
         return;
       case 'Heartbeat':
         if (message.ballot < server.promised) return;
+        if (server.phase === 'leading' && message.ballot > server.ballot) this.yieldTo(host, message.ballot);
         this.wait(host);
         if (message.last > lastChosenSlot(server)) this.ask(host, message.from);
         return;
@@ -247,6 +248,17 @@ class PaxosProtocol extends NonRaftProtocolBase<PaxosTypes> implements Protocol<
     // Keep waiting as long as the acceptors that haven't rejected the ballot can still form a majority.
     if (this.isMajority(this.world.cluster.hosts.length - server.refusals.length)) return;
     this.tryAgain(host, promised);
+  }
+
+  /**
+   * Steps down for a leader with a higher ballot. An idle leader sends no Accept, so no acceptor would ever reject it.
+   * It promises that ballot, so that it knows where to redirect its clients.
+   */
+  private yieldTo(host: Node, ballot: BallotNumber): void {
+    host.server.promised = ballot;
+    this.world.rule('stepDown');
+    this.world.persist();
+    this.stopLeading(host);
   }
 
   /** Abandons a ballot that has been preempted and tries again with a higher one. */
