@@ -2,6 +2,7 @@
 
 import type { ServerId } from '../cluster-model';
 import { assertNever, withoutKey } from '../utils';
+import { isWriteHung } from './availability';
 import {
   directedLinkIndex,
   type Flight,
@@ -135,6 +136,8 @@ function applyToServer<P extends ProtocolTypes>(
       return;
     case 'setDisk':
       host.disk = action.latency;
+      // A write that's merely slow ends when it was going to. One that hangs would outlast the repair.
+      if (isWriteHung(host)) host.writeDoneAt = Math.min(host.writeDoneAt, world.now + action.latency.max);
       return;
     case 'isolate':
     case 'rejoin':

@@ -13,10 +13,13 @@ import { qualityOfLink } from './sites';
 /** A disk that takes longer than this for one write is hung. A quicker one only delays commits. */
 const HUNG_WRITE = 5 * SECOND;
 
+export const isWriteHung = ({ writeStartedAt, writeDoneAt }: Pick<ServerHost, 'writeStartedAt' | 'writeDoneAt'>) =>
+  Number.isFinite(writeDoneAt) && writeDoneAt - writeStartedAt > HUNG_WRITE;
+
 /** Whether a hung disk blocks a server now, or will at its next write. */
-export const hasHungDisk = ({ disk, writeStartedAt, writeDoneAt, server: { options } }: ServerHost): boolean =>
-  (disk.min > HUNG_WRITE || (Number.isFinite(writeDoneAt) && writeDoneAt - writeStartedAt > HUNG_WRITE)) &&
-  !(options.backgroundWrites && options.off.includes('ackBeforeFsync'));
+export const hasHungDisk = (host: ServerHost): boolean =>
+  (host.disk.min > HUNG_WRITE || isWriteHung(host)) &&
+  !(host.server.options.backgroundWrites && host.server.options.off.includes('ackBeforeFsync'));
 
 const isWorking = (host: ServerHost): boolean => host.status === 'up' && !hasHungDisk(host);
 
