@@ -10,9 +10,10 @@ const SIGNS = {
   checkQuorum: ['quorumLost'],
   snapshots: ['takeSnapshot', 'sendSnapshot', 'InstallSnapshot', 'InstallSnapshotResponse'],
   transfer: ['beginTransfer', 'sendTimeoutNow', 'holdForTransfer', 'abandonTransfer', 'yieldToPriority', 'TimeoutNow'],
-  reads: ['beginRead', 'serveRead', 'sendReadIndex', 'followerRead', 'ReadIndex', 'ReadIndexResponse'],
+  reads: ['beginRead', 'serveRead', 'sendReadIndex', 'followerRead', 'abandonRead', 'ReadIndex', 'ReadIndexResponse'],
   membership: [
     'catchUp',
+    'cancelCatchUp',
     'changeMember',
     'beginJoint',
     'leaveJoint',

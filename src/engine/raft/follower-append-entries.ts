@@ -7,7 +7,7 @@ import { appendEntry, appendToLog, entryAt, type Log, type LogIndex, truncateFro
 import { adoptConfigurationAsFollower } from './membership';
 import type { AppendEntries, ConflictHint } from './message';
 import { isRuleDisabled } from './options';
-import { answerFollowerReads } from './reads';
+import { abandonFollowerReads, answerFollowerReads } from './reads';
 import { followLeader } from './role-changes';
 import { type RaftServer, refreshConfiguration, snapshotLastIndex } from './server';
 
@@ -33,7 +33,10 @@ export function handleAppendEntries(server: RaftServer, request: AppendEntries, 
   storeEntries(server, request, out);
   const matchIndex = request.prevLogIndex + request.entries.length;
   followCommit(server, request.leaderCommit, matchIndex, out);
-  if (server.reads.length > 0) answerFollowerReads(server, out);
+  if (server.reads.length > 0) {
+    answerFollowerReads(server, out);
+    abandonFollowerReads(server, out);
+  }
   const confirmed = isRuleDisabled(server.options, 'matchWholeLog') ? server.log.index : matchIndex;
   respond(server, request, true, confirmed, null, out);
 }

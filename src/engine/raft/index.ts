@@ -6,9 +6,16 @@ export { decidePersistedState } from './decision-override';
 export type { ClientReply, DecisionOverride, EffectSink, RaftTimer, ServerEffect, ServerInput } from './effects';
 export { LIVENESS_RULES, type LivenessRule, mayLoseWritesWithout } from './liveness-rules';
 export * from './log';
-export { isMembershipChanging } from './membership';
+export { cancelsCatchUp, isMembershipChanging } from './membership';
 export * from './message';
-export { defaultRaftOptions, isRuleDisabled, type RaftOptions, RULE_SWITCHES, type RuleSwitch } from './options';
+export {
+  defaultRaftOptions,
+  isRuleDisabled,
+  priorityOf,
+  type RaftOptions,
+  RULE_SWITCHES,
+  type RuleSwitch,
+} from './options';
 export { changeServerSettings, hasLease, leaseLeft } from './reads';
 export { RAFT_RULES, RULE_IDS, type RuleId } from './rule-catalog';
 export { lastQuorumConfirmedStamp } from './send-entries';

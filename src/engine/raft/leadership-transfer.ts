@@ -4,6 +4,7 @@ import type { EffectSink } from './effects';
 import { startElection } from './election';
 import { isMembershipChanging } from './membership';
 import type { TimeoutNow } from './message';
+import { priorityOf } from './options';
 import { sendMissingEntries } from './send-entries';
 import { mayStartElection, type RaftServer } from './server';
 
@@ -29,8 +30,25 @@ export function sendTimeoutNow(server: RaftServer, out: EffectSink): void {
   if (transfer === null || transfer.sent || server.matchIndex[transfer.to] < server.log.index) return;
   server.transfer = { ...transfer, sent: true };
   server.toldToStand = true;
+  rememberHandOver(server, transfer.to);
   out.rule('sendTimeoutNow');
   out.send({ type: 'TimeoutNow', id: 0, from: server.id, to: transfer.to, term: server.currentTerm });
+}
+
+/**
+ * A target that can't win still deposes the leader with its higher term, so the pause has to begin before the outcome is
+ * known. It doubles with each attempt that ends a term, or a target that stays cut off would cause elections forever.
+ */
+function rememberHandOver(server: RaftServer, to: ServerId): void {
+  const { handOvers, currentTerm: term, clock, electionMin } = server;
+  const last = handOvers?.[to];
+  const pause = last !== undefined && last.term < term ? 2 * last.pause : RETRY_AFTER_TIMEOUTS * electionMin;
+  server.handOvers = { ...handOvers, [to]: { term, at: clock, pause } };
+}
+
+function isPausedFor({ handOvers, clock }: RaftServer, id: ServerId): boolean {
+  const last = handOvers?.[id];
+  return last !== undefined && clock - last.at < last.pause;
 }
 
 /** Aborts a transfer if the server still leads after an election timeout, and accepts commands again. */
@@ -44,11 +62,11 @@ export function abortTimedOutTransfer(server: RaftServer, out: EffectSink): void
 
 /** Hands over to an up-to-date server with a higher priority. */
 export function transferToHigherPriority(server: RaftServer, out: EffectSink): void {
-  const { priorities } = server.options;
-  if (priorities.length === 0 || server.transfer !== null || server.clock < server.patienceUntil) return;
+  const { options } = server;
+  if (options.priorities.length === 0 || server.transfer !== null || server.clock < server.patienceUntil) return;
   let best = server.id;
   for (const id of server.configuration.voters) {
-    const wanted = (priorities[id - 1] ?? 0) > (priorities[best - 1] ?? 0);
+    const wanted = priorityOf(options, id) > priorityOf(options, best) && !isPausedFor(server, id);
     if (wanted && server.matchIndex[id] === server.log.index && isResponsive(server, id)) best = id;
   }
   if (best === server.id || isMembershipChanging(server)) return;

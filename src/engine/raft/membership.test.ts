@@ -156,11 +156,32 @@ describe('a new server', () => {
     // A round replicates all entries present at its start (D§4.2.1).
     const begun = change(leader({ ...three, clock: 1000 }), [1, 2, 3, 4]).server;
     const slow = stepWithMessage(
-      { ...begun, clock: 1000 + MINIMUM },
+      { ...stepClientRequest(begun).server, clock: 1000 + MINIMUM },
       testMessage.accepted({ from: 4, term: 1, matchIndex: 1 }),
     );
     expect(slow.rules).toContain('nextRound');
-    expect(slow.server.catchUp).toMatchObject({ round: 2, target: 1 });
+    expect(slow.server.catchUp).toMatchObject({ round: 2, target: 2 });
+  });
+
+  test('is added after a slow round that leaves nothing to send', () => {
+    const begun = change(leader({ ...three, clock: 1000 }), [1, 2, 3, 4]).server;
+    const slow = stepWithMessage(
+      { ...begun, clock: 1000 + MINIMUM },
+      testMessage.accepted({ from: 4, term: 1, matchIndex: 1 }),
+    );
+    expect(slow.rules).not.toContain('nextRound');
+    expect(slow.server).toMatchObject({ catchUp: null, configuration: { voters: [1, 2, 3, 4] } });
+  });
+
+  test.each([false, true])('can be removed while it catches up, which cancels its change (joint: %s)', (joint) => {
+    const begun = change(leader(three), joint ? [2, 3, 4, 5] : [1, 2, 3, 4], joint).server;
+    expect(change(begun, [1, 2]).rules).toEqual(['refuseSecondChange']);
+    const canceled = change(begun, [1, 2, 3]);
+    expect([canceled.rules, canceled.effects]).toEqual([['cancelCatchUp'], []]);
+    expect(canceled.server).toMatchObject({ catchUp: null, peers: [2, 3], log: { index: 1 } });
+    const late = stepWithMessage(canceled.server, testMessage.accepted({ from: 4, term: 1, matchIndex: 1 }));
+    expect(late.server.configuration.voters).toEqual([1, 2, 3]);
+    expect(change(canceled.server, [1, 2]).rules).toContain('changeMember');
   });
 
   test('is abandoned after ten slow rounds', () => {
@@ -176,8 +197,9 @@ describe('a new server', () => {
     const begun = change(leader({ of: 5, voters: [1, 2, 3, 4] }), [1, 2, 3, 4, 5]).server;
     const asked = stepClientRequest(begun).server;
     const accepted = (from: number) => testMessage.accepted({ from, term: 1, matchIndex: 2 });
-    // The round took too long, so another one follows.
-    const learner = stepWithMessage({ ...asked, clock: 1000 + MINIMUM }, accepted(5)).server;
+    // The round is for entries that the new server doesn't have yet.
+    const catchUp = asked.catchUp && { ...asked.catchUp, target: 3 };
+    const learner = stepWithMessage({ ...asked, catchUp }, accepted(5)).server;
     expect([learner.matchIndex[5], learner.configuration.voters]).toEqual([2, [1, 2, 3, 4]]);
     // Three of five servers store the entry, but only two of the four voters.
     const two = stepWithMessage(learner, accepted(2)).server;

@@ -1,5 +1,12 @@
 /** Membership changes: joint consensus (§6), single-server changes and catching up (D§4). */
-import { type Configuration, configurationOf, isMember, membersOf, type ServerId } from './configuration';
+import {
+  type Configuration,
+  configurationOf,
+  isMember,
+  isSameConfiguration,
+  membersOf,
+  type ServerId,
+} from './configuration';
 import type { ConfigurationRequest, EffectSink } from './effects';
 import { appendToLog } from './log';
 import { isRuleDisabled } from './options';
@@ -13,6 +20,12 @@ const ROUNDS_MAX = 10;
 /** Starts the requested change if the leader may; otherwise does nothing. */
 export function handleConfigurationRequest(server: RaftServer, request: ConfigurationRequest, out: EffectSink): void {
   if (server.role !== 'leader' || server.transfer !== null) return;
+  if (cancelsCatchUp(server, request.voters)) {
+    out.rule('cancelCatchUp');
+    server.catchUp = null;
+    refreshPeers(server);
+    return;
+  }
   if (!isAllowedChange(server, request)) return;
   if (isMembershipChanging(server) && !isRuleDisabled(server.options, 'configOverlap')) {
     out.rule('refuseSecondChange');
@@ -28,6 +41,13 @@ export function handleConfigurationRequest(server: RaftServer, request: Configur
   if (newcomers.length === 0) startChange(server, voters, joint, out);
   else startCatchUp(server, voters, joint, newcomers, out);
 }
+
+/**
+ * Whether asking for these voters cancels the change that new servers are catching up for. That's safe, because the
+ * change has no entry in the log yet. A new server that has crashed would otherwise block every later change.
+ */
+export const cancelsCatchUp = ({ catchUp, configuration }: RaftServer, voters: readonly ServerId[]): boolean =>
+  catchUp !== null && isSameConfiguration(configuration, configurationOf(voters));
 
 /** Without joint consensus only one server may be added or removed, so that old and new majorities overlap (D§4.1). */
 function isAllowedChange(
@@ -85,8 +105,10 @@ export function advanceLearnerCatchUp(server: RaftServer, out: EffectSink): void
     }
     return;
   }
-  out.rule('nextRound');
   server.catchUp = { ...catchUp, round: catchUp.round + 1, target: server.log.index, since: clock };
+  // A round with nothing to send is already over, and no acknowledgment would ever end it.
+  advanceLearnerCatchUp(server, out);
+  if (server.catchUp !== null) out.rule('nextRound');
 }
 
 function startChange(server: RaftServer, voters: readonly ServerId[], joint: boolean, out: EffectSink): void {

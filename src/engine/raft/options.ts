@@ -1,3 +1,5 @@
+import type { ServerId } from './configuration';
+
 /** Protocol settings of a run. */
 export interface RaftOptions {
   /** A new leader immediately appends a no-op entry (§8). */
@@ -131,6 +133,10 @@ export function defaultRaftOptions(): RaftOptions {
     priorities: [],
   };
 }
+
+/** A server that the list of priorities doesn't reach, such as one that was added later, has priority 1. */
+export const priorityOf = ({ priorities }: Pick<RaftOptions, 'priorities'>, id: ServerId): number =>
+  priorities[id - 1] ?? 1;
 
 export function isRuleDisabled(options: RaftOptions, rule: RuleSwitch): boolean {
   return options.off.length > 0 && options.off.includes(rule);

@@ -17,6 +17,12 @@ const UNKNOWN = -1;
 /** Largest clock drift that a lease tolerates, as a fraction. */
 const DRIFT = 0.1;
 
+/**
+ * A follower waits this many minimum election timeouts for a ReadIndex. With the default timing, that's as long as a
+ * client waits for an answer.
+ */
+const ABANDON_AFTER_TIMEOUTS = 20;
+
 export function handleRead(server: RaftServer, command: ClientCommand, out: EffectSink): void {
   const mode = command.operation.type === 'read' ? command.operation.mode : 'readIndex';
   if (mode === 'stale') {
@@ -68,7 +74,7 @@ function askReadIndex(server: RaftServer, leader: ServerId, command: ClientComma
     'command' in read &&
     read.command.client === client &&
     (read.command.serial < oldest || isSame(read.command, command));
-  server.reads = [...server.reads.filter((read) => !isOver(read)), { command, index: UNKNOWN, stamp: 0 }];
+  server.reads = [...server.reads.filter((read) => !isOver(read)), { command, index: UNKNOWN, stamp: server.clock }];
   out.send({ type: 'ReadIndex', id: 0, from: server.id, to: leader, term: server.currentTerm, client, serial });
 }
 
@@ -88,6 +94,18 @@ export function handleReadIndexResponse(server: RaftServer, response: ReadIndexR
   }
   server.reads = server.reads.map((read) => (isAwaited(read) ? { ...read, index } : read));
   answerFollowerReads(server, out);
+}
+
+/**
+ * Drops the reads whose ReadIndex never came, because the request or its response was lost. The follower doesn't ask
+ * again, since retrying is the client's job.
+ */
+export function abandonFollowerReads(server: RaftServer, out: EffectSink): void {
+  const oldest = server.clock - ABANDON_AFTER_TIMEOUTS * server.electionMin;
+  const remaining = server.reads.filter(({ index, stamp }) => index !== UNKNOWN || stamp > oldest);
+  if (remaining.length === server.reads.length) return;
+  out.rule('abandonRead');
+  server.reads = remaining;
 }
 
 /** Answers a follower's reads whose index is applied. */

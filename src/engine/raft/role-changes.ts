@@ -1,4 +1,5 @@
 /** Becoming a follower or a candidate (§5.1, §5.2). */
+import { withoutKey } from '../utils';
 import type { ServerId } from './configuration';
 import type { EffectSink } from './effects';
 import type { Term } from './log';
@@ -55,6 +56,7 @@ export function followLeader(server: RaftServer, leader: ServerId, out: EffectSi
   }
   server.leader = leader;
   server.leaderHeardAt = server.clock;
+  if (server.handOvers?.[leader]) server.handOvers = withoutKey(server.handOvers, leader);
   if (!mayStartElection(server)) return;
   out.setTimer('election');
   out.rule('resetTimerByLeader');

@@ -33,7 +33,8 @@ const accepted = (from: number, matchIndex: number, stamp = 1) => ({
   stamp,
 });
 const catching = (clock: number, round = 1): ServerStepResult => {
-  const begun = change(settled(), [1, 2, 3, 4]).server;
+  // A write during the round leaves something for the next one.
+  const begun = stepClientRequest(change(settled(), [1, 2, 3, 4]).server).server;
   const catchUp = begun.catchUp && { ...begun.catchUp, round };
   return stepWithMessage({ ...begun, clock, catchUp }, accepted(4, 1));
 };
@@ -95,6 +96,7 @@ const extensions = {
   caughtUp: () => catching(1),
   nextRound: () => catching(MINIMUM),
   giveUpCatchUp: () => catching(MINIMUM, 10),
+  cancelCatchUp: () => change(change(settled(), [1, 2, 3, 4]).server, [1, 2, 3]),
   changeMember: () => change(settled(), [1, 2]),
   beginJoint: () => change(settled(), [1, 2], true),
   leaveJoint: () => stepWithMessage(change(settled(), [1, 2], true).server, accepted(2, 2)),
@@ -124,6 +126,10 @@ const extensions = {
   followerRead: () => {
     const asked = read(testServer(2, { term: 1, leader: 1, options: { followerReads: true } })).server;
     return stepWithMessage(asked, { ...readIndex, type: 'ReadIndexResponse', from: 1, to: 2, readIndex: 0, re: 1 });
+  },
+  abandonRead: () => {
+    const asked = read(testServer(2, { term: 1, leader: 1, options: { followerReads: true } })).server;
+    return stepWithMessage({ ...asked, clock: 20 * asked.electionMin }, testMessage.heartbeat({ term: 1 }));
   },
 };
 

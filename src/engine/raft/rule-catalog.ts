@@ -108,6 +108,7 @@ export const RAFT_RULES = {
   nextRound: rule('D§4.2.1', 'Entries appended during one round of catching up are sent in the next.'),
   caughtUp: rule('D§4.2.1', 'A new server has caught up after a round faster than an election timeout.'),
   giveUpCatchUp: rule('D§4.2.1', 'A new server that still lags after ten rounds is not added.'),
+  cancelCatchUp: rule('D§4.2.1', 'Removing a server that is still catching up cancels its change.'),
   changeMember: rule('D§4.1', 'One entry adds or removes one server.'),
   beginJoint: rule('§6', 'Under joint consensus, decisions need majorities of both the old and the new configuration.'),
   leaveJoint: rule('§6', 'Once Cold,new is committed, the leader appends Cnew.'),
@@ -136,6 +137,7 @@ export const RAFT_RULES = {
   noteReadIndex: rule('D§6.4', "A leader notes the commitIndex for a follower's read, and waits for a majority."),
   sendReadIndex: rule('D§6.4', 'A leader that a majority has confirmed tells the follower the noted index.'),
   followerRead: rule('D§6.4', "A follower answers a read once it has applied the leader's index."),
+  abandonRead: rule('D§6.4', 'A follower drops a read if the leader never tells it the index.'),
 
   // Followers.
   acceptHeartbeat: rule('Figure 2, AppendEntries; §5.2', 'An AppendEntries without entries changes no log.'),

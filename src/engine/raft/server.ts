@@ -5,7 +5,7 @@ import type { ClientCommand } from './command';
 import { type Configuration, EMPTY_CONFIGURATION, isMember, membersOf, type ServerId } from './configuration';
 import { entryAt, type Log, type LogIndex, type Term, termAt } from './log';
 import type { ReadIndex } from './message';
-import { isRuleDisabled, type RaftOptions } from './options';
+import { isRuleDisabled, priorityOf, type RaftOptions } from './options';
 import type { LoggedConfiguration, Snapshot } from './snapshot-types';
 
 /** A precandidate asks whether it could win before it starts an election (D§9.6). */
@@ -54,6 +54,8 @@ export interface RaftServer extends PersistentState {
   commitIndex: LogIndex;
   /** Highest entry applied to the state machine. Never above commitIndex. */
   lastApplied: LogIndex;
+  /** The servers that this one sent TimeoutNow to and hasn't seen lead since. Replace it instead of mutating it. */
+  handOvers: Readonly<Record<ServerId, HandOver>> | undefined;
 
   // Volatile, on candidates and precandidates. Reset by each election.
   /** Includes the server's own vote. A leader keeps the list to show how it won. */
@@ -96,7 +98,10 @@ export interface PendingRead {
   readonly command: ClientCommand;
   /** Must be applied before the read is answered: the commitIndex when it arrived. -1: not known yet. */
   readonly index: LogIndex;
-  /** Once a majority answers a request with at least this stamp, the server still led when the read arrived. */
+  /**
+   * Once a majority answers a request with at least this stamp, the server still led when the read arrived. On a
+   * follower, it's when the follower asked the leader, by its own clock.
+   */
   readonly stamp: number;
 }
 
@@ -111,6 +116,15 @@ interface Transfer {
   readonly since: number;
   /** TimeoutNow was sent. */
   readonly sent: boolean;
+}
+
+/** The latest attempt to hand the leadership to one server. */
+interface HandOver {
+  readonly term: Term;
+  /** When TimeoutNow was sent, by the sender's clock. */
+  readonly at: number;
+  /** How long after that the sender starts no automatic transfer to the same server. */
+  readonly pause: number;
 }
 
 /** D§4.2.1: the leader replicates its log in rounds. After a fast round the new servers have caught up. */
@@ -160,6 +174,7 @@ export function restartFromDisk(
     leaderHeardAt: currentTerm > 0 ? clock : Number.NEGATIVE_INFINITY,
     commitIndex: start,
     lastApplied: start,
+    handOvers: undefined,
     votesGranted: [],
     votesRefused: [],
     nextIndex: [],
@@ -203,6 +218,7 @@ export function cloneServer(server: RaftServer): RaftServer {
     leaderHeardAt: server.leaderHeardAt,
     commitIndex: server.commitIndex,
     lastApplied: server.lastApplied,
+    handOvers: server.handOvers,
     votesGranted: copyArray(server.votesGranted),
     votesRefused: copyArray(server.votesRefused),
     nextIndex: leads ? server.nextIndex.slice() : server.nextIndex,
@@ -270,7 +286,7 @@ export function refreshPeers(server: RaftServer): void {
  */
 export function mayStartElection(server: RaftServer): boolean {
   const { id, options, configuration, configurationIndex, commitIndex } = server;
-  if (options.priorities.length > 0 && options.priorities[id - 1] === 0) return false;
+  if (priorityOf(options, id) === 0) return false;
   if (isMember(configuration, id)) return true;
   if (configurationIndex <= commitIndex || isRuleDisabled(options, 'removeSelfEarly')) return false;
   return isMember(configurationAt(server, configurationIndex - 1).configuration, id);

@@ -64,6 +64,7 @@ function storyOf(
       return withCommit(trace, transition, chain);
     case 'nextRound':
     case 'giveUpCatchUp':
+    case 'cancelCatchUp':
       return findInitiatingTransition(trace, transition, ['catchUp']) ?? chain.map(asTransitionCause);
     case 'beginJoint':
     case 'changeMember':
@@ -111,7 +112,8 @@ export function factsFromEarlierTransitions(
       const action = lastRuleFiring(trace, transition, server, ['beginTransfer']);
       return action === undefined ? {} : { target: handedTo(action) };
     }
-    case 'giveUpCatchUp': {
+    case 'giveUpCatchUp':
+    case 'cancelCatchUp': {
       const began = lastRuleFiring(trace, transition, server, ['catchUp']);
       const members = began?.before?.configuration.voters ?? [];
       if (began?.action?.type !== 'changeMembers') return {};

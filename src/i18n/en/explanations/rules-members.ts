@@ -61,6 +61,13 @@ export const membershipRuleExplanations = {
     (f) => `${actingServerName(f)} gave up on ${newcomers(f)}`,
     'A new server that has not caught up after ten rounds is not added.',
   ),
+  cancelCatchUp: defineExplanation(
+    (f) => `Why ${singularOrPlural(f.newcomers, 'wasn’t', 'weren’t')} ${newcomers(f)} added?`,
+    (f) =>
+      `${actingServerName(f)} was asked to cancel the change while ${newcomers(f)} ${singularOrPlural(f.newcomers, 'was', 'were')} still catching up. The change had no entry in the log yet, so there’s nothing to undo, and another change can start right away.`,
+    (f) => `${actingServerName(f)} canceled the change that would have added ${newcomers(f)}`,
+    'Removing a server that’s still catching up cancels its change.',
+  ),
   changeMember: defineExplanation(
     () => 'Who votes now?',
     (f) =>

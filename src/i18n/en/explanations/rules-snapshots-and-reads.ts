@@ -135,6 +135,13 @@ export const snapshotAndReadRuleExplanations = {
     (f) => `${actingServerName(f)} answered client ${f.client}’s read itself`,
     'A follower answers a read once it has applied the log up to the leader’s read index.',
   ),
+  abandonRead: defineExplanation(
+    (f) => `Why did ${actingServerName(f)} drop a read?`,
+    (f) =>
+      `${actingServerName(f)} asked the leader for a read index and got no answer for 20 election timeouts. It can’t answer safely without one, so it drops the read. A client that still wants the value has to ask again.`,
+    (f) => `${actingServerName(f)} gave up on a read`,
+    'A follower drops a read if the leader’s read index never arrives.',
+  ),
   readStale: defineExplanation(
     (f) => `How fresh is this answer from ${actingServerName(f)}?`,
     (f) =>

@@ -130,6 +130,13 @@ export const snapshotAndReadRuleExplanations: typeof en = {
     (f) => `${actingServerName(f)} 自己回复了客户端 ${f.client} 的读请求`,
     '跟随者应用到领导者给出的 ReadIndex 之后，才回复读请求。',
   ),
+  abandonRead: defineExplanation(
+    (f) => `${actingServerName(f)} 为什么放弃了一个读请求？`,
+    (f) =>
+      `${actingServerName(f)} 向领导者询问 ReadIndex，等了 20 个选举超时仍没有回音。没有 ReadIndex 就无法安全地回复，所以它放弃了这个读请求。客户端如果还需要这个值，只能重新发起请求。`,
+    (f) => `${actingServerName(f)} 放弃了一个读请求`,
+    '如果领导者的 ReadIndex 始终没有到达，跟随者就放弃这个读请求。',
+  ),
   readStale: defineExplanation(
     (f) => `${actingServerName(f)} 的这个回复有多新？`,
     (f) =>
