@@ -30,6 +30,27 @@ test.use({ drawers: ['timeline'] });
 
 const sheet = (page: Page, name: string) => page.getByRole('dialog', { name });
 
+test('a new server that crashes blocks other changes until it’s removed', async ({ page }) => {
+  await openAt(page, quietRun(3, 3, 60), 900);
+  await page.keyboard.press('a');
+  await serverLocator(page, 4).focus();
+  await page.keyboard.press('c');
+  await letSecondsPass(page, 1);
+  const refusal = en.actionRefusal.catchingUp({ newcomers: [4] });
+  await serverLocator(page, 2).focus();
+  await page.keyboard.press('u');
+  await expect(page.getByText(refusal)).toBeVisible();
+  await page.keyboard.press('Shift+M');
+  const members = sheet(page, en.panels.panels.members);
+  await members.getByRole('button', { name: en.dialogs.members.votes(2) }).click();
+  await expect(members.getByText(refusal)).toBeVisible();
+  await members.getByRole('button', { name: en.dialogs.members.joins(4) }).click();
+  await members.getByRole('button', { name: en.dialogs.members.cancel }).click();
+  await expect(members.getByText(en.dialogs.members.learner)).toHaveCount(0);
+  await members.getByRole('button', { name: en.dialogs.members.change }).click();
+  await expect(members.getByText(en.dialogs.members.now)).toHaveCount(2);
+});
+
 test('a server is added, catches up without a vote, and votes', async ({ page }) => {
   await openAt(page, quietRun(3, 3, 60), 900);
   await page.keyboard.press('Shift+M');

@@ -189,6 +189,10 @@ interface SituationFacts {
   lostMessage: { readonly symbol: MessageSymbol; readonly from: ServerId; readonly to: ServerId };
   spare: { readonly server: ServerId };
   joining: { readonly server: ServerId };
+  /** A new server can't catch up, so its change blocks every other one. */
+  stalledJoin: { readonly server: ServerId; readonly how: 'crashed' | 'paused' | 'unreachable' };
+  /** The leader dropped the change that would have added `servers`. */
+  canceledJoin: { readonly leader: ServerId; readonly servers: readonly ServerId[] };
   /** The leader is replicating a single-server change, a joint entry, or the entry that follows a joint one. */
   changing: { readonly leader: ServerId; readonly phase: 'single' | 'joint' | 'afterJoint' };
   /** A change by joint consensus is complete. `resigned` is its leader, if the change removed it. */

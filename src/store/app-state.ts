@@ -269,7 +269,13 @@ export type PanelId = (typeof PANELS)[number];
 export type Notice = { readonly id: number } & NoticeContent;
 
 export type NoticeContent =
-  | { readonly type: 'refused'; readonly reason: ActionRefusalReason; readonly action: AnyAction }
+  | {
+      readonly type: 'refused';
+      readonly reason: ActionRefusalReason;
+      readonly action: AnyAction;
+      /** The servers that the action's server is bringing up to date. */
+      readonly newcomers?: readonly ServerId[];
+    }
   /** The user acted at an earlier point in the run, so the original timeline was saved as a branch. */
   | { readonly type: 'branchKept'; readonly branch: number; readonly name: string }
   | { readonly type: 'branchMade'; readonly name: string }

@@ -55,7 +55,7 @@ import {
 } from './branch-list';
 import { createNewClusterRun, type NewClusterOptions } from './new-cluster-run';
 import { actionOutcomeDeadline, actionOutcomeTime } from './playback/action-outcome-time';
-import { endOfExchange, finishExchange, playByHand } from './playback/play-by-hand';
+import { endOfExchange, finishExchange, frameToMove, playByHand } from './playback/play-by-hand';
 import {
   hold,
   isClimaxTaskPending,
@@ -120,7 +120,9 @@ export function performAction(core: StoreInternals, action: AnyAction, options: 
   finishExchange(core);
   const reason = action.type === 'inGroup' ? 'noChange' : refusalOfMove(core, action, options);
   if (reason === null) return recordMove(core, [action], options);
-  showNotice(core, { type: 'refused', reason, action });
+  const asked = 'server' in action ? frameToMove(core).servers[action.server - 1] : undefined;
+  const newcomers = asked?.leaderActivity?.catchUp?.newcomers;
+  showNotice(core, { type: 'refused', reason, action, ...(newcomers && { newcomers }) });
   return errorResult(reason);
 }
 

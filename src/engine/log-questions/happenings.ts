@@ -33,7 +33,7 @@ export type Deed =
   | { readonly what: 'asksToTakeOver'; readonly candidate: string }
   | { readonly what: 'startsElectionFor'; readonly leader: string }
   /** Before a membership change, the leader replicates its log to the new servers. */
-  | { readonly what: 'beginsCatchUp' | 'abandonsCatchUp' }
+  | { readonly what: 'beginsCatchUp' | 'abandonsCatchUp' | 'cancelsCatchUp' }
   /** With check-quorum, the leader hasn't heard from a majority for an election timeout. */
   | { readonly what: 'losesQuorum' }
   /** `next` is the new configuration during joint consensus. */
@@ -109,6 +109,7 @@ const DEEDS_OF_RULES: Partial<Record<Transition['rules'][number], Deed>> = {
   holdForTransfer: { what: 'refusesDuringTransfer' },
   catchUp: { what: 'beginsCatchUp' },
   giveUpCatchUp: { what: 'abandonsCatchUp' },
+  cancelCatchUp: { what: 'cancelsCatchUp' },
   quorumLost: { what: 'losesQuorum' },
 };
 

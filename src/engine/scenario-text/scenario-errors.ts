@@ -189,6 +189,7 @@ export type ScenarioProblem =
         | 'isMember'
         | 'notMember'
         | 'changePending'
+        | 'newcomerAway'
         | 'handingOver'
         | 'ownTermFirst'
         | 'ownTermUncommitted'

@@ -30,6 +30,8 @@ export const ACTION_REFUSAL_REASONS = [
   'sameMembers',
   'oneAtATime',
   'changePending',
+  /** The leader is waiting for new servers to catch up, which may never happen. */
+  'catchingUp',
   'ownTermFirst',
   'notVoter',
   'noSay',

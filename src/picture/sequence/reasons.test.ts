@@ -45,6 +45,7 @@ test.each([
   [`${LEADER} / write 2 entries at S1`, 'The client sends “write” to S1.'],
   [`${LEADER} / write x=1 at S1 / S1 sends heartbeats`, 'S2 learns that #1 is committed.'],
   [`${LEADER} / write x=1 at S1 / read x at S1`, 'S1 has heard from a majority, so it answers the read.'],
+  [`${LEADER} / write x=1 / add S4, until sent / crash S4 / remove S4`, 'S1 cancels the membership change without'],
   [`${LEADER} / read x at S1`, 'S1 can’t answer the read until it commits an entry from term 1.'],
   [`${LEADER} / write x=1 at S1 / isolate S1 / read x at S1`, 'but reaches only 1 of 3 servers'],
   [`${LEADER} / write x=1 at S1 / remove S1`, 'S1 commits #2 configuration {S2 S3}.\nS1 steps down, because'],

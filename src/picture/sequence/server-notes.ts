@@ -85,6 +85,7 @@ export function createNoteTaker(context: NoteContext, knowsLogs: boolean) {
     if (kit.hasRoles && !recorded && isSameTerm && before.votedFor && !votedFor)
       notes.push({ kind: 'fault', text: texts.clears(voteLabel(server, before.votedFor, context)) });
     if (rules.includes('ignoreWhileLed')) notes.push({ kind: 'minor', text: texts.ignoresVoteRequest });
+    if (rules.includes('cancelCatchUp')) notes.push({ kind: 'plain', text: texts.cancelsChange });
     if (rules.includes('readByLease')) notes.push({ kind: 'reason', text: texts.usesLease });
     if (rules.includes('serveRead')) notes.push({ kind: 'reason', text: texts.confirmsRead });
     if (after.role !== 'leader') obstacles.delete(server);

@@ -49,6 +49,7 @@ export function useCommandShortcuts(): void {
       restoreFocus();
       if (found.entry.enabled(context)) found.entry.run(context, found.key);
       else if (found.entry.acts.length > 0 && isImportedRecording(store.getState().session.trace)) refuse(store);
+      else found.entry.explain?.(context);
     };
     let isChosen = false;
     /** After a server is selected by keyboard, the next tab stop is the button that crashes it. */

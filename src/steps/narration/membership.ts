@@ -3,21 +3,47 @@ import { isMember } from '../../engine/cluster-model';
 import { type Microseconds, moveAt } from '../../engine/sim';
 import { actionsOfType } from '../../engine/trace/actions-of-type';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
-import { ableLeaderOf, isUp } from '../../engine/trace/reach';
-import { transitionsBetween } from '../../engine/trace/trace-operations';
+import { ableLeaderOf, isUp, talksTo } from '../../engine/trace/reach';
+import { transitionAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { Situation } from '../../i18n/situation-text-params';
 import { committedEntries } from '../../picture/logs/committed-entries';
 import { configurationBefore, entryAtIndex } from '../../picture/logs/log-lookup';
 import { situationOfAction } from './actions';
-import { type ActionOfRun, followsRules } from './per-action';
+import { type ActionOfRun, followsRules, frameBefore } from './per-action';
 import { holds } from './writes';
 
-/** Describes the server that the last move created, or the one that it made a leader start bringing up to date. */
+/** Describes the server that the last move created, or that it made a leader start or stop bringing up to date. */
 export function newcomer(trace: Trace, frame: Frame, recorded: ActionOfRun, since: Microseconds): Situation | null {
   const last = moveAt(trace.run, frame.time)?.actions.findLast(({ at }) => at <= frame.time) ?? recorded;
   const isCreated = recorded.action.type === 'addServer' && recorded.at >= since;
-  return joining(frame, last) ?? (isCreated ? situationOfAction(trace, frame, recorded) : null);
+  const waiting = joining(frame, last) ?? (isCreated ? situationOfAction(trace, frame, recorded) : null);
+  if (waiting !== null) return stalledJoin(frame) ?? waiting;
+  return last.at >= since ? canceledJoin(trace, last) : null;
+}
+
+/** Describes a new server that the working leader is waiting for in vain. */
+export function stalledJoin(frame: Frame): Situation | null {
+  const leader = ableLeaderOf(frame);
+  const catchUp = leader?.leaderActivity?.catchUp;
+  if (!leader || !catchUp || frame.options.off.length > 0) return null;
+  for (const server of catchUp.newcomers) {
+    const { status } = frame.servers[server - 1];
+    // A reply that's already on its way may still end the round.
+    const mayFinish =
+      (leader.matchIndex?.[server] ?? 0) >= catchUp.target ||
+      frame.messages.some(({ from, to }) => from === server && to === leader.id);
+    if (mayFinish || (status === 'up' && talksTo(frame, leader.id, server))) continue;
+    return { type: 'stalledJoin', server, how: status === 'up' ? 'unreachable' : status };
+  }
+  return null;
+}
+
+function canceledJoin(trace: Trace, recorded: ActionOfRun): Situation | null {
+  const { at, action } = recorded;
+  if (action.type !== 'changeMembers' || !transitionAt(trace, at)?.rules.includes('cancelCatchUp')) return null;
+  const servers = frameBefore(trace, recorded).servers[action.server - 1].leaderActivity?.catchUp?.newcomers;
+  return servers ? { type: 'canceledJoin', leader: action.server, servers, decidedAt: at } : null;
 }
 
 function joining(frame: Frame, { action }: ActionOfRun): Situation | null {

@@ -258,6 +258,22 @@ test('a sixth server waits, joins and has joined', () => {
   expect(said(trace, 600)).toMatchInlineSnapshot(`"S6 has joined. A majority is now four of six."`);
 });
 
+test('a new server that crashes blocks other changes until it’s removed', () => {
+  const trace = ledTrace(
+    [100, { type: 'addServer' }],
+    [200, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4, 5, 6], joint: false }],
+    [201, { type: 'crash', server: 6 }],
+    [700, { type: 'addServer' }],
+    [900, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4, 5], joint: false }],
+  );
+  expect(said(trace, 600)).toMatchInlineSnapshot(
+    `"S6 can’t catch up while it’s down. Other membership changes wait until it’s back or removed."`,
+  );
+  expect(said(trace, 710)).toBe(said(trace, 600));
+  expect(said(trace, 910)).toMatchInlineSnapshot(`"S1 canceled the change before appending it, so S6 won’t join."`);
+  expect(typesOf(trace, 900, 1500)).toEqual(['canceledJoin', 'heartbeats']);
+});
+
 test.each([
   ['AQDQUqjHG_qB4H5H', 6000, { type: 'removed', server: 5 }],
   ['AcGogo1QYH__9lfh9L0vUMcgnyY', 1400, { type: 'removed', server: 2, hasEntry: true, replayWith: 'stickyLeader' }],

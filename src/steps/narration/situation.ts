@@ -12,7 +12,7 @@ import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { situationOfAction } from './actions';
 import { disruption, election, newCrown, recovery, troublemaker } from './elections';
-import { changeInProgress, completedChange, newcomer } from './membership';
+import { changeInProgress, completedChange, newcomer, stalledJoin } from './membership';
 import { type ActionKind, type ActionOfRun, followsRules, frameBefore } from './per-action';
 import { readResult, readUnderWay } from './reads';
 import { onlyBrokenLink, routine, withoutOneLeader } from './standing';
@@ -172,6 +172,7 @@ const RULES: Readonly<Record<string, Rule>> = {
     const waiting = openRequest(trace, frame);
     return waiting && (hasJustAsked || !ofKind(routine(trace, frame), 'leaderless')?.fallen) ? waiting : null;
   },
+  stalledJoin: ({ frame }) => stalledJoin(frame),
   brokenLink: ({ frame }) => onlyBrokenLink(frame),
   skippedOutcome: (context) => (context.jumps ? aftermath(context, LONG_AFTERMATH) : null),
 };

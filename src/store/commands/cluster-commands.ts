@@ -34,6 +34,11 @@ export function defineActionCommand<Id extends string>(
       const wanted = action(context);
       if (wanted !== null) context.store.act(wanted);
     },
+    explain: (context) => {
+      const wanted = action(context);
+      // Waiting may never end this refusal, so the reader gets its notice, which says what will.
+      if (wanted !== null && context.store.refusal(wanted) === 'catchingUp') context.store.act(wanted);
+    },
   };
 }
 
@@ -85,7 +90,8 @@ export const serverMove =
     const { store } = context;
     const view = serverView(context);
     const move = view && serverMoveAt(store.getState().session.trace, store.frameToMove(), view.id, kind);
-    return move && !move.refusal ? move.actions[0] : null;
+    // The store refuses a move during a catch-up too, and `explain` needs its action.
+    return move && (!move.refusal || move.refusal === 'catchingUp') ? move.actions[0] : null;
   };
 
 function onMessage(type: 'drop' | 'duplicate' | 'deliver') {

@@ -84,6 +84,8 @@ function isReasonTrue(store: AppStore, { name, refusal, actions: [action] }: Clu
       return (
         servers.some(({ membership }) => membership !== 'voter') || server!.configurationIndex > server!.commitIndex
       );
+    case 'catchingUp':
+      return servers.some(({ membership }) => membership === 'learner');
     case 'clientCrashed':
       return clients[0].crashed;
     case 'noClient':

@@ -21,8 +21,12 @@ function leaderOf({ store }: Pick<UiCommandContext, 'store'>): ServerView | null
   return leadersOf(store.frameToMove()).at(0) ?? null;
 }
 
+const isCatchingUp = ({ leaderActivity }: ServerView, id: ServerId): boolean =>
+  leaderActivity?.catchUp?.newcomers.includes(id) ?? false;
+
+/** Whether a server is a member, or the leader has begun to add it. */
 const isIn = (leader: ServerView | null, id: ServerId | null): boolean =>
-  leader !== null && id !== null && isMember(leader.configuration, id);
+  leader !== null && id !== null && (isMember(leader.configuration, id) || isCatchingUp(leader, id));
 
 /** Returns 0 if the command would remove the server from the cluster, or 1 if it would add it. */
 function membership(context: UiCommandContext): 0 | 1 {
@@ -33,6 +37,9 @@ function membership(context: UiCommandContext): 0 | 1 {
 function changeMembership(context: Pick<UiCommandContext, 'store'>, id: ServerId | null): Action | null {
   const leader = leaderOf(context);
   if (leader === null || id === null) return null;
+  // Asking for the voters that the leader already has cancels the change.
+  if (isCatchingUp(leader, id))
+    return { type: 'changeMembers', server: leader.id, voters: leader.configuration.voters, joint: false };
   const now = membersOf(leader.configuration);
   const voters = isIn(leader, id) ? now.filter((other) => other !== id) : [...now, id].sort((a, b) => a - b);
   return { type: 'changeMembers', server: leader.id, voters, joint: false };

@@ -190,8 +190,7 @@ test('the selected server can be added, made leader and removed', () => {
   expect(uiCommandById('membership').enabled(context)).toBe(false);
   uiCommandById('addServer').run(context);
   expect(store.frame().servers.length).toBe(6);
-  expect(uiCommandById('membership').state?.(context)).toBe(1);
-  uiCommandById('membership').run(context);
+  expect(uiCommandById('membership').state?.(context)).toBe(0);
   const voters = [1, 2, 3, 4, 5, 6];
   expect(lastAction(context)).toEqual({ type: 'changeMembers', server: leader, voters, joint: false });
   store.seek(store.time() + 400_000);

@@ -81,6 +81,8 @@ export interface UiCommand<Id extends string = string> {
   enabled(context: UiCommandContext): boolean;
   /** @param key the pressed key, if any */
   run(context: UiCommandContext, key?: string): void;
+  /** Responds to the command's key while it's disabled, if the reader needs to be told why. */
+  explain?(context: UiCommandContext): void;
   /** For a toggle, the index of the label in `states` that describes what the command would do now. */
   state?(context: UiCommandContext): 0 | 1;
 }

@@ -643,6 +643,30 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
       'it isn’t a voter yet': !votersOf(leader.configuration).includes(server),
     };
   },
+  stalledJoin: ({ server, how }, past) => {
+    const asked = past.steps.findLast(({ rules, action }) => {
+      return action?.type === 'changeMembers' && action.voters.includes(server) && rules.includes('catchUp');
+    });
+    const leader = serverOf(past, asked?.server ?? 1);
+    const isCut = isBlocked(past.now, leader.id, server) || isBlocked(past.now, server, leader.id);
+    return {
+      'a leader is adding it': asked !== undefined && leads(past, leader.id),
+      'it isn’t a voter yet': !votersOf(leader.configuration).includes(server),
+      'it’s away': how === 'unreachable' ? isCut : serverOf(past, server).status === how,
+    };
+  },
+  canceledJoin: ({ leader, servers }, past) => {
+    const { action, before, after } = lastAction(past, 'changeMembers', leader) ?? {};
+    const voters = before?.configuration.voters ?? [];
+    return {
+      'it was asked to keep its voters': action?.type === 'changeMembers' && isSameSet(action.voters, voters),
+      'it appended nothing': before?.log === after?.log,
+      'they had been asked to join': past.steps.some(
+        ({ action: one }) => one?.type === 'changeMembers' && servers.every((id) => one.voters.includes(id)),
+      ),
+      'they aren’t voters': servers.every((id) => !votersOf(serverOf(past, leader).configuration).includes(id)),
+    };
+  },
   changing: ({ leader, phase }, past) => {
     const { log, commitIndex, configuration } = serverOf(past, leader);
     const { voters, next } = configuration;

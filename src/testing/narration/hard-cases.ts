@@ -173,6 +173,12 @@ export const RARE_RUNS: Record<string, ActionAt[]> = {
   oneWayLinks: [crash(150, 4), crash(151, 5), ...cutTo(1, 2), [210, { type: 'cut', from: 2, to: 3 }]],
   threeSides: [[200, { type: 'partition', groups: [[1, 2], [3]] }]],
   oneLeaves: [keepOnly(200, 1, 2, 3, 4)],
+  deadNewcomer: [
+    [100, { type: 'addServer' }],
+    keepOnly(200, 1, 2, 3, 4, 5, 6),
+    crash(201, 6),
+    keepOnly(600, 1, 2, 3, 4, 5),
+  ],
   twoAreIgnored: [
     [100, { type: 'setOptions', options: { ...options, stickyLeader: true } }],
     keepOnly(200, 1, 2, 3, 4),

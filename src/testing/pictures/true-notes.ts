@@ -2,7 +2,7 @@
 import { entryAt, isMember, type Log } from '../../engine/cluster-model';
 import { type AnyTransition, type Flight, isLinkCut, type Transition } from '../../engine/sim';
 import { clusterAt } from '../../engine/trace/trace-operations';
-import type { Trace } from '../../engine/trace/trace-types';
+import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import { type Claims, holds, namesEntries, numbersIn, type RunFacts, wordsFor } from './true-labels';
 
 /** Whether a server commits entries in this transition, as opposed to learning that they're committed. */
@@ -176,6 +176,14 @@ function claimsOfRaft(transition: Transition, facts: RunFacts, trace: Trace): Cl
       (term) => stepsDown && after.currentTerm === +term && before.currentTerm < +term,
     ],
     [/steps down/, () => stepsDown && recorded],
+    [
+      /cancels the membership change without appending an entry/,
+      () =>
+        transition.action?.type === 'changeMembers' &&
+        `${transition.action.voters.toSorted()}` === `${voters.toSorted()}` &&
+        clusterAt(trace as RaftTrace, at - 1).hosts[server - 1].server.catchUp !== null &&
+        after.log === before.log,
+    ],
     [
       /steps down, because it’s not in the new configuration/,
       () => stepsDown && !isMember(after.configuration, server),

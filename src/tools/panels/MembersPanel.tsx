@@ -14,6 +14,10 @@ type Method = 'single' | 'joint';
 /** How many servers that don't exist yet are offered. They start when the change is sent. */
 const NEW_SERVERS = 2;
 
+/** Whether a server is a member or is becoming one, before any of the reader's edits. */
+const isWanted = ({ voters, next, newcomers }: MembersPanelState, id: ServerId): boolean =>
+  (next ?? voters).includes(id) || newcomers.includes(id);
+
 /** Changes the voting members, one at a time or by joint consensus. */
 export function MembersPanel() {
   const store = useAppStore();
@@ -26,18 +30,22 @@ export function MembersPanel() {
   const sites = useAppState(({ session }) => session.run.config.sites);
   const [site, setSite] = useState(0);
   const start: Action = { type: 'addServer', ...(sites && { site: Math.min(site, sites.length - 1) }) };
-  const { leader, count } = state;
+  const { leader, count, newcomers } = state;
   const current = state.next ?? state.voters;
   const ids = range(1, Math.min(count + NEW_SERVERS, SERVER_COUNT_RANGE.max) + 1);
-  const voters = ids.filter((id) => edits[id] ?? current.includes(id));
+  const isChosen = (id: ServerId) => edits[id] ?? isWanted(state, id);
+  const cancels = newcomers.some((id) => !isChosen(id));
+  // Canceling is a request of its own, so the other edits wait until it's done.
+  const voters = cancels ? state.voters : ids.filter((id) => isChosen(id) && !newcomers.includes(id));
   const changes = ids.filter((id) => voters.includes(id) !== current.includes(id)).length;
   const method = chosenMethod ?? (changes > 1 || state.next !== null ? 'joint' : 'single');
   const action: Action = { type: 'changeMembers', server: leader, voters, joint: method === 'joint' };
   const starts = Array<Action>(Math.max(count, ...voters) - count).fill(start);
-  const why = useFrameSelector(() => (leader === 0 || changes === 0 ? null : store.refusal(action, starts)));
+  const isUnchanged = changes === 0 && !cancels;
+  const why = useFrameSelector(() => (leader === 0 || isUnchanged ? null : store.refusal(action, starts)));
   const submit = () => {
     if (!store.act(action, { setUp: starts }).ok) return;
-    setEdits({});
+    setEdits(cancels ? Object.fromEntries(Object.entries(edits).filter(([id]) => !newcomers.includes(+id))) : {});
     setMethod(null);
   };
   return (
@@ -49,8 +57,8 @@ export function MembersPanel() {
             key={id}
             id={id}
             state={state}
-            votes={voters.includes(id)}
-            onToggle={() => setEdits({ ...edits, [id]: !voters.includes(id) })}
+            votes={isChosen(id)}
+            onToggle={() => setEdits({ ...edits, [id]: !isChosen(id) })}
           />
         ))}
       </ul>
@@ -69,16 +77,17 @@ export function MembersPanel() {
         </>
       )}
       <div className="wrap">
-        <Button variant="primary" disabled={leader === 0 || changes === 0 || why !== null} onClick={submit}>
-          {words.change}
+        <Button variant="primary" disabled={leader === 0 || isUnchanged || why !== null} onClick={submit}>
+          {cancels ? words.cancel : words.change}
         </Button>
         <Button disabled={count === SERVER_COUNT_RANGE.max} onClick={() => store.act(start)}>
           {words.addSpare}
         </Button>
       </div>
       <p className="field__fault" aria-live="polite">
-        {leader === 0 && changes > 0 ? words.noLeader : why && refusals[why]({ server: leader })}
+        {leader === 0 && changes > 0 ? words.noLeader : why && refusals[why]({ server: leader, newcomers })}
       </p>
+      {cancels && <p>{words.cancelHint(newcomers)}</p>}
       {(changes > 0 || state.next !== null) && (
         <>
           <SegmentedControl
@@ -106,7 +115,7 @@ function Member({ id, state, votes, onToggle }: MemberProps) {
   const words = useTexts(DIALOG_TEXTS).members;
   const { server } = useTexts().common;
   const isIn = isMember({ voters: state.voters, next: state.next }, id);
-  const isEdited = votes !== (state.next ?? state.voters).includes(id);
+  const isEdited = votes !== isWanted(state, id);
   const now = isIn
     ? words.now
     : state.newcomers.includes(id)
@@ -116,7 +125,13 @@ function Member({ id, state, votes, onToggle }: MemberProps) {
         : words.spare;
   return (
     <li>
-      <button type="button" className="member" aria-pressed={votes} aria-label={words.votes(id)} onClick={onToggle}>
+      <button
+        type="button"
+        className="member"
+        aria-pressed={votes}
+        aria-label={words[state.newcomers.includes(id) ? 'joins' : 'votes'](id)}
+        onClick={onToggle}
+      >
         {server(id)}
       </button>
       <span>{isEdited ? words[votes ? 'add' : 'remove'] : now}</span>

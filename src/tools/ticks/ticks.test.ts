@@ -5,7 +5,7 @@ import { type Action, createRaftRun, MILLISECOND, type Run, withActions, withMov
 import { createTrace, extendTrace } from '../../engine/trace/trace-operations';
 import type { Trace } from '../../engine/trace/trace-types';
 import { timeToX } from '../../picture/timeline/time-axis';
-import type { ActionAt } from '../../testing/runs/led-trace';
+import { type ActionAt, ledTrace } from '../../testing/runs/led-trace';
 import { en } from '../../testing/wording';
 import { nameOfMove, placeTicks, shownMoves } from './ticks';
 
@@ -24,6 +24,18 @@ function namesIn(run: Run, from = 0) {
   extendTrace(trace, ms(1000));
   return shownMoves(trace, ms(from), ms(1000)).map((move) => nameOfMove(trace, move, texts));
 }
+
+test('a request that cancels a change is named for that', () => {
+  const { run } = ledTrace(
+    [100, { type: 'addServer' }],
+    [200, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4, 5, 6], joint: false }],
+    [201, { type: 'changeMembers', server: 1, voters: [1, 2, 3, 4, 5], joint: false }],
+  );
+  expect(namesIn(run as Run, 200)).toEqual([
+    ticks.at(ms(200), moves.changeMembers()),
+    ticks.at(ms(201), moves.cancelChange('S1')),
+  ]);
+});
 
 test('a move by hand says who sent what to whom', () => {
   const run = runOf([

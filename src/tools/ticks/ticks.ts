@@ -62,6 +62,7 @@ export function nameOfMove(trace: Trace, move: Move, { common, ticks }: TickText
     return ticks.at(at, ticks.request(formatOperation(first.operation), type === 'submit' ? who : to));
   if (type === 'talk' && to === '') return name('expireTimer');
   if (type === 'talk') return name(transitionAt(trace, at)?.before?.role === 'leader' ? 'send' : 'askVote');
+  if (type === 'changeMembers' && transitionAt(trace, at)?.rules.includes('cancelCatchUp')) return name('cancelChange');
   return name(isFirstStart(trace, move) ? 'start' : hasOtherName(type) ? NAMED_AS[type] : type);
 }
 

@@ -1,4 +1,5 @@
 import {
+  cancelsCatchUp,
   isMembershipChanging,
   isRuleDisabled,
   mayStartElection,
@@ -91,8 +92,10 @@ function refuseMembers(
   { voters, joint }: Extract<Action, { type: 'changeMembers' }>,
 ): ActionRefusalReason | null {
   const { configuration, options, log, commitIndex, currentTerm } = server;
+  if (cancelsCatchUp(server, voters)) return null;
   if (voters.length === 0) return 'lastServer';
   if (voters.some((id) => hosts[id - 1] === undefined)) return 'noServer';
+  if (server.catchUp !== null && !isRuleDisabled(options, 'configOverlap')) return 'catchingUp';
   const now = membersOf(configuration);
   const changed = voters.filter((id) => !now.includes(id)).length + now.filter((id) => !voters.includes(id)).length;
   if (changed === 0) return 'sameMembers';
@@ -111,5 +114,6 @@ function refuseTransfer(
   if (hosts[to - 1] === undefined) return 'noServer';
   if (!server.configuration.voters.includes(to)) return 'notVoter';
   if (hosts[to - 1].status !== 'up') return 'targetDown';
+  if (server.catchUp !== null) return 'catchingUp';
   return isMembershipChanging(server) ? 'changePending' : null;
 }

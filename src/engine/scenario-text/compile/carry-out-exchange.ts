@@ -1,7 +1,7 @@
 /** Carries out the lines that send messages, including their clauses for lost messages and for stopping early. */
 import { membersOf, type ServerId } from '../../cluster-model';
 import { raftActionRefusalReason } from '../../protocols/raft/action-refusals';
-import { isMembershipChanging, isRuleDisabled } from '../../raft';
+import { cancelsCatchUp, isMembershipChanging, isRuleDisabled } from '../../raft';
 import { type Action, isServerToServerPacket, type Microseconds, type Packet } from '../../sim';
 import { refuse } from '../scenario-errors';
 import type { Exchange, Instruction, Reach, ServerRef } from '../scenario-types';
@@ -230,7 +230,16 @@ export class ExchangeRunner {
     const { recorder } = this;
     const isAdding = line.type === 'add';
     const named = line.servers.map((ref) => (ref === 'leader' ? id : ref));
-    const members = membersOf(this.servers.host(id).server.configuration);
+    const { configuration, catchUp } = this.servers.host(id).server;
+    const isNewcomer = (one: ServerId) => catchUp?.newcomers.includes(one);
+    if (!isAdding && named.some(isNewcomer)) {
+      const cancels = named.every(isNewcomer) && cancelsCatchUp(this.servers.host(id).server, configuration.voters);
+      if (!cancels) this.refuseDuringChange(id, 'changePending');
+      // Asking for the voters that the leader already has cancels the change.
+      const cancel = { type: 'changeMembers', server: id, voters: configuration.voters, joint: false } as const;
+      return this.ask(cancel, id, line, watch, false);
+    }
+    const members = membersOf(configuration);
     const wrong = this.servers.ids(named).find((one) => members.includes(one) === isAdding);
     if (wrong !== undefined) refuse({ type: isAdding ? 'isMember' : 'notMember', server: this.servers.name(wrong) });
     const voters = isAdding
@@ -248,8 +257,9 @@ export class ExchangeRunner {
     if (this.ask(action, id, line, watch, true)) return true;
     const { server } = this.servers.host(id);
     const isCommitted = !isMembershipChanging(server) && `${server.configuration.voters}` === `${voters}`;
-    if (!isCommitted && line.only === null && line.lost.length === 0 && !line.heldFor) refuse({ type: 'notChanged' });
-    return false;
+    if (isCommitted || line.only !== null || line.lost.length > 0 || line.heldFor) return false;
+    const absent = server.catchUp?.newcomers.find((one) => this.servers.silenceOf(id, one) !== null);
+    return refuse(absent ? { type: 'newcomerAway', server: this.servers.name(absent) } : { type: 'notChanged' });
   }
 
   private refuseDuringChange(id: ServerId, otherwise: 'changePending' | 'cannotHandOver'): never {

@@ -21,6 +21,8 @@ interface Awaited {
 /** The notes about settings, which still have a use if the reader keeps playing. */
 const OF_SETTINGS: readonly NoteType[] = ['noWait', 'noHeartbeat', 'nothingLost', 'nothingHeld', 'settingUnused'];
 
+const cancelsChange = ({ rules }: Transition): boolean => rules.includes('cancelCatchUp');
+
 export class IdleLines {
   private readonly recorder: RunRecorder;
   private readonly names: readonly string[];
@@ -58,7 +60,9 @@ export class IdleLines {
     carryOut();
     if (type && measure?.() === before) {
       this.awaited = this.awaited.filter(({ note }) => note.line !== line);
-      this.note(type);
+      // A change that never begins isn't a mistake if the story goes on to cancel it.
+      if (type === 'neverBegins') this.await(type, [], cancelsChange);
+      else this.note(type);
     } else this.checkLinks(instruction);
     if ('lost' in instruction && senders.length > 0) this.checkAudience(instruction, senders);
     this.hasBegun ||= !this.recorder.isLayingOut;
@@ -164,7 +168,7 @@ export class IdleLines {
           const leader = servers.id('leader');
           const { configurationIndex } = servers.host(leader).server;
           const hasEntry = () => servers.host(leader).server.configurationIndex > configurationIndex;
-          this.await('neverBegins', [], () => servers.leads(leader) && hasEntry());
+          this.await('neverBegins', [], (one) => cancelsChange(one) || (servers.leads(leader) && hasEntry()));
         }
         break;
       case 'transfer': {

@@ -122,6 +122,10 @@ export const reasonTexts: ReasonTexts = {
   lostMessage: ({ symbol, from, to }) => afterLostMessage(symbol, server(from), server(to)),
   spare: () => COUNTS,
   joining: () => 'A voter with an empty log would raise the majority without helping to commit anything.',
+  stalledJoin: () =>
+    'A leader makes one membership change at a time. Removing a server that’s still catching up cancels its change.',
+  canceledJoin: () =>
+    'The configuration changes only after the new servers catch up. Until then, there’s nothing in any log to undo.',
   changing: ({ phase }) => CHANGES[phase],
   changed: () => CHANGES.afterJoint,
   oneMajority: () => CHANGES.joint,

@@ -199,6 +199,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => `${server(id)} isn’t a member yet. Only a leader can add it.`,
   joining: ({ server: id }) => `${server(id)} is joining. It has to catch up before it becomes a voter.`,
+  stalledJoin: ({ server: id, how }) =>
+    `${server(id)} can’t catch up while it’s ${AWAY[how]}. Other membership changes wait until it’s back or removed.`,
+  canceledJoin: ({ leader, servers: ids }) =>
+    `${server(leader)} canceled the change before appending it, so ${ids.length > 2 ? 'the new servers' : servers(ids)} won’t join.`,
   changing: ({ leader, phase }) =>
     ({
       single: `${server(leader)} replicates the new configuration. Only one server changes, so it needs no joint entry.`,

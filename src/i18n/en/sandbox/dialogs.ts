@@ -147,6 +147,7 @@ export const dialogTexts = {
     singleHint: 'One server joins or leaves, so the old and new majorities always overlap (dissertation §4.1).',
     jointHint: 'Allows any change. During the transition, every decision needs a majority of both configurations (§6).',
     votes: (id: number): string => `${server(id)} votes`,
+    joins: (id: number): string => `${server(id)} is joining`,
     now: 'voter',
     unstarted: 'new',
     learner: 'learner',
@@ -159,6 +160,9 @@ export const dialogTexts = {
       `${servers(ids)}: ${majority}\u00a0of\u00a0${ids.length}`,
     nobody: 'nobody',
     change: 'Change members',
+    cancel: 'Cancel the change',
+    cancelHint: (ids: readonly number[]): string =>
+      `The leader will stop adding ${servers(ids)} and keep the current configuration.`,
     site: 'Site for new servers',
     addSpare: 'Add a spare',
     disruption:

@@ -4,7 +4,7 @@ import { MAX_JSON_DEPTH } from '../../../engine/utils';
 import { formatInstant } from '../../format-numbers';
 import { commonPhrases } from '../core/common-phrases';
 
-const { server } = commonPhrases;
+const { server, servers } = commonPhrases;
 
 /** The server, link or client that a refused action was about. */
 export interface RefusedActionTextParams {
@@ -13,6 +13,8 @@ export interface RefusedActionTextParams {
   readonly from?: number;
   readonly to?: number | null;
   readonly client?: number;
+  /** The servers that the leader is bringing up to date. */
+  readonly newcomers?: readonly number[] | undefined;
 }
 
 const name = (facts: RefusedActionTextParams): string =>
@@ -57,6 +59,11 @@ export const actionRefusalTexts = {
   sameMembers: sentence(() => 'These servers are already the voters.'),
   oneAtATime: sentence(() => 'Without joint consensus, you can add or remove only one server at a time.'),
   changePending: sentence(() => 'A membership change is already in progress. Wait until it commits.'),
+  catchingUp: sentence(({ newcomers = [] }) =>
+    newcomers.length > 1
+      ? `The leader is still waiting for ${servers(newcomers)} to catch up. Wait, or remove any one of them to cancel that whole change.`
+      : `${newcomers.length > 0 ? servers(newcomers) : 'A new server'} is still catching up. Wait until it joins, or remove it to cancel that change.`,
+  ),
   ownTermFirst: sentence(
     (facts) => `${name(facts)} must commit an entry from its own term before it can change the configuration.`,
   ),

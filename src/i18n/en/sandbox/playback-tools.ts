@@ -36,6 +36,7 @@ export const playbackToolTexts = {
       duplicate: () => 'a message is duplicated',
       deliver: () => 'a message is delivered early',
       changeMembers: () => 'a membership change is requested',
+      cancelChange: (who: string) => `${who} cancels the membership change`,
       setOptions: () => 'the options or rules change',
       setTiming: () => 'the timers change',
       setNetwork: () => 'the network’s delay or loss changes',

@@ -128,6 +128,7 @@ export const sequenceDiagramTexts = {
     wins: (term: number | null): string => (term === null ? 'becomes the leader' : `becomes leader in term ${term}`),
     stepsDown: (term: number | null): string => (term === null ? 'steps down' : `sees term ${term} and steps down`),
     leaves: 'steps down, because it’s not in the new configuration',
+    cancelsChange: 'cancels the membership change without appending an entry',
     losesQuorum: 'steps down, because it hasn’t heard from a majority',
     ignoresVoteRequest: 'ignores the request, because there may still be a leader',
     appends: (entries: string): string => `appends ${entries}`,

@@ -231,6 +231,7 @@ export function happening(event: Deed): string {
         refusesDuringTransfer: 'rejects the write because it’s transferring leadership',
         beginsCatchUp: 'begins to bring the new servers up to date',
         abandonsCatchUp: 'gives up on the new servers because they’re too slow to catch up',
+        cancelsCatchUp: 'cancels the membership change before appending a configuration entry',
         losesQuorum: 'hasn’t heard from a majority for an election timeout',
         readAwaitsMajority: 'holds the read until a majority confirms that it’s still the leader',
         readAwaitsOwnTerm: 'holds the read until an entry from its current term commits',

@@ -190,7 +190,7 @@ export const draftTexts = {
     tooManyLines: 'This step has too many writes to list, so this scene starts from a table of the run’s logs.',
   },
   ends: {
-    membership: 'The figure stops where the run changes its membership, which can’t be converted.',
+    membership: 'The figure stops where the run begins a membership change, which can’t be converted.',
     snapshot: 'The figure stops where a server takes a snapshot, which can’t be converted.',
     tooLong: 'The figure stops here because the run is too long. Rewind to an earlier moment, or set bookmarks.',
     noTable: 'The figure stops here because a table can’t describe the logs that follow.',

@@ -389,7 +389,9 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
     case 'lastMember':
       return 'You can’t remove every server. Leave at least one in the cluster.';
     case 'catchingUp':
-      return `${problem.server} is still waiting for ${listOf(problem.newcomers)} to catch up, so the previous membership change hasn’t begun. Let that change’s messages get through, or add “write 2 entries at ${problem.server}” once they can.`;
+      return `${problem.server} is still waiting for ${listOf(problem.newcomers)} to catch up, so the previous membership change hasn’t begun. Let that change’s messages get through, or add “write 2 entries at ${problem.server}” once they can. To cancel that change instead, put “remove ${problem.newcomers.join(' ')}” on a line of its own above this one.`;
+    case 'newcomerAway':
+      return `The leader can’t reach ${problem.server}, so ${problem.server} never catches up and the change never begins. Bring it back first, or end this line with “, until sent” to leave the change waiting.`;
     case 'handingOver':
       return `${problem.server} is transferring leadership, so it can’t change the membership. Move this line above the transfer, or let the transfer finish first.`;
     case 'changePending':

@@ -176,6 +176,10 @@ export const situationSentences: SituationTexts['sentences'] = {
   lostMessage: ({ symbol, from, to }) => lostMessage(symbol, server(from), server(to)),
   spare: ({ server: id }) => `${server(id)} 还不是成员，只有领导者能接纳它。`,
   joining: ({ server: id }) => `${server(id)} 正在加入：先追上日志，然后才有投票权。`,
+  stalledJoin: ({ server: id, how }) =>
+    `${server(id)} ${AWAY[how]}，追不上日志。要等它恢复或被移除，才能做别的成员变更。`,
+  canceledJoin: ({ leader, servers: ids }) =>
+    `${server(leader)} 还没追加配置条目就取消了变更，${ids.length > 2 ? '新节点' : `${servers(ids)} `}不会加入。`,
   changing: ({ leader, phase }) =>
     ({
       single: `${server(leader)} 正在复制新配置。只变动一个节点，所以不需要联合条目。`,

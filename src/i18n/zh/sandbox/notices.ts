@@ -10,7 +10,7 @@ import { commonPhrases } from '../core/common-phrases';
 import { formatInstant } from '../core/format-times';
 import { invalidRunText } from './invalid-run';
 
-const { server } = commonPhrases;
+const { server, servers } = commonPhrases;
 
 const name = (facts: RefusedActionTextParams): string => (facts.server === undefined ? '该节点' : server(facts.server));
 const target = (facts: RefusedActionTextParams): string =>
@@ -48,6 +48,10 @@ export const actionRefusalTexts: typeof enRefusals = {
   sameMembers: () => '投票成员已经正是这些节点。',
   oneAtATime: () => '不用联合共识时，一次只能添加或移除一个节点。',
   changePending: () => '成员变更正在进行，请等它提交。',
+  catchingUp: ({ newcomers = [] }) =>
+    newcomers.length > 1
+      ? `领导者还在等 ${servers(newcomers)} 追上日志。可以继续等，也可以移除其中任何一个，取消整个变更。`
+      : `${newcomers.length > 0 ? `${servers(newcomers)} ` : '新节点'}还在追赶日志。可以等它加入，也可以移除它，取消那次变更。`,
   ownTermFirst: (facts) => `${name(facts)} 须先提交一个自己任期的条目，才能变更成员。`,
   noSay: (facts) =>
     facts.type === 'talk' ? `${name(facts)} 不能发起选举。` : `${name(facts)} 只负责询问和计票。请让某个参与者拒绝。`,

@@ -34,6 +34,7 @@ export const playbackToolTexts: typeof en = {
       duplicate: () => '一条消息被重复发送',
       deliver: () => '一条消息提前送达',
       changeMembers: () => '请求成员变更',
+      cancelChange: (who) => `${who} 取消成员变更`,
       setOptions: () => '选项或规则改变',
       setTiming: () => '计时器改变',
       setNetwork: () => '网络的延迟或丢包率改变',

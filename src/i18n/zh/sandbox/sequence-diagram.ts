@@ -109,6 +109,7 @@ export const sequenceDiagramTexts: typeof en = {
     wins: (term) => (term === null ? '成为领导者' : `成为任期 ${term} 的领导者`),
     stepsDown: (term) => (term === null ? '退位' : `发现任期 ${term}，退位`),
     leaves: '不在新配置中，所以退位',
+    cancelsChange: '取消成员变更，不追加条目',
     losesQuorum: '收不到多数节点的回复，所以退位',
     ignoresVoteRequest: '忽略请求，因为领导者可能还在',
     appends: (entries) => `追加 ${entries}`,

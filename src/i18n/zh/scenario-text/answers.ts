@@ -145,6 +145,7 @@ export function happening(event: Deed): string {
         refusesDuringTransfer: '正在交出领导权，所以拒绝了写入',
         beginsCatchUp: '开始让新节点追上日志',
         abandonsCatchUp: '新节点追得太慢，放弃这次变更',
+        cancelsCatchUp: '取消这次成员变更，没有追加配置条目',
         losesQuorum: '整整一个选举超时都没有收到多数派的消息',
         resumes: '恢复运行',
         readAwaitsMajority: '先不回答读请求，等多数派确认它仍是领导者',

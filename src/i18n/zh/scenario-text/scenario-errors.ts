@@ -381,7 +381,9 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
     case 'lastMember':
       return '至少要留下一个成员。';
     case 'catchingUp':
-      return `${problem.server} 还在等 ${listOf(problem.newcomers)} 追上日志，上一次成员变更还没有开始。请让那次变更的消息送到新节点，或者等消息送得到之后加上“向 ${problem.server} 写入 2 个条目”。`;
+      return `${problem.server} 还在等 ${listOf(problem.newcomers)} 追上日志，上一次成员变更还没有开始。请让那次变更的消息送到新节点，或者等消息送得到之后加上“向 ${problem.server} 写入 2 个条目”。如果要取消那次变更，请在这一行之前单独写一行“移除 ${problem.newcomers.join(' ')}”。`;
+    case 'newcomerAway':
+      return `领导者联系不上 ${problem.server}，它追不上日志，变更也就无法开始。请先让它恢复，或者在行尾加上“，直到发出”，让这次变更一直等着。`;
     case 'handingOver':
       return `${problem.server} 正在交出领导权，不能变更成员。请把这一行移到交接之前，或者先让交接完成。`;
     case 'changePending':
