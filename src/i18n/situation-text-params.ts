@@ -193,6 +193,18 @@ interface SituationFacts {
   stalledJoin: { readonly server: ServerId; readonly how: 'crashed' | 'paused' | 'unreachable' };
   /** The leader dropped the change that would have added `servers`. */
   canceledJoin: { readonly leader: ServerId; readonly servers: readonly ServerId[] };
+  /**
+   * A message from `server`, which was catching up, deposed the leader that was adding it. `isRemoved` is true if its
+   * term rose because it kept timing out after a change had removed it. `outlook` compares its term with the working
+   * leader's, and is null while its term may keep rising. `remedy` turns on PreVote.
+   */
+  changeDropped: {
+    readonly server: ServerId;
+    readonly leader: ServerId;
+    readonly isRemoved: boolean;
+    readonly outlook: 'stillAhead' | 'ready' | null;
+    readonly remedy?: Action;
+  };
   /** The leader is replicating a single-server change, a joint entry, or the entry that follows a joint one. */
   changing: { readonly leader: ServerId; readonly phase: 'single' | 'joint' | 'afterJoint' };
   /** A change by joint consensus is complete. `resigned` is its leader, if the change removed it. */

@@ -67,7 +67,7 @@ const LASTING: readonly Kind[] = [
 const isUrgent = ({ situation }: NarratedSituation): boolean =>
   situation.type === 'event'
     ? truncatedEntriesOf(situation.transition) !== null
-    : ['lostWrite', 'overwriting', 'deposed', 'disrupted'].includes(situation.type);
+    : ['lostWrite', 'overwriting', 'deposed', 'disrupted', 'changeDropped'].includes(situation.type);
 
 function mayStay({ told, servers }: HeldSentence, present: NarratedSituation | null, frame: Frame): boolean {
   if (told === null || (present !== null && isUrgent(present))) return false;

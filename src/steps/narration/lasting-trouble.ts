@@ -49,6 +49,7 @@ const SYMPTOMS: readonly Usual['type'][] = [
   'catchingUp',
   'copying',
   'changing',
+  'changeDropped',
   'reading',
   'event',
 ];

@@ -11,7 +11,8 @@ import { transitionAt, transitionsBetween } from '../../engine/trace/trace-opera
 import type { RaftTrace, Trace } from '../../engine/trace/trace-types';
 import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { situationOfAction } from './actions';
-import { disruption, election, newCrown, recovery, troublemaker } from './elections';
+import { droppedChange } from './dropped-change';
+import { disruption, election, lastReigns, newCrown, recovery, troublemaker } from './elections';
 import { changeInProgress, completedChange, newcomer, stalledJoin } from './membership';
 import { type ActionKind, type ActionOfRun, followsRules, frameBefore } from './per-action';
 import { readResult, readUnderWay } from './reads';
@@ -115,6 +116,7 @@ function contextOf<Event extends RecentEvent>(
     beforeReturn: action && RETURNS.includes(action.action.type) ? frameBefore(trace, action) : null,
     violation: followsRules(trace, frame) ? null : violationIn(trace, frame),
     voting: election(trace, frame),
+    dropped: droppedChange(trace, frame),
     // A reader who jumps to an action's outcome gets only one sentence, which has to explain the second crown.
     leaderChange:
       hasTwoLeaders && jumps
@@ -138,6 +140,12 @@ const RULES: Readonly<Record<string, Rule>> = {
     if (!hasJustAsked && (voting || leaderChange)) return null;
     const waiting = hasJustAsked ? openRequest(trace, frame) : null;
     return waiting?.metTransfer ? waiting : (writeUnderWay(trace, frame, since) ?? readUnderWay(trace, frame, since));
+  },
+  // The elections that follow are only its effect, and a reader who has just turned on PreVote needs the next step.
+  newlyDroppedChange({ trace, frame, action, since, standing, dropped }) {
+    if (dropped?.decidedAt === undefined || ofKind(standing, 'tooFewUp', 'noMajority')) return null;
+    if (action && action.at > dropped.decidedAt) return dropped.outlook && action.at >= since ? dropped : null;
+    return dropped.decidedAt >= since || lastReigns(trace, frame)[0].to === dropped.decidedAt ? dropped : null;
   },
   // An action that no situation describes, such as a changed setting, keeps its priority only until a role changes.
   otherAction(context) {
@@ -164,6 +172,7 @@ const RULES: Readonly<Record<string, Rule>> = {
   wipedFollower: ({ frame }) => matchTooHigh(frame),
   oldEntry: ({ trace, frame, ofAction }) => (ofAction ? null : heldBack(trace, frame)),
   catchUp: ({ trace, frame, beforeReturn, since }) => beforeReturn && catchUp(trace, frame, beforeReturn, since),
+  earlierDroppedChange: ({ frame, dropped }) => (ableLeaderOf(frame) ? dropped : null),
   earlierRecovery: ({ trace, frame, action }) =>
     recovery(trace, frame, Math.max(newsSince(trace, frame, AFTERMATH), action?.at ?? 0)),
   // The steady state says more about a server that's stopped or cut off.

@@ -5,7 +5,7 @@ import { decodeRun } from '../../engine/share/run-link';
 import { defaultRunConfig, MILLISECOND as MS, type Run, SECOND } from '../../engine/sim';
 import { explanationTopicOf } from '../../engine/trace/explain/transition-topics';
 import { createTrace, transitionsBetween } from '../../engine/trace/trace-operations';
-import type { Situation } from '../../i18n/situation-text-params';
+import type { Situation, SituationOf } from '../../i18n/situation-text-params';
 import { expectGolden } from '../../testing/golden';
 import { falseClauses, KINDS_OF_SENTENCES } from '../../testing/narration/claims';
 import { EVENT_CLAIMS } from '../../testing/narration/event-claims';
@@ -151,14 +151,31 @@ test.each<[Case, number, object]>([
   ['slowDisks', 470, { type: 'committed', slowDisks: [expect.any(Number)] }],
   ['backToBack', 230, { type: 'committed', write: 'x←2', isQueued: true }],
   ['redirected', 230, { type: 'committed', waited: expect.any(Number) }],
+  ['addedAgain', 270, { type: 'changeDropped', server: 5, leader: 1, isRemoved: true }],
+  ['aheadBeforeRemoval', 270, { type: 'changeDropped', server: 5, leader: 1, isRemoved: false }],
+  ['deposedWhileAdding', 175, { type: 'election', candidates: [2], deposed: 1 }],
+  ['addedByOldLeader', 320, { type: 'changeDropped', server: 6, leader: 1, isRemoved: false }],
 ])('%s gets no wrong cause at %i ms', (name, at, situation) => {
   expect(narrationAt(ledTrace(...HARD_CASES[name]), at * MS).situation).toMatchObject(situation);
 });
 
 describe('the checks can fail', () => {
   const tie = (id: number, term: number): Situation => ({ type: 'election', candidates: [id], term, isAfterTie: true });
+  const dropped = (server: number, facts: Partial<SituationOf<'changeDropped'>> = {}): Situation => ({
+    type: 'changeDropped',
+    server,
+    leader: 1,
+    isRemoved: false,
+    outlook: null,
+    ...facts,
+  });
 
   test.each<[Case, number, Situation, string]>([
+    ['aheadBeforeRemoval', 270, dropped(5, { isRemoved: true }), 'it kept timing out after its removal'],
+    ['aheadBeforeRemoval', 800, dropped(5, { outlook: 'stillAhead' }), 'its term is ahead or not, as stated'],
+    ['deposedWhileAdding', 175, dropped(6), 'its higher term made the leader step down'],
+    ['deposedWhileAdding', 175, dropped(2), 'the leader was adding it'],
+    ['addedByOldLeader', 320, dropped(6, { remedy: { type: 'heal' } }), 'PreVote is off, and would have helped'],
     ['deniedForItsLog', 370, tie(3, 3), 'there were several candidates'],
     ['neitherSideCouldWin', 350, tie(3, 3), 'a candidate could reach a majority when it asked'],
     ['oldMajorityDown', 390, { type: 'changed', members: 7, resigned: null }, 'both majorities accepted'],

@@ -35,7 +35,7 @@ import {
   votesIn,
   wasOnMajority,
 } from './facts';
-import { entriesOf, isBlocked, isMajority, leadersIn, type RunPast, stores, votersOf } from './history';
+import { entriesOf, isBlocked, isMajority, leadersIn, type RunPast, type Server, stores, votersOf } from './history';
 
 const lastAction = ({ steps }: RunPast, type: string, server?: number) =>
   steps.findLast((step) => step.action?.type === type && (server ?? step.server) === step.server);
@@ -665,6 +665,40 @@ const SITUATIONS: { readonly [Type in Situation['type']]: (facts: Of<Type>, past
         ({ action: one }) => one?.type === 'changeMembers' && servers.every((id) => one.voters.includes(id)),
       ),
       'they aren’t voters': servers.every((id) => !votersOf(serverOf(past, leader).configuration).includes(id)),
+    };
+  },
+  changeDropped: ({ server, leader, isRemoved, outlook, remedy }, past) => {
+    const { steps, worlds, now } = past;
+    const asked = lastAction(past, 'changeMembers', leader);
+    const since = steps.slice(asked?.seq ?? steps.length);
+    const fall = since.find((step) => step.server === leader && step.after?.role !== 'leader');
+    const isIn = ({ configuration }: Pick<Server, 'configuration'>) => votersOf(configuration).includes(server);
+    const timeouts = steps.filter(
+      ({ seq, server: id, before, after }) =>
+        id === server &&
+        seq < (fall?.seq ?? 0) &&
+        after?.role === 'candidate' &&
+        after.currentTerm > before!.currentTerm,
+    );
+    const isOutAt = ({ seq }: Transition) => {
+      const committed = committedConfigurations({ ...past, steps: steps.slice(0, seq) });
+      const history = [worlds[0].servers[0].configuration, ...committed].map((configuration) =>
+        isIn({ configuration }),
+      );
+      return history.includes(true) && history.at(-1) === false;
+    };
+    const hasPreVote = now.options.preVote && !now.options.off.includes('noPreVote');
+    const isAhead = leadersIn(now).every(({ currentTerm }) => currentTerm < serverOf(past, server).currentTerm);
+    return {
+      'the leader was adding it':
+        asked?.action?.type === 'changeMembers' && asked.action.voters.includes(server) && !isIn(asked.before!),
+      'its higher term made the leader step down':
+        fall?.flight?.packet.from === server && fall.after!.currentTerm > fall.before!.currentTerm,
+      'the change never reached the log': fall !== undefined && !isIn(fall.before!),
+      'it kept timing out after its removal': !isRemoved || timeouts.filter(isOutAt).length > 1,
+      'its term is ahead or not, as stated': outlook === null || isAhead === (outlook === 'stillAhead'),
+      'PreVote holds its term': outlook !== 'stillAhead' || hasPreVote,
+      'PreVote is off, and would have helped': remedy === undefined || (!hasPreVote && timeouts.length > 0),
     };
   },
   changing: ({ leader, phase }, past) => {

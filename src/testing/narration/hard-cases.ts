@@ -32,6 +32,15 @@ const disks = (at: number, milliseconds: number, ...servers: number[]) =>
     return [at + server, { type: 'setDisk', server, latency }];
   });
 
+const keepOnly = (at: number, ...voters: number[]): ActionAt => [
+  at,
+  { type: 'changeMembers', server: 1, voters, joint: false },
+];
+const turnOn = (at: number, change: Partial<typeof options>): ActionAt => [
+  at,
+  { type: 'setOptions', options: { ...options, ...change } },
+];
+
 const DEAD = { loss: 1_000_000 };
 const SLOW = { latency: { min: 400_000, max: 400_000 } };
 
@@ -137,6 +146,43 @@ export const HARD_CASES = {
   backToBack: [write(130, '1', 1, true), write(142, '2', 1, true)],
   /** S2 redirects the client, so the entry comes from its second attempt. */
   redirected: [write(130, '1', 2)],
+  /** S5 times out twice after its removal, and its first reply deposes the leader that adds it again. */
+  addedAgain: [
+    turnOn(90, { stickyLeader: true }),
+    keepOnly(100, 1, 2, 3, 4),
+    timeOut(170, 5),
+    timeOut(180, 5),
+    keepOnly(220, 1, 2, 3, 4, 5),
+  ],
+  /** S5's term rose before its removal, and PreVote has held it since. */
+  aheadBeforeRemoval: [
+    [100, { type: 'isolate', server: 5 }],
+    timeOut(110, 5),
+    timeOut(120, 5),
+    turnOn(130, { preVote: true }),
+    keepOnly(140, 1, 2, 3, 4),
+    [200, { type: 'rejoin', server: 5 }],
+    keepOnly(220, 1, 2, 3, 4, 5),
+  ],
+  /** S6 is catching up when S1 steps down, but the higher term is S2's. */
+  deposedWhileAdding: [
+    [100, { type: 'addServer' }],
+    link(110, 6, 1, SLOW),
+    keepOnly(120, 1, 2, 3, 4, 5, 6),
+    timeOut(150, 2),
+  ],
+  /** S6 has never timed out. It got its higher term from S2, which replaced S1 and began to add it too. */
+  addedByOldLeader: [
+    [90, { type: 'addServer' }],
+    ...[2, 3, 4, 5].flatMap((id): ActionAt[] => [
+      [100 + id, { type: 'cut', from: 1, to: id }],
+      [100.5 + id, { type: 'cut', from: id, to: 1 }],
+    ]),
+    link(110, 6, 2, DEAD),
+    timeOut(130, 2),
+    [230, { type: 'changeMembers', server: 2, voters: [1, 2, 3, 4, 5, 6], joint: false }],
+    keepOnly(270, 1, 2, 3, 4, 5, 6),
+  ],
 } satisfies Record<string, ActionAt[]>;
 
 const cutTo = (to: number, ...senders: number[]) =>
@@ -148,10 +194,6 @@ const setNetwork = (quality: Partial<typeof network>): ActionAt => [
 const setTiming = (change: Partial<typeof timing>): ActionAt => [
   200,
   { type: 'setTiming', timing: { ...timing, ...change } },
-];
-const keepOnly = (at: number, ...voters: number[]): ActionAt => [
-  at,
-  { type: 'changeMembers', server: 1, voters, joint: false },
 ];
 
 /** Runs for the sentences that neither the cases above nor the built-in scenarios reach. */
@@ -179,11 +221,7 @@ export const RARE_RUNS: Record<string, ActionAt[]> = {
     crash(201, 6),
     keepOnly(600, 1, 2, 3, 4, 5),
   ],
-  twoAreIgnored: [
-    [100, { type: 'setOptions', options: { ...options, stickyLeader: true } }],
-    keepOnly(200, 1, 2, 3, 4),
-    keepOnly(300, 1, 2, 3),
-  ],
+  twoAreIgnored: [turnOn(100, { stickyLeader: true }), keepOnly(200, 1, 2, 3, 4), keepOnly(300, 1, 2, 3)],
   allButOneLeave: [5, 4, 3, 2].flatMap((id, i) => [
     keepOnly(100 + 100 * i, ...[1, 2, 3, 4].slice(0, id - 1)),
     crash(170 + 100 * i, id),

@@ -48,6 +48,7 @@ function isSubject(told: Situation, event: Transition, rule: string): boolean {
     case 'deposed':
       return server === told.server && rule === 'leaderStepsDown';
     case 'disrupted':
+    case 'changeDropped':
       return server === told.leader && flight?.packet.from === told.server && rule === 'leaderStepsDown';
     case 'back':
       return told.servers.includes(server ?? 0) && rule === 'restartFromDisk';

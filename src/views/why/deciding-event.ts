@@ -19,6 +19,7 @@ const RULES: { readonly [Type in NarratedSituation['situation']['type']]?: reado
   snapshotSent: ['sendSnapshot'],
   deposed: ['leaderStepsDown'],
   disrupted: ['leaderStepsDown'],
+  changeDropped: ['leaderStepsDown'],
   reading: ANSWERING_RULES,
   read: ['serveRead', 'followerRead'],
   staleRead: ['serveRead', 'followerRead', 'commitByCounting'],

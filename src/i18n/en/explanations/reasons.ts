@@ -126,6 +126,16 @@ export const reasonTexts: ReasonTexts = {
     'A leader makes one membership change at a time. Removing a server that’s still catching up cancels its change.',
   canceledJoin: () =>
     'The configuration changes only after the new servers catch up. Until then, there’s nothing in any log to undo.',
+  changeDropped: ({ isRemoved, outlook, remedy }) =>
+    [
+      isRemoved && 'A removed server gets no heartbeats, and each election that it starts raises its term.',
+      'A leader that sees a higher term steps down, even if it’s in a reply from a server that’s still catching up. The change isn’t in the log yet, so the next leader knows nothing about it.',
+      remedy && 'PreVote stops the term from rising, but it can’t lower it.',
+      (remedy || outlook === 'stillAhead') &&
+        'One more attempt may fail, but that brings the cluster up to the server’s term, so the next one can succeed.',
+    ]
+      .filter(Boolean)
+      .join(' '),
   changing: ({ phase }) => CHANGES[phase],
   changed: () => CHANGES.afterJoint,
   oneMajority: () => CHANGES.joint,

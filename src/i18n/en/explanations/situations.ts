@@ -203,6 +203,14 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${server(id)} can’t catch up while it’s ${AWAY[how]}. Other membership changes wait until it’s back or removed.`,
   canceledJoin: ({ leader, servers: ids }) =>
     `${server(leader)} canceled the change before appending it, so ${ids.length > 2 ? 'the new servers' : servers(ids)} won’t join.`,
+  changeDropped: ({ server: id, leader, isRemoved, outlook }) => {
+    const name = server(id);
+    if (outlook === 'stillAhead')
+      return `PreVote stops ${name}’s term from rising but can’t lower it, so you may have to add ${name} twice.`;
+    const dropped = `higher term forced ${server(leader)} to step down, so ${name} wasn’t added.`;
+    if (outlook === 'ready') return `${name}’s ${dropped} Try again now that the cluster’s term has caught up.`;
+    return isRemoved ? `${name} kept timing out after its removal. Its ${dropped}` : `${name}’s ${dropped}`;
+  },
   changing: ({ leader, phase }) =>
     ({
       single: `${server(leader)} replicates the new configuration. Only one server changes, so it needs no joint entry.`,
@@ -220,6 +228,7 @@ const details: SituationTexts['details'] = {
   unanswered: () => ({ button: 'Send again' }),
   lostWrite: ({ writes }) => ({ button: writes.length === 1 ? 'Send again' : `Send ${writes.at(-1)} again` }),
   removed: () => ({ button: `Replay with ${booleanOptionNames.stickyLeader}` }),
+  changeDropped: () => ({ button: 'Turn on PreVote' }),
   deaf: () => ({ button: 'Replay with PreVote' }),
   disrupted: () => ({ button: 'Replay with PreVote' }),
 };

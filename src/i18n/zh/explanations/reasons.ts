@@ -105,6 +105,15 @@ export const reasonTexts: ReasonTexts = {
   joining: () => '日志还是空的就参与投票，只会抬高多数派的门槛，对提交却帮不上忙。',
   stalledJoin: () => '领导者一次只做一个成员变更。移除还在追赶日志的节点，就能取消它的那次变更。',
   canceledJoin: () => '新节点追上日志之后，配置才会改变。在那之前，日志里没有任何需要撤销的东西。',
+  changeDropped: ({ isRemoved, outlook, remedy }) =>
+    [
+      isRemoved && '被移除的节点收不到心跳，每发起一次选举，任期就加一。',
+      '领导者见到更高的任期就会退位，哪怕它来自一个还在追赶日志的节点的回复。这时变更还没写进日志，下一任领导者对它一无所知。',
+      remedy && 'PreVote 能让任期不再上涨，但不能把它降回去。',
+      (remedy || outlook === 'stillAhead') && '下一次添加可能还会失败，不过集群的任期会因此追上来，再添加就能成功了。',
+    ]
+      .filter(Boolean)
+      .join(''),
   changing: ({ phase }) => CHANGES[phase],
   changed: () => CHANGES.afterJoint,
   oneMajority: () => CHANGES.joint,

@@ -180,6 +180,14 @@ export const situationSentences: SituationTexts['sentences'] = {
     `${server(id)} ${AWAY[how]}，追不上日志。要等它恢复或被移除，才能做别的成员变更。`,
   canceledJoin: ({ leader, servers: ids }) =>
     `${server(leader)} 还没追加配置条目就取消了变更，${ids.length > 2 ? '新节点' : `${servers(ids)} `}不会加入。`,
+  changeDropped: ({ server: id, leader, isRemoved, outlook }) => {
+    const name = server(id);
+    if (outlook === 'stillAhead')
+      return `PreVote 能让 ${name} 的任期不再上涨，却降不回去，所以可能要添加两次才能成功。`;
+    const dropped = `迫使 ${server(leader)} 退位，${name} 也就没能加入。`;
+    if (outlook === 'ready') return `${name} 更高的任期${dropped}现在集群的任期已经追上，可以再添加一次。`;
+    return isRemoved ? `${name} 被移除后不断超时，任期越来越高，结果${dropped}` : `${name} 更高的任期${dropped}`;
+  },
   changing: ({ leader, phase }) =>
     ({
       single: `${server(leader)} 正在复制新配置。只变动一个节点，所以不需要联合条目。`,
@@ -197,6 +205,7 @@ const details: SituationTexts['details'] = {
   unanswered: () => ({ button: '再发一次' }),
   lostWrite: ({ writes }) => ({ button: writes.length === 1 ? '再发一次' : `重发 ${writes.at(-1)}` }),
   removed: () => ({ button: `启用“${booleanOptionNames.stickyLeader}”后重放` }),
+  changeDropped: () => ({ button: '启用 PreVote' }),
   deaf: () => ({ button: '启用 PreVote 后重放' }),
   disrupted: () => ({ button: '启用 PreVote 后重放' }),
 };
