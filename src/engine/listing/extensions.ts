@@ -1,5 +1,5 @@
 /** Names the feature that took over in a step that the listing doesn't cover. */
-import { isQuorum, type MessageType, type RaftServer, type RuleId } from '../raft';
+import { isQuorum, type MessageType, priorityOf, type RaftServer, type RuleId } from '../raft';
 import type { Transition } from '../sim';
 
 /** The rules and message types that show that an extension ran. */
@@ -36,7 +36,7 @@ export function extensionIn({ rules, flight }: Transition, before: RaftServer, a
   const found = Object.entries(SIGNS).find(([, signs]) => signs.some((sign) => seen.includes(sign)));
   if (found !== undefined) return found[0] as Extension;
   if (packet?.type === 'ClientRequest' && packet.command.operation.type === 'read') return 'reads';
-  if (rules.includes('stayQuiet')) return after.options.priorities[after.id - 1] === 0 ? 'priorities' : 'membership';
+  if (rules.includes('stayQuiet')) return priorityOf(after.options, after.id) === 0 ? 'priorities' : 'membership';
   if (rules.includes('restartFromDisk') && after.snapshot !== null) return 'snapshots';
   if (![before, after].every(hasOnlyVoters)) return 'membership';
   return isQuorum(after.configuration, [after.id], after.options.off.includes('quorumHalf')) ? 'singleServer' : null;
@@ -55,7 +55,7 @@ export function extensionBehind(
   const { options, role, peers, snapshot } = server;
   const packet = flight?.packet;
   if (packet !== undefined && 'term' in packet && !peers.includes(packet.from)) return 'membership';
-  if (options.priorities[server.id - 1] === 0 && differences.includes('electionTimer')) return 'priorities';
+  if (priorityOf(options, server.id) === 0 && differences.includes('electionTimer')) return 'priorities';
   if (options.conflictHint && rules.includes('failConsistencyCheck')) return 'conflictHint';
   if (options.retryLookup && (rules.includes('awaitCommand') || rules.includes('respondAfterApply')))
     return 'retryLookup';

@@ -1,6 +1,6 @@
 import { range } from 'd3';
 import { isOptionOn, type OnOffOption, withOption } from '../../engine/protocols/raft/effective-options';
-import type { RaftOptions } from '../../engine/raft';
+import { priorityOf, type RaftOptions } from '../../engine/raft';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import type { Frame } from '../../engine/trace/frame-types';
 import { DIALOG_TEXTS, useTexts } from '../../i18n';
@@ -95,10 +95,5 @@ export function NumericOptions() {
 
 const optionsOf = ({ options }: Frame) => options as RaftOptions;
 
-const priorityOf = ({ priorities }: RaftOptions, id: number): number =>
-  priorities.length === 0 ? 1 : (priorities[id - 1] ?? 0);
-
-/** Returns an empty list if the priorities are all equal and above zero, since no server is preferred then. */
-function compactPriorities(values: number[]): number[] {
-  return values.every((value) => value === values[0] && value > 0) ? [] : values;
-}
+/** Returns an empty list if every priority is the default, so that the run has no priorities to show. */
+const compactPriorities = (values: number[]): number[] => (values.every((value) => value === 1) ? [] : values);

@@ -1,5 +1,6 @@
 /** The slowly changing state of a server for the inspector. */
 import { type Entry, entryAt, type ServerId } from '../../engine/cluster-model';
+import { priorityOf } from '../../engine/raft/options';
 import type { Frame, ServerView } from '../../engine/trace/frame-types';
 import { countedMembershipOf } from '../../picture/stage/servers/server-state';
 
@@ -42,7 +43,7 @@ export function inspectorServerStateOf(frame: Frame, id: ServerId): InspectorSer
     lag: lagOf(view, durable),
     baseTerm: view.base === 0 ? 0 : (entryAt(view.log, view.base)?.term ?? 0),
     baseDurable: (durable.snapshot?.last.index ?? 0) >= view.base,
-    priority: priorities.length === 0 ? null : (priorities[id - 1] ?? 0),
+    priority: priorities.length === 0 ? null : priorityOf({ priorities }, id),
     leases: stickyLeader,
   };
 }

@@ -1,4 +1,5 @@
 /** Carries out the lines that set a duration or another number, such as a link's delay or a server's clock rate. */
+import { priorityOf } from '../../raft';
 import { type Action, type ActionSource, linksBetween, linksWithOwnQuality, pairsOf, qualityOfLink } from '../../sim';
 import { atLine, refuse } from '../scenario-errors';
 import type { NamedLinks, NumberedInstruction, ParsedScenario, TimingInstruction } from '../scenario-types';
@@ -57,7 +58,7 @@ export function carryOutTiming(
   } else if ('value' in line) {
     const ids = servers.ids(line.servers);
     if (line.type === 'priority') {
-      const priorities = hosts.map(({ id }) => (ids.includes(id) ? line.value : (options.priorities[id - 1] ?? 1)));
+      const priorities = hosts.map(({ id }) => (ids.includes(id) ? line.value : priorityOf(options, id)));
       set({ type: 'setOptions', options: { ...options, priorities } });
       return;
     }

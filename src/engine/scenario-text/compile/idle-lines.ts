@@ -1,6 +1,7 @@
 /** Finds the lines that run without an error but never have the effect that they name. */
 import { membersOf, type ServerId } from '../../cluster-model';
 import { isQuorum } from '../../raft/configuration';
+import { priorityOf } from '../../raft/options';
 import { hasCommittedOwnTerm } from '../../raft/server';
 import { isLinkCut, isServerToServerPacket, linksFrom, qualityOfLink, type Transition } from '../../sim';
 import { attempt } from '../scenario-errors';
@@ -140,12 +141,7 @@ export class IdleLines {
     const ids = hosts.map(({ id }) => id);
     return JSON.stringify([
       [network.isolated, network.cuts, network.holds, network.quality],
-      hosts.map(({ id, disk, clockRate, clockOffset }) => [
-        disk,
-        clockRate,
-        clockOffset,
-        options.priorities[id - 1] ?? 1,
-      ]),
+      hosts.map(({ id, disk, clockRate, clockOffset }) => [disk, clockRate, clockOffset, priorityOf(options, id)]),
       linksFrom(ids, ids).map(({ from, to }) => [
         network.groups[from - 1] === network.groups[to - 1],
         this.servers.isHeld(from, to),

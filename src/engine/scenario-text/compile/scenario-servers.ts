@@ -2,7 +2,7 @@
  * Resolves the servers that a line names at the time it runs, and rejects a server that can't do what the line asks.
  */
 import { isMember, type ServerId, type Term } from '../../cluster-model';
-import { mayStartElection } from '../../raft';
+import { mayStartElection, priorityOf } from '../../raft';
 import { RUN_LIMITS } from '../../share/run-limits';
 import { isLinkCut, qualityOfLink, type ServerHost } from '../../sim';
 import { directedLinkIndex } from '../../sim/cluster-state';
@@ -99,7 +99,7 @@ export class ScenarioServers {
     const { server } = this.host(id);
     if (mayStartElection(server)) return id;
     return refuse({
-      type: server.options.priorities[id - 1] === 0 ? 'noPriority' : 'notMember',
+      type: priorityOf(server.options, id) === 0 ? 'noPriority' : 'notMember',
       server: this.name(id),
     });
   }

@@ -15,6 +15,7 @@ import {
   isCandidateUpToDate,
   isRuleDisabled,
   mayLoseWritesWithout,
+  priorityOf,
   type RaftOptions,
   type RaftServer,
   RULE_SWITCHES,
@@ -113,8 +114,7 @@ function dutyFacts(transition: Transition, topic: ExplanationTopic, host: Server
     case 'holdForTransfer':
     case 'yieldToPriority': {
       const target = targetOf(transition, host);
-      const { priorities } = server.options;
-      const [priority, ownPriority] = [priorities[target - 1] ?? 0, priorities[server.id - 1] ?? 0];
+      const [priority, ownPriority] = [target, server.id].map((id) => priorityOf(server.options, id));
       return { target, index: server.log.index, priority, ownPriority };
     }
     case 'nextRound':
