@@ -2,7 +2,7 @@
  * `npm run --silent hunt` searches for a run that violates a property. With rules turned off, and for protocols other
  * than Raft, it starts with a guided search in rounds. For Raft, it then tries random runs full of failures. These
  * include membership changes, snapshots, transfers, and all kinds of reads. With `--plain`, they leave those out and
- * make timers expire early instead.
+ * make timers expire early instead. If no rule is off, it also checks that a cluster recovers once its faults end.
  */
 
 import { availableParallelism } from 'node:os';
@@ -20,6 +20,7 @@ import {
   supportsRandomFuzzing,
   type ViolatingRun,
 } from '../lab';
+import type { Stall } from '../lab/recovery/check-recovery';
 import type { WorkerPool } from '../workers';
 import { type CliFlags, defineCommand, didYouMean, parseCliFlags, readIntegerFlag, UsageError } from './arguments';
 import { createNodeWorkerPool } from './node-worker-pool';
@@ -67,6 +68,7 @@ const rulesOf = (protocol: string) =>
 
 const help = () => `
 Looks for a run that breaks a safety property and prints a link to it. Exits with status 1 if it finds one.
+If no rule is off, it also heals random runs after their faults, and reports a cluster that doesn't recover.
 ${UNCHECKED}
 
   raftarium hunt [--runs 1000] [--seed 1]
@@ -81,7 +83,7 @@ ${UNCHECKED}
   --protocol ID   ${PROTOCOLS.join(', ')}
   --off RULE,…    turn off these rules
   --rounds N      the number of guided search rounds
-  --runs N        the number of random Raft runs after the guided search
+  --runs N        the number of random runs after the guided search, and the number of runs to heal
   --seed N        the random seed
   --servers N     the number of servers (3 to 9)
   --for MS        the length of a run, in simulated milliseconds
@@ -126,6 +128,8 @@ async function search(pool: WorkerPool, hunt: Hunt): Promise<number> {
   if (guided.length > 0) return report(pool, guided, clock);
   const random = supportsRandomFuzzing(protocol) ? await searchAtRandom(pool, trials, clock) : null;
   if (random !== null) return report(pool, [random], clock);
+  const stall = hunt.off.length === 0 ? await searchForStall(pool, hunt, clock) : null;
+  if (stall !== null) return reportStall(stall);
   // Scripts read the standard output, so the caveat goes with the progress.
   process.stderr.write(`${UNCHECKED}\n`);
   return 0;
@@ -169,6 +173,31 @@ async function searchAtRandom(pool: WorkerPool, trials: FuzzInput, clock: Progre
   const what = finding === null ? 'no violation' : `a violation of ${finding.violation.property}`;
   process.stdout.write(`${runs} runs of ${trials.length / MILLISECOND} virtual ms, ${what}, ${clock.seconds()} s\n`);
   return finding;
+}
+
+async function searchForStall(pool: WorkerPool, { protocol, trials }: Hunt, clock: ProgressLog): Promise<Stall | null> {
+  let made = 0;
+  const shares = sharesOf(trials).map((share) => ({ ...share, protocol }));
+  const outcomes = await pool.start('tryRecoveries', shares, {
+    enough: ({ stall }) => stall !== null,
+    done: ({ runs }) => {
+      made += runs;
+      clock.say(`${made} of ${trials.runs} recoveries`);
+    },
+  }).result;
+  const runs = outcomes.reduce((sum, outcome) => sum + outcome.runs, 0);
+  const stall = outcomes.at(-1)?.stall ?? null;
+  // Scripts expect no more lines on the standard output unless something was found.
+  const output = stall === null ? process.stderr : process.stdout;
+  output.write(`${runs} healed runs, ${stall === null ? 'no stall' : 'a stall'}, ${clock.seconds()} s\n`);
+  return stall;
+}
+
+function reportStall({ run, group, at, symptom }: Stall): number {
+  const time = at / MILLISECOND;
+  const link = `${localSiteUrl()}#run=${encodeAnyRun(run)}&t=${time}${group > 1 ? `&g=${group}` : ''}`;
+  process.stdout.write(`stall at ${time} ms: ${symptom.text}\n${link}\n`);
+  return 1;
 }
 
 function sharesOf(trials: FuzzInput): FuzzInput[] {

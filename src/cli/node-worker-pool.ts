@@ -1,19 +1,22 @@
 import { fileURLToPath } from 'node:url';
 import { isMainThread, parentPort, Worker } from 'node:worker_threads';
+import { fuzzUntilStall } from '../lab/recovery/check-recovery';
 import { createWorkerHandler, createWorkerPool, type WorkerPool, type WorkerPort } from '../workers';
-import { createMainThreadWorkerPort } from '../workers/main-thread-port';
-import { WORKER_TASKS } from '../workers/task-registry';
+import { type CommandLineTasks, WORKER_TASKS } from '../workers/task-registry';
+import { portOnThisThread } from '../workers/worker-ports';
+
+const TASKS: typeof WORKER_TASKS & CommandLineTasks = { ...WORKER_TASKS, tryRecoveries: fuzzUntilStall };
 
 /** A pool of `jobs` threads. With one job, the work runs on this thread. Close the pool, or the program won't exit. */
 export function createNodeWorkerPool(jobs: number): WorkerPool {
-  return createWorkerPool(jobs, jobs === 1 ? createMainThreadWorkerPort : threadPort);
+  return createWorkerPool(jobs, jobs === 1 ? () => portOnThisThread(TASKS) : threadPort);
 }
 
 if (!isMainThread && parentPort !== null) {
   const port = parentPort;
   port.on(
     'message',
-    createWorkerHandler((message) => port.postMessage(message), WORKER_TASKS),
+    createWorkerHandler((message) => port.postMessage(message), TASKS),
   );
 }
 

@@ -9,6 +9,7 @@ import {
   runTrialBatch,
   shrinkCounterexamples,
 } from '../lab';
+import type { fuzzUntilStall } from '../lab/recovery/check-recovery';
 import type { fuzzUserProtocol, recordUserProtocol } from '../user-code/protocols';
 import type { fuzzUserFunction, recordUserFunction } from '../user-code/rules';
 
@@ -30,7 +31,12 @@ export interface UserCodeTasks {
   readonly recordUserProtocol: typeof recordUserProtocol;
 }
 
-type WorkerTasks = typeof WORKER_TASKS & UserCodeTasks & typeof BOARD_TASKS;
+/** The tasks that only the command line runs, so that no page downloads them. */
+export interface CommandLineTasks {
+  readonly tryRecoveries: typeof fuzzUntilStall;
+}
+
+type WorkerTasks = typeof WORKER_TASKS & CommandLineTasks & UserCodeTasks & typeof BOARD_TASKS;
 export type WorkerTaskName = keyof WorkerTasks;
 
 /** Types of a task's input, progress and output. All are plain data. */

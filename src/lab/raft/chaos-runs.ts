@@ -14,8 +14,8 @@ import {
 } from '../../engine/sim';
 import { seededRandomBetween } from '../../engine/utils';
 
-/** The first of three random streams for these runs. The simulation uses none of them. */
-const STREAM = 77;
+/** The random streams for these runs. The simulation uses none of them. */
+const STREAMS = { faults: 77, features: 78, followerReads: 79, recoveryRun: 80, healing: 81 };
 
 /** A network on which messages often overtake each other. */
 const REORDERING_LINK: LinkQuality = {
@@ -62,7 +62,7 @@ export function allFeaturesChaosRun(
   length: Microseconds,
   options: RaftOptions = defaultRaftOptions(),
 ): Run {
-  const pick = picker(seed, 1);
+  const pick = picker(seed, 'features');
   const coin = (): boolean => pick(0, 1) === 1;
   const narrow = chaosRun(seed, servers, length, {
     ...options,
@@ -74,7 +74,7 @@ export function allFeaturesChaosRun(
     snapshotEvery: [0, 5, 20, 100][pick(0, 3)],
     priorities: pick(0, 3) === 0 ? Array.from({ length: servers }, () => pick(0, 3)) : [],
     // Drawn from a separate stream, so that it doesn't affect the other random choices.
-    ...(picker(seed, 2)(0, 1) === 1 ? { followerReads: true } : {}),
+    ...(picker(seed, 'followerReads')(0, 1) === 1 ? { followerReads: true } : {}),
   });
   const { config } = narrow;
   const reads = (['log', 'readIndex', 'lease', 'stale'] as const)[pick(0, 3)];
@@ -126,15 +126,15 @@ function wideRequest(pick: Pick, all: readonly ServerId[]): Action[] {
 }
 
 /** Returns a random integer in [low, high]. */
-type Pick = (low: number, high: number) => number;
+export type Pick = (low: number, high: number) => number;
 
-function picker(seed: number, stream: number): Pick {
+export function picker(seed: number, stream: keyof typeof STREAMS): Pick {
   let draws = 0;
-  return (low, high) => seededRandomBetween(seed, STREAM + stream, draws++, low, high);
+  return (low, high) => seededRandomBetween(seed, STREAMS[stream], draws++, low, high);
 }
 
 function chaosActions(seed: number, servers: number, length: Microseconds, forced: boolean): RecordedAction[] {
-  const pick = picker(seed, 0);
+  const pick = picker(seed, 'faults');
   const actions: RecordedAction[] = [];
   let at = pick(200, 1200) * MILLISECOND;
   while (at < length) {

@@ -139,7 +139,8 @@ export const HARD_CASES = {
     restart(400, 3),
   ],
   /** The leader needs one of three followers whose disks hang. Replacing the disks doesn't end the writes in progress. */
-  hungDisks: [...disks(100, 60_000, 2, 3, 4), write(300, '1', 1, true), ...disks(400, 1, 2, 3, 4)],
+  hungDisks: [...disks(100, 60_000, 2, 3, 4), write(300, '1', 1, true)],
+  restoredDisks: [...disks(100, 60_000, 2, 3, 4), write(300, '1', 1, true), ...disks(400, 1, 2, 3, 4)],
   slowDisks: [...disks(100, 100, 2, 3, 4), write(300, '1', 1, true)],
   heldReplies: [2, 3, 4].map((from): ActionAt => [100 + from, { type: 'hold', from, to: 1 }]),
   /** The second write arrives while the first one is unacknowledged. */

@@ -53,10 +53,10 @@ export const membershipRuleExplanations: typeof en = {
     '十轮都没有追上的新节点不能加入。',
   ),
   cancelCatchUp: defineExplanation(
-    (f) => `为什么 ${newcomers(f)} 没有加入？`,
+    (f) => `为什么${newcomers(f)}没有加入？`,
     (f) =>
-      `${newcomers(f)} 还在追赶日志时，${actingServerName(f)} 收到了取消变更的请求。这次变更还没有写进日志，所以无需撤销任何条目，下一次变更可以立即开始。`,
-    (f) => `${actingServerName(f)} 取消了加入 ${newcomers(f)} 的变更`,
+      `在${newcomers(f)}追赶日志期间，${actingServerName(f)} 收到了取消变更的请求。这次变更还没有写进日志，所以无需撤销任何条目，下一次变更可以立即开始。`,
+    (f) => `${actingServerName(f)} 取消了加入${newcomers(f)}的变更`,
     '移除仍在追赶日志的节点，就会取消它的那次变更。',
   ),
   changeMember: defineExplanation(
