@@ -55,8 +55,9 @@ describe('every scenario', () => {
         for (const rule of rules) used.add(rule);
       });
     }
-    // `overruled` applies only when a person decides in a server's place, which no scenario does.
-    expect(RULE_IDS.filter((rule) => !used.has(rule))).toEqual(['overruled']);
+    // `overruled` applies only when a person decides in a server's place, which no scenario does. The other two only
+    // clean up after a failure, and have runs in `RAFT_EXTENSION_TEST_RUNS`.
+    expect(RULE_IDS.filter((rule) => !used.has(rule))).toEqual(['overruled', 'cancelCatchUp', 'abandonRead']);
   });
 });
 

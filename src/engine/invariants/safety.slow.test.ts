@@ -92,9 +92,14 @@ describe('the safety properties of Figure 3', () => {
         for (const rule of rules) fired.add(rule);
       });
     }
-    // These three never fire here: no decision is overridden, `heartbeatsWait` needs its own option, and
-    // `giveUpCatchUp` needs a slower network.
-    expect(RULE_IDS.filter((id) => !fired.has(id))).toEqual(['overruled', 'heartbeatsWait', 'giveUpCatchUp']);
+    // These four never fire here: no decision is overridden, `heartbeatsWait` needs its own option, `giveUpCatchUp`
+    // needs a slower network, and `abandonRead` needs a longer pause in the reads.
+    expect(RULE_IDS.filter((id) => !fired.has(id))).toEqual([
+      'overruled',
+      'heartbeatsWait',
+      'giveUpCatchUp',
+      'abandonRead',
+    ]);
   });
 
   it('a violation names the servers, the time and the transition', () => {

@@ -79,10 +79,11 @@ describe('what counts as an outage', () => {
     expect(outageAt(trace, 310 * MS)?.to).toBeNull();
   });
 
-  test('a majority of hung disks does, until their writes end, but slow disks don’t', () => {
+  test('a majority of hung disks does, until they’re restored, but slow disks don’t', () => {
     expect(lengthOf(ledTrace(...HARD_CASES.slowDisks))).toBeNull();
-    const { leadership } = played(ledTrace(...HARD_CASES.hungDisks), 61 * SECOND);
-    expect(leadership.slice(2, 4).map(({ from }) => Math.floor(from / (100 * MS)))).toEqual([1, 603]);
+    expect(lengthOf(ledTrace(...HARD_CASES.hungDisks))).toEqual({ from: 104, isOver: false });
+    const { leadership } = played(ledTrace(...HARD_CASES.restoredDisks), 61 * SECOND);
+    expect(leadership.slice(2).map(({ from }) => Math.floor(from / MS))).toEqual([104, 402]);
   });
 
   test('a majority is counted in the current configuration', () => {

@@ -1,5 +1,4 @@
 /** The random runs that a cluster has to recover from. They vary more settings than the runs that test safety do. */
-import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { RUN_LIMITS } from '../../engine/share/run-limits';
 import {
@@ -35,10 +34,9 @@ export interface FaultyRun {
 
 export function faultyRun({ protocol, seed, servers, length, wide }: RecoveryRunInput): FaultyRun {
   const pick = picker(seed, 'recoveryRun');
-  const { run, group } =
-    protocol === DEFAULT_PROTOCOL
-      ? faultyRaftRun(pick, seed, servers, length, wide)
-      : { run: faultyProtocolRun(pick, protocol, seed, servers, length), group: 1 };
+  const { run, group } = protocolKitOf({ protocol }).hasRoles
+    ? faultyRaftRun(pick, seed, servers, length, wide)
+    : { run: faultyProtocolRun(pick, protocol, seed, servers, length), group: 1 };
   // Writes hide many stalls, so half of the runs go without them for a while before the faults end.
   const quiet = pick(0, 1) === 0 ? [] : [{ at: pick(0, length - 1), action: { type: 'setClients', interval: 0 } }];
   const actions = inOrder([...run.actions, ...quiet] as RecordedAction[]).map(({ at, action }) => ({

@@ -146,7 +146,7 @@ test.each<[Case, number, object]>([
   ['oldMajorityDown', 700, { type: 'changed', members: 7 }],
   ['hungDisks', 290, { cause: 'hungDisks', leader: 1, servers: [2, 3, 4] }],
   ['hungDisks', 800, { cause: 'hungDisks', leader: 1, servers: [2, 3, 4] }],
-  ['restoredDisks', 600, { type: 'committed' }],
+  ['restoredDisks', 425, { type: 'committed' }],
   ['heldReplies', 400, { cause: 'silentLinks', leader: 1 }],
   ['slowDisks', 400, { type: 'copying' }],
   ['slowDisks', 470, { type: 'committed', slowDisks: [expect.any(Number)] }],

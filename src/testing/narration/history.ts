@@ -124,6 +124,7 @@ export function historyOf(run: Run, until: number): (time: number) => RunPast {
   const network = { sides: hosts.map(() => -1), isolated: [], cuts: [], held: [], links: {} };
   const worlds: World[] = [{ servers, ...network, quality, timing, options, disks: {}, writing: {} }];
   const steps: Transition[] = [];
+  const writeStarts: Record<number, number> = {};
   simulateRaftRun(run, until, (step, cluster) => {
     const { action, server, after } = step;
     let world = worlds[steps.length];
@@ -135,6 +136,12 @@ export function historyOf(run: Run, until: number): (time: number) => RunPast {
     const isOver = step.kind === 'diskWrite' || after?.status === 'crashed' || action?.type === 'wipe';
     if (server !== null && (write || isOver))
       world = { ...world, writing: { ...world.writing, [server]: write ? write.doneAt - step.at : 0 } };
+    if (server !== null && write) writeStarts[server] = step.at;
+    // A write that hangs takes no longer than a new one would, once its disk changes.
+    if (action?.type === 'setDisk' && world.writing[action.server] > 5 * SECOND) {
+      const length = Math.min(world.writing[action.server], step.at - writeStarts[action.server] + action.latency.max);
+      world = { ...world, writing: { ...world.writing, [action.server]: length } };
+    }
     for (const event of step.events) if (event.type === 'send') confirmLink(world, event.flight);
     steps.push(step);
     worlds.push(world);

@@ -182,6 +182,25 @@ const changes: readonly ExtensionTestRun[] = [
     until: 2450,
   },
   {
+    name: 'dead newcomer',
+    run: testRun({
+      servers: 4,
+      voters: 3,
+      actions: led([100, { type: 'crash', server: 4 }], [200, members(1, [1, 2, 3, 4])], [300, members(1, [1, 2, 3])]),
+    }),
+    until: 400,
+  },
+  {
+    name: 'lost read index',
+    run: testRun({
+      servers: 3,
+      options: { followerReads: true },
+      clients: { patience: ms(100) },
+      actions: led([200, { type: 'cut', from: 2, to: 1 }], [201, read('readIndex', 2)], [300, { type: 'heal' }]),
+    }),
+    until: 3400,
+  },
+  {
     name: 'rolled back',
     run: testRun({
       actions: led(
