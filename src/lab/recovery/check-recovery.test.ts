@@ -40,16 +40,17 @@ test('the runs cover every option, sites, and several groups', () => {
 });
 
 test.each([
-  ['raft', 'removedServer', 33],
-  ['raft', 'halfConnectedServer', 11],
-  ['raft', 'noNoop', 73],
-  ['raft', 'onlyPriorityZeroCanWin', 82],
-  ['raft', 'wipedFollower', 85],
-  ['paxos', 'uninformedLearner', 28],
-  ['two-phase-commit', 'blockedCommit', 2],
-  ['viewstamped-replication', 'tooManyRecovering', 3],
-] as const)('%s really runs into the known stall %s', (protocol, id, seed) => {
-  const { known, stall } = checkRandomRecovery(inputOf(protocol, seed));
+  ['raft', 'removedServer', 33, 6],
+  ['raft', 'halfConnectedServer', 11, 6],
+  ['raft', 'noNoop', 73, 6],
+  ['raft', 'onlyPriorityZeroCanWin', 82, 6],
+  ['raft', 'wipedFollower', 85, 6],
+  ['raft', 'wipeBrokeSafety', 937, 10],
+  ['paxos', 'uninformedLearner', 28, 6],
+  ['two-phase-commit', 'blockedCommit', 2, 6],
+  ['viewstamped-replication', 'tooManyRecovering', 3, 6],
+] as const)('%s really runs into the known stall %s', (protocol, id, seed, seconds) => {
+  const { known, stall } = checkRandomRecovery({ ...inputOf(protocol, seed), length: seconds * SECOND });
   expect([known[0], stall]).toEqual([id, null]);
   expect(KNOWN_STALLS[id].source).toMatch(/§|\d{4}/);
 });

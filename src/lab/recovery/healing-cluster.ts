@@ -36,7 +36,11 @@ export class HealingCluster {
     this.run = run;
     this.group = group;
     this.kit = protocolKitOf(run);
-    this.cluster = this.kit.start(runOfRaftGroup(run, group));
+    this.cluster = this.kit.start(this.runOfGroup);
+  }
+
+  get runOfGroup(): AnyRun {
+    return runOfRaftGroup(this.run, this.group);
   }
 
   /** The cluster with Raft's types, or null if it runs another protocol. */
@@ -60,8 +64,7 @@ export class HealingCluster {
 
   wait(length: Microseconds): void {
     this.now += length;
-    const run = runOfRaftGroup(this.run, this.group);
-    new SimulatedWorld(this.kit.create, this.cluster, run, null).advance(this.now, null);
+    new SimulatedWorld(this.kit.create, this.cluster, this.runOfGroup, null).advance(this.now, null);
   }
 
   act(...actions: readonly AnyAction[]): void {

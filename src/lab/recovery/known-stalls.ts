@@ -3,7 +3,9 @@
  * use, after which the cluster has to recover like any other.
  */
 import { isMember, isQuorum } from '../../engine/cluster-model';
+import { findViolations } from '../../engine/invariants/safety-monitor';
 import { isCandidateUpToDate, mayStartElection, priorityOf, type RaftOptions } from '../../engine/raft';
+import type { Run } from '../../engine/sim';
 import type { HealingCluster } from './healing-cluster';
 import { isLeaderless, type Symptom } from './symptoms';
 
@@ -89,6 +91,12 @@ export const KNOWN_STALLS = {
     remedy: (healing) => {
       for (const { id: server } of healing.leaders) healing.act({ type: 'crash', server }, { type: 'restart', server });
     },
+  },
+  /** A server that lost its disk can help elect a leader that's missing committed entries, and nothing repairs that. */
+  wipeBrokeSafety: {
+    source: 'Ongaro’s dissertation, §3.8',
+    explains: ({ cluster, runOfGroup, now }) =>
+      cluster.wiped !== undefined && findViolations(runOfGroup as Run, now).length > 0,
   },
   /** A server that missed the messages about a chosen value doesn't learn it until it runs the algorithm itself. */
   uninformedLearner: {
