@@ -1,5 +1,15 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { forgetUnsavedTexts, latestText, savedTexts, saveText, withTitles } from './saved-texts';
+import {
+  addMissingTexts,
+  backedUpText,
+  backupFactsOf,
+  forgetUnsavedTexts,
+  latestText,
+  savedTexts,
+  saveFigure,
+  saveText,
+  withTitles,
+} from './saved-texts';
 
 beforeEach(() => localStorage.clear());
 afterEach(() => vi.unstubAllGlobals());
@@ -22,6 +32,19 @@ test('two tabs that edit one text both keep theirs', () => {
   saveText('# A, here', shared);
   saveText('# A, there', shared);
   expect(titles()).toEqual(['A, here', 'A, there']);
+});
+
+test('the record lasts through edits, a conflict, and a backup, until a new one replaces it', () => {
+  const records = () => savedTexts().map(({ record }) => record);
+  const shared = saveText('# A!', saveFigure('# A', { steps: [1] }));
+  expect(records()).toEqual([{ steps: [1] }]);
+  saveText('# A, here', shared, { record: { steps: [2] } });
+  saveText('# A, there', shared);
+  expect(records()).toEqual([{ steps: [2] }, { steps: [1] }]);
+  const backup = savedTexts().map((one) => backedUpText(one.text, JSON.parse(JSON.stringify(backupFactsOf(one)))));
+  localStorage.clear();
+  addMissingTexts(backup);
+  expect(records()).toEqual([{ steps: [2] }, { steps: [1] }]);
 });
 
 test('a text that storage has no room for is still listed, edited in place, and opened next', () => {

@@ -23,6 +23,8 @@ interface TextFacts {
   readonly isFromBackup?: true | undefined;
   /** The ID that it has in other browsers, if that one was taken when a backup added it. */
   readonly versionOf?: string | undefined;
+  /** What the scenario's words were written for, as JSON that only the editor reads. It stays out of links and files. */
+  readonly record?: unknown;
 }
 
 export interface SavedText extends TextFacts {
@@ -42,15 +44,19 @@ const NO_FACTS: Record<keyof TextFacts, undefined> = {
   isNewFigure: undefined,
   isFromBackup: undefined,
   versionOf: undefined,
+  record: undefined,
 };
 
 function readFacts(stored: unknown, id: string): TextFacts {
-  const { changed, isNewFigure, isFromBackup, versionOf }: Record<string, unknown> = isRecord(stored) ? stored : {};
+  const { changed, isNewFigure, isFromBackup, versionOf, record }: Record<string, unknown> = isRecord(stored)
+    ? stored
+    : {};
   return {
     changed: isTime(changed) ? changed : Number(id) || undefined,
     ...(isNewFigure === true && { isNewFigure }),
     ...(isFromBackup === true && { isFromBackup }),
     ...(isId(versionOf) && { versionOf }),
+    ...(record !== undefined && { record }),
   };
 }
 
@@ -128,23 +134,36 @@ export function latestText(): SavedText | null {
 
 /**
  * Overwrites `before` with the text. If there's no `before`, or another tab has changed it, the text is saved
- * separately. A new title ends the label from a backup.
+ * separately. A new title ends the label from a backup. The record stays as it was unless a new one is given.
  */
-export function saveText(text: string, before: SavedText | null, facts?: Pick<TextFacts, 'isNewFigure'>): SavedText {
+export function saveText(
+  text: string,
+  before: SavedText | null,
+  facts?: Pick<TextFacts, 'isNewFigure' | 'record'>,
+): SavedText {
   const stored = before && savedTextAt(before.key);
   const own = stored?.text === before?.text ? stored : null;
   const label = own?.isFromBackup && headingOf(own.text) === headingOf(text) && { isFromBackup: own.isFromBackup };
   const identity = own?.versionOf !== undefined && { versionOf: own.versionOf };
-  const saved = { ...label, ...identity, ...facts, key: own?.key ?? freeKey(), text, changed: Date.now() };
+  const record = facts?.record ?? own?.record ?? before?.record ?? stored?.record;
+  const saved = {
+    ...label,
+    ...identity,
+    ...facts,
+    ...(record !== undefined && { record }),
+    key: own?.key ?? freeKey(),
+    text,
+    changed: Date.now(),
+  };
   store([saved]);
   setLatest(saved.key);
   return saved;
 }
 
 /** Saves what Make a figure wrote, unless the same figure is already there and nobody has edited it. */
-export function saveFigure(text: string): SavedText {
+export function saveFigure(text: string, record?: unknown): SavedText {
   const same = savedTexts().find((one) => one.isNewFigure && one.text === text) ?? null;
-  return saveText(text, same, { isNewFigure: true });
+  return saveText(text, same, { isNewFigure: true, record });
 }
 
 /** What a backup holds about a scenario besides its text. */

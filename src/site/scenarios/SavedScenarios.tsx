@@ -81,7 +81,7 @@ export function SavedScenarios({ scenarios, onChange }: SavedScenariosProps) {
     const { title, ...saved } = scenario;
     return [
       menuItem(words.rename, () => setRenaming(scenario)),
-      menuItem(words.duplicate, () => show(saveText(saved.text, null).key)),
+      menuItem(words.duplicate, () => show(saveText(saved.text, null, { record: saved.record }).key)),
       menuItem(words.save, () => {
         downloadBlobWithSafeName(new Blob([saved.text], { type: 'text/plain' }), title, 'raft');
         protectSavedWork();
