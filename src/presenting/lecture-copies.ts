@@ -1,4 +1,4 @@
-import { numbered } from '../activities/editor/saved-texts';
+import { numbered } from '../activities/editor/scenario-names';
 import { type ReadyLectureId, readyLectureOf } from '../content/tours/catalog';
 import { LECTURE_LIMITS, type Lecture } from '../engine/share/lecture-file';
 import type { LectureEditorTexts } from '../i18n';

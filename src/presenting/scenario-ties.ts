@@ -2,14 +2,8 @@
  * A lecture's step can be tied to a saved scenario. The step still has its own text, so nothing is lost if the scenario
  * is deleted or has an error.
  */
-import {
-  type BackedUpText,
-  idOfKey,
-  keyOfId,
-  restoredKeyOf,
-  type SavedText,
-  savedTextAt,
-} from '../activities/editor/saved-texts';
+import { type BackedUpText, idOfKey, keyOfId, type SavedText, savedTextAt } from '../activities/editor/saved-texts';
+import { restoredKeyOf } from '../activities/editor/scenario-backup';
 import {
   type IdentifiedStep,
   type Lecture,

@@ -1,15 +1,7 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import {
-  addMissingTexts,
-  backedUpText,
-  backupFactsOf,
-  forgetUnsavedTexts,
-  latestText,
-  savedTexts,
-  saveFigure,
-  saveText,
-  withTitles,
-} from './saved-texts';
+import { forgetUnsavedTexts, latestText, savedTexts, saveFigure, saveText } from './saved-texts';
+import { addMissingTexts, backedUpText, backupFactsOf } from './scenario-backup';
+import { withTitles } from './scenario-names';
 
 beforeEach(() => localStorage.clear());
 afterEach(() => vi.unstubAllGlobals());

@@ -4,9 +4,10 @@
  * Whatever storage has no room for stays in memory, so it survives navigation and goes into a backup.
  */
 import { isRecord } from '../../engine/utils';
-import { isTime, labelsAmong, resemblesAny } from '../../store/backup-copies';
+import { isTime } from '../../store/backup-copies';
 import { browserStorage, loadText, onStorageChange, storedJson, storeText } from '../../store/browser-storage';
 import { reportSave, saveInPart } from '../../store/failed-saves';
+import { headingOf } from './listed-title';
 
 /** The prefix of the storage keys. A new text's key adds a dot and an ID, but a text under the bare key is read too. */
 const FIRST_KEY = 'raftarium.example';
@@ -32,11 +33,17 @@ export interface SavedText extends TextFacts {
   readonly text: string;
 }
 
+/** A scenario in a backup. It has no key if the backup is from before scenarios had identities. */
+export type BackedUpText = Omit<SavedText, 'key'> & { readonly key?: string };
+
+/** The ID that all versions of a scenario share, in every browser. */
+export const identityOf = ({ key, versionOf }: BackedUpText) => versionOf ?? (key && idOfKey(key));
+
 /** The part of a key that goes into URLs and backups. It's the creation time, or empty for the bare key. */
 export const idOfKey = (key: string): string => key.slice(FIRST_KEY.length + 1);
 export const keyOfId = (id: string): string => (id === '' ? FIRST_KEY : `${FIRST_KEY}.${id}`);
 
-const isId = (value: unknown): value is string => typeof value === 'string' && /^\d{0,15}$/.test(value);
+export const isId = (value: unknown): value is string => typeof value === 'string' && /^\d{0,15}$/.test(value);
 
 /** Clears every fact, because `storedJson` keeps the fields that a change leaves out. */
 const NO_FACTS: Record<keyof TextFacts, undefined> = {
@@ -47,7 +54,7 @@ const NO_FACTS: Record<keyof TextFacts, undefined> = {
   record: undefined,
 };
 
-function readFacts(stored: unknown, id: string): TextFacts {
+export function readFacts(stored: unknown, id: string): TextFacts {
   const { changed, isNewFigure, isFromBackup, versionOf, record }: Record<string, unknown> = isRecord(stored)
     ? stored
     : {};
@@ -99,7 +106,7 @@ export function savedTextAt(key: string): SavedText | null {
 }
 
 /** Stores these texts, and then any that didn't fit before. Returns whether all are saved now. */
-function store(texts: readonly SavedText[]): boolean {
+export function storeTexts(texts: readonly SavedText[]): boolean {
   const keys = new Set([...texts.map(({ key }) => key), ...unsavedTexts().keys()]);
   for (const saved of texts) unsaved.set(saved.key, { saved, stored: loadText(saved.key) });
   saveInPart(() => {
@@ -112,7 +119,7 @@ function store(texts: readonly SavedText[]): boolean {
   return reportSave(FIRST_KEY, unsaved.size === 0);
 }
 
-function setLatest(key: string): void {
+export function setLatest(key: string): void {
   unsavedLatest = storeText(LATEST_KEY, key) ? null : key;
 }
 
@@ -155,7 +162,7 @@ export function saveText(
     text,
     changed: Date.now(),
   };
-  store([saved]);
+  storeTexts([saved]);
   setLatest(saved.key);
   return saved;
 }
@@ -166,71 +173,9 @@ export function saveFigure(text: string, record?: unknown): SavedText {
   return saveText(text, same, { isNewFigure: true, record });
 }
 
-/** What a backup holds about a scenario besides its text. */
-export const backupFactsOf = ({ key, text: _, ...facts }: SavedText) => ({ id: idOfKey(key), ...facts });
+export const isFree = (key: string) => !unsaved.has(key) && loadText(key) === null;
 
-/** A scenario in a backup. It has no key if the backup is from before scenarios had identities. */
-export type BackedUpText = Omit<SavedText, 'key'> & { readonly key?: string };
-
-/** Reads a text with the record that `backupFactsOf` wrote for it. The text survives a record that's damaged. */
-export const backedUpText = (text: string, facts: unknown): BackedUpText =>
-  isRecord(facts) && isId(facts.id) ? { ...readFacts(facts, facts.id), key: keyOfId(facts.id), text } : { text };
-
-/** The ID that all versions of a scenario share, in every browser. */
-const identityOf = ({ key, versionOf }: BackedUpText) => versionOf ?? (key && idOfKey(key));
-
-/** The key here of a scenario from a backup that has been added. It's another key if the backup's was taken. */
-export const restoredKeyOf = (one: BackedUpText): string | undefined =>
-  savedTexts().find((saved) => saved.text === one.text && identityOf(saved) === identityOf(one))?.key;
-
-const traitsOf = (one: BackedUpText) => [
-  `title ${titleOf(one.text)}`,
-  ...(one.key === undefined ? [] : [`id ${identityOf(one)}`]),
-];
-
-/** Each saved scenario accounts for at most one in the backup, so two with the same text both arrive. */
-function missingFrom(own: readonly SavedText[], texts: readonly BackedUpText[]): readonly BackedUpText[] {
-  const unmatched = [...own];
-  // Those without an identity match any equal text, so they choose last.
-  return texts
-    .toSorted((a, b) => Number(a.key === undefined) - Number(b.key === undefined))
-    .filter((one) => {
-      const at = unmatched.findIndex(
-        (saved) => saved.text === one.text && (one.key === undefined || identityOf(saved) === identityOf(one)),
-      );
-      if (at >= 0) unmatched.splice(at, 1);
-      return at < 0 && one.text.trim() !== '';
-    });
-}
-
-/**
- * Adds the versions in a backup that aren't here yet, each under its own key if that's free. It doesn't change which
- * scenario opens next. Returns whether all of them fit.
- */
-export function addMissingTexts(texts: readonly BackedUpText[]): boolean {
-  const own = savedTexts();
-  const missing = missingFrom(own, texts);
-  if (missing.length === 0) return store([]);
-  const latest = latestText();
-  if (latest !== null) setLatest(latest.key);
-  const wanted = new Set(missing.flatMap(({ key }) => (key !== undefined && isFree(key) ? key : [])));
-  const keys = freeKeys(new Set(wanted));
-  const [resemblesOwn, isLabeled] = [resemblesAny<BackedUpText>(own, traitsOf), labelsAmong(own, traitsOf)];
-  const added = missing.map((one): SavedText => {
-    const place =
-      one.key !== undefined && wanted.delete(one.key)
-        ? { key: one.key }
-        : { key: keys.next().value, versionOf: identityOf(one) };
-    return { ...one, ...place, ...(resemblesOwn(one) && { isFromBackup: true, isNewFigure: undefined }) };
-  });
-  // One that has outlasted the other version is this browser's own by now.
-  const adopted = own.filter((one) => one.isFromBackup && !isLabeled(one));
-  return store([...adopted.map((one) => ({ ...one, isFromBackup: undefined })), ...added]);
-}
-
-const isFree = (key: string) => !unsaved.has(key) && loadText(key) === null;
-
-function* freeKeys(reserved?: ReadonlySet<string>): Generator<string, never> {
+export function* freeKeys(reserved?: ReadonlySet<string>): Generator<string, never> {
   for (let id = Date.now(); ; id++) {
     const key = `${FIRST_KEY}.${id}`;
     if (isFree(key) && !reserved?.has(key)) yield key;
@@ -246,46 +191,8 @@ export function removeText(saved: SavedText): SavedText {
   unsaved.delete(key);
   storeText(key, null);
   factsOf(key).update(() => null);
-  store([]);
+  storeTexts([]);
   return latest;
 }
 
-export const restoreText = (saved: SavedText): void => void store([saved]);
-
-const headingOf = (text: string) => /^\s*[#＃]+(.*\S)/m.exec(text)?.[1];
-
-const MAX_TITLE = 60;
-
-/** The text's heading, or else its first caption or its first few lines. A long one is cut between words. */
-function titleOf(text: string): string {
-  const firstLines = text.trim().split(/\s*\n\s*/, 3);
-  const title = (headingOf(text) ?? /^\s*[>＞](.*\S)/m.exec(text)?.[1] ?? firstLines.join(' / ')).trim();
-  if (title.length <= MAX_TITLE) return title;
-  const start = [...title].slice(0, MAX_TITLE).join('');
-  return `${start.replace(/\s+\w*$/, '')}…`;
-}
-
-/** Whether the scenario's name needs the label that says it came from a backup. */
-export const hasBackupLabel = (saved: SavedText): boolean =>
-  saved.isFromBackup === true && labelsAmong(savedTexts(), traitsOf)(saved);
-
-/**
- * Names all the saved scenarios. One from a backup is labeled, and those that still have the same title are numbered.
- */
-export function withTitles(
-  texts: readonly SavedText[],
-  words: { fromBackup(title: string): string },
-): readonly (SavedText & { readonly title: string })[] {
-  const isLabeled = labelsAmong(texts, traitsOf);
-  const titles = numbered(
-    texts.map((one) => (isLabeled(one) ? words.fromBackup(titleOf(one.text)) : titleOf(one.text))),
-  );
-  return texts.map((saved, i) => ({ ...saved, title: titles[i] }));
-}
-
-/** Tells equal titles apart by adding “(2)”, “(3)”, and so on. */
-export const numbered = (titles: readonly string[]): string[] =>
-  titles.map((title, i) => {
-    const count = titles.slice(0, i + 1).filter((other) => other === title).length;
-    return count === 1 ? title : `${title} (${count})`;
-  });
+export const restoreText = (saved: SavedText): void => void storeTexts([saved]);

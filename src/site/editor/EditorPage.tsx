@@ -13,7 +13,7 @@ import {
   stepIndexOfLine,
 } from '../../activities/editor/preview';
 import { ReadingNotes } from '../../activities/editor/StepReading';
-import { hasBackupLabel } from '../../activities/editor/saved-texts';
+import { hasBackupLabel } from '../../activities/editor/scenario-names';
 import type { StoryEdit } from '../../activities/editor/story-edits';
 import { useDraftsAhead } from '../../activities/editor/useDraftsAhead';
 import { type EditorText, useEditorAddress, useEditorText } from '../../activities/editor/useEditorText';

@@ -1,4 +1,5 @@
-import { savedTexts, withTitles } from '../../activities/editor/saved-texts';
+import { savedTexts } from '../../activities/editor/saved-texts';
+import { withTitles } from '../../activities/editor/scenario-names';
 import type { EditorText } from '../../activities/editor/useEditorText';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { getSavedLectureStore } from '../../presenting/saved-lectures';

@@ -1,5 +1,6 @@
 import { useState } from 'react';
-import { hasBackupLabel, type SavedText } from '../../activities/editor/saved-texts';
+import type { SavedText } from '../../activities/editor/saved-texts';
+import { hasBackupLabel } from '../../activities/editor/scenario-names';
 import { typedTitleOf, withTitle } from '../../activities/editor/scenario-title';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { useBeforeLeaving } from './useBeforeLeaving';

@@ -8,8 +8,8 @@ import {
   savedTextAt,
   savedTexts,
   saveText,
-  withTitles,
 } from '../../activities/editor/saved-texts';
+import { withTitles } from '../../activities/editor/scenario-names';
 import { typedTitleOf, withTitle } from '../../activities/editor/scenario-title';
 import { SCENARIO_LIST_TEXTS, useTexts } from '../../i18n';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';

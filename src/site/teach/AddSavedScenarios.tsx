@@ -1,6 +1,7 @@
 import { useEffect, useState } from 'react';
 import { ScenarioPicture } from '../../activities/editor/ScenarioPicture';
-import { followSavedTexts, savedTexts, withTitles } from '../../activities/editor/saved-texts';
+import { followSavedTexts, savedTexts } from '../../activities/editor/saved-texts';
+import { withTitles } from '../../activities/editor/scenario-names';
 import { LECTURE_LIMITS, type LectureStep } from '../../engine/share/lecture-file';
 import { LECTURE_EDITOR_TEXTS, useTexts } from '../../i18n';
 import { stepOfScenario } from '../../presenting/scenario-ties';

@@ -8,14 +8,8 @@ import {
   saveDraft,
   saveReplaced,
 } from '../../../activities/code-editor/saved-code';
-import {
-  hasBackupLabel,
-  latestText,
-  removeText,
-  savedTexts,
-  saveText,
-  withTitles,
-} from '../../../activities/editor/saved-texts';
+import { latestText, removeText, savedTexts, saveText } from '../../../activities/editor/saved-texts';
+import { hasBackupLabel, withTitles } from '../../../activities/editor/scenario-names';
 import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
 import { nextStepOf } from '../../../activities/progress/next-step';
 import { getPractice, saveAttempt, saveExplanation, saveTourStep } from '../../../activities/progress/practice-record';

@@ -8,7 +8,8 @@ import {
   mergeCode,
   replacedDraftsOf,
 } from '../../../activities/code-editor/saved-code';
-import { addMissingTexts, backedUpText, backupFactsOf, savedTexts } from '../../../activities/editor/saved-texts';
+import { savedTexts } from '../../../activities/editor/saved-texts';
+import { addMissingTexts, backedUpText, backupFactsOf } from '../../../activities/editor/scenario-backup';
 import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
 import {
   mergedChallenges,
