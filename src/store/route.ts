@@ -298,7 +298,8 @@ export const editorAddress = (text: string, stepId: string | null = null): strin
   `#example&${new URLSearchParams({ text, ...(stepId !== null && { cue: stepId }) })}`;
 
 /** Opens a scenario that's saved in this browser, so that edits change it instead of a copy. */
-export const savedScenarioAddress = (id: string): string => `#example&id=${encodeURIComponent(id)}`;
+export const savedScenarioAddress = (id: string, stepId: string | null = null): string =>
+  `#example&${new URLSearchParams({ id, ...(stepId !== null && { cue: stepId }) })}`;
 
 /** The fields of a URL hash that can hold an instructor's notes. */
 export const NOTED_FIELDS = /([#&])(run|now|steps|text)=([^&]*)/g;

@@ -8,7 +8,6 @@ import { BOOKMARK_TEXTS, LECTURE_TEXTS, type Texts } from '../../i18n';
 import { preloadProtocolPageTexts } from '../../picture/texts/protocol-text-adapter';
 import type { LinkCodec } from '../../store';
 import { nextTurn } from '../../store/next-turn';
-import { savedScenarioAddress } from '../../store/route';
 import { isEarlierSlideKey } from '../../upgrade/urls';
 import type { LectureAddress } from '../lecture-address';
 import { loadAutoCaptions, loadGeneratedSteps } from './auto-captions';
@@ -61,13 +60,6 @@ async function framed(plan: LecturePlan, { language }: Texts): Promise<LoadedPla
   return { plan: { ...plan, steps }, until: null };
 }
 
-/** Opens the saved scenario that has this text, so that the next edit doesn't start a copy of it. */
-async function savedAddressOf(text: string): Promise<string | undefined> {
-  const { idOfKey, latestText, savedTexts } = await import('../../activities/editor/saved-texts');
-  const saved = [latestText(), ...savedTexts()].find((one) => one?.text === text);
-  return saved ? savedScenarioAddress(idOfKey(saved.key)) : undefined;
-}
-
 async function findPlan(
   { source, stepId, time, until }: Place,
   texts: Texts,
@@ -89,7 +81,8 @@ async function findPlan(
     const typed = (await import('../../activities/chapter/typed-lesson')).storyOfRun(run.value);
     if (typed !== null) {
       const { plan } = await framed(await planOfStory(typed, texts.language), texts);
-      const home = (await savedAddressOf(run.value.text)) ?? `#example&run=${source.run}`;
+      const { ownScenarioAddress } = await import('../../activities/editor/own-scenario');
+      const home = ownScenarioAddress(run.value.text) ?? `#example&run=${source.run}`;
       return { plan: { ...plan, title: plan.title || words.own, home }, until: null };
     }
   }

@@ -1,5 +1,5 @@
 /** A story's header: the current part, the button to take over the cluster, and a menu. */
-import { useState } from 'react';
+import { useEffect, useState } from 'react';
 import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
 import { partsOfTour, partWithStep } from '../../content/course';
 import { isTour } from '../../content/tours/catalog';
@@ -67,6 +67,15 @@ function PartMenu({ story, link, player }: StoryHeaderProps) {
   );
 }
 
+/** Only a story from a link can be one of the reader's own, so the tours don't load the code that finds those. */
+function useOwnScenarios(isLinked: boolean) {
+  const [loaded, setLoaded] = useState<typeof import('../../activities/editor/own-scenario')>();
+  useEffect(() => {
+    if (isLinked) import('../../activities/editor/own-scenario').then(setLoaded, () => undefined);
+  }, [isLinked]);
+  return isLinked ? loaded : undefined;
+}
+
 /** The menu with the other ways to use a story, such as presenting or sharing it, and the rest of the site. */
 function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: StoryHeaderProps) {
   const { language, pages } = useTexts();
@@ -80,13 +89,18 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
     ...(isTour(link.chapter) ? { tour: link.chapter } : lesson?.text && { figure: { text: lesson.text } }),
     iframe: address.replace('#', '#embed&'),
   };
+  const ownScenarios = useOwnScenarios(Boolean(link.run));
+  const editItem = (text: string) => {
+    const own = ownScenarios?.ownScenarioAddress(text, link.stepId);
+    return linkItem('text', own ? texts.editOwn : texts.makeItYours, own ?? editorAddress(text, link.stepId));
+  };
   const add = menuItem(pages.story.addToLecture, () => setDialog('lecture'));
   const items = (): MenuItem[] => [
     ...(part && hasArticle()
       ? [linkItem('article', pages.article.section, articleAddress(language, part.anchor))]
       : []),
     ...(more ? [linkItem('chapter', more.label, more.address)] : []),
-    ...(lesson?.text ? [linkItem('text', texts.makeItYours, editorAddress(lesson.text, link.stepId))] : []),
+    ...(lesson?.text ? [editItem(lesson.text)] : []),
     linkItem('lecture', texts.present, chapterLectureAddress(link)),
     ...(lesson === undefined && hasLecture() ? [add] : []),
     menuItem(texts.share, () => setDialog('share')),

@@ -39,13 +39,14 @@ export function EditorActions({ text, whole, step, savedAs, onText, items }: Edi
   const isPhone = usePageLayout().form === 'narrow';
   const siteItems = useSiteMenuItems();
   const isPuzzle = whole !== null && hasPuzzle(whole);
+  const open = (address: string) => navigate(address, { state: { fromScenario: savedAs } });
   const go = (addressOf: (run: string) => string) => () => {
-    if (whole !== null) navigate(addressOf(runFieldOf(whole)));
+    if (whole !== null) open(addressOf(runFieldOf(whole)));
   };
   const lectureOf = (run: string) => `#lecture=own&${run}`;
   usePageShortcuts({ lecture: go(lectureOf) });
   const item = (label: string, onSelect: () => void) => menuItem(label, onSelect, { disabled: whole === null });
-  const read = () => whole && navigate(addressForReaders(whole));
+  const read = () => whole && open(addressForReaders(whole));
   const save = () => {
     downloadBlobWithSafeName(new Blob([text], { type: 'text/plain' }), whole?.title || 'example', 'raft');
     protectSavedWork();

@@ -46,6 +46,7 @@ export const tourTexts = {
   pickForMe: 'Pick for me',
   more: 'More',
   makeItYours: 'Edit a copy',
+  editOwn: 'Edit your scenario',
   chapter: (title: string) => `More on this: ${title}`,
   basics: (title: string) => `Review the basics: ${title}`,
   skippedSteps: 'See the steps we skipped',

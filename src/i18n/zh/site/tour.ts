@@ -38,6 +38,7 @@ export const tourTexts: typeof english = {
   pickForMe: '替我选一个',
   more: '更多',
   makeItYours: '改成你自己的',
+  editOwn: '编辑你的场景',
   chapter: (title) => `细讲：${title}`,
   basics: (title) => `先复习基础：${title}`,
   skippedSteps: '看看略过的步骤',
