@@ -35,6 +35,16 @@ export function scenarioOfStep(step: LectureStep): SavedText | null {
 export const holdsScenario = ({ steps }: Lecture, key: string): boolean =>
   steps.some((step) => tiedKeyOf(step) === key);
 
+/** The text of every tied step in the saved lectures, with its scenario's key. */
+export const tiedTexts = (): readonly Scenario[] =>
+  getSavedLectureStore()
+    .refresh()
+    .flatMap(({ lecture }) => lecture.steps)
+    .flatMap((step) => {
+      const key = tiedKeyOf(step);
+      return step.type === 'scenario' && key !== null ? { key, text: step.text } : [];
+    });
+
 /**
  * Gives a saved scenario's text to every step that's tied to it, unless the text has an error.
  *
@@ -53,6 +63,33 @@ export function updateTiedSteps(
   const updated = (lecture: Lecture) =>
     lecture.steps.reduce((one, step, at) => (isBehind(step) ? withEditedLectureStep(one, at, { text }) : one), lecture);
   for (const { id } of behind) shelf.change(id, updated);
+}
+
+/** The last text that was compiled for each scenario's key, because compiling is slow. */
+const verdicts = new Map<string, { readonly text: string; readonly compiles: boolean }>();
+
+/** Rejects if the compiler can't be loaded. */
+export async function scenarioCompiles({ key, text }: Scenario): Promise<boolean> {
+  const { compileLesson } = await import('../engine/scenario-text');
+  const known = verdicts.get(key);
+  const compiles = known?.text === text ? known.compiles : compileLesson(text).ok;
+  verdicts.set(key, { text, compiles });
+  return compiles;
+}
+
+/** Like `updateTiedSteps`, for pages that haven't loaded the compiler. It loads only if a step is behind. */
+export async function catchUpWithScenario(key: string): Promise<void> {
+  const text = savedTextAt(key)?.text;
+  if (text === undefined || !tiedTexts().some((tied) => tied.key === key && tied.text !== text)) return;
+  if (await scenarioCompiles({ key, text })) updateTiedSteps(key, (latest) => latest === text);
+}
+
+/**
+ * Fetches the changes that haven't reached a lecture, whatever made them. The tab that changed a scenario may have
+ * closed before it could compile it.
+ */
+export async function catchUpWithScenarios({ steps }: Lecture): Promise<void> {
+  for (const key of new Set(steps.flatMap((step) => tiedKeyOf(step) ?? []))) await catchUpWithScenario(key);
 }
 
 /**

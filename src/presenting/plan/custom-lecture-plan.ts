@@ -60,9 +60,16 @@ export function customLectureOf(source: CustomSource): LecturePlan['custom'] {
   return id === undefined ? { lecture: read.value } : customLectureOf({ type: 'saved', id });
 }
 
+async function withLatestScenarios(found: LecturePlan['custom']): Promise<LecturePlan['custom']> {
+  const isTied = (step: LectureStep) => step.type === 'scenario' && step.savedAs !== undefined;
+  if (found?.id === undefined || !found.lecture.steps.some(isTied)) return found;
+  await (await import('../scenario-ties')).catchUpWithScenarios(found.lecture);
+  return customLectureOf({ type: 'saved', id: found.id });
+}
+
 /** Null if there's no such lecture or it's empty. Rejects when loading fails. */
 export async function loadLinkedLecturePlan(source: CustomSource, context: PlanContext): Promise<LecturePlan | null> {
-  const found = customLectureOf(source);
+  const found = await withLatestScenarios(customLectureOf(source));
   const loadScenario = createScenarioLoader(context.texts.language);
   const custom = found && { ...found, lecture: await asPresented(found.lecture, loadScenario) };
   const plan = custom && (await loadCustomLecturePlan(custom.lecture, context, loadScenario));

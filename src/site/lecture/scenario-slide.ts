@@ -52,14 +52,17 @@ export function scenarioSlideOf(lecture: Lecture, slide: SlideStep, language: La
      *
      * @param id the saved lecture's ID
      */
-    editOf(words: Words, id: string | undefined): LectureStepEdit | 'outdated' | 'unreadable' {
+    editOf(words: Words, id: string | undefined): LectureStepEdit | 'outdated' | 'faulty' | 'unreadable' {
       const latest = latestStep(id);
       if (latest.type !== 'scenario' || latest.text !== text) return 'outdated';
-      if ((scenarioOfStep(latest)?.text ?? text) !== text) return 'outdated';
+      const saved = scenarioOfStep(latest);
+      if (saved !== null && saved.text !== text) return compiles(saved.text) ? 'outdated' : 'faulty';
       const next = rewritten(words);
       if (!compiles(next)) return 'unreadable';
       return {
         text: next,
+        // Restoring a deleted scenario would otherwise overwrite this edit.
+        ...(saved === null && next !== text && { savedAs: undefined }),
         ...(isFirst && words.caption !== undefined && { caption: '' }),
         ...(line === null && words.notes !== undefined && { notes: words.notes }),
       };

@@ -56,6 +56,7 @@ import { AddLectureSteps } from './AddLectureSteps';
 import { LectureSize, StorageWarning } from './LectureFacts';
 import type { ScenarioStepEditorProps } from './ScenarioStepEditor';
 import { StepThumbnail } from './StepThumbnail';
+import { useFaultyScenarios } from './useFaultyScenarios';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 import { STORY_CACHE } from '../../activities/chapter/load-story';
@@ -98,6 +99,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
   const [dragged, setDragged] = useState<Drag | null>(null);
   const rows = useRef<HTMLOListElement>(null);
   const slides = useSteps(lecture.steps);
+  const faulty = useFaultyScenarios(lecture);
   const change = (change: (lecture: Lecture) => Lecture) => getSavedLectureStore().change(id, change);
   /** Applies an edit and offers Undo, but only while the lecture is unchanged, since it restores the old version. */
   const changeWithUndo = (edit: (lecture: Lecture) => Lecture) =>
@@ -247,6 +249,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
               slide={slides?.get(keyOf(step))}
               address={`${address.replace(/&changed=\d+/, '')}&cue=${i + 1}`}
               isOpen={step.id === openId}
+              isFaulty={faulty.includes(step.id)}
               actions={actions}
             />
             {step.id === openId ? (
@@ -521,13 +524,15 @@ interface StepRowProps {
   /** The URL that presents the lecture starting at this step. */
   readonly address: string;
   readonly isOpen: boolean;
+  /** Whether the saved scenario that the step is tied to has an error. */
+  readonly isFaulty: boolean;
   readonly actions: RefObject<RowActions>;
 }
 
 /** A keystroke reads the whole lecture from storage again, so steps are compared by value. */
 const StepRow = memo(Row, ({ step: a, ...one }, { step: b, ...other }) => isSame(a, b) && shallowEqual(one, other));
 
-function Row({ step, place, count, where, slide, address, isOpen, actions }: StepRowProps) {
+function Row({ step, place, count, where, slide, address, isOpen, isFaulty, actions }: StepRowProps) {
   const onOpen = () => actions.current.open(place);
   const texts = useTexts(LECTURE_EDITOR_TEXTS);
   const { common } = useTexts();
@@ -572,6 +577,7 @@ function Row({ step, place, count, where, slide, address, isOpen, actions }: Ste
               slide?.sentence.text ||
               slide?.name}
         </span>
+        {isFaulty && slide !== null && <span className="lectures__fault">{texts.scenarios.faulty}</span>}
         {slide?.isQuestion && <em>{slide.asks ? common.labeled(texts.question, slide.asks.text) : texts.question}</em>}
       </button>
       <label className="editor__minutes row quiet">

@@ -21,6 +21,7 @@ import {
 import { PrivateLink } from '../../views/PrivateLink';
 import { BackupButtons } from '../shell/backup/BackupButtons';
 import { LastChanged, LectureSize, StorageWarning } from './LectureFacts';
+import { useFaultyScenarios } from './useFaultyScenarios';
 import { type LectureFileActions, useLectureFileActions } from './useLectureFileActions';
 import './lectures.css';
 import { navigate } from '../../store/address/url-writer';
@@ -135,6 +136,7 @@ function Row({ kept: { id, lecture, changed, origin }, name, tools, onRemove }: 
   const { download } = useTexts(TEACH_PAGE_TEXTS);
   const [isDownloading, setDownloading] = useState(false);
   const { steps } = lecture;
+  const faulty = useFaultyScenarios(lecture);
 
   const sharing = (): MenuItem[] => [
     menuItem(texts.link, () => tools.copyLink(lecture, false)),
@@ -159,6 +161,7 @@ function Row({ kept: { id, lecture, changed, origin }, name, tools, onRemove }: 
           <LectureSize lecture={lecture} />
         </span>
         <LastChanged changed={changed} />
+        {faulty.length > 0 && <span className="lectures__fault">{texts.scenarios.faultyCount(faulty.length)}</span>}
       </span>
       {steps.length === 0 ? null : (
         <PrivateLink className="button" href={savedLectureAddress({ id, lecture })} aria-label={texts.presentOf(name)}>

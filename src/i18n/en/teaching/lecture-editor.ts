@@ -91,6 +91,8 @@ export const lectureEditorTexts = {
     add: (count: number) =>
       count === 0 ? 'Choose scenarios' : `Add ${count} ${count === 1 ? 'scenario' : 'scenarios'}`,
     added: (count: number) => `Added ${count} ${count === 1 ? 'scenario' : 'scenarios'} to the list above.`,
+    faulty: 'This scenario has an error, so the lecture shows its last working version.',
+    faultyCount: (count: number) => (count === 1 ? 'A scenario has an error' : `${count} scenarios have errors`),
     copy: 'Scenario, only in this lecture',
     open: 'Open in the editor',
   },
@@ -129,7 +131,9 @@ S1 times out
     aboutScenario: 'The caption and notes are saved to your scenario, so they change in every lecture that has it.',
     aboutTitle: 'This caption is your scenario’s title, so it changes in every lecture that has the scenario.',
     outdated:
-      'This scenario has changed since you opened the lecture, so your edit wasn’t saved. Fix any errors in the editor, reload this page, and try again.',
+      'This scenario has changed since you opened the lecture, so your edit wasn’t saved. Reload this page and try again.',
+    faulty:
+      'This slide’s scenario has an error, so your edit wasn’t saved. Fix the error in the editor, and then try again.',
     unreadable:
       'The scenario can’t hold this text, so it wasn’t saved. Check that it isn’t too long, and that every line of the notes has a word in it.',
     generated: 'This slide can’t be edited on its own, because it’s generated from other steps or from a prediction.',
