@@ -80,6 +80,50 @@ test('the keyboard renames, duplicates, deletes, and undoes without losing the f
   await expect(titles(page)).toHaveText(['B (2)', 'C', 'B']);
 });
 
+test('a scenario stays one scenario through Read, Rename, a deletion, and an error', async ({ page }) => {
+  const lecture = en.lectureEditor;
+  await openWith(page, [`${story('A')}note Pause.\n`], '#teach');
+  await button(page, lecture.new).click();
+  await page.getByRole('checkbox', { name: 'A', exact: true }).check();
+  await button(page, lecture.scenarios.add(1)).click();
+
+  await goTo(page, '#scenarios');
+  await chooseFromMenu(page, words.more('A'), words.rename);
+  await page.keyboard.type('Renamed\n');
+  await expect.poll(() => page.evaluate(() => localStorage.getItem('raftarium.lectures'))).toContain('# Renamed');
+  await chooseFromMenu(page, words.more('Renamed'), words.duplicate);
+  await chooseFromMenu(page, words.more('Renamed'), words.remove);
+  await expect(page.getByText(words.stillIn([lecture.unnamed(1)]))).toBeVisible();
+  await page.reload();
+  await expect(titles(page)).toHaveText(['Renamed (2)']);
+  await page.getByText(words.trash.title(1)).press('Enter');
+  expect(await accessibilityViolations(page)).toEqual([]);
+  await button(page, words.trash.restoreOf('Renamed')).press('Enter');
+  await expect(titles(page)).toHaveText(['Renamed (2)', 'Renamed']);
+  await expect(cards(page).last().getByRole('link')).toBeFocused();
+
+  await page.keyboard.press('Enter');
+  await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.read);
+  await expect(page).toHaveURL(/#story=own/);
+  await page.reload();
+  await chooseFromMenu(page, en.tour.more, en.tour.editOwn);
+  await expect(editorOf(page)).toContainText('note Pause.');
+  await editorOf(page).press('ControlOrMeta+End');
+  await page.keyboard.insertText('elect S9');
+  await goTo(page, '#teach');
+  await expect(page.getByText(lecture.scenarios.faultyCount(1))).toBeVisible();
+  await page.getByRole('link', { name: lecture.editOf(lecture.unnamed(1)) }).click();
+  await expect(page.getByText(lecture.scenarios.faulty)).toBeVisible();
+
+  await goTo(page, '#scenarios');
+  await chooseFromMenu(page, words.more('Renamed (2)'), words.remove);
+  await page.getByText(words.trash.title(1)).click();
+  await chooseFromMenu(page, words.trash.more('Renamed (2)'), words.trash.erase);
+  await expect(page.getByRole('heading', { name: words.title })).toBeFocused();
+  await expect(button(page, words.undo)).toHaveCount(0);
+  await expect(titles(page)).toHaveText(['Renamed']);
+});
+
 test('on a phone, the list follows another tab, and a double click on Undo only undoes', async ({ page, context }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#teach');

@@ -9,7 +9,13 @@ import { forgetVerdicts, loadCodeDrafts, saveVerdict } from '../activities/code-
 import { forgetUnsavedCode } from '../activities/code-editor/saved-code';
 import type { RestorableDraft } from '../activities/code-editor/useRestorableDraft';
 import { useCodeDraft } from '../activities/code-editor/useRestorableDraft';
-import { latestText, removeText, restoreText, savedTexts, saveText } from '../activities/editor/saved-texts';
+import { latestText, savedTexts, saveText } from '../activities/editor/saved-texts';
+import {
+  deletedScenarios,
+  forgetUnsavedTrash,
+  restoreScenario,
+  trashScenario,
+} from '../activities/editor/scenario-trash';
 import { getPractice, saveAttempt } from '../activities/progress/practice-record';
 import { closeProgress, progressRecord } from '../activities/progress/progress-store';
 import { useProtocolDraft } from '../activities/user-protocol/draft-and-consent';
@@ -139,8 +145,16 @@ const CASES: Readonly<Record<string, () => void>> = {
         saved = saveText(saved.text + word, saved);
       };
     });
-    restoreText(removeText(listed));
+    restoreScenario(trashScenario(listed.key)!);
     expect(savedTexts().map(({ text }) => text)).toEqual(['>ac', '>b']);
+  },
+  'scenario-trash.ts'() {
+    inTurn(() => (word) => {
+      localStorage.setItem('raftarium.example.1', word);
+      trashScenario('raftarium.example.1');
+    });
+    forgetUnsavedTrash();
+    expectAll(deletedScenarios().map(({ saved }) => saved.text));
   },
   'code-drafts.ts'() {
     const [id] = USER_FUNCTION_IDS;

@@ -48,3 +48,21 @@ test('a text that storage has no room for is still listed, edited in place, and 
   expect([titles(), latestText()]).toEqual([['A!'], saved]);
   forgetUnsavedTexts();
 });
+
+test('long titles are cut so that they still differ', () => {
+  const start = 'A leader is partitioned away while a client is writing';
+  const inTheMiddle = ['once', 'twice'].map((word) => `${start} ${word} and then steps down after the heal`);
+  for (const title of [
+    `${start} to it, version A`,
+    `${start} to it, version B`,
+    ...inTheMiddle,
+    `${'长'.repeat(70)}甲`,
+  ])
+    saveText(`# ${title}`, null);
+  expect(titles()).toEqual([
+    'A leader is partitioned away while a … to it, version A',
+    'A leader is partitioned away while a … to it, version B',
+    ...inTheMiddle,
+    `${'长'.repeat(38)} … ${'长'.repeat(21)}甲`,
+  ]);
+});

@@ -7,7 +7,7 @@ import { isRecord } from '../../engine/utils';
 import { isTime } from '../../store/backup-copies';
 import { browserStorage, loadText, onStorageChange, storedJson, storeText } from '../../store/browser-storage';
 import { reportSave, saveInPart } from '../../store/failed-saves';
-import { headingOf } from './listed-title';
+import { headingOf, titleOf } from './listed-title';
 
 /** The prefix of the storage keys. A new text's key adds a dot and an ID, but a text under the bare key is read too. */
 const FIRST_KEY = 'raftarium.example';
@@ -24,6 +24,8 @@ interface TextFacts {
   readonly isFromBackup?: true | undefined;
   /** The ID that it has in other browsers, if that one was taken when a backup added it. */
   readonly versionOf?: string | undefined;
+  /** The number after its title, fixed when a scenario with the same title was deleted. */
+  readonly number?: number | undefined;
   /** What the scenario's words were written for, as JSON that only the editor reads. It stays out of links and files. */
   readonly record?: unknown;
 }
@@ -51,11 +53,12 @@ const NO_FACTS: Record<keyof TextFacts, undefined> = {
   isNewFigure: undefined,
   isFromBackup: undefined,
   versionOf: undefined,
+  number: undefined,
   record: undefined,
 };
 
 export function readFacts(stored: unknown, id: string): TextFacts {
-  const { changed, isNewFigure, isFromBackup, versionOf, record }: Record<string, unknown> = isRecord(stored)
+  const { changed, isNewFigure, isFromBackup, versionOf, number, record }: Record<string, unknown> = isRecord(stored)
     ? stored
     : {};
   return {
@@ -63,6 +66,7 @@ export function readFacts(stored: unknown, id: string): TextFacts {
     ...(isNewFigure === true && { isNewFigure }),
     ...(isFromBackup === true && { isFromBackup }),
     ...(isId(versionOf) && { versionOf }),
+    ...(Number.isSafeInteger(number) && Number(number) > 1 && { number: Number(number) }),
     ...(record !== undefined && { record }),
   };
 }
@@ -141,7 +145,8 @@ export function latestText(): SavedText | null {
 
 /**
  * Overwrites `before` with the text. If there's no `before`, or another tab has changed it, the text is saved
- * separately. A new title ends the label from a backup. The record stays as it was unless a new one is given.
+ * separately. A new title ends the label from a backup and the fixed number. The record stays as it was unless a new one
+ * is given.
  */
 export function saveText(
   text: string,
@@ -152,10 +157,12 @@ export function saveText(
   const own = stored?.text === before?.text ? stored : null;
   const label = own?.isFromBackup && headingOf(own.text) === headingOf(text) && { isFromBackup: own.isFromBackup };
   const identity = own?.versionOf !== undefined && { versionOf: own.versionOf };
+  const number = own?.number !== undefined && titleOf(own.text) === titleOf(text) && { number: own.number };
   const record = facts?.record ?? own?.record ?? before?.record ?? stored?.record;
   const saved = {
     ...label,
     ...identity,
+    ...number,
     ...facts,
     ...(record !== undefined && { record }),
     key: own?.key ?? freeKey(),
@@ -182,17 +189,12 @@ export function* freeKeys(reserved?: ReadonlySet<string>): Generator<string, nev
   }
 }
 
-const freeKey = () => freeKeys().next().value;
+export const freeKey = () => freeKeys().next().value;
 
-/** Deletes a saved text. Returns what Undo should restore, which includes any changes made in another tab. */
-export function removeText(saved: SavedText): SavedText {
-  const { key } = saved;
-  const latest = savedTextAt(key) ?? saved;
+/** Deletes a saved text permanently. What the reader deletes goes through `trashScenario` instead. */
+export function removeText({ key }: SavedText): void {
   unsaved.delete(key);
   storeText(key, null);
   factsOf(key).update(() => null);
   storeTexts([]);
-  return latest;
 }
-
-export const restoreText = (saved: SavedText): void => void storeTexts([saved]);

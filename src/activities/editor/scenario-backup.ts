@@ -47,15 +47,21 @@ function missingFrom(own: readonly SavedText[], texts: readonly BackedUpText[]):
 /**
  * Adds the versions in a backup that aren't here yet, each under its own key if that's free. It doesn't change which
  * scenario opens next. Returns whether all of them fit.
+ *
+ * @param claims the versions that the trash and the lectures have under their keys. No other version may take such a
+ * key, or it would replace them in the lectures.
  */
-export function addMissingTexts(texts: readonly BackedUpText[]): boolean {
+export function addMissingTexts(texts: readonly BackedUpText[], claims: readonly BackedUpText[] = []): boolean {
   const own = savedTexts();
   const missing = missingFrom(own, texts);
   if (missing.length === 0) return storeTexts([]);
   const latest = latestText();
   if (latest !== null) setLatest(latest.key);
-  const wanted = new Set(missing.flatMap(({ key }) => (key !== undefined && isFree(key) ? key : [])));
-  const keys = freeKeys(new Set(wanted));
+  const isClaimed = (one: BackedUpText) => claims.some(({ key, text }) => key === one.key && text !== one.text);
+  const wanted = new Set(
+    missing.flatMap((one) => (one.key !== undefined && isFree(one.key) && !isClaimed(one) ? one.key : [])),
+  );
+  const keys = freeKeys(new Set([...wanted, ...claims.flatMap(({ key }) => key ?? [])]));
   const [resemblesOwn, isLabeled] = [resemblesAny<BackedUpText>(own, traitsOf), labelsAmong(own, traitsOf)];
   const added = missing.map((one): SavedText => {
     const place =

@@ -1,6 +1,8 @@
 import { afterEach, expect, test } from 'vitest';
+import { ownScenarioAddress } from '../../activities/editor/own-scenario';
 import { previewOf } from '../../activities/editor/preview';
 import { idOfKey, removeText, savedTextAt, savedTexts, saveText } from '../../activities/editor/saved-texts';
+import { restoreScenario, trashScenario } from '../../activities/editor/scenario-trash';
 import { runFieldOf } from '../../activities/editor/useEditorText';
 import { decodeLecture, encodeLecture, type LectureScenarioStep, lectureToJson } from '../../engine/share/lecture-file';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
@@ -11,6 +13,7 @@ import { closeSavedLectureStore, getSavedLectureStore, savedIdOf } from '../../p
 import { scenarioOfStep, stepOfScenario, updateTiedSteps } from '../../presenting/scenario-ties';
 import { viewOfStep } from '../../steps/step-stage';
 import { importLinkCodec } from '../../store';
+import { updateHistoryState } from '../../store/address/url-writer';
 import { savedScenarioAddress } from '../../store/route';
 import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { backupText, openBackup } from '../shell/backup/backup';
@@ -19,6 +22,7 @@ import { saveToScenario, scenarioSlideOf } from './scenario-slide';
 function clearBrowser() {
   localStorage.clear();
   closeSavedLectureStore();
+  updateHistoryState({ fromScenario: undefined });
 }
 afterEach(clearBrowser);
 
@@ -91,6 +95,64 @@ test('a slide’s caption and notes are saved to its scenario, unless that has c
   const noted = FIXED.replace('elect S1', 'elect S1\nnote Pause.');
   expect([...texts(), ...savedTexts().map(({ text }) => text)]).toEqual([noted, noted, noted]);
   expect(slide.editOf({ caption: 'Again.' }, id)).toBe('outdated');
+});
+
+async function firstSlideOf(id: string) {
+  const plan = await planAt(`#lecture=saved&id=${id}`);
+  return scenarioSlideOf(plan.custom!.lecture, plan.steps[1], 'en')!;
+}
+
+test('a lecture catches up with a change that never reached it, so its slides can be edited again', async () => {
+  const saved = saveText(TYPO, null);
+  const id = addLecture(stepOfScenario(saved));
+  const opened = await firstSlideOf(id);
+  const renamed = saveText(TYPO.replace('Votes', 'Wins'), saved);
+  expect(opened.editOf({ caption: 'S1 wins.' }, id)).toBe('outdated');
+  expect((await firstSlideOf(id)).editOf({ caption: 'S1 wins.' }, id)).toMatchObject({
+    text: FIXED.replace('Votes', 'Wins'),
+  });
+  saveText(`${TYPO}elect S9`, renamed);
+  expect((await firstSlideOf(id)).editOf({ caption: 'S1 wins.' }, id)).toBe('faulty');
+  expect(texts()).toEqual([renamed.text]);
+});
+
+test('a restored scenario is tied again, except to a step that was edited in the meantime', async () => {
+  const saved = saveText(TYPO, null);
+  addLecture(stepOfScenario(saved));
+  const id = addLecture(stepOfScenario(saved));
+  const deleted = trashScenario(saved.key)!;
+  const words = (await firstSlideOf(id)).editOf({ caption: 'Mine.' }, id) as LectureStepEdit;
+  getSavedLectureStore().change(id, (lecture) => withEditedLectureStep(lecture, 0, words));
+  restoreScenario(deleted);
+  edit(saved.key, FIXED);
+  expect(texts()).toEqual([TYPO.replace('S1 wnis.', 'Mine.'), FIXED]);
+});
+
+test.each(['in the trash', 'gone'])(
+  'a backup’s older version doesn’t take over from a scenario that’s %s',
+  async (where) => {
+    const saved = saveText(TYPO, null);
+    const backup = backupText();
+    const id = addLecture(stepOfScenario(saveText(FIXED, saved)));
+    const deleted = where === 'gone' ? removeText(saved) : trashScenario(saved.key);
+    openBackup(backup);
+    expect((await firstSlideOf(id)).caption).toBe('S1 wins.');
+    if (deleted) expect(restoreScenario(deleted)).toBe(saved.key);
+    expect(savedTexts().map(({ text }) => text)).toEqual(deleted ? [FIXED, TYPO] : [TYPO]);
+  },
+);
+
+test('a story leads back to the scenario that the history entry names, or that alone has its exact text', () => {
+  const noted = (note: string) => saveText(TYPO.replace('elect S1', `elect S1\nnote ${note}`), null);
+  const read = TYPO.replace('elect S1', 'elect S1\n');
+  expect(ownScenarioAddress(read)).toBeUndefined();
+  const first = noted('Pause.');
+  expect(ownScenarioAddress(read, '2')).toBe(`#example&id=${idOfKey(first.key)}&cue=2`);
+  expect(ownScenarioAddress(read.replace('wnis', 'wins'))).toBeUndefined();
+  noted('Hurry.');
+  expect(ownScenarioAddress(read)).toBeUndefined();
+  updateHistoryState({ fromScenario: first.key });
+  expect(ownScenarioAddress(read)).toBe(`#example&id=${idOfKey(first.key)}`);
 });
 
 test('an author’s slides get no notice between scenarios', async () => {

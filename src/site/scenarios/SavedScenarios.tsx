@@ -1,24 +1,27 @@
 import { useEffect, useMemo, useRef, useState } from 'react';
-import {
-  followSavedTexts,
-  idOfKey,
-  removeText,
-  restoreText,
-  type SavedText,
-  savedTextAt,
-  savedTexts,
-  saveText,
-} from '../../activities/editor/saved-texts';
+import { followSavedTexts, idOfKey, savedTextAt, savedTexts, saveText } from '../../activities/editor/saved-texts';
 import { withTitles } from '../../activities/editor/scenario-names';
 import { typedTitleOf, withTitle } from '../../activities/editor/scenario-title';
+import {
+  type DeletedScenario,
+  deletedScenarios,
+  eraseExpiredScenarios,
+  eraseScenario,
+  followTrash,
+  isStoredInTrash,
+  restoreScenario,
+  trashScenario,
+} from '../../activities/editor/scenario-trash';
 import { SCENARIO_LIST_TEXTS, useTexts } from '../../i18n';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { protectSavedWork } from '../../store/lasting-storage';
 import { savedScenarioAddress } from '../../store/route';
+import { hasLecture } from '../../store/stored-keys';
 import { Button, Icon, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { useEventListener } from '../../ui/useEventListener';
 import { RenameDialog } from '../../views/RenameDialog';
+import { DeletedScenarios } from './DeletedScenarios';
 import { ScenarioCard } from './ScenarioCard';
 
 type Scenario = ReturnType<typeof withTitles>[number];
@@ -31,6 +34,22 @@ export function useSavedScenarios(): readonly [readonly Scenario[], () => void] 
     .toReversed()
     .sort((a, b) => (b.changed ?? 0) - (a.changed ?? 0));
   return [scenarios, () => setSaved(savedTexts())];
+}
+
+/** Returns null if there are no lectures or their code can't load. A lecture also catches up when it's opened. */
+const loadLectures = async () => (hasLecture() ? import('./lectures-of-scenario').catch(() => null) : null);
+
+const updateLectures = (key: string) =>
+  void loadLectures()
+    .then((lectures) => lectures?.catchUpWithScenario(key))
+    .catch(() => undefined);
+
+/** A deletion that Undo can take back. */
+interface Removal {
+  readonly item: DeletedScenario;
+  readonly title: string;
+  /** The names of the lectures that hold the scenario. */
+  readonly lectures: readonly string[];
 }
 
 interface SavedScenariosProps {
@@ -46,9 +65,14 @@ export function SavedScenarios({ scenarios, onChange }: SavedScenariosProps) {
     [language],
   );
   const [renaming, setRenaming] = useState<Scenario | null>(null);
+  const [deleted, setDeleted] = useState(deletedScenarios);
+  useEffect(() => {
+    eraseExpiredScenarios();
+    return followTrash(() => setDeleted(deletedScenarios()));
+  }, []);
   // Undo restores these one at a time, starting with the last.
-  const [removed, setRemoved] = useState<readonly { readonly saved: SavedText; readonly title: string }[]>([]);
-  const lastRemoved = removed.at(-1);
+  const [removed, setRemoved] = useState<readonly Removal[]>([]);
+  const lastRemoved = removed.findLast(({ item }) => deleted.some(({ id }) => id === item.id));
 
   // A change adds, moves, or removes a card, so the focus goes to a card by its key, or to Undo if the key is null.
   const [focus, setFocus] = useState<{ readonly key: string | null } | null>(null);
@@ -59,19 +83,36 @@ export function SavedScenarios({ scenarios, onChange }: SavedScenariosProps) {
   }, [focus]);
   const show = (key: string | null) => {
     onChange();
+    setDeleted(deletedScenarios());
     setFocus({ key });
   };
 
   const rename = (scenario: Scenario, title: string) => {
     // Another tab may have edited the scenario while the dialog was open.
     const latest = savedTextAt(scenario.key) ?? scenario;
-    show(saveText(withTitle(latest.text, title), latest).key);
+    const { key } = saveText(withTitle(latest.text, title), latest);
+    updateLectures(key);
+    show(key);
+  };
+  const remove = async ({ key, title }: Scenario) => {
+    const item = trashScenario(key);
+    show(null);
+    if (item === null) return;
+    setRemoved([...removed, { item, title, lectures: [] }]);
+    const lectures = (await loadLectures())?.namesOfHolders(key, words) ?? [];
+    setRemoved((all) => all.map((one) => (one.item === item ? { ...one, lectures } : one)));
+  };
+  const restore = (item: DeletedScenario) => {
+    const key = restoreScenario(item);
+    setRemoved(removed.filter((one) => one.item.id !== item.id));
+    show(key);
+  };
+  const erase = (item: DeletedScenario) => {
+    eraseScenario(item);
+    setDeleted(deletedScenarios());
   };
   const undo = () => {
-    if (lastRemoved === undefined) return;
-    restoreText(lastRemoved.saved);
-    setRemoved(removed.slice(0, -1));
-    show(lastRemoved.saved.key);
+    if (lastRemoved !== undefined) restore(lastRemoved.item);
   };
   useEventListener('document', 'keydown', (event) => {
     if (unclaimedShortcutKey(event) === 'Ctrl+z' && document.querySelector('dialog[open]') === null) undo();
@@ -87,10 +128,7 @@ export function SavedScenarios({ scenarios, onChange }: SavedScenariosProps) {
         protectSavedWork();
       }),
       { type: 'rule' },
-      menuItem(words.remove, () => {
-        setRemoved([...removed, { saved: removeText(saved), title }]);
-        show(null);
-      }),
+      menuItem(words.remove, () => void remove(scenario)),
     ];
   };
   return (
@@ -115,10 +153,15 @@ export function SavedScenarios({ scenarios, onChange }: SavedScenariosProps) {
           })}
         </ul>
       )}
+      <DeletedScenarios deleted={deleted} onRestore={restore} onErase={erase} />
       <div className="scenarios__undo" role="status">
         {lastRemoved && (
           <>
-            <span>{words.removed(lastRemoved.title)}</span>
+            <div>
+              <p>{words.removed(lastRemoved.title)}</p>
+              {lastRemoved.lectures.length > 0 && <p>{words.stillIn(lastRemoved.lectures)}</p>}
+              {!isStoredInTrash(lastRemoved.item) && <p>{words.trash.noRoom}</p>}
+            </div>
             <Button ref={undoButton} icon={<Icon name="undo" />} onClick={onSingleClick(undo)}>
               {words.undo}
             </Button>

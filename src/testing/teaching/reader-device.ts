@@ -3,6 +3,7 @@ import { afterEach, beforeEach, vi } from 'vitest';
 import { forgetVerdicts } from '../../activities/code-editor/code-drafts';
 import { forgetUnsavedCode } from '../../activities/code-editor/saved-code';
 import { forgetUnsavedTexts } from '../../activities/editor/saved-texts';
+import { forgetUnsavedTrash } from '../../activities/editor/scenario-trash';
 import { saveTourStep } from '../../activities/progress/practice-record';
 import { closeProgress } from '../../activities/progress/progress-store';
 import { COURSE } from '../../content/course';
@@ -19,6 +20,7 @@ export function changeDevice() {
   forgetUnsavedCode();
   forgetVerdicts();
   forgetUnsavedTexts();
+  forgetUnsavedTrash();
   forgetUnsavedBreakpoints();
   closeProgress();
   savedBranches.close();

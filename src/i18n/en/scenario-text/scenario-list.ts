@@ -19,7 +19,23 @@ export const scenarioListTexts = {
   save: 'Save as a file',
   remove: 'Delete',
   removed: (title: string) => `Deleted “${title}”.`,
+  stillIn: (lectures: readonly string[]) =>
+    lectures.length === 1
+      ? `The lecture “${lectures[0]}” keeps its own copy.`
+      : `The ${lectures.length} lectures that have it keep their own copies.`,
   undo: 'Undo',
+  trash: {
+    title: (count: number) => `Recently deleted (${count})`,
+    about: (days: number) =>
+      `You can restore a scenario for ${days} days after you delete it. Backups leave these out.`,
+    daysLeft: (days: number) => `${days} ${days === 1 ? 'day' : 'days'} left`,
+    noRoom: 'The browser couldn’t store it, so you can restore it only until you close or reload this page.',
+    restore: 'Restore',
+    restoreOf: (title: string) => `Restore “${title}”`,
+    more: (title: string) => `More for the deleted “${title}”`,
+    erase: 'Delete permanently',
+    erased: (title: string) => `Permanently deleted “${title}”.`,
+  },
   notOpened: (name: string, reason: string) => `Couldn’t open “${name}”. ${reason}`,
   fileFaults: {
     unreadable: 'The browser can’t read it. Check that it’s still there, and try again.',

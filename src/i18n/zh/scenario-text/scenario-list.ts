@@ -17,7 +17,22 @@ export const scenarioListTexts: typeof english = {
   save: '存为文件',
   remove: '删除',
   removed: (title) => `已删除“${title}”。`,
+  stillIn: (lectures) =>
+    lectures.length === 1
+      ? `“${lectures[0]}”这堂课里仍保留着一份副本。`
+      : `用到它的 ${lectures.length} 堂课里仍各自保留着副本。`,
   undo: '撤销',
+  trash: {
+    title: (count) => `最近删除（${count}）`,
+    about: (days) => `删除的场景在 ${days} 天内可以恢复，但不会存入备份。`,
+    daysLeft: (days) => `还剩 ${days} 天`,
+    noRoom: '浏览器没能存下它，关闭或刷新本页后就无法恢复了。',
+    restore: '恢复',
+    restoreOf: (title) => `恢复“${title}”`,
+    more: (title) => `已删除的“${title}”的更多操作`,
+    erase: '永久删除',
+    erased: (title) => `已永久删除“${title}”。`,
+  },
   notOpened: (name, reason) => `无法打开“${name}”。${reason}`,
   fileFaults: {
     unreadable: '浏览器读不到这个文件，请确认它还在，然后重试。',

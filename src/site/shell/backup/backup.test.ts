@@ -287,6 +287,7 @@ test.each([1, 2, 3, '3-identities'])('a backup of version %s opens whole', (vers
 /** The names after `raftarium.` that a backup leaves out on purpose, by reason. */
 const LEFT_OUT = {
   'belongs to this device': ['settings', 'public-page', 'embed-folder', 'latest-example', 'class-file'],
+  'was deleted': ['deleted-examples'],
   'is a secret or an identity': ['class', 'phone'],
   'is derived again': ['lab', 'unapproved-code', 'missed-turns'],
   'belongs to one tab': ['sittings', 'branches', 'places', 'reloaded', 'tour-word', 'ticked-parts', 'embed-draft'],

@@ -10,6 +10,7 @@ import {
 } from '../../../activities/code-editor/saved-code';
 import { savedTexts } from '../../../activities/editor/saved-texts';
 import { addMissingTexts, backedUpText, backupFactsOf } from '../../../activities/editor/scenario-backup';
+import { deletedScenarios } from '../../../activities/editor/scenario-trash';
 import { changeChallengeProgress, getChallengeProgress } from '../../../activities/progress/challenge-record';
 import {
   mergedChallenges,
@@ -45,7 +46,7 @@ import { challengeProgressOf } from '../../../content/challenges/challenge-progr
 import { parseBreakpoints } from '../../../engine/trace/breakpoints';
 import { isRecord, parseJson } from '../../../engine/utils';
 import { getSavedLectureStore, readShelf } from '../../../presenting/saved-lectures';
-import { withRestoredTies } from '../../../presenting/scenario-ties';
+import { tiedTexts, withRestoredTies } from '../../../presenting/scenario-ties';
 import { addSavedBranches, isSavedBranch, savedBranches } from '../../../store/saved-branches';
 import { addBreakpoints, savedBreakpoints } from '../../../store/saved-breakpoints';
 import { upgradeBackup } from '../../../upgrade/storage';
@@ -110,7 +111,7 @@ export function openBackup(text: string): readonly OpeningNote[] {
     mergeCodeDrafts(code),
     typeof file.protocol !== 'string' || mergeCode(PROTOCOL_STORAGE, file.protocol),
     ...EDITORS.map((editor) => addReplaced(editor, replaced[editor.id])),
-    addMissingTexts(scenarios.texts),
+    addMissingTexts(scenarios.texts, [...deletedScenarios().map(({ saved }) => saved), ...tiedTexts()]),
     getSavedLectureStore().addMissing(shelf.lectures.map((one) => withRestoredTies(one, scenarios.texts))),
     addSavedBranches(branches.filter(isSavedBranch)),
   ];
