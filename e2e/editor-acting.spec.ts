@@ -2,6 +2,7 @@
 
 import type { Page } from '@playwright/test';
 import { spellingOf } from '../src/engine/scenario-text/syntax/line-spelling.ts';
+import { MARK_LINES } from '../src/engine/scenario-text/syntax/mark-lines';
 import { editorAddress } from '../src/store/route.ts';
 import { ANY_TEXT, en, matching } from '../src/testing/wording';
 import { drag } from './drag.ts';
@@ -88,9 +89,9 @@ test('typing redrafts and marks later captions when the cursor leaves the line, 
   await page.keyboard.press('End');
   await page.keyboard.press('Shift+ArrowLeft');
   await page.keyboard.type('3');
-  expect(await linesIn(page)).not.toContain(spelling.mark);
+  expect(await linesIn(page)).not.toContain(MARK_LINES.en.step);
   await page.keyboard.press('ArrowDown');
-  await expect.poll(async () => (await linesIn(page)).at(-2)).toBe(spelling.mark);
+  await expect.poll(async () => (await linesIn(page)).at(-2)).toBe(MARK_LINES.en.step);
   await expect(page.locator('.cm-markedLine').first()).toHaveText('> Down.');
   await page.keyboard.press('ControlOrMeta+z');
   await expect.poll(() => linesIn(page)).toEqual(story.split('\n'));

@@ -1,8 +1,9 @@
 /** The Share dialog, from the sandbox, the editor, and a tour. */
+
 import { readFileSync, writeFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import type { Locator, Page } from '@playwright/test';
-import { spellingOf } from '../src/engine/scenario-text/syntax/line-spelling.ts';
+import { MARK_LINES } from '../src/engine/scenario-text/syntax/mark-lines';
 import { editorAddress } from '../src/store/route.ts';
 import { SECRET, withLinksOpened } from '../src/testing/teaching/marked-notes.ts';
 import { en, titleOf } from '../src/testing/wording';
@@ -171,7 +172,7 @@ test('a strip for phones is one narrow column', async ({ page }) => {
 });
 
 test('a link’s comments stay in the editor, but not in what it shares', async ({ page }) => {
-  await openPage(page, editorAddress(`servers 3 // ${SECRET}\n> One.\n${spellingOf('en').mark}\ncrash S1`));
+  await openPage(page, editorAddress(`servers 3 // ${SECRET}\n> One.\n${MARK_LINES.en.step}\ncrash S1`));
   await expect(page).toHaveURL(/run=/);
   await page.reload();
   await expect(page.getByRole('textbox', { name: en.editor.editor })).toContainText(SECRET);

@@ -1,255 +1,169 @@
-/** Keeps captions true after an edit. It redrafts those that are still ours, and marks the author's with a comment. */
-import { type Entry, entriesBetween } from '../../engine/cluster-model';
-import { type ClusterFacts, clusterFactsOf } from '../../engine/outline/cluster-facts';
-import { type CompiledScenario, linesOf, type ScenarioStep } from '../../engine/scenario-text';
-import { operationOf } from '../../engine/scenario-text/from-run/compare-facts';
-import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
-import { subjectOf } from '../../engine/scenario-text/syntax/sentences';
-import { advanceCluster, createRaftCluster } from '../../engine/sim';
-import { deletedEntries } from '../../engine/trace/harm';
-import { keyOfTarget } from '../../engine/trace/step-subject';
-import { memoize } from '../../engine/utils';
-import type { DraftTexts } from '../../i18n';
-import { draftCaption } from '../../steps/drafts/run-steps';
-import { captionLine } from '../../steps/drafts/text-lines';
-import { matchLines } from '../code-editor/match-lines';
-import { previewOf } from './preview';
-import { captionLineOf, isMarkLine, printCaptionLine, typedCaptionAt } from './step-lines';
-
-/** What a caption was written for. */
-interface Basis {
-  /** What its step did then. It's null if only the author can remove the mark, as after opening or a rename. */
-  readonly effect: string | null;
-  /** Its drafts count too, because they also speak of servers that the step leaves alone. */
-  readonly drafts?: string;
-  readonly isDraft: boolean;
-  readonly labeled: Labeled;
-}
-
-/** What each of a step's labels is about, by its target. */
-type Labeled = ReadonlyMap<string, string>;
-
-/** A text whose captions have been checked against its steps. */
-export interface CheckedText {
-  readonly text: string;
-  /** The bases that the text itself no longer shows, by line: those of marked steps, and of steps below an error. */
-  readonly bases: ReadonlyMap<number, Basis>;
-}
-
-export const asChecked = (text: string): CheckedText => ({ text, bases: new Map() });
-
-const commandsOf = (entries: readonly Entry[]) => entries.map(operationOf);
-
-/** What a step does to each server, in a form that ignores at which indexes it happens. */
-function effectOf(before: ClusterFacts, after: ClusterFacts, answers: unknown): string {
-  const servers = after.servers.map(({ status, role, term, vote, log, commit }, i) => {
-    const old = before.servers[i] ?? after.servers[i];
-    const isMoved = old.status !== status || old.role !== role || old.term !== term || old.vote !== vote;
-    return [
-      isMoved && [old.role, status, role, status === 'up' && old.status === 'up' && [term, vote]],
-      commandsOf(deletedEntries(log, old.log)),
-      commandsOf(deletedEntries(old.log, log)),
-      role === 'leader' && commit > old.commit && commandsOf(entriesBetween(log, old.commit + 1, commit)),
-    ];
-  });
-  const [was, is] = [before, after].map(({ links }) => JSON.stringify(links));
-  return JSON.stringify([servers, was !== is && is, answers]);
-}
-
-const draftsOfStep = memoize((_: ScenarioStep) => new Map<DraftTexts, string>());
-
-export function draftOf(
-  { run, unaskedLosses: untold }: CompiledScenario,
-  step: ScenarioStep,
-  texts: DraftTexts,
-): string {
-  const { from, at } = step;
-  const draft =
-    draftsOfStep(step).get(texts) ?? captionLine(draftCaption({ run, from, at, untold }, texts)).slice('> '.length);
-  draftsOfStep(step).set(texts, draft);
-  return draft;
-}
-
-/** The entries at the indexes that a sentence names. */
-const entriesNamedIn = (sentence: string, { servers }: ClusterFacts) =>
-  subjectOf(sentence, []).cells?.map(({ from, to }) =>
-    servers.map(({ log }) =>
-      entriesBetween(log, from, Math.min(to, log.index)).map((one) => [one.term, operationOf(one)]),
-    ),
-  );
-
-const labeledIn = ({ subject }: ScenarioStep, { servers }: ClusterFacts): Labeled =>
-  new Map(
-    subject.points?.flatMap(({ target, words }) => {
-      const log = target.type === 'entry' && servers[target.server - 1]?.log;
-      const entries = log && target.index <= log.index ? entriesBetween(log, target.index, target.index) : [];
-      return words
-        ? [[keyOfTarget(target), JSON.stringify(entries.map((one) => [one.term, operationOf(one)]))] as const]
-        : [];
-    }),
-  );
-
-/** Drafting is the slow part of a check, and a caption of the author's needs no new draft if its effect has changed. */
-interface PlayedStep {
-  readonly effect: string;
-  readonly labeled: Labeled;
-  draft(): string;
-  /** The draft, and for a question, that of its answer. */
-  drafts(): string;
-}
-
 /**
- * The effect and the draft caption of each step in these scenes, by its line.
- *
- * @param since the first line that may have changed. The steps that end above it are left out, except the last one.
- * @param until the last line that may have changed
+ * Keeps a scenario's words true. It redrafts those that are ours, and marks the author's with a comment. The result
+ * depends only on the record and on today's text, not on the edits that led from one to the other.
  */
-function effectsIn(scenes: readonly CompiledScenario[], texts: DraftTexts, since: number, until: number) {
-  const effects = new Map<number, PlayedStep>();
-  for (const scene of scenes) {
-    const steps = scene.steps.filter(
-      (_, i) => (scene.steps[i + 2]?.line ?? since) >= since && (scene.steps[i - 1]?.line ?? 0) <= until,
-    );
-    const cluster = createRaftCluster(scene.run);
-    advanceCluster(cluster, scene.run, steps[0]?.from ?? scene.start);
-    let before = clusterFactsOf(cluster);
-    const played = steps.map((step) => {
-      advanceCluster(cluster, scene.run, step.at);
-      const after = clusterFactsOf(cluster);
-      const answers = cluster.clients.flatMap(({ recent }) =>
-        recent.flatMap(({ finishedAt, status, value }) => (finishedAt > step.from ? [status, value] : [])),
-      );
-      const draft = () => draftOf(scene, step, texts);
-      const effect = effectOf(before, after, answers);
-      const named = [before, after].map((facts) => entriesNamedIn(step.sentence.text, facts));
-      before = after;
-      return { effect, draft, named, labeled: labeledIn(step, after) };
-    });
-    for (const [i, { line, options, prediction }] of steps.entries()) {
-      const { effect, draft, named, labeled } = played[i];
-      // The step after a question is its answer.
-      const answer = options || prediction ? played.at(i + 1) : undefined;
-      const drafts = () => `${draft()}\n${answer?.draft() ?? ''}`;
-      if (line <= until)
-        effects.set(line, { effect: JSON.stringify([effect, named, answer?.effect]), labeled, draft, drafts });
-    }
-  }
-  return effects;
-}
 
-/** The scenes that play and that have a line from `first` to `last`. Other scenes can't have changed. */
-function scenesWithin(text: string, first: number, last: number): readonly CompiledScenario[] {
-  const scenes = previewOf(text).preview?.lesson.scenes ?? [];
-  return scenes.filter(({ line }, i) => line <= last && (scenes[i + 1]?.line ?? Number.POSITIVE_INFINITY) > first);
-}
+import { linesOf } from '../../engine/scenario-text';
+import { isMarkLine, isTitleMarkLine, MARK_LINES } from '../../engine/scenario-text/syntax/mark-lines';
+import { subjectOf } from '../../engine/scenario-text/syntax/sentences';
+import { hashText } from '../../engine/utils';
+import type { DraftTexts } from '../../i18n';
+import { previewOf } from './preview';
+import { withTitle } from './scenario-title';
+import { type Words, type WordsPlace, wordsOf } from './scenario-words';
+import { draftOf, typedFormOf } from './step-drafts';
+import { captionLineOf, printCaptionLine } from './step-lines';
+import { isChecked, keyOfWords, pairWithRecord, type RecordedWords, type WordsRecord } from './words-record';
 
-/** The line of the step that an error interrupts. Its preview shows only a part of it. */
-function interruptedLineIn(text: string): number | undefined {
-  const { preview, error } = previewOf(text);
-  if (error === null) return undefined;
-  return preview?.lesson.scenes.at(-1)?.steps.at(-1)?.line;
-}
+/** How many deleted words the record remembers. */
+const MAX_GONE = 100;
 
 export interface Revision {
   readonly text: string;
-  /**
-   * Set after a move, which changes nothing above it or in another scene. It's the text with the other scenes' lines left
-   * blank, which is much quicker to compile.
-   */
+  /** Set after a move. It's the text with the other scenes' lines left blank, which is much quicker to compile. */
   readonly scope?: string;
-  /** The line of a step that gets a new draft for a caption. */
-  readonly drafted?: number | undefined;
-  /** Someone who types a caption and then its actions hasn't changed the step, and retyping a caption removes its mark. */
-  readonly isTyped?: boolean;
-  /** Set if only a server's name has changed. It lists the lines of the steps whose words still use the old name. */
-  readonly withOldName?: readonly number[];
+  /** A step that gets a draft for a caption, as long as all the captions that it `replaces` are ours. */
+  readonly drafted?: { readonly line: number; readonly replaces: readonly string[] } | undefined;
+  /** The line that the author is typing in. New words in its step aren't recorded until the cursor leaves the step. */
+  readonly cursor?: number | undefined;
 }
 
-/** A checked text, and where each line of the revision has gone in it. */
-export type CheckedRevision = CheckedText & { readonly lineOf: (line: number) => number };
+export interface CheckedRevision {
+  readonly text: string;
+  readonly record: WordsRecord;
+  /** Where a line of the revision has gone. */
+  readonly lineOf: (line: number) => number;
+}
+
+const isMarked = ({ markLines }: WordsPlace) => markLines.length > 0;
+
+/** Records the words that are new or that the author has kept, and returns what's now known about each of the words. */
+function remember(record: WordsRecord, all: readonly Words[], { language }: DraftTexts, cursor?: number) {
+  const pairs = pairWithRecord(all, record);
+  const paired = new Set(pairs.values());
+  const unpaired = record.words.filter((old) => !paired.has(old));
+  const explained = new Set([...pairs].flatMap(([{ place }, old]) => (old.isMarked ? place : [])));
+  const known = new Map<Words, RecordedWords>();
+  let isWriting = false;
+  for (const words of all) {
+    const { place, key, actions, names, facts, typed } = words;
+    const old = pairs.get(words);
+    const fresh = { key, actions, names, facts: facts ?? null };
+    if (old !== undefined) {
+      const isKept = old.isMarked && !isMarked(place) && facts !== undefined;
+      known.set(words, isKept ? fresh : { ...old, actions, isGone: undefined });
+      continue;
+    }
+    // A step that's pasted twice has our words in both places.
+    const ours =
+      (record.converted?.includes(typed) && typed !== words.draft?.() && { words: typed }) ||
+      (typed === words.draft?.() && { words: typed, language }) ||
+      (words.draft && record.words.find((one) => one.key === key && !one.isGone)?.ours);
+    const isReworded = unpaired.some((one) => one.isMarked && !one.isGone && one.actions === actions);
+    if (ours && facts) known.set(words, { ...fresh, ours });
+    else if (isMarked(place) && !explained.has(place) && !isReworded)
+      known.set(words, { ...fresh, facts: null, isMarked: true });
+    else if (cursor !== undefined && cursor >= place.line && cursor <= place.last) isWriting = true;
+    else if (facts) known.set(words, fresh);
+  }
+  const gone = [...unpaired.filter(({ isGone }) => isGone), ...unpaired.filter(({ isGone }) => !isGone)]
+    .slice(-MAX_GONE)
+    .map((old): RecordedWords => ({ ...old, isGone: true }));
+  return { known, gone, isWriting };
+}
+
+const stillHolds = ({ facts }: RecordedWords, words: Words): boolean =>
+  facts?.every((fact) => (words.allFacts ?? words.facts)?.includes(fact)) ?? false;
+
+/** Whether the words use a name that now belongs to another server, or to none. */
+const usesOldName = (old: RecordedWords, { typed, names }: Words): boolean =>
+  subjectOf(typed, old.names).servers?.some((id) => names[id - 1] !== old.names[id - 1]) ?? false;
+
+/**
+ * What our words should say today. Those that we can't draft again, or not in this language, stay for as long as they're
+ * true. So does a title that's about something, because the author knows the scenario by it.
+ */
+function redrafted(old: RecordedWords, words: Words, { language }: DraftTexts): string | undefined {
+  const mayStay = words.kind === 'title' ? old.facts?.length !== 0 : old.ours?.language !== language;
+  if (old.ours === undefined || !mayStay || !stillHolds(old, words)) return words.draft?.();
+  const isRenamed = `${old.names}` !== `${words.names.slice(0, old.names.length)}`;
+  if (!isRenamed) return old.ours.words;
+  if (old.ours.language !== undefined) return words.draft?.();
+  // A converted run's servers are S1, S2, and so on, so no ordinary word looks like a name.
+  return old.ours.words.replace(/\bS\d\b/g, (name) => {
+    const renamed = words.names[old.names.indexOf(name)] ?? name;
+    return words.kind === 'title' ? renamed : typedFormOf(renamed);
+  });
+}
+
+function withDraftedStep(record: WordsRecord, { text, scope = text, drafted }: Revision, texts: DraftTexts): string {
+  const isOurs = (caption: string) =>
+    record.words.some(({ key, ours, isGone }) => ours && !isGone && key === keyOfWords('caption', caption));
+  const scene = previewOf(scope).preview?.lesson.scenes.findLast(({ line }) => line <= (drafted?.line ?? 0));
+  const step = scene?.steps.find(({ line }) => line === drafted?.line);
+  if (!scene || !step || !drafted?.replaces.every(isOurs)) return text;
+  const lines = linesOf(text);
+  return lines.with(step.line - 1, withCaptionIn(lines[step.line - 1], draftOf(scene, step, texts))).join('\n');
+}
+
+const withCaptionIn = (line: string, caption: string): string =>
+  printCaptionLine({ start: '>', note: '', ...captionLineOf(line), caption });
+
+/** The record with the words that are new in this text. Unlike a check, this changes nothing in the text. */
+export function withNewWords(record: WordsRecord, text: string, texts: DraftTexts, cursor?: number): WordsRecord {
+  const all = isChecked(record, text) && !record.isWriting ? null : wordsOf(text, { text }, texts);
+  if (all === null) return record;
+  const { known, gone, isWriting } = remember(record, all, texts, cursor);
+  return { version: 1, words: [...known.values(), ...gone], ...(isWriting && { isWriting }) };
+}
 
 /** Every edit goes through here. A text that can't be parsed has no steps to check, so it gives null. */
-export function checkCaptions(old: CheckedText, revision: Revision, texts: DraftTexts): CheckedRevision | null {
-  const { text, scope = text, drafted, isTyped = false, withOldName } = revision;
-  if (previewOf(scope).preview === null) return null;
-  const [before, lines] = [old.text, text].map(linesOf);
-  const matches = matchLines(before, lines);
-  const shift = lines.length - before.length;
-  const first = matches.findIndex((was, i) => was !== i) + 1 || lines.length;
-  const last = Math.max(first, matches.findLastIndex((was, i) => was !== i - shift) + 2);
-  // Rewording captions changes no other step.
-  const isReworded =
-    shift === 0 &&
-    withOldName === undefined &&
-    drafted === undefined &&
-    lines.every((one, i) => one === before[i] || (one.startsWith('>') && before[i].startsWith('>')));
-  const [since, until] = [isReworded || revision.scope !== undefined ? first : 0, isReworded ? last : Infinity];
-  // A deleted line may have been the last one of the scene above.
-  const was = effectsIn(scenesWithin(old.text, first - 1, last - shift), texts, since, until);
-  const is = effectsIn(scenesWithin(scope, first - 1, last), texts, since, until);
-  const [wasInterrupted, isInterrupted] = [old.text, scope].map(interruptedLineIn);
-
-  const basisAt = (line: number): Basis | undefined => {
-    const played = was.get(line);
-    if (old.bases.has(line) || played === undefined) return old.bases.get(line);
-    const isKnown = !isMarkLine(before[line] ?? '') && line !== wasInterrupted;
-    const isDraft = typedCaptionAt(before, line) === played.draft();
-    return { effect: isKnown ? played.effect : null, drafts: played.drafts(), isDraft, labeled: played.labeled };
-  };
-  const steps = (previewOf(scope).preview?.lesson.scenes ?? []).flatMap((scene) => scene.steps.map(({ line }) => line));
-  /** Whether lines were added to a step, and none was changed or removed. */
-  const hasGrown = (line: number) => {
-    const end = steps.find((one) => one > line) ?? lines.length + 1;
-    const typed = (all: readonly string[], from: number, to: number) => all.slice(from, to).filter((one) => one.trim());
-    const oldEnd = matches.slice(end - 1).find((one) => one >= 0) ?? before.length;
-    const [had, has] = [typed(before, matches[line - 1], oldEnd), typed(lines, line - 1, end - 1)];
-    return has.length > had.length && had.every((one) => has.includes(one));
-  };
-
-  const checked: string[] = [];
-  const bases = new Map<number, Basis>();
-  const places: number[] = [];
-  let dropsMark = false;
-  for (const [i, source] of lines.entries()) {
-    const line = i + 1;
-    places.push(checked.length + 1);
-    if (dropsMark && isMarkLine(source)) continue;
-    dropsMark = false;
-    const [parts, played] = [captionLineOf(source), is.get(line)];
-    const isMarked = isMarkLine(lines[line] ?? '');
-    const hadMark = matches[i] >= 0 && isMarkLine(before[matches[i] + 1] ?? '');
-    // Deleting a mark accepts the caption.
-    const basis = parts && matches[i] >= 0 && (isMarked || !hadMark) ? basisAt(matches[i] + 1) : undefined;
-    const isWhole = played !== undefined && line !== isInterrupted;
-    const isRedrafted = parts && played && (line === drafted || (isWhole && basis?.isDraft));
-    checked.push(
-      isRedrafted && parts.caption !== played.draft()
-        ? printCaptionLine({ ...parts, caption: played.draft() })
-        : source,
-    );
-    // A label is the author's even where the caption is ours.
-    if (!(played ?? basis)?.labeled.size && (isRedrafted || !parts?.caption)) {
-      dropsMark = parts !== null;
-    } else if (withOldName !== undefined) {
-      // Drafts have the names in them. No later edit can bring back the one that a marked caption had.
-      const isOutdated = isMarked || withOldName.includes(line);
-      if (isOutdated) bases.set(checked.length, { effect: null, isDraft: Boolean(isRedrafted), labeled: new Map() });
-      if (isOutdated && !isMarked) checked.push(spellingOf(texts.language).mark);
-    } else if (basis === undefined) {
-      dropsMark = isTyped && matches[i] < 0 && isMarked && matches[line] >= 0;
-    } else if (played === undefined || (!isWhole && (isTyped || basis.isDraft))) {
-      bases.set(checked.length, basis);
-    } else if (
-      played.effect === basis.effect &&
-      played.drafts() === basis.drafts &&
-      [...played.labeled].every(([key, is]) => (basis.labeled.get(key) ?? is) === is)
-    ) {
-      dropsMark = true;
-    } else if (isMarked || !(isTyped && hasGrown(line))) {
-      bases.set(checked.length, basis);
-      if (!isMarked) checked.push(spellingOf(texts.language).mark);
+export function checkWords(record: WordsRecord, revision: Revision, texts: DraftTexts): CheckedRevision | null {
+  const { scope = revision.text, cursor } = revision;
+  const text = withDraftedStep(record, revision, texts);
+  const all = wordsOf(text, revision, texts);
+  if (all === null) return null;
+  const { known, gone, isWriting } = remember(record, all, texts, cursor);
+  const lines = linesOf(text);
+  const stale = new Set<WordsPlace>();
+  const words = [...known].map(([one, old]): RecordedWords => {
+    if (one.facts === undefined) {
+      if (isMarked(one.place) && old.isMarked) stale.add(one.place);
+      return old;
     }
-  }
-  const isSame = checked.length === lines.length && checked.every((one, i) => one === lines[i]);
-  return { text: isSame ? text : checked.join('\n'), bases, lineOf: (line) => places[line - 1] ?? line };
+    if (old.ours === undefined) {
+      const isStale = !stillHolds(old, one) || usesOldName(old, one);
+      if (isStale) stale.add(one.place);
+      return { ...old, isMarked: isStale || undefined };
+    }
+    const [draft = one.typed, at] = [redrafted(old, one, texts), one.place.line - 1];
+    if (draft === one.typed) return old;
+    lines[at] = one.kind === 'title' ? withTitle(lines[at], draft) : withCaptionIn(lines[at], draft);
+    return { ...old, key: keyOfWords(one.kind, draft) };
+  });
+
+  const marks = texts.language === 'zh' ? MARK_LINES.zh : MARK_LINES.en;
+  const added = new Map(
+    [...stale].flatMap((place) => (isMarked(place) ? [] : [[place.line, place.isTitle ? marks.title : marks.step]])),
+  );
+  const kept = new Set([...stale].flatMap(({ markLines }) => markLines.slice(0, 1)));
+  const checked: string[] = [];
+  const places = lines.map((source, i) => {
+    const place = checked.length + 1;
+    if (kept.has(i + 1) || !(isMarkLine(source) || isTitleMarkLine(source))) checked.push(source);
+    if (added.has(i + 1)) checked.push(added.get(i + 1) as string);
+    return place;
+  });
+  const result = checked.join('\n') === linesOf(text).join('\n') ? text : checked.join('\n');
+  const isWhole = scope === revision.text;
+  return {
+    text: result,
+    record: {
+      version: 1,
+      words: [...words, ...gone],
+      ...(isWhole && { checked: hashText(result) }),
+      ...(isWriting && { isWriting }),
+    },
+    lineOf: (line) => places[line - 1] ?? line,
+  };
 }

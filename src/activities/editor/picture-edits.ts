@@ -1,13 +1,15 @@
 /** Writes the lines that say how a story is shown: what a step points at, and what its scene's picture leaves out. */
+
 import { linesOf } from '../../engine/scenario-text';
 import { withoutComment } from '../../engine/scenario-text/parse/parse-scenario';
 import { inEnglish } from '../../engine/scenario-text/syntax/chinese-lines';
 import type { MenuPart, Spelling } from '../../engine/scenario-text/syntax/line-spelling';
+import { isMarkLine } from '../../engine/scenario-text/syntax/mark-lines';
 import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { keyOfTarget, type Party, type PointTarget } from '../../engine/trace/step-subject';
 import type { StepPicture } from '../../steps/step';
 import { type PreviewStep, previewOf } from './preview';
-import { isMarkLine, type StepLines, stepInText } from './step-lines';
+import { type StepLines, stepInText } from './step-lines';
 import { commentsOf, type StoryEdit } from './story-edits';
 
 export const pointAt = ({ step }: StepLines, target: PointTarget) =>

@@ -2,14 +2,13 @@
  * Renames a server in every scene that has it. The name is replaced where the author typed it, so the rest of each line
  * stays as it was, and the result counts only if it parses to the same scenario.
  */
-import { linesOf, type ParsedScenario, type ParsedStep, parseLesson } from '../../engine/scenario-text';
+import { linesOf, type ParsedScenario, parseLesson } from '../../engine/scenario-text';
 import { linesOfScene } from '../../engine/scenario-text/parse/parse-lesson';
 import { COUNT, withoutComment } from '../../engine/scenario-text/parse/parse-scenario';
 import { inEnglish } from '../../engine/scenario-text/syntax/chinese-lines';
 import { LIST_MARK, stepLineOf, withUsualMarks } from '../../engine/scenario-text/syntax/line-kinds';
 import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { ANY_QUOTES } from '../../engine/scenario-text/syntax/quotes';
-import { subjectOf } from '../../engine/scenario-text/syntax/sentences';
 import { faultInServerName } from '../../engine/scenario-text/syntax/server-names';
 import { siteNamed } from '../../engine/scenario-text/syntax/site-names';
 import { normalize } from '../../engine/scenario-text/syntax/typography';
@@ -57,8 +56,7 @@ export function withServerRenamed(text: string, old: string, typed: string): Rev
   const read = scenesOf(renamed);
   const isSame = (scene: ParsedScenario, i: number) => isRenamed(read[i], scene, old, name);
   if (read.length !== scenes.length || !scenes.every(isSame)) return { fault: 'misread' };
-  const steps = changed.flatMap((i) => read[i].steps);
-  return { text: renamed, withOldName: steps.filter((step) => usesName(step, old)).map(({ line }) => line) };
+  return { text: renamed };
 }
 
 /** Splits a lesson into the shortest texts that parse alone, since each scene is parsed several times. */
@@ -79,14 +77,6 @@ const renamedInPiece = (piece: string, old: string, name: string) =>
 function scenesOf(text: string): readonly ParsedScenario[] {
   const parsed = parseLesson(text);
   return parsed.ok ? parsed.value.scenes : [];
-}
-
-function usesName({ sentence, options, prediction, hints = [], points = [], turn }: ParsedStep, name: string): boolean {
-  const sentences = [sentence, prediction?.question ?? [], prediction?.options ?? options ?? []].flat();
-  const isNamed = [...sentences.map(({ text }) => text), ...hints, ...points.map(({ words }) => words)].some(
-    (one) => subjectOf(one, [name]).servers,
-  );
-  return isNamed || (turn?.detours.some((detour) => usesName(detour, name)) ?? false);
 }
 
 /** A parsed scene without its names and line numbers. */

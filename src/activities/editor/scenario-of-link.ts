@@ -30,6 +30,6 @@ export async function scenarioOfLink(
   const { run, time } = read.value;
   const text = upgradedTextOf(run);
   if (text !== undefined && parseRoute(fields)?.page !== 'play')
-    return { ok: true, text, warning: null, isAsWritten: true };
+    return { ok: true, text, warning: null, drafts: [], isAsWritten: true };
   return scenarioOfRun(run, time || (run.actions.at(-1)?.at ?? 0) + SECOND, texts);
 }

@@ -1,11 +1,8 @@
 /** Finds a step's lines in a scenario's text, and takes its caption's line apart. */
 import { hasPuzzle, linesOf, type ParsedScenario, type ParsedStep, parseLesson } from '../../engine/scenario-text';
 import { beginsStep, HEADING, withoutTrailingNote, withUsualMarks } from '../../engine/scenario-text/syntax/line-kinds';
-import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
+import { isMarkLine } from '../../engine/scenario-text/syntax/mark-lines';
 import { isComment } from '../../engine/scenario-text/syntax/wrapped-sentences';
-
-/** Only our own words count, in either language, because an author's comment may begin with the same sign. */
-export const isMarkLine = (line: string): boolean => ['en', 'zh'].some((one) => line.trim() === spellingOf(one).mark);
 
 interface CaptionLine {
   /** The sign that begins the step, with any list number before it. */

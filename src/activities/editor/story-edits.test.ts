@@ -1,15 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { draftTexts } from '../../i18n/en/scenario-text/drafts';
-import { asChecked, checkCaptions, type Revision } from './changed-steps';
+import { checkWords, type Revision, withNewWords } from './changed-steps';
 import { previewOf } from './preview';
 import { editingOf, type StoryEditing } from './step-editing';
 import { stepInText } from './step-lines';
 import { withStepAfter } from './story-edits';
+import { EMPTY_RECORD } from './words-record';
 
 const MARK = '// ⚠ This step has changed. Check its caption.';
 
 const lineOf = (text: string, words: string) => text.split('\n').findIndex((one) => one.includes(`> ${words}`)) + 1;
-const checked = (text: string, revision: Revision) => checkCaptions(asChecked(text), revision, draftTexts)?.text ?? '';
+const opened = (text: string) => ({ text, record: withNewWords(EMPTY_RECORD, text, draftTexts) });
+const checked = (text: string, revision: Revision) => checkWords(opened(text).record, revision, draftTexts)?.text ?? '';
 
 /** Selects the step whose caption begins with these words, and returns the text after an edit of it. */
 function edit(text: string, words: string, change: (editing: StoryEditing) => void): string {
@@ -72,8 +74,8 @@ describe('a move in the middle of a story', () => {
 
   it('keeps a later line that no longer works, and the error points at it', () => {
     const edited = add(STORY, 'A write', 'crash S3');
-    expect(edited.endsWith(`> Three fails.\n${MARK}\ncrash S3\n`)).toBe(true);
-    expect(previewOf(edited).error?.line).toBe(14);
+    expect(edited.endsWith('> Three fails.\ncrash S3\n')).toBe(true);
+    expect(previewOf(edited).error?.line).toBe(13);
   });
 
   it('is refused if its own line can’t run', () => {
@@ -201,32 +203,37 @@ it('editing a caption keeps the author’s own comments', () => {
 });
 
 describe('typing', () => {
-  const type = (old: ReturnType<typeof asChecked>, from: string, to: string) =>
-    checkCaptions(old, { text: old.text.replace(from, to), isTyped: true }, draftTexts) ?? old;
+  const type = (old: ReturnType<typeof opened>, from: string, to: string, cursor?: number) =>
+    checkWords(old.record, { text: old.text.replace(from, to), cursor }, draftTexts) ?? old;
   const START = 'servers 3\n> One.\nelect S1\n> Stored.\nwrite x←1 at S1, only to S2\n> Down.\ncrash S1\n';
 
   it('redrafts our captions', () => {
-    const story = asChecked(add(START, 'Down', 'S3 times out'));
+    const story = opened(add(START, 'Down', 'S3 times out'));
     expect(story.text).not.toContain('S3 wins');
     expect(type(story, 'only to S2', 'only to S3').text).toContain('> S3 wins term 2');
   });
 
   it('marks the author’s, until the step is back to what it was', () => {
-    const story = asChecked(`${START}> S3 can’t win.\nS3 times out\n`);
+    const story = opened(`${START}> S3 can’t win.\nS3 times out\n`);
     const changed = type(story, 'only to S2', 'only to S3');
     expect(changed.text).toContain(`> S3 can’t win.\n${MARK}`);
     expect(type(changed, 'only to S3', 'only to S2').text).toBe(story.text);
   });
 
   it('compares with the last text that compiled', () => {
-    const story = asChecked(`${START}> S3 can’t win.\nS3 times out\n`);
+    const story = opened(`${START}> S3 can’t win.\nS3 times out\n`);
     const broken = type(story, 'elect S1', 'elect S1\nrestart S2');
     expect(previewOf(broken.text).error).not.toBeNull();
     expect(type(broken, '\nrestart S2', '').text).toBe(story.text);
   });
 
   it('doesn’t mark a caption whose actions are still being typed', () => {
-    const story = type(type(asChecked(START), 'crash S1\n', 'crash S1\n> Back.\n'), 'Back.\n', 'Back.\nrestart S1\n');
+    const story = type(
+      type(opened(START), 'crash S1\n', 'crash S1\n> Back.\n', 9),
+      'Back.\n',
+      'Back.\nrestart S1\n',
+      10,
+    );
     expect(story.text).toBe(`${START}> Back.\nrestart S1\n`);
   });
 
@@ -234,7 +241,7 @@ describe('typing', () => {
     const story =
       'servers 3\n> One.\nelect S1\n> Entry 1 commits.\nwrite x←1\n? Who wins?\n- [x] S2\n- [ ] S3\n> See.\nS2 times out\n';
     expect(add(story, 'One', 'write y←2')).toContain(`> Entry 1 commits.\n${MARK}`);
-    expect(type(asChecked(story), 'S2 times', 'S3 times').text).toContain(`? Who wins?\n${MARK}`);
+    expect(type(opened(story), 'S2 times', 'S3 times').text).toContain(`? Who wins?\n${MARK}`);
   });
 });
 

@@ -1,15 +1,18 @@
 /** Edits a story's text on behalf of its picture: adds, deletes, joins, cuts short, and recaptions steps. */
+
 import type { ServerId } from '../../engine/cluster-model';
 import { linesOf, type ParsedStep, type ScenarioResult } from '../../engine/scenario-text';
 import { isSetting } from '../../engine/scenario-text/excerpt';
 import { inEnglish } from '../../engine/scenario-text/syntax/chinese-lines';
 import { type Suffixes, spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
+import { isMarkLine } from '../../engine/scenario-text/syntax/mark-lines';
 import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { splitOutsideQuotes } from '../../engine/scenario-text/syntax/words';
 import type { DraftTexts } from '../../i18n';
-import { draftOf, type Revision } from './changed-steps';
+import type { Revision } from './changed-steps';
 import { previewOf } from './preview';
-import { captionLineOf, isMarkLine, printCaptionLine, type StepLines, typedCaptionAt } from './step-lines';
+import { draftOf } from './step-drafts';
+import { captionLineOf, printCaptionLine, type StepLines, typedCaptionAt } from './step-lines';
 
 /** A new text, and a line of the step to select in it. */
 export interface StoryEdit extends Revision {
@@ -46,7 +49,7 @@ export function withStepAfter(
     .join('\n');
   const { error } = previewOf(scope);
   if (error && error.line <= last + inserted.length) return { ok: false, error };
-  return { ok: true, value: { text: edited, scope, line, drafted: solution ? undefined : line } };
+  return { ok: true, value: { text: edited, scope, line, drafted: solution ? undefined : { line, replaces: [] } } };
 }
 
 /** Removes these lines, and the blank one above the first of them. */
@@ -63,7 +66,6 @@ export function withoutStep(text: string, { own, previous }: StepLines): StoryEd
 export function withStepJoined(text: string, line: number, previous: number, texts: DraftTexts): StoryEdit {
   const before = linesOf(text);
   const [first, second] = [previous, line].map((one) => captionLineOf(before[one - 1]));
-  const areDrafts = [previous, line].every((one) => typedCaptionAt(before, one) === draftAt(text, one, texts));
   const marks = [previous + 1, line + 1].filter((one) => isMarkLine(before[one - 1] ?? ''));
   const caption = texts.together([first?.caption ?? '', second?.caption ?? ''].filter(Boolean));
   const joined = [
@@ -79,7 +81,7 @@ export function withStepJoined(text: string, line: number, previous: number, tex
   return {
     text: lines.toSpliced(previous - 1, 1, ...joined).join('\n'),
     line: previous,
-    drafted: areDrafts ? previous : undefined,
+    drafted: { line: previous, replaces: [previous, line].map((one) => typedCaptionAt(before, one)) },
   };
 }
 
@@ -119,9 +121,10 @@ export function withSuffixes(text: string, at: readonly number[], suffixes: Suff
     .join('\n');
 }
 
-/** Sets a step's caption, or accepts the one that it has. Either removes its mark. */
-export function withCaption(text: string, { own }: StepLines, line: number, typed?: string): StoryEdit {
-  const lines = linesOf(text).filter((one, i) => !(own.includes(i + 1) && isMarkLine(one)));
+/** Sets a step's caption, or keeps its words as they are. Either removes its mark, unless its labels still need one. */
+export function withCaption(text: string, { own, step }: StepLines, line: number, typed?: string): StoryEdit {
+  const needsMark = typed !== undefined && step?.points?.some(({ words }) => words);
+  const lines = linesOf(text).filter((one, i) => needsMark || !(own.includes(i + 1) && isMarkLine(one)));
   const parts = captionLineOf(lines[line - 1]);
   if (typed === undefined) return { text: lines.join('\n'), line };
   const caption = printCaptionLine({ start: '>', note: '', ...parts, caption: typed.replace(/\s+/g, ' ').trim() });

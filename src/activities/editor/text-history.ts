@@ -1,7 +1,7 @@
 /** The editor's one undo history, for typing and for edits made in the picture. */
 
-import type { CheckedText } from './changed-steps';
 import type { SavedText } from './saved-texts';
+import type { WordsRecord } from './words-record';
 
 /** Keystrokes that are less than this far apart are undone together. */
 const TYPING_BURST_MS = 500;
@@ -10,9 +10,8 @@ const MAX_VERSIONS = 500;
 /** A text that Undo or Redo returns to. */
 export interface Version {
   readonly text: string;
-  /** The last version before it whose captions were checked. */
-  readonly checked: CheckedText;
-  /** The line that was selected in it. */
+  readonly record: WordsRecord;
+  /** The line that was selected in it, or 0 if that isn't known. */
   readonly line: number;
   /** Set if it belongs to another scenario, because an edit replaced everything. Null if that one wasn't saved. */
   readonly scenario?: SavedText | null;
@@ -24,6 +23,8 @@ export interface TextHistory {
   readonly redo: readonly Version[];
   /** When the current text was typed, or null if it came from anything else. */
   readonly typedAt: number | null;
+  /** Set if the current text came from another tab. */
+  readonly isFollowing?: true;
 }
 
 export const EMPTY_HISTORY: TextHistory = { undo: [], redo: [], typedAt: null };
@@ -34,6 +35,10 @@ export function afterEdit(history: TextHistory, before: Version, typedAt: number
     isSameBurst && before.scenario === undefined ? history.undo : [...history.undo, before].slice(-MAX_VERSIONS);
   return { undo, redo: [], typedAt };
 }
+
+/** Another tab saves each keystroke, so all that it does between two edits here is undone together. */
+export const afterOutsideEdit = (history: TextHistory, before: Version): TextHistory =>
+  history.isFollowing ? history : { ...afterEdit(history, before, null), isFollowing: true };
 
 /** The history once the nearest version in this direction has taken the place of `left`. */
 export const afterTravel = (history: TextHistory, direction: 'undo' | 'redo', left: Version): TextHistory => ({

@@ -12,9 +12,18 @@ import type { DraftTexts } from '../../i18n';
 import { historyState, replaceUrl, updateHistoryState } from '../../store/address/url-writer';
 import { type EditorLink, editorAddress } from '../../store/route';
 import { useInCurrentLanguage } from '../code-editor/useInCurrentLanguage';
-import { asChecked, type CheckedRevision, checkCaptions, type Revision } from './changed-steps';
-import { keyOfId, latestText, removeText, type SavedText, savedTextAt, saveText } from './saved-texts';
-import { afterEdit, afterTravel, EMPTY_HISTORY, withLastSplitUndone } from './text-history';
+import { type CheckedRevision, checkWords, type Revision, withNewWords } from './changed-steps';
+import {
+  followSavedTexts,
+  keyOfId,
+  latestText,
+  removeText,
+  type SavedText,
+  savedTextAt,
+  saveText,
+} from './saved-texts';
+import { afterEdit, afterOutsideEdit, afterTravel, EMPTY_HISTORY, withLastSplitUndone } from './text-history';
+import { EMPTY_RECORD, isChecked, readWordsRecord, type WordsRecord, withOriginalRecord } from './words-record';
 
 /** The delay before updating the URL, because browsers won't allow an update on every keystroke. */
 const ADDRESS_DELAY_MS = 150;
@@ -29,8 +38,10 @@ export interface EditorText {
   readonly saved: SavedText | null;
   /** Why the URL's scenario isn't shown: its run is damaged or has no text, or it isn't saved in this browser. */
   readonly missing: 'unreadable' | 'notHere' | null;
-  /** The saved scenario that this one was pasted over, until the reader has decided what becomes of it. */
+  /** The saved scenario that this one has split from, until the reader has decided what becomes of it. */
   readonly original: SavedText | null;
+  /** Set if they split because another tab changed the original, and not because the reader pasted over it. */
+  readonly isConflict: boolean;
   /** Gives this text to the original, or else keeps both. */
   settleOriginal(replaces: boolean): void;
   /**
@@ -39,9 +50,9 @@ export interface EditorText {
    * @param line the line that was selected before the edit, which Undo returns to
    */
   type(text: string, replacesAll: boolean, line?: number): void;
-  /** Changes the text after a click, and checks its captions. Unlike a keystroke, each click is undone separately. */
+  /** Changes the text after a click, and checks its words. Unlike a keystroke, each click is undone separately. */
   replace(revision: Revision, line: number): Pick<CheckedRevision, 'text' | 'lineOf'>;
-  /** Checks the captions after typing, as part of the same Undo. Returns where a line has gone. */
+  /** Checks the words that aren't checked yet, as part of the same Undo. Returns where the cursor's line has gone. */
   settle(line: number): number;
   /** Whether the latest change was typed. */
   readonly isTyped: boolean;
@@ -70,44 +81,84 @@ function stateOf(link: EditorLink, first: string, opened: number) {
     opened,
     saved,
     original: inHistoryEntry('original'),
+    isConflict: historyState().isConflict === true,
     missing: isMissing ? (link.id === undefined ? ('unreadable' as const) : ('notHere' as const)) : null,
     shown,
-    checked: asChecked(shown),
+    record: readWordsRecord(saved?.record),
+    /** Set while the text is as it came from outside, so the record may not know all of its words. */
+    isFromOutside: true,
     history: EMPTY_HISTORY,
+  };
+}
+
+type State = ReturnType<typeof stateOf>;
+
+/** Takes over what another tab has saved. Every edit here is saved at once, so there's nothing of ours to lose. */
+function followed(state: State): State {
+  const { saved, shown, record, history } = state;
+  const stored = saved && savedTextAt(saved.key);
+  if (stored === null || JSON.stringify([stored.text, stored.record]) === JSON.stringify([shown, saved?.record]))
+    return state;
+  return {
+    ...state,
+    saved: stored,
+    shown: stored.text,
+    record: readWordsRecord(stored.record),
+    isFromOutside: true,
+    history: stored.text === shown ? history : afterOutsideEdit(history, { text: shown, record, line: 0 }),
   };
 }
 
 export function useEditorText(link: EditorLink, first: string, texts: DraftTexts): EditorText {
   const [state, setState] = useState(() => stateOf(link, first, 0));
   if (state.link !== link) setState(stateOf(link, first, state.opened + 1));
-  const { shown, history, saved, original } = state;
-  useLayoutEffect(() => updateHistoryState({ text: saved?.key, original: original?.key }), [saved, original]);
+  const { shown, history, saved, original, isConflict, isFromOutside } = state;
+  useLayoutEffect(
+    () => updateHistoryState({ text: saved?.key, original: original?.key, isConflict }),
+    [saved, original, isConflict],
+  );
+  useEffect(() => followSavedTexts(() => setState(followed)), []);
   const translated = useInCurrentLanguage(shown, [first]);
   const text = saved === null ? translated : shown;
-  const checked = text === shown ? state.checked : asChecked(text);
-  const keep = (next: string, before: SavedText | null, changes: Partial<typeof state>) => {
-    const kept = before === null && next.trim() === '' ? null : saveText(next, before);
-    setState({ ...state, shown: next, saved: kept, missing: null, ...changes });
-  };
-  const type = (typed: string, isSeparate: boolean, line = 0) =>
-    keep(typed, isSeparate ? null : saved, {
-      checked: isSeparate ? asChecked(typed) : checked,
-      history: afterEdit(history, { text, checked, line, scenario: isSeparate ? saved : undefined }, Date.now()),
-      original: (isSeparate && saved?.text.trim() && saved) || original,
+  // Recording a whole text's words is slow, so it waits for the first edit.
+  const recordNow = () => (isFromOutside ? withNewWords(state.record, text, texts, writingLine()) : state.record);
+  const writingLine = () => (state.record.isWriting ? Number(historyState().line) : undefined);
+  const keep = (next: string, record: WordsRecord, before: SavedText | null, changes: Partial<State> = {}) => {
+    const kept = before === null && next.trim() === '' ? null : saveText(next, before, { record });
+    const rival = before && kept?.key !== before.key && savedTextAt(before.key);
+    const conflict = rival && { original: rival, isConflict: true };
+    setState({
+      ...state,
+      shown: next,
+      record,
+      isFromOutside: false,
+      saved: kept,
+      missing: null,
+      ...changes,
+      ...conflict,
     });
+  };
+  const type = (typed: string, isSeparate: boolean, line = 0) => {
+    const record = recordNow();
+    const before = { text, record, line, scenario: isSeparate ? saved : undefined };
+    const edited = { history: afterEdit(history, before, Date.now()) };
+    if (!isSeparate) return keep(typed, record, saved, edited);
+    const split = saved?.text.trim() && { original: saved, isConflict: false };
+    keep(typed, EMPTY_RECORD, null, { ...edited, ...split, isFromOutside: true });
+  };
   const travel = (direction: 'undo' | 'redo') => {
     const goal = history[direction].at(-1);
     if (goal === undefined) return null;
     return (line: number) => {
-      const { scenario } = goal;
-      const left = { text, checked, line, scenario: scenario === undefined ? undefined : saved };
-      const traveled = afterTravel(history, direction, left);
-      if (scenario === undefined) keep(goal.text, saved, { history: traveled, checked: goal.checked });
+      const { scenario, record } = goal;
+      const left = { text, record: recordNow(), line, scenario: scenario === undefined ? undefined : saved };
+      const changes = { history: afterTravel(history, direction, left), isFromOutside: true };
+      if (scenario === undefined) keep(goal.text, record, saved, changes);
       else {
-        const changes = { history: traveled, original: direction === 'redo' ? (saved ?? original) : null };
-        setState({ ...state, ...changes, shown: goal.text, checked: goal.checked, saved: scenario });
+        const split = { original: direction === 'redo' ? (saved ?? original) : null, isConflict: false };
+        setState(followed({ ...state, ...changes, ...split, shown: goal.text, record, saved: scenario }));
       }
-      return goal.line;
+      return goal.line || line;
     };
   };
   return {
@@ -115,29 +166,43 @@ export function useEditorText(link: EditorLink, first: string, texts: DraftTexts
     text,
     stepId: link.stepId,
     settleOriginal: (replaces) => {
-      if (!replaces) return setState({ ...state, original: null });
+      if (!replaces || original === null) return setState({ ...state, original: null });
       if (saved !== null && savedTextAt(saved.key)?.text === saved.text) removeText(saved);
-      const replaced = original?.text ?? text;
-      const hasSplit = history.undo.some(({ scenario }) => scenario);
-      // A reload has emptied the history, but Undo must still bring the original's text back.
-      const undone = hasSplit
-        ? withLastSplitUndone(history)
-        : afterEdit(history, { text: replaced, checked: asChecked(replaced), line: 1 }, null);
-      keep(text, original, { original: null, history: undone });
+      const latest = savedTextAt(original.key) ?? original;
+      const replaced = { text: latest.text, record: withNewWords(readWordsRecord(latest.record), latest.text, texts) };
+      const hasSplit = history.undo.some(({ scenario }) => scenario?.text === latest.text);
+      // Undo must bring the original's text back, even if a reload has emptied the history.
+      const undone = hasSplit ? withLastSplitUndone(history) : afterEdit(history, { ...replaced, line: 1 }, null);
+      const record = withOriginalRecord(recordNow(), replaced.record);
+      const checked = checkWords(record, { text }, texts) ?? { text, record };
+      keep(checked.text, checked.record, latest, { original: null, history: undone });
     },
     type,
     replace: (revision, line) => {
-      const next = checkCaptions(checked, revision, texts);
-      const result = next ?? { text: revision.text, lineOf: (one: number) => one };
-      const edited = afterEdit(history, { text, checked, line }, null);
-      if (result.text !== text) keep(result.text, saved, { checked: next ?? checked, history: edited });
+      // A click ends the writing of a step.
+      const record = withNewWords(state.record, text, texts);
+      const checked = checkWords(record, revision, texts) ?? {
+        text: revision.text,
+        record,
+        lineOf: (one: number) => one,
+      };
+      // The title is about every scene, and the page is about to compile them all anyway.
+      const whole = isChecked(checked.record, checked.text) ? null : checkWords(checked.record, checked, texts);
+      const result = whole ? { ...whole, lineOf: (one: number) => whole.lineOf(checked.lineOf(one)) } : checked;
+      if (result.text !== text)
+        keep(result.text, result.record, saved, { history: afterEdit(history, { text, record, line }, null) });
       return result;
     },
     settle: (line) => {
-      const next = text === checked.text ? null : checkCaptions(checked, { text, isTyped: true }, texts);
-      if (next?.text === text) setState({ ...state, checked: next });
-      else if (next) keep(next.text, saved, { checked: next });
-      return next?.lineOf(line) ?? line;
+      const { record } = state;
+      const isUntouched = isFromOutside && record.words.length === 0;
+      // The tab that's typing checks its own text.
+      if (isUntouched || history.isFollowing || (isChecked(record, text) && !record.isWriting)) return line;
+      const next = checkWords(record, { text, cursor: isFromOutside && !record.isWriting ? undefined : line }, texts);
+      if (next === null) return line;
+      const isSame = next.text === text && JSON.stringify(next.record) === JSON.stringify(record);
+      if (!isSame) keep(next.text, next.record, saved);
+      return next.lineOf(line);
     },
     isTyped: history.typedAt !== null,
     undo: travel('undo'),

@@ -1,9 +1,9 @@
 /** The end of the editor's header: Present, Share, and one menu for everything else. */
 import { useState } from 'react';
-import { isMarkLine } from '../../activities/editor/step-lines';
 import { addressForReaders, addressOfScenario, runFieldOf } from '../../activities/editor/useEditorText';
 import { type FigureOptions, hasPuzzle, type Lesson, linesOf } from '../../engine/scenario-text';
 import { withFigureLine } from '../../engine/scenario-text/figure-line';
+import { isMarkLine, isTitleMarkLine } from '../../engine/scenario-text/syntax/mark-lines';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddScenarioToLecture, LazyClassDialog, LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import type { TextStep } from '../../steps/scenario-steps';
@@ -81,7 +81,7 @@ export function EditorActions({ text, whole, step, savedAs, onText, items }: Edi
           lecture={whole && lectureOf(runFieldOf(whole))}
           stepId={step.id}
           identity={savedAs}
-          markedCaptions={linesOf(text).filter(isMarkLine).length}
+          markedCaptions={linesOf(text).filter((line) => isMarkLine(line) || isTitleMarkLine(line)).length}
           onClose={() => setSharing(false)}
         />
       )}

@@ -44,6 +44,7 @@ import { OriginalNotice } from './OriginalNotice';
 import { Outline } from './Outline';
 import { ScenarioLectures } from './ScenarioLectures';
 import { TitleField } from './TitleField';
+import { TitleNotice } from './TitleNotice';
 import { useBeforeLeaving } from './useBeforeLeaving';
 
 /** A text longer than this many characters is too slow to run again after every keystroke. */
@@ -94,7 +95,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   // `cursor` is the line that the picture should show, and `goal` is the line that the editor should jump to.
   const [cursor, setCursor] = useState(() => ({ line: firstLineIn(steps, draft) }));
   const index = stepIndexOfLine(steps, cursor.line);
-  useDraftsAhead(steps[index].scene, useTexts(DRAFT_TEXTS));
+  useDraftsAhead(lesson);
   const selectedLine = lineOfStep(steps[index]);
   useEffect(() => updateHistoryState({ line: selectedLine }), [selectedLine]);
   const [goal, setGoal] = useState(cursor);
@@ -123,7 +124,7 @@ function Editor({ draft }: { readonly draft: EditorText }) {
     if (line !== cursor.line) setCursor({ line });
   };
   // biome-ignore lint/correctness/useExhaustiveDependencies: a line that's still being typed doesn't count yet.
-  useEffect(() => void (draft.isTyped && settle()), [cursor.line]);
+  useEffect(() => void settle(), [cursor.line]);
   useBeforeLeaving(settle);
   const [undo, redo] = [draft.undo, draft.redo].map((travel) => travel && (() => goTo(travel(cursor.line))));
   const undoAloud =
@@ -154,9 +155,10 @@ function Editor({ draft }: { readonly draft: EditorText }) {
     settle();
   };
   const [isTextOpen, setTextOpen] = useState(false);
+  const isTextHidden = isPhone && !isTextOpen;
   // On a phone, the text editor is a large download that many authors never need.
   const [wasTextOpen, setWasTextOpen] = useState(false);
-  if ((isTextOpen || !isPhone) && !wasTextOpen) setWasTextOpen(true);
+  if (!isTextHidden && !wasTextOpen) setWasTextOpen(true);
   const textBox = useRef<HTMLDivElement>(null);
   const toggleText = () => {
     // A phone shows its keyboard only if the focus moves during the tap.
@@ -213,12 +215,8 @@ function Editor({ draft }: { readonly draft: EditorText }) {
       <main className="story-editor__main">
         <PageHeading className="unseen">{common.labeled(words.title, lesson.title || words.untitled)}</PageHeading>
         {/* biome-ignore lint/a11y/noStaticElementInteractions: it only notices that the focus has left the text. */}
-        <div
-          ref={textBox}
-          onBlur={stopTyping}
-          className={`story-editor__text ${isPhone && !isTextOpen ? 'is-closed' : ''}`}
-        >
-          <OriginalNotice draft={draft} />
+        <div ref={textBox} onBlur={stopTyping} className={`story-editor__text ${isTextHidden ? 'is-closed' : ''}`}>
+          {!isTextHidden && <OriginalNotice draft={draft} />}
           <Outline steps={steps} index={index} onStep={(step) => goTo(lineOfStep(step))} />
           {wasTextOpen && (
             <LazyScenarioEditor
@@ -258,6 +256,8 @@ function Editor({ draft }: { readonly draft: EditorText }) {
         </div>
         <div className="story-editor__view">
           <ScenarioLectures savedAs={draft.saved?.key} text={text} hasError={error !== null} />
+          {isTextHidden && <OriginalNotice draft={draft} />}
+          <TitleNotice text={draft.text} onText={replace} />
           <EditorPicture
             preview={preview}
             cursor={cursor}

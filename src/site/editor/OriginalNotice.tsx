@@ -7,8 +7,9 @@ import { holdsScenario } from '../../presenting/scenario-ties';
 import { Button, useStoreSelector } from '../../ui';
 import { announceRef } from '../../ui/announcer';
 
-/** Says that replacing the whole text has started a second scenario, and offers to change the first one instead. */
-export function OriginalNotice({ draft: { original, saved, settleOriginal } }: { readonly draft: EditorText }) {
+/** Says that there's now a second scenario and why, and offers to change the first one instead. */
+export function OriginalNotice({ draft }: { readonly draft: EditorText }) {
+  const { original, saved, isConflict, settleOriginal } = draft;
   const texts = useTexts(EDITOR_TEXTS);
   const words = texts.original;
   const title = original && saved && withTitles(savedTexts(), texts).find(({ key }) => key === original.key)?.title;
@@ -17,7 +18,7 @@ export function OriginalNotice({ draft: { original, saved, settleOriginal } }: {
   const isInLecture = lectures.some(({ lecture }) => holdsScenario(lecture, original.key));
   return (
     <div className="story-editor__original stack">
-      <p ref={announceRef}>{words.isKept(title, isInLecture)}</p>
+      <p ref={announceRef}>{(isConflict ? words.wasChanged : words.isKept)(title, isInLecture)}</p>
       <div className="wrap">
         <Button onClick={() => settleOriginal(true)}>{words.replace}</Button>
         <Button onClick={() => settleOriginal(false)}>{words.keepBoth}</Button>

@@ -10,8 +10,11 @@ import { captionLine, noteLines } from './text-lines';
 import { whyNoSteps } from './why-no-steps';
 
 export type ScenarioOfRun =
-  /** `warning` says why the scenario ends before the time that was asked for. */
-  | { readonly ok: true; readonly text: string; readonly warning: string | null }
+  /**
+   * `warning` says why the scenario ends before the time that was asked for. `drafts` has the title and the captions
+   * that don't come from bookmarks, as the text spells them.
+   */
+  | { readonly ok: true; readonly text: string; readonly warning: string | null; readonly drafts: readonly string[] }
   | { readonly ok: false; readonly reason: keyof DraftTexts['refusals']; readonly message: string };
 
 const refusal = (reason: keyof DraftTexts['refusals'], texts: DraftTexts): ScenarioOfRun => ({
@@ -41,6 +44,9 @@ export const stretchesOf = ({ scenes, lesson }: WrittenScenario, original: AnyRu
 export function captionedScenario(written: WrittenScenario, run: AnyRun, texts: DraftTexts): ScenarioOfRun {
   const spelling = spellingOf(texts.language);
   const stretches = stretchesOf(written, run);
+  const captions = written.scenes.map(({ steps }, i) =>
+    steps.map(({ step }, k) => captionLine(captionOfStep(step, stretches[i][k], texts))),
+  );
   const paragraphs = written.scenes.flatMap(({ reason, header, steps }, i) => {
     const start = [
       ...(i > 0 ? [spelling.scene] : []),
@@ -48,7 +54,7 @@ export function captionedScenario(written: WrittenScenario, run: AnyRun, texts: 
       ...header,
     ];
     const captioned = steps.map(({ step, lines }, k) => [
-      captionLine(captionOfStep(step, stretches[i][k], texts)),
+      captions[i][k],
       ...lines,
       ...noteLines(step.bookmark?.notes ?? '', spelling),
     ]);
@@ -56,9 +62,12 @@ export function captionedScenario(written: WrittenScenario, run: AnyRun, texts: 
   });
   const warning = written.end && texts.ends[written.end.reason];
   if (warning) paragraphs.push([`// ${warning}`]);
-  const title = draftTitle(stretches.flat(), written.lesson.scenes[0].table.rows.length, texts).replace(/\s+/g, ' ');
+  const title = draftTitle(stretches.flat(), written.lesson.scenes[0].table.rows.length, texts);
   const text = `# ${title}\n${paragraphs.map((lines) => lines.join('\n')).join('\n\n')}\n`;
   const compiled = compileLesson(text);
-  if (compiled.ok) return { ok: true, text, warning };
+  const drafts = written.scenes.flatMap(({ steps }, i) =>
+    steps.flatMap(({ step: { bookmark } }, k) => (bookmark?.caption || bookmark?.name ? [] : captions[i][k].slice(2))),
+  );
+  if (compiled.ok) return { ok: true, text, warning, drafts: [title, ...drafts] };
   return refusal('limit' in compiled.error && run.bookmarks ? 'longBookmarks' : 'unreadable', texts);
 }

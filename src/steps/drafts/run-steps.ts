@@ -41,13 +41,21 @@ export function summaryOfStretch({ run, from, at, untold = [] }: Stretch, outlin
   return outlined ? withUnshownRequests(sentences, outlined) : sentences;
 }
 
-export function draftCaption(stretch: Stretch, texts: DraftTexts, outlined?: OutlineStep): string {
+export function captionOfParts(
+  parts: readonly SummaryPart[],
+  names: readonly string[] | undefined,
+  texts: DraftTexts,
+): string {
   const sentenceOf = (part: SummaryPart) =>
     part.type in texts.facts
       ? texts.facts[part.type as StepFact['type']](part as never)
       : situationSentence(texts.situations, part as Situation, false);
+  return withServerNames(names ?? [], () => texts.together(parts.map(sentenceOf)));
+}
+
+export function draftCaption(stretch: Stretch, texts: DraftTexts, outlined?: OutlineStep): string {
   const parts = summaryOfStretch(stretch, outlined).map(({ part }) => part);
-  return withServerNames(stretch.run.config.names ?? [], () => texts.together(parts.map(sentenceOf)));
+  return captionOfParts(parts, stretch.run.config.names, texts);
 }
 
 /** A bookmark's own words, or else the draft. */

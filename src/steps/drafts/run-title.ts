@@ -74,11 +74,11 @@ function factOf(part: SummaryPart, stretch: Stretch): TitleFact | null {
   }
 }
 
-const factsOfStep = (step: Stretch): TitleFact[] =>
-  summaryOfStretch(step).flatMap(({ part, from, at }) => factOf(part, { ...step, from, at }) ?? []);
+export const titleFactsOf = (step: Stretch, summary = summaryOfStretch(step)): TitleFact[] =>
+  summary.flatMap(({ part, from, at }) => factOf(part, { ...step, from, at }) ?? []);
 
 /** One or two facts, in the story's order. Empty if nothing happens that a title could name. */
-function mostTellingOf(facts: readonly TitleFact[]): TitleFact[] {
+export function tellingFactsOf(facts: readonly TitleFact[]): TitleFact[] {
   const rankOf = ({ type }: TitleFact) => RANKS.indexOf(type);
   // Of two that are equally telling, the later is closer to how the story ends.
   const bestOf = (some: readonly TitleFact[]) => some.toReversed().toSorted((a, b) => rankOf(a) - rankOf(b))[0];
@@ -96,18 +96,30 @@ function mostTellingOf(facts: readonly TitleFact[]): TitleFact[] {
 }
 
 /** @param count how many servers there are, which is all that there is to say if nothing happens */
-export function draftTitle(steps: readonly Stretch[], count: number, texts: DraftTexts): string {
+export function titleOfFacts(
+  bySteps: readonly (readonly TitleFact[])[],
+  names: readonly string[] | undefined,
+  count: number,
+  texts: DraftTexts,
+): string {
   const { clauses, join, idle } = texts.title;
-  const bySteps = steps.map(factsOfStep);
-  const facts = mostTellingOf(bySteps.flat());
+  const facts = tellingFactsOf(bySteps.flat());
   if (facts.length === 0) return idle(count);
   const [start, end = start] = facts;
   const isComeback =
     (start.type === 'stopped' || start.type === 'cutOff') &&
     start.servers.some((id) => id === actorOf(end)) &&
     !bySteps.some((ofStep) => ofStep.includes(start) && ofStep.includes(end));
-  return withServerNames(steps[0].run.config.names ?? [], () => {
+  return withServerNames(names ?? [], () => {
     const [first, second] = facts.map((fact) => clauses[fact.type](fact as never));
-    return join(first, second, isComeback);
+    return join(first, second, isComeback).replace(/\s+/g, ' ');
   });
 }
+
+export const draftTitle = (steps: readonly Stretch[], count: number, texts: DraftTexts): string =>
+  titleOfFacts(
+    steps.map((step) => titleFactsOf(step)),
+    steps[0]?.run.config.names,
+    count,
+    texts,
+  );

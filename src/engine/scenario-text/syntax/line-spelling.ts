@@ -84,8 +84,6 @@ const ENGLISH = {
   site: (name: string, servers: Names) => `site ${name}: ${servers.join(' ')}`,
   roundTrip: (one: string, other: string, ms: number) => `round trip ${one} ${other} ${ms} ms`,
   client: (isShown: boolean): string => (isShown ? 'show client' : 'hide client'),
-  /** The comment that the editor puts below the caption of a step that has changed. */
-  mark: '// ⚠ This step has changed. Check its caption.',
   note: (text: string) => `note ${text}`,
   point: {
     line: (target: string, words: string) => joined(' ', ['point at', target, words && quote(words)]),
@@ -158,7 +156,6 @@ const CHINESE: Spelling = {
   site: (name, servers) => `机房 ${name}：${servers.join(' ')}`,
   roundTrip: (one, other, ms) => `往返 ${one} ${other} ${ms} 毫秒`,
   client: (isShown) => (isShown ? '显示 客户端' : '隐藏 客户端'),
-  mark: '// ⚠ 这一步变了，请检查它的说明文字。',
   note: (text) => `备注 ${text}`,
   point: {
     line: (target, words) => joined(' ', ['指向', target, words && quote(words)]),

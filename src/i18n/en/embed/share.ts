@@ -10,8 +10,8 @@ export const shareTexts = {
   aboutLink: 'The link holds everything that it shows, but not your notes or comments.',
   markedCaptions: (count: number) =>
     count === 1
-      ? 'A step has changed, so its caption may be wrong. Check the caption marked ⚠ before you share, because your audience won’t see the mark.'
-      : `${count} steps have changed, so their captions may be wrong. Check the captions marked ⚠ before you share, because your audience won’t see the marks.`,
+      ? 'The story has changed, so some of your words may be wrong. Check the place marked ⚠ before you share, because your audience won’t see the mark.'
+      : `The story has changed, so some of your words may be wrong. Check the ${count} places marked ⚠ before you share, because your audience won’t see the marks.`,
   tryLink: 'See what the link opens',
   part: 'Part',
   allParts: 'All parts',

@@ -30,9 +30,12 @@ export const editorTexts = {
   original: {
     isKept: (title: string, isInLecture: boolean) =>
       `You replaced the whole text, so this is a new scenario. “${title}” hasn’t changed${isInLecture ? ', and your lectures keep showing it until you replace it' : ''}.`,
+    wasChanged: (title: string, isInLecture: boolean) =>
+      `Another tab changed “${title}” at the same time, so your version is saved as a new scenario.${isInLecture ? ' Your lectures show the other one until you replace it.' : ''}`,
     replace: 'Replace the original',
     keepBoth: 'Keep both',
   },
+  titleMark: { changed: 'The story has changed, so check its title.', accept: 'Keep the title' },
   lectures: {
     back: 'Back to the lecture',
     updated: 'Your changes also appear in ',

@@ -9,8 +9,7 @@ export const shareTexts: typeof english = {
   copied: '已复制',
   notCopied: '浏览器不允许复制，请选中文字后手动复制。',
   aboutLink: '要展示的内容都在链接里，但不含你的备注和注释。',
-  markedCaptions: (count) =>
-    `有 ${count} 步变了，说明文字可能已经不对。观众看不到 ⚠ 标记，请在分享前检查带标记的步骤。`,
+  markedCaptions: (count) => `故事变了，有 ${count} 处文字可能已经不对。观众看不到 ⚠ 标记，请在分享前检查这些地方。`,
   tryLink: '看看链接打开的样子',
   part: '小节',
   allParts: '所有小节',

@@ -26,9 +26,12 @@ export const editorTexts: typeof english = {
   original: {
     isKept: (title, isInLecture) =>
       `你替换了全部文本，所以这是一个新场景，原来的“${title}”没有改动。${isInLecture ? '替换原场景之前，你的课里显示的仍是旧内容。' : ''}`,
+    wasChanged: (title, isInLecture) =>
+      `另一个标签页同时修改了“${title}”，所以你的版本另存成了一个新场景。${isInLecture ? '替换原场景之前，你的课里显示的是另一个版本。' : ''}`,
     replace: '替换原场景',
     keepBoth: '两个都保留',
   },
+  titleMark: { changed: '故事变了，请检查标题。', accept: '保留标题' },
   outline: '小节',
   lectures: {
     back: '回到这堂课',
