@@ -10,7 +10,7 @@ import { hashText } from '../../engine/utils';
 import type { DraftTexts } from '../../i18n';
 import { previewOf } from './preview';
 import { withTitle } from './scenario-title';
-import { type Words, type WordsPlace, wordsOf } from './scenario-words';
+import { type ScenarioWords, type WordsPlace, wordsOf } from './scenario-words';
 import { draftOf, typedFormOf } from './step-drafts';
 import { captionLineOf, printCaptionLine } from './step-lines';
 import { isChecked, keyOfWords, pairWithRecord, type RecordedWords, type WordsRecord } from './words-record';
@@ -38,12 +38,12 @@ export interface CheckedRevision {
 const isMarked = ({ markLines }: WordsPlace) => markLines.length > 0;
 
 /** Records the words that are new or that the author has kept, and returns what's now known about each of the words. */
-function remember(record: WordsRecord, all: readonly Words[], { language }: DraftTexts, cursor?: number) {
+function remember(record: WordsRecord, all: readonly ScenarioWords[], { language }: DraftTexts, cursor?: number) {
   const pairs = pairWithRecord(all, record);
   const paired = new Set(pairs.values());
   const unpaired = record.words.filter((old) => !paired.has(old));
   const explained = new Set([...pairs].flatMap(([{ place }, old]) => (old.isMarked ? place : [])));
-  const known = new Map<Words, RecordedWords>();
+  const known = new Map<ScenarioWords, RecordedWords>();
   let isWriting = false;
   for (const words of all) {
     const { place, key, actions, names, facts, typed } = words;
@@ -72,18 +72,18 @@ function remember(record: WordsRecord, all: readonly Words[], { language }: Draf
   return { known, gone, isWriting };
 }
 
-const stillHolds = ({ facts }: RecordedWords, words: Words): boolean =>
+const stillHolds = ({ facts }: RecordedWords, words: ScenarioWords): boolean =>
   facts?.every((fact) => (words.allFacts ?? words.facts)?.includes(fact)) ?? false;
 
 /** Whether the words use a name that now belongs to another server, or to none. */
-const usesOldName = (old: RecordedWords, { typed, names }: Words): boolean =>
+const usesOldName = (old: RecordedWords, { typed, names }: ScenarioWords): boolean =>
   subjectOf(typed, old.names).servers?.some((id) => names[id - 1] !== old.names[id - 1]) ?? false;
 
 /**
  * What our words should say today. Those that we can't draft again, or not in this language, stay for as long as they're
  * true. So does a title that's about something, because the author knows the scenario by it.
  */
-function redrafted(old: RecordedWords, words: Words, { language }: DraftTexts): string | undefined {
+function redrafted(old: RecordedWords, words: ScenarioWords, { language }: DraftTexts): string | undefined {
   const mayStay = words.kind === 'title' ? old.facts?.length !== 0 : old.ours?.language !== language;
   if (old.ours === undefined || !mayStay || !stillHolds(old, words)) return words.draft?.();
   const isRenamed = `${old.names}` !== `${words.names.slice(0, old.names.length)}`;

@@ -8,10 +8,10 @@ import { hashText } from '../../engine/utils';
 import type { DraftTexts } from '../../i18n';
 import type { TitleFact } from '../../i18n/draft-text-params';
 import { tellingFactsOf, titleOfFacts } from '../../steps/drafts/run-title';
-import { entriesAt, type PlayedStep, playedStepsOf, standingOfTarget } from './played-steps';
 import { previewOf } from './preview';
 import { titleLineOf, typedTitleOf } from './scenario-title';
 import { draftOf, summaryOf } from './step-drafts';
+import { entriesAt, type StepEffect, standingOfTarget, stepEffectsOf } from './step-effects';
 import { typedCaptionAt } from './step-lines';
 import { keyOfWords, type WordsKind } from './words-record';
 
@@ -24,7 +24,7 @@ export interface WordsPlace {
   readonly isTitle?: true;
 }
 
-export interface Words {
+export interface ScenarioWords {
   readonly kind: WordsKind;
   readonly place: WordsPlace;
   readonly typed: string;
@@ -42,7 +42,7 @@ export interface Words {
 const hashOf = (value: unknown): string => hashText(JSON.stringify(value));
 
 /** The entries at the indexes that the words name, before and after their step. */
-const namedEntries = (words: string, { before, after }: PlayedStep) =>
+const namedEntries = (words: string, { before, after }: StepEffect) =>
   subjectOf(words, []).cells?.map(({ from, to }) => [before, after].map((facts) => entriesAt(facts, from, to)));
 
 /**
@@ -54,7 +54,7 @@ export function wordsOf(
   text: string,
   source: { text: string; scope?: string },
   texts: DraftTexts,
-): readonly Words[] | null {
+): readonly ScenarioWords[] | null {
   const parsed = parseLesson(text);
   if (!parsed.ok) return null;
   const lines = linesOf(text);
@@ -68,10 +68,10 @@ export function wordsOf(
     }),
   );
   // The preview of a text with an error ends partway through a step, or just before one.
-  const played = new Map(scenes.flatMap(playedStepsOf).map((one) => [one.step.line, one]));
+  const played = new Map(scenes.flatMap(stepEffectsOf).map((one) => [one.step.line, one]));
   for (const { step, end } of steps) if (error !== null && end > error.line) played.delete(step.line);
 
-  const words = steps.flatMap(({ step, names, end }, i): Words[] => {
+  const words = steps.flatMap(({ step, names, end }, i): ScenarioWords[] => {
     const { line, sentence, options, prediction, points = [], hints = [], turn, instructions } = step;
     const asked = options ?? prediction?.options;
     const next = asked && steps[i + 1];
@@ -83,9 +83,9 @@ export function wordsOf(
     const describe = (
       kind: WordsKind,
       typed: string,
-      factsOf: (played: PlayedStep) => unknown,
+      factsOf: (played: StepEffect) => unknown,
       suffix = '',
-    ): Words => ({
+    ): ScenarioWords => ({
       kind,
       place,
       typed,
@@ -111,14 +111,14 @@ export function wordsOf(
         ({ target, words: label }) =>
           target && label && describe('label', label, (one) => standingOfTarget(one, target), keyOfTarget(target)),
       ),
-    ].filter((one): one is Words => Boolean(one));
+    ].filter((one): one is ScenarioWords => Boolean(one));
   });
   const isWhole = error === null && scope === source.text;
   return [...titleWordsOf(text, parsed.value.scenes[0].names, isWhole ? scenes : null, texts), ...words];
 }
 
-const detourEffectsOf = ({ step }: PlayedStep) =>
-  step.turn?.detours.map((detour) => playedStepsOf(detour).at(-1)?.effect);
+const detourEffectsOf = ({ step }: StepEffect) =>
+  step.turn?.detours.map((detour) => stepEffectsOf(detour).at(-1)?.effect);
 
 /** A title is about what happened, and to whom, so it stays true if only the details of that step change. */
 function gistOf(fact: TitleFact): string {
@@ -130,7 +130,7 @@ function titleWordsOf(
   names: readonly string[],
   scenes: readonly CompiledScenario[] | null,
   texts: DraftTexts,
-): Words[] {
+): ScenarioWords[] {
   const typed = typedTitleOf(text);
   if (typed === '') return [];
   const line = titleLineOf(text);

@@ -9,7 +9,7 @@ import { deletedEntries } from '../../engine/trace/harm';
 import type { PointTarget } from '../../engine/trace/step-subject';
 import { memoize } from '../../engine/utils';
 
-export interface PlayedStep {
+export interface StepEffect {
   readonly scene: CompiledScenario;
   readonly step: ScenarioStep;
   readonly before: ClusterFacts;
@@ -64,7 +64,7 @@ function outcomesIn({ kind, flight, events }: Transition, untold: readonly numbe
     .concat(answers);
 }
 
-export const playedStepsOf = memoize((scene: CompiledScenario): readonly PlayedStep[] => {
+export const stepEffectsOf = memoize((scene: CompiledScenario): readonly StepEffect[] => {
   const { run, steps, start, unaskedLosses } = scene;
   const cluster = createRaftCluster(run);
   advanceCluster(cluster, run, steps[0]?.from ?? start);
@@ -112,7 +112,7 @@ export const entriesAt = (facts: ClusterFacts, from: LogIndex, to: LogIndex): un
   ]);
 
 /** How the target of a label stands at the end of its step. An arrow's messages are part of the step's effect. */
-export function standingOfTarget({ after, pending }: PlayedStep, target: PointTarget): unknown {
+export function standingOfTarget({ after, pending }: StepEffect, target: PointTarget): unknown {
   if (target.type === 'entry') return entriesAt(after, target.index, target.index);
   if (target.type === 'server') return standingOf(after, target.id);
   return target.type === 'client' ? pending : null;
