@@ -11,8 +11,8 @@ import { tellingFactsOf, titleOfFacts } from '../../steps/drafts/run-title';
 import { previewOf } from './preview';
 import { titleLineOf, typedTitleOf } from './scenario-title';
 import { draftOf, summaryOf } from './step-drafts';
-import { entriesAt, type StepEffect, standingOfTarget, stepEffectsOf } from './step-effects';
 import { typedCaptionAt } from './step-lines';
+import { entriesAt, type StepOutcome, standingOfTarget, stepOutcomesOf } from './step-outcomes';
 import { keyOfWords, type WordsKind } from './words-record';
 
 /** A step or the title. All of its words share one mark, which goes below `line`. */
@@ -42,7 +42,7 @@ export interface ScenarioWords {
 const hashOf = (value: unknown): string => hashText(JSON.stringify(value));
 
 /** The entries at the indexes that the words name, before and after their step. */
-const namedEntries = (words: string, { before, after }: StepEffect) =>
+const namedEntries = (words: string, { before, after }: StepOutcome) =>
   subjectOf(words, []).cells?.map(({ from, to }) => [before, after].map((facts) => entriesAt(facts, from, to)));
 
 /**
@@ -68,7 +68,7 @@ export function wordsOf(
     }),
   );
   // The preview of a text with an error ends partway through a step, or just before one.
-  const played = new Map(scenes.flatMap(stepEffectsOf).map((one) => [one.step.line, one]));
+  const played = new Map(scenes.flatMap(stepOutcomesOf).map((one) => [one.step.line, one]));
   for (const { step, end } of steps) if (error !== null && end > error.line) played.delete(step.line);
 
   const words = steps.flatMap(({ step, names, end }, i): ScenarioWords[] => {
@@ -83,7 +83,7 @@ export function wordsOf(
     const describe = (
       kind: WordsKind,
       typed: string,
-      factsOf: (played: StepEffect) => unknown,
+      factsOf: (played: StepOutcome) => unknown,
       suffix = '',
     ): ScenarioWords => ({
       kind,
@@ -117,8 +117,8 @@ export function wordsOf(
   return [...titleWordsOf(text, parsed.value.scenes[0].names, isWhole ? scenes : null, texts), ...words];
 }
 
-const detourEffectsOf = ({ step }: StepEffect) =>
-  step.turn?.detours.map((detour) => stepEffectsOf(detour).at(-1)?.effect);
+const detourEffectsOf = ({ step }: StepOutcome) =>
+  step.turn?.detours.map((detour) => stepOutcomesOf(detour).at(-1)?.effect);
 
 /** A title is about what happened, and to whom, so it stays true if only the details of that step change. */
 function gistOf(fact: TitleFact): string {

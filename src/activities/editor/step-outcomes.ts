@@ -9,7 +9,7 @@ import { deletedEntries } from '../../engine/trace/harm';
 import type { PointTarget } from '../../engine/trace/step-subject';
 import { memoize } from '../../engine/utils';
 
-export interface StepEffect {
+export interface StepOutcome {
   readonly scene: CompiledScenario;
   readonly step: ScenarioStep;
   readonly before: ClusterFacts;
@@ -64,7 +64,7 @@ function outcomesIn({ kind, flight, events }: Transition, untold: readonly numbe
     .concat(answers);
 }
 
-export const stepEffectsOf = memoize((scene: CompiledScenario): readonly StepEffect[] => {
+export const stepOutcomesOf = memoize((scene: CompiledScenario): readonly StepOutcome[] => {
   const { run, steps, start, unaskedLosses } = scene;
   const cluster = createRaftCluster(run);
   advanceCluster(cluster, run, steps[0]?.from ?? start);
@@ -112,7 +112,7 @@ export const entriesAt = (facts: ClusterFacts, from: LogIndex, to: LogIndex): un
   ]);
 
 /** How the target of a label stands at the end of its step. An arrow's messages are part of the step's effect. */
-export function standingOfTarget({ after, pending }: StepEffect, target: PointTarget): unknown {
+export function standingOfTarget({ after, pending }: StepOutcome, target: PointTarget): unknown {
   if (target.type === 'entry') return entriesAt(after, target.index, target.index);
   if (target.type === 'server') return standingOf(after, target.id);
   return target.type === 'client' ? pending : null;
