@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import { draw, drawSequenceDiagram, drawSteps } from './draw';
 import { FIGURE_MARKS } from './engine/scenario-text';
 import { ANY, en, matching, zh } from './testing/wording';
@@ -125,4 +125,11 @@ test('a term stays clear of the timer’s ring', () => {
   const [r, y, length] = disc.exec(draw(TEXT))!.slice(1).map(Number);
   const RING = 2.5;
   expect(Math.hypot(length / 2, y)).toBeLessThan(r - RING - 0.5);
+});
+
+test('a target that the picture leaves out is reported', () => {
+  const warn = vi.spyOn(console, 'warn').mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  draw('servers 3\n> One.\nelect S1\npoint at leader\npoint at S2 entry 4\npoint at S1');
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/4.*“leader”/)], [expect.stringMatching(/5.*“S2 entry 4”/)]]);
 });

@@ -1,5 +1,5 @@
 /** Draws a scenario as SVG, for the package and `raftarium draw`. */
-import { compileLesson, describeEach, type Lesson } from './engine/scenario-text';
+import { compileLesson, describeEach, type Lesson, notesOfPoints } from './engine/scenario-text';
 import { drawSequence } from './figure/draw-sequence';
 import { prepareDrawing } from './figure/draw-setup';
 import { drawEachStill, drawStills } from './figure/draw-stills';
@@ -22,7 +22,8 @@ export interface DrawOptions {
 }
 
 /** Draws a step of a scenario, and returns the SVG source. Throws a RangeError if the text or an option is invalid. */
-export const draw = (text: string, options: DrawOptions = {}): string => drawLesson(lessonIn(text, options), options);
+export const draw = (text: string, options: DrawOptions = {}): string =>
+  drawLesson(checkedLessonIn(text, options), options);
 
 export function drawLesson(lesson: Lesson, { step, ...given }: DrawOptions): string {
   const { steps, stillOf, options, stepAt } = prepareDrawing(lesson, given);
@@ -52,7 +53,7 @@ export const SEQUENCE_TEXTS = { en: englishSequenceTexts, zh: chineseSequenceTex
 
 /** Draws a scenario as a sequence diagram, and returns SVG or Mermaid text. Throws the same errors as `draw`. */
 export const drawSequenceDiagram = (text: string, options: SequenceOptions = {}): string =>
-  drawLessonSequence(lessonIn(text, options), options);
+  drawLessonSequence(checkedLessonIn(text, options), options);
 
 export function drawLessonSequence(lesson: Lesson, { from, step, format = 'svg', ...given }: SequenceOptions): string {
   const { steps, options, stepAt } = prepareDrawing(lesson, given);
@@ -68,7 +69,7 @@ export function drawLessonSequence(lesson: Lesson, { from, step, format = 'svg',
 
 /** Draws every step at the same size, for use as slides. Throws the same errors as `draw`. */
 export const drawSteps = (text: string, options: Omit<DrawOptions, 'step'> = {}) =>
-  drawLessonSteps(lessonIn(text, options), options);
+  drawLessonSteps(checkedLessonIn(text, options), options);
 
 export function drawLessonSteps(
   lesson: Lesson,
@@ -87,4 +88,11 @@ export function lessonIn(text: string, { language = 'en' }: Pick<DrawOptions, 'l
   const compiled = compileLesson(text);
   if (!compiled.ok) throw new RangeError(describeEach(compiled.error, figureTextsIn(language).errors.error));
   return compiled.value;
+}
+
+/** Like `lessonIn`, but warns about each `point at` line that the picture leaves out. */
+function checkedLessonIn(text: string, { language = 'en' }: Pick<DrawOptions, 'language'>): Lesson {
+  const lesson = lessonIn(text, { language });
+  for (const note of notesOfPoints(lesson)) console.warn(`Raftarium: ${figureTextsIn(language).errors.point(note)}`);
+  return lesson;
 }

@@ -9,7 +9,14 @@ import {
   lessonIn,
   type SequenceOptions,
 } from '../draw';
-import { isAboutDisks, isRunText, isScenarioText, type Lesson, notesOfLesson } from '../engine/scenario-text';
+import {
+  isAboutDisks,
+  isRunText,
+  isScenarioText,
+  type Lesson,
+  notesOfLesson,
+  notesOfPoints,
+} from '../engine/scenario-text';
 import { defineCommand, parseCommandLine, readIntegerFlag, UsageError } from './arguments';
 import { drawRun, type RunToDraw, readRunToDraw, scenarioToPrint } from './draw-run';
 import { saveDrawings, saveScenario, saveSlides } from './drawing-files';
@@ -127,7 +134,7 @@ export const main = defineCommand('draw', HELP, async (argv) => {
     const lesson = given?.lesson ?? lessonIn(text, options);
     if (length > 0) throw new UsageError('--for works only with a link or a saved run; for a scenario, use --step');
     // The picture of a story that loses nothing would suggest that fsync doesn't matter.
-    for (const note of notesOfLesson(lesson, {}).filter(isAboutDisks))
+    for (const note of [...notesOfLesson(lesson, {}).filter(isAboutDisks), ...notesOfPoints(lesson)])
       process.stderr.write(`${ASK_TEXTS[language].note(note)}\n`);
     if (step === 'each' && out !== undefined) return await saveSlides(out, drawLessonSteps(lesson, options), isForced);
     const [first, last] = [from, step].map((one) => (one === undefined ? one : Number(one)));

@@ -4,13 +4,14 @@ import {
   type CSSProperties,
   type KeyboardEvent,
   type ReactNode,
+  useEffect,
   useMemo,
   useRef,
   useState,
   useSyncExternalStore,
 } from 'react';
 import type { ServerId } from '../engine/cluster-model';
-import { compileLesson, eachError, type Lesson, type ScenarioError } from '../engine/scenario-text';
+import { compileLesson, eachError, type Lesson, notesOfPoints, type ScenarioError } from '../engine/scenario-text';
 import { linesOf } from '../engine/scenario-text/parse/parse-lesson';
 import { clamp } from '../engine/utils';
 import type { ScenarioFigureTexts } from '../i18n/figure-texts';
@@ -58,6 +59,11 @@ export function compileInto(kept: CachedPlayer, text: string): ReturnType<typeof
 
 export function FigureView({ text, kept, ...props }: FigureViewProps & { readonly kept?: CachedPlayer }) {
   const compiled = useMemo(() => (kept ? compileInto(kept, text) : compileLesson(text)), [kept, text]);
+  const { errors } = props.texts;
+  useEffect(() => {
+    for (const note of compiled.ok ? notesOfPoints(compiled.value) : [])
+      console.warn(`Raftarium: ${errors.point(note)}`);
+  }, [compiled, errors]);
   if (!compiled.ok) return <FaultyFigure text={text} error={compiled.error} {...props} />;
   return <LessonFigure key={text} lesson={compiled.value} player={kept?.player} {...props} />;
 }

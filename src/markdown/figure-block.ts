@@ -2,8 +2,8 @@
  * Turns a fenced block into HTML for the Markdown plugins: a static picture and the sentences. `figure.js` makes it
  * interactive.
  */
-import { draw } from '../draw';
-import { compileLesson, eachError } from '../engine/scenario-text';
+import { drawLesson, lessonIn } from '../draw';
+import { compileLesson, eachError, notesOfPoints } from '../engine/scenario-text';
 import { forAudience } from '../engine/share/for-audience';
 import { stepsOfFigure, wordsOf } from '../figure/figure-content';
 import { figureTextsIn } from '../i18n/figure-texts';
@@ -61,11 +61,15 @@ export function figureOfBlock(block: FencedBlock, options: PluginOptions = {}) {
     );
     throw Object.assign(new Error(reasons.join('\n')), { line: fence + compiled.error.line });
   }
+  for (const note of notesOfPoints(compiled.value)) {
+    const line = fenceLineOf(block) + note.line;
+    console.warn(`Raftarium: ${block.file ?? 'Markdown'}: ${texts.errors.point({ ...note, line })}`);
+  }
   const [{ figure, title }] = compiled.value.scenes;
   const all = stepsOfFigure(compiled.value);
   const poster = figure.play === 'live' ? undefined : all.find(({ isPoster }) => isPoster);
   const steps = figure.play === 'still' || figure.play === 'live' ? [poster ?? all[all.length - 1]] : all;
-  const svg = draw(text, { step: (poster ?? steps[0]).number, language });
+  const svg = drawLesson(lessonIn(text, { language }), { step: (poster ?? steps[0]).number, language });
   // An <img> is used, because feeds and Vue's templates drop the styles of an inline SVG.
   const still = element('img', {
     src: `data:image/svg+xml,${encodeURIComponent(svg)}`,

@@ -198,7 +198,7 @@ function pictureIn(
 
 /**
  * A step that only asks a question reuses the previous step's subject and picture. It leaves out the tallies and the
- * explanations of servers' decisions, which could give the answer away.
+ * explanations of servers' decisions, which could give the answer away, unless it asks for the tallies itself.
  */
 function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture): Pick<Step, 'about' | 'picture'> {
   const told = scene.steps.slice(0, scene.steps.indexOf(step) + 1).findLast(({ options }) => options === null);
@@ -210,8 +210,9 @@ function sightOf(scene: CompiledScenario, step: ScenarioStep, plain: StepPicture
     ...(step.turn && plain.without?.includes('unknown') && { isVeiled: true }),
   };
   if (told === step) return { about, picture };
+  const spoilers = step.showsTallies ? (['verdicts'] as const) : (['verdicts', 'tallies'] as const);
   return {
     about: { ...about, servers: undefined, cells: undefined, claim: undefined, points: undefined, ...step.subject },
-    picture: { ...picture, without: [...(picture.without ?? []), 'verdicts', 'tallies'] },
+    picture: { ...picture, without: [...(picture.without ?? []), ...spoilers] },
   };
 }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { lessonOrThrow } from '../../testing/runs/scenario-helpers';
+import { clusterFacts, lessonOrThrow } from '../../testing/runs/scenario-helpers';
 import { simulateRaftRun } from '../sim';
 import { compileLesson } from '.';
 
@@ -44,4 +44,10 @@ test.each(['', 'restart S6\nisolate S6\n'])('adding a server that’s away needs
   const text = `${STUCK}remove S6\n${lines}add S6`;
   expect(compileLesson(text)).toMatchObject({ error: { type: 'newcomerAway', server: 'S6' } });
   expect(leaderAfter(`${text}, until sent`)).toEqual({ ...UNCHANGED, waitsFor: '6' });
+});
+
+test('a leader that’s cut off appends a change that never commits', () => {
+  const [{ run, end }] = lessonOrThrow('servers 4\nelect S1\nwrite x=1\nisolate S1\nremove S4').scenes;
+  const { terms, commits } = clusterFacts(run, end);
+  expect([terms, commits[0]]).toEqual(['11 1 1 1', '1']);
 });

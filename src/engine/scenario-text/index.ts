@@ -5,6 +5,7 @@ export {
   continueRun,
   lessonOfRun,
 } from './compile/compile-scenario';
+export { notesOfPoints } from './compile/point-notes';
 export { subjectOfStep } from './compile/step-subject';
 export { isAboutDisks } from './compile/unsynced-disks';
 export { notesOfLesson } from './lesson-notes';

@@ -78,11 +78,10 @@ export function notesOfLesson(lesson: Lesson, chapters: StepIds): ReadingNote[] 
     ...lateCaptions(scene),
     ...endlessElections(linesOfScene(scene), scenes[i]),
     ...harmlessOptionsIn(scenes[i]),
-    ...notesOfPoints(scenes[i]),
   ]);
   const lines = markedLinesOf(text);
   const ofText = [...wrappedSentencesIn(lines), ...visibleCommentsIn(lines), ...strayPlaceholdersIn(lines, word)];
   // A line that repeats its action would otherwise repeat its note.
   const distinct = new Map(ofScenes.map((note) => [JSON.stringify(note), note])).values();
-  return [...distinct, ...ofText, ...unknown].sort((a, b) => a.line - b.line);
+  return [...distinct, ...notesOfPoints(lesson), ...ofText, ...unknown].sort((a, b) => a.line - b.line);
 }

@@ -116,6 +116,8 @@ export type ScenarioProblem =
       readonly type:
         | 'badCell'
         | 'badName'
+        | 'spacedName'
+        | 'unclearNames'
         | 'badCommand'
         | 'badUntil'
         | 'badPair'

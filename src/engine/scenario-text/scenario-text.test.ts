@@ -335,9 +335,6 @@ describe('losses, snapshots and members', () => {
     expect(errorOf(`${LED}write at S1\nadd S2`)).toMatchInlineSnapshot(
       `"Line 5: S2 is already a member. Use a new name to add a server."`,
     );
-    expect(errorOf(`${LED}write at S1\ncrash S2\nremove S3`)).toMatchInlineSnapshot(
-      `"Line 6: The membership change doesn’t commit. Make sure the leader can reach a majority and any new servers."`,
-    );
     expect(errorOf(`${LED}write at S1\nremove S1\nelect S1`)).toMatchInlineSnapshot(
       `"Line 6: S1 isn’t a member of the cluster. Add it first or choose a different server."`,
     );

@@ -109,6 +109,11 @@ export interface ReadingNote {
   readonly hint?: string | undefined;
 }
 
+/** A note about a `point at` line that the picture leaves out. */
+export interface PointNote extends ReadingNote {
+  readonly type: 'unknownTarget' | 'absentTarget' | 'noSuchArrow' | 'hiddenTarget';
+}
+
 /** A server's ID, or `leader` for whichever server is the leader when the line runs. */
 export type ServerRef = ServerId | 'leader';
 
@@ -312,6 +317,8 @@ export interface StepDetails {
   readonly isPoster?: true;
   /** Set in a scene that's only a poll and lists no servers. */
   readonly hasNoCluster?: true;
+  /** Set on a question with its own `show tallies` line. Other questions hide them, since they may give the answer away. */
+  readonly showsTallies?: true;
   /** The title of the part that starts at this step. */
   readonly part?: string;
   /** A speaker note for the instructor. */
@@ -448,4 +455,6 @@ export interface Lesson<Scene = CompiledScenario> {
   /** Set if the lesson fixes delays and timeouts only to tell its story; see hand-over.ts. */
   readonly hasTricks?: true;
   readonly scenes: readonly Scene[];
+  /** How many transitions all its scenes take together. Set once it's compiled. */
+  readonly events?: number;
 }

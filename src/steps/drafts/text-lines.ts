@@ -8,7 +8,7 @@ import { plainSentence } from '../step';
 export const captionLine = (caption: string): string =>
   `> ${markdownOf(plainSentence(caption.replace(/\s+/g, ' ').trim()))}`.trimEnd();
 
-/** A note's lines. One that wouldn't be read as a note, such as `note 3`, which is a server's row, is put in quotes. */
+/** A note's lines. One that wouldn't be read as a note, such as a lone colon, is put in quotes. */
 export const noteLines = (notes: string, { note }: Spelling): string[] =>
   notes.split(/[\n\r\u2028\u2029]/).flatMap((typed) => {
     const line = typed.trim();

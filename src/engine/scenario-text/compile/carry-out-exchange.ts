@@ -257,7 +257,9 @@ export class ExchangeRunner {
     if (this.ask(action, id, line, watch, true)) return true;
     const { server } = this.servers.host(id);
     const isCommitted = !isMembershipChanging(server) && `${server.configuration.voters}` === `${voters}`;
-    if (isCommitted || line.only !== null || line.lost.length > 0 || line.heldFor) return false;
+    // Like a write, a change that's in the leader's log may stay uncommitted.
+    const isAppended = this.servers.leads(id) && server.catchUp === null && isMembershipChanging(server);
+    if (isCommitted || isAppended || line.only !== null || line.lost.length > 0 || line.heldFor) return false;
     const absent = server.catchUp?.newcomers.find((one) => this.servers.silenceOf(id, one) !== null);
     return refuse(absent ? { type: 'newcomerAway', server: this.servers.name(absent) } : { type: 'notChanged' });
   }

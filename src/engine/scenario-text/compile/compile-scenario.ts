@@ -20,6 +20,7 @@ import {
   runBefore,
   setUpToHandOver,
 } from '../../sim';
+import { withOlderServerLists } from '../parse/older-server-lists';
 import { namesAfter, parseInstruction } from '../parse/parse-instruction';
 import { hasPuzzle, linesOf, linesOfScene, linesOfSteps, readLesson } from '../parse/parse-lesson';
 import { withUnreadableLines } from '../parse/unreadable-lines';
@@ -115,7 +116,7 @@ export function lessonOfRun(run: AnyRun): Lesson | null {
   const matches = (scene: CompiledScenario) =>
     [scene.run, handOver(scene.run, scene.steps.at(-1)?.at ?? scene.end).run].map(courseOf).includes(courseOf(run));
   for (const version of compilersOf(run as Run)) {
-    const lesson = attempt(() => lessonOf(text, version));
+    const lesson = attempt(() => lessonOf(version < 11 ? withOlderServerLists(text) : text, version));
     if (lesson.ok && lesson.value.scenes.some(matches)) return lesson.value;
   }
   return null;
@@ -206,7 +207,7 @@ function lessonOf(typed: string, requested: CompilerVersion): Lesson {
       return hasImpossibleStart(compiled.run, scene.table) ? { ...compiled, hasImpossibleStart: true } : compiled;
     }),
   );
-  return { ...lesson, scenes };
+  return { ...lesson, scenes, events };
 }
 
 /** Plays the scene, and then plays it again for each wrong option of a `turn` question. */

@@ -6,7 +6,7 @@ import { goesBetween, type PointTarget, type StagePart } from '../../trace/step-
 import { createTrace, transitionsBetween } from '../../trace/trace-operations';
 import type { Trace } from '../../trace/trace-types';
 import { excerpt } from '../scenario-errors';
-import type { CompiledScenario, ReadingNote, ScenarioStep } from '../scenario-types';
+import type { CompiledScenario, Lesson, PointNote, ScenarioStep } from '../scenario-types';
 
 const PARTS: Readonly<Record<PointTarget['type'], readonly StagePart[]>> = {
   server: [],
@@ -59,12 +59,19 @@ function isHidden(target: PointTarget, scene: CompiledScenario, step: ScenarioSt
   return PARTS[target.type].some(isOff) || !isInFocus;
 }
 
-export function notesOfPoints(scene: CompiledScenario): ReadingNote[] {
-  const steps = scene.steps.filter(({ points }) => points);
+/** The notes for every step, including those that follow a wrong answer. */
+export const notesOfPoints = ({ scenes }: Lesson): PointNote[] =>
+  scenes.flatMap((scene) => [
+    ...notesOfSteps(scene, scene.steps),
+    ...scene.steps.flatMap(({ turn }) => turn?.detours ?? []).flatMap((one) => notesOfSteps(one, one.steps.slice(-1))),
+  ]);
+
+function notesOfSteps(scene: CompiledScenario, all: readonly ScenarioStep[]): PointNote[] {
+  const steps = all.filter(({ points }) => points);
   if (steps.length === 0) return [];
   const trace = createTrace(scene.run);
   return steps.flatMap((step) =>
-    (step.points ?? []).flatMap(({ line, name, target }): ReadingNote | [] => {
+    (step.points ?? []).flatMap(({ line, name, target }): PointNote | [] => {
       const note = { line, text: excerpt(name) };
       if (target === null) return { ...note, type: 'unknownTarget' };
       if (!exists(target, trace, scene, step))

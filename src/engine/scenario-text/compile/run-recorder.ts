@@ -59,10 +59,10 @@ export interface Watch {
 
 /**
  * The compiler's versions, newest first. Released links hold runs from older versions, bugs included, and recovering
- * their steps needs the same behavior. Versions 1 to 9 were last used in 536c8a58, 9b781bf4, c71ab2ec, 3a2c1ca2,
- * 1575834f, 935d29b4, 18cd5c239, ce5006670, and 7fce9a1d7.
+ * their steps needs the same behavior. Versions 1 to 10 were last used in 536c8a58, 9b781bf4, c71ab2ec, 3a2c1ca2,
+ * 1575834f, 935d29b4, 18cd5c239, ce5006670, 7fce9a1d7, and 395f80735.
  */
-export const COMPILER_VERSIONS = [10, 9, 8, 7, 6, 5, 4, 3, 2, 1] as const;
+export const COMPILER_VERSIONS = [11, 10, 9, 8, 7, 6, 5, 4, 3, 2, 1] as const;
 export type CompilerVersion = (typeof COMPILER_VERSIONS)[number];
 
 export class RunRecorder {

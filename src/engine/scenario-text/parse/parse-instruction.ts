@@ -61,7 +61,7 @@ const KIND_OF_SERVER =
  * names.
  */
 function isStrayWord(word: string, listed: readonly string[], names: readonly string[]): boolean {
-  if (SHORT_NAME.test(word)) return false;
+  if (SHORT_NAME.test(word) || [word, names[0]].every((name) => /^\d+$/.test(name))) return false;
   const styleOf = (name: string) => [SHORT_NAME, /^\p{Lu}/u, /^.$/u].findIndex((style) => style.test(name));
   const isAlike = (name: string) => styleOf(name) === styleOf(word);
   const isName = listed.length === 1 || names.some(isAlike) || (listed.every(isAlike) && styleOf(word) > 0);

@@ -48,7 +48,7 @@ export const linesOfScene = ({ timing, setup, steps }: ParsedScenario): Numbered
 ];
 
 const SETTING = /^(?:(language|label|word) |(语言|标签|读者的词) ?)(?![\s:,\d])(.+)$/i;
-const LABEL = new RegExp(`^(\\S+?) ?(${QUOTED})$`);
+const LABEL = new RegExp(`^(\\S+?) ?(${QUOTED})[.。]?$`);
 
 /** Parses a lesson. Never throws. */
 export const parseLesson = (text: string): ScenarioResult<Lesson<ParsedScenario>> => attempt(() => readLesson(text));

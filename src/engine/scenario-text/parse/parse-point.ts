@@ -7,10 +7,7 @@ import { findServer, unquote } from '../syntax/words';
 import type { SourceLine } from '../tables/table-layout';
 
 /** A server may be named `point`, so this matches the whole line. A row has a colon, or nothing but its log. */
-export const POINT_LINE = new RegExp(
-  String.raw`^(point at |指向 ?)(?![\d\s|,]*$)([^":]{1,100}?)(?:[ ,:]*(${QUOTED}))?[.。]?$`,
-  'i',
-);
+export const POINT_LINE = new RegExp(`^(point at |指向 ?)([^":]{1,100}?)(?:[ ,:]*(${QUOTED}))?[.。]?$`, 'i');
 
 const CLIENT = /^(?:(?:the )?client|客户端) ?(\d)?$/i;
 const ENTRY = /^(.+?)(?:['’]s|,| ?的)? ?(?:entry|条目) ?(\d{1,9})$/i;

@@ -28,7 +28,6 @@ import {
 import { QUOTED } from '../syntax/quotes';
 import { nearestRuleNames, ruleNamed, squeezed } from '../syntax/rule-names';
 import { parseSentence } from '../syntax/sentences';
-import { namesInServersLine } from '../syntax/server-names';
 import { normalize, optionOf } from '../syntax/typography';
 import { beginsWithVerb, narratesOutcome, refuseLine } from '../syntax/unknown-lines';
 import {
@@ -46,6 +45,7 @@ import { type SourceLine, withoutCsvMarks, withSemicolonsAsCommas } from '../tab
 import { DEFAULT_FIGURE_OPTIONS, FIGURE_LINE, withFigureOptions } from './figure-options';
 import { isInstruction, namesAfter, parseInstruction, repetitionIn } from './parse-instruction';
 import { POINT_LINE, parsePoint } from './parse-point';
+import { namesInServersLine } from './parse-server-list';
 import { parseSites, SITE_LINE } from './parse-sites';
 import { detailsOf, KEY_STEP_LINE, SKIP_LINE, teachingWith } from './parse-step';
 import { isTimingLine } from './parse-timing';
@@ -72,6 +72,9 @@ const BUTTON = new RegExp(`^(?:button|按钮) ?(${QUOTED}) ?: ?(.+)$`, 'i');
 
 /** Matches a row with only a name and perhaps a role, as a spreadsheet gives for a server with an empty log. */
 const BARE_NAME = /^\p{L}\d?(?:[\s,]+\(?(?:leader|follower|down|empty|[-–_∅])\)?)*[\s,]*$/iu;
+
+/** Matches the row of a server that's called “servers” or “节点”, if its log is empty. */
+const ROW_OF_KEYWORD = /^[^\s:]+ ?: ?(?:[-–—_∅[(|]|(?:leader|follower|down|empty|领导者|跟随者|空)$)/i;
 
 /** A list bullet. A dash or number counts only before a word, where it cannot be an empty log or an entry. */
 const BULLET = new RegExp(`^(?:[${BULLETS}]\\s?|(?:[-–—+*]|\\d[.)]) (?=[\\p{L}(*\`])(?!t\\d|term))`, 'iu');
@@ -142,6 +145,17 @@ export class SceneReader {
     return last?.turn?.detours.at(-1) ?? last;
   }
 
+  /** The numbers that the lines so far use as servers' names. */
+  private get numbers(): readonly string[] {
+    const listed = /^(?:servers|nodes|replicas|peers|节点|服务器)[ :]+\d+(?:(?:[ ,和]|and)+\d+)+[.。]?$/i;
+    const ofRows = this.rows.flatMap(({ text }, i) =>
+      i === 0 && listed.test(text) && this.rows.slice(1).every((row) => /^\d+ ?:/.test(row.text))
+        ? (text.match(/\d+/g) ?? [])
+        : (text.match(/(?<=^|[/;] ?)\d+(?= ?:(?:\s|$))/g) ?? []),
+    );
+    return [...(this.names ?? []).filter((name) => /^\d+$/.test(name)), ...ofRows];
+  }
+
   /** @param word the value of the `{word}` placeholder in rows and instructions */
   add(line: number, source: string, word: string | null): void {
     const typed = this.beginsWithSite(source) ? source : withoutListMark(source);
@@ -201,7 +215,9 @@ export class SceneReader {
   }
 
   private addStatement({ line, text: typed }: SourceLine): void {
-    if (POINT_LINE.test(typed)) {
+    const { numbers } = this;
+    // A server may be named 指向.
+    if (POINT_LINE.test(typed) && (numbers.length > 0 || !/^指向[\d\s|,]*$/.test(typed))) {
       // A single picture needs no caption.
       if (this.step === undefined) this.beginStep(line, '', null);
       this.step?.points.push({ line, text: typed });
@@ -215,8 +231,9 @@ export class SceneReader {
       return;
     }
     const text = this.isRowThatIsDown(typed) || SITE_LINE.test(english) ? typed : english;
-    // `wipe 2` could be a row, but not once there are sites, which may have numbers for names.
-    const lettered = this.siteLines.length > 0 ? text.replace(/(?<=^\w+ )\d/, 'S$&') : text;
+    // `wipe 2` could be a row, but not once the servers are listed, or a server or a site may be named by a number.
+    const namesOne = this.count !== null || numbers.length + this.siteLines.length > 0;
+    const lettered = namesOne ? text.replace(/(?<=^\w+ )\d/, 'S$&') : text;
     const button = BUTTON.exec(typed);
     const figure = FIGURE_LINE.exec(text);
     if (button !== null) {
@@ -257,14 +274,16 @@ export class SceneReader {
     if (list === undefined) return false;
     const isRowOfOther = ({ text: row }: SourceLine) => !SITE_LINE.test(inEnglish(row));
     const hasServers = this.count !== null || (this.rows.length > 0 && this.rows.every(isRowOfOther));
-    return /^S\d\b/i.test(list) || (hasServers && /^\p{L}/u.test(list)) || (list === '' && this.siteLines.length > 0);
+    const isNamed = /^\p{L}/u.test(list) || this.numbers.includes(list.split(/\D/)[0]);
+    return /^S\d\b/i.test(list) || (hasServers && isNamed) || (list === '' && this.siteLines.length > 0);
   }
 
   /** `丙 1 1 宕机` is a crashed server's row. So is `节点 3 宕机`, unless that server already has a row. */
   private isRowThatIsDown(text: string): boolean {
     if (this.hasBegun || !/(?:宕机|崩溃)$/.test(text) || text.includes('秒') || !isTableLine(text)) return false;
-    const name = `${text.slice(0, -2).trim()}:`;
-    return ![...this.rows, ...this.siteLines].some((row) => row.text.includes(name));
+    const who = text.slice(0, -2).trim();
+    if (who.split(/[ ,和]+/).every((word) => this.numbers.includes(word))) return false;
+    return ![...this.rows, ...this.siteLines].some((row) => row.text.includes(`${who}:`));
   }
 
   private addSetting({ line, text }: SourceLine): void {
@@ -278,8 +297,9 @@ export class SceneReader {
     this.tableLines.push(line);
     const first = /^first (?:entry|index):? (\d+)$/i.exec(text);
     const servers = COUNT.exec(text);
-    // A table's heading or row may begin with the same word.
-    const names = this.hasBegun || isTableLine(text.replace(':', ' ')) ? null : namesInServersLine(text);
+    // A table's heading or row may begin with the same word, so `listAmong` decides once it has all the rows.
+    const mayBeRow = isTableLine(text.replace(':', ' ')) || ROW_OF_KEYWORD.test(text);
+    const names = this.hasBegun || servers || mayBeRow ? null : namesInServersLine(text);
     if (first !== null) {
       this.firstIndex = checkedFirstIndex(Number(first[1]));
     } else if (servers !== null) {
@@ -306,6 +326,11 @@ export class SceneReader {
   }
 
   private readTable(lines = this.rows): ReadTable {
+    const list = this.count === null ? listAmong(lines) : null;
+    if (list !== null) {
+      const rows = lines.filter(({ line }) => line !== list.line);
+      return parseTable(withSemicolonsAsCommas(rows), this.firstIndex, list.names.length, list.names);
+    }
     const lone = singularCountIn(lines);
     const rows = lines.filter(({ line }) => line !== lone?.line);
     return parseTable(withSemicolonsAsCommas(rows), this.firstIndex, this.count ?? lone?.count ?? null, this.names);
@@ -372,6 +397,7 @@ export class SceneReader {
         detailLines,
         instructions,
         view: viewAfter(views),
+        ...(step.options && showsTallies(views, names) && { showsTallies: true as const }),
         ...(hasNoCluster && { hasNoCluster }),
       };
       if (turn === undefined) return parsed;
@@ -418,6 +444,11 @@ export class SceneReader {
   }
 }
 
+const showsTallies = (views: readonly SourceLine[], names: ServerNames): boolean =>
+  views
+    .reduce<ParsedScenario['view']>((view, { text }) => withViewLine(view, text, names), PLAIN_VIEW)
+    .shown.includes('tallies');
+
 const hasSeveralAnds = (text: string, { sites = [] }: ServerNames): boolean =>
   sites.reduce((rest, { name }) => rest.replaceAll(name, 'S'), text).split(/ and |[和与]/i).length > 2;
 
@@ -456,6 +487,22 @@ function checkedNames(names: readonly string[]): readonly string[] {
     if (findServer(names.slice(0, i), name) !== null) refuse({ type: 'namedTwice', server: name });
   }
   return names;
+}
+
+/** A line like `servers 1 2 3` lists the servers if every other row is named in it. Otherwise, it's a header or a row. */
+function listAmong(rows: readonly SourceLine[]): { readonly line: number; readonly names: readonly string[] } | null {
+  const [first, ...others] = rows;
+  // `节点 7` is a count, and `节点 甲 2 1` is a row even if it's the only one.
+  if (!first || /^(?:节点|服务器):? ?(?:\d+$|\D+ \d+(?: |$))/.test(first.text)) return null;
+  const read = () => atLine(first.line, () => namesInServersLine(first.text));
+  if (others.length > 0 && !attempt(read).ok) return null;
+  const names = read();
+  if (!names || !others.every(({ text }) => findServer(names, /^\S+?(?= ?:(?:\s|$))/.exec(text)?.[0] ?? '')))
+    return null;
+  return atLine(first.line, () => {
+    checkedCount(names.length);
+    return { line: first.line, names: checkedNames(names) };
+  });
 }
 
 /**

@@ -75,14 +75,17 @@ export interface StepLine {
   readonly rest: string;
 }
 
+const TAKE_NUMBERS: readonly StepLine['keyword'][] = ['note', 'hint', 'marking', 'paper', 'next', 'about'];
+
 /**
- * Parses a step annotation, which may be a list item. Null for other lines, including one with only numbers after the
- * keyword, which is a table row.
+ * Parses a step annotation, which may be a list item. Null for other lines, including a table's row or header, such as
+ * `name 1 2 3`.
  */
 export function stepLineOf(typed: string): StepLine | null {
   const [, word = '', rest = ''] = STEP_LINE.exec(typed.replace(LIST_MARK, '')) ?? [];
   const keyword = keyOf(KEYWORDS, word);
-  return keyword === undefined || /^[\d\s|,]*$/.test(rest) ? null : { keyword, rest };
+  if (keyword === undefined || rest === '') return null;
+  return /^[\d\s|,]*$/.test(rest) && !TAKE_NUMBERS.includes(keyword) ? null : { keyword, rest };
 }
 
 /** A button's label without quotes or a comment is taken as typed, so that its punctuation isn't normalized. */

@@ -1,4 +1,4 @@
-/** The line that names the servers, as in `servers A B C`, and what a server can be called. */
+/** What a server can be called. */
 import { RUN_LIMITS } from '../../share/run-limits';
 import { ALL_SERVERS } from './site-names';
 
@@ -16,13 +16,3 @@ export function faultInServerName(name: string): 'notOneWord' | 'tooLong' | 'key
 
 /** Matches a word that's unlikely to be anything but a name. */
 export const LIKE_A_NAME = /^(?:\p{Lu}\p{L}*|\p{L}+[_-]?\d+|\p{L})$/u;
-
-const NAMES_LINE = /^(?:servers|nodes|replicas|peers|节点|服务器)(?: ?: ?| )([^\t]+)$/i;
-
-/** The names in a normalized line like `servers A B C`, or null for any other line. Their length isn't checked. */
-export function namesInServersLine(text: string): readonly string[] | null {
-  const names = NAMES_LINE.exec(text)?.[1].split(/,? and |,? 和 |[ ,]+/i);
-  if (!names?.every((name) => [undefined, 'tooLong'].includes(faultInServerName(name)))) return null;
-  // “servers five” isn't a cluster of one.
-  return names.length >= RUN_LIMITS.serversLeast || names.every((name) => LIKE_A_NAME.test(name)) ? names : null;
-}

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
 import { clusterFacts, lessonOrThrow } from '../../../testing/runs/scenario-helpers';
+import { withoutNoteLines } from '../../share/note-lines';
 
 const TABLE = 'A: 1, leader\nB: 1\nC: 1\n';
 
@@ -52,4 +53,39 @@ test.each(['服务器 5', '5 台服务器', '节点：5'])('%s counts the server
 test('a server may be called all', () => {
   const [{ run, end }] = lessonOrThrow('all: 1\nB: 1\nC: 1\ncrash all').scenes;
   expect(clusterFacts(run, end).roles).toBe('down f1 f1');
+});
+
+test.each([
+  ['‘Hasn’t heard’', 'Hasn’t heard'],
+  ["'Hasn't heard'", "Hasn't heard"],
+  ['‘The servers’ logs’ // it’s ‘late’', 'The servers’ logs'],
+  ['’Tis late’', 'Tis late'],
+  ['“It said “no””', 'It said “no”'],
+  ['“It said "no" twice”.', 'It said "no" twice'],
+  ['"It said "no""', 'It said "no"'],
+  ['"It said \\"no\\"" // or "yes"', 'It said "no"'],
+  ['"Not “this” // one"', 'Not “this” // one'],
+  ['‘Isn’t # 1 // yet’', 'Isn’t # 1 // yet'],
+  ['「它说「不」」', '它说「不」'],
+  ['‹ok›', 'ok'],
+  ['《还没收到》', '还没收到'],
+  ['`42`', '42'],
+])('a label can be typed as %s', (typed, words) => {
+  for (const line of [`point at B ${typed}`, `point at B’s entry 1: ${typed}`, `指向 B${typed}`]) {
+    const text = `${TABLE}> One.\n${line}`;
+    for (const one of [text, withoutNoteLines(text)])
+      expect(lessonOrThrow(one).scenes[0].steps[0].points, one).toMatchObject([{ words, target: {} }]);
+  }
+  expect(lessonOrThrow(`label leader ${typed}\n${TABLE}`).labels.leader).toBe(words);
+});
+
+test('a button’s label can have an apostrophe', () =>
+  expect(lessonOrThrow(`${TABLE}button ‘Don’t wait’: crash A`).scenes[0].buttons[0].label).toBe('Don’t wait'));
+
+test.each(['42', '1, 2, 3', '"42"', '‘Hasn’t heard’', '"unclosed'])('a note can be %s, and stays private', (note) => {
+  for (const keyword of ['note ', 'Note: ', '备注']) {
+    const text = `${TABLE}> One.\n${keyword}${note}`;
+    expect(lessonOrThrow(text).scenes[0].steps[0].note).toBe(note);
+    expect(withoutNoteLines(text)).toBe(`${TABLE}> One.\n`);
+  }
 });

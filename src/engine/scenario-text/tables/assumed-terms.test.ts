@@ -39,10 +39,10 @@ test('a link from compiler 8 keeps its terms in every scene, and so does its tex
   expect(endingsOf(lessonOrThrow(released.text))).toEqual(['f17 f3 f17', 'f5 f1 f5']);
 });
 
-test('links and files name compiler 10, and its text needs no upgrade', () => {
+test('links and files name compiler 11, and its text needs no upgrade', () => {
   const [{ run }] = lessonOrThrow(AWAY).scenes;
   for (const read of [decodeRun(encodeRun(run)), runFromJson(runToJson(run))])
-    expect(read).toMatchObject({ ok: true, value: { compiler: 10 } });
+    expect(read).toMatchObject({ ok: true, value: { compiler: 11 } });
   expect(upgradedTextOf(run)).toBe(AWAY);
 });
 

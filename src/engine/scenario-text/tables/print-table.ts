@@ -1,5 +1,7 @@
 /** Prints a table in scenario syntax. */
+
 import type { AnyRun } from '../../sim';
+import { withOlderServerLists } from '../parse/older-server-lists';
 import { linesOf, parseLesson } from '../parse/parse-lesson';
 import type { LogTable, ParsedScenario, TableRow } from '../scenario-types';
 import { type Spelling, spellingOf } from '../syntax/line-spelling';
@@ -54,9 +56,11 @@ export function withTableOfScene(text: string, table: LogTable, { tableLines, st
   return linesOf(text).flatMap(replaced).join('\n');
 }
 
-/** A run's text, with any terms typed in that the newest compiler would assume differently from the run's own. */
-export function upgradedTextOf({ text, compiler = 0 }: AnyRun): string | undefined {
-  if (text === undefined || compiler >= 9) return text;
+/** A run's text, with any names and terms spelled out that the newest compiler would read differently from the run's own. */
+export function upgradedTextOf({ text: typed, compiler = 0 }: AnyRun): string | undefined {
+  if (typed === undefined || compiler >= 11) return typed;
+  const text = withOlderServerLists(typed);
+  if (compiler >= 9) return text;
   const parsed = parseLesson(text);
   return (parsed.ok ? parsed.value.scenes : []).reduce((upgraded, { table, options }, i) => {
     const older = withOlderTerms(table, options.off.length > 0);

@@ -1,5 +1,6 @@
 /** What is wrong with a scenario's text. */
 import type {
+  PointNote,
   ReadingNote,
   ScenarioError,
   ScenarioLimit,
@@ -220,6 +221,10 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
       return `“${problem.text}” isn’t a valid entry. Write the entry’s term, like 2, or its term and command, like 2:x←3.`;
     case 'badName':
       return `“${problem.text}” isn’t a valid server name. Use one word, like S2 or Alice. Parentheses after a name can hold only its role or term.`;
+    case 'spacedName':
+      return `“${problem.text}” has a space, but a server’s name is one word. If it’s one server, write “${problem.text.replaceAll(' ', '-')}”. If it’s several, put commas between them.`;
+    case 'unclearNames':
+      return `It isn’t clear which servers “${problem.text}” stands for. List every server by a one-word name, as in “servers A, B, C”, or give only their number, as in “servers 5”.`;
     case 'diagramSyntax':
       return 'This looks like Mermaid or PlantUML. In a scenario, you write only what starts each exchange, and the simulator draws the arrows. Begin with “servers 3”, and then write “S1 times out” for RequestVote, “write x←1 at S1” for AppendEntries, and “> your text” for a note. The editor’s Download button has the sequence diagram.';
     case 'sequenceView':
@@ -403,7 +408,7 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
         advice,
       );
     case 'notChanged':
-      return 'The membership change doesn’t commit. Make sure the leader can reach a majority and any new servers.';
+      return 'The membership change doesn’t take effect, because the leader steps down or a new server never catches up. To show only the attempt, end this line with “, not sent”.';
     case 'nothingApplied':
       return `${problem.server} has no applied entries to compact. Let it apply a write first.`;
     case 'termsFall':
@@ -438,6 +443,14 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
 }
 
 const TO_LOSE_A_WRITE = 'To lose a write, put “slow disk 5000 ms” before it and “crash all” right after it.';
+
+const POINT_NOTES: Readonly<Record<PointNote['type'], (text: string) => string>> = {
+  unknownTarget: (text) =>
+    `There’s no “${text}” to point at, so this line is left out. Name a server (S2), an entry (S2 entry 3), the client, or an arrow (S2 to S1).`,
+  absentTarget: (text) => `“${text}” doesn’t exist at the end of this step, so this line is left out.`,
+  noSuchArrow: (text) => `No message goes from ${text} in this step, so this line is left out.`,
+  hiddenTarget: (text) => `This step doesn’t show “${text}”, so this line is left out.`,
+};
 
 const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) => string>> = {
   heading: (text) => `“${text}” looks like a heading, so it was skipped.`,
@@ -528,25 +541,23 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
     `“${text}” will appear exactly as typed. The only placeholder is {word}, and it needs a line like “word tea” above it.`,
   harmless: (text) =>
     `The wrong choice “${text}” ends the same way as the correct one. Add actions that show what goes wrong.`,
-  unknownTarget: (text) =>
-    `There’s no “${text}” to point at, so this line is left out. Name a server (S2), an entry (S2 entry 3), the client, or an arrow (S2 to S1).`,
-  absentTarget: (text) => `“${text}” doesn’t exist at the end of this step, so this line is left out.`,
-  noSuchArrow: (text) => `No message goes from ${text} in this step, so this line is left out.`,
-  hiddenTarget: (text) => `This step doesn’t show “${text}”, so this line is left out.`,
+  ...POINT_NOTES,
   unknownEntry: (text) => `No server has entry ${text} in this step.`,
   unknownChapter: (text, hint) =>
     `There’s no chapter named “${text}”.${hint === undefined ? '' : ` Did you mean ${hint}?`}`,
 };
 
-/** Just the errors. Figures don't show the parser's notes, so they load only these texts. */
+/** Figures report no notes except those about `point at`, so they load only these texts. */
 export const refusalTexts = {
   /** Like `error`, but without the line number. */
   problem: describeProblem,
   error: (error: ScenarioError): string => `Line ${error.line}: ${describeProblem(error)}`,
+  point: ({ type, line, text }: PointNote): string => `Line ${line}: ${POINT_NOTES[type](text)}`,
 };
 
 export const scenarioErrorTexts = {
   problem: refusalTexts.problem,
   error: refusalTexts.error,
+  point: refusalTexts.point,
   note: ({ type, line, text, hint }: ReadingNote): string => `Line ${line}: ${NOTES[type](text, hint)}`,
 };

@@ -1,4 +1,10 @@
-import type { ReadingNote, ScenarioLimit, ScenarioProblem, VoteObstacle } from '../../../engine/scenario-text';
+import type {
+  PointNote,
+  ReadingNote,
+  ScenarioLimit,
+  ScenarioProblem,
+  VoteObstacle,
+} from '../../../engine/scenario-text';
 import type { Absence, CheckedAdvice, Remedy, UnsayableTopic } from '../../../engine/scenario-text/scenario-errors';
 import type { scenarioErrorTexts as english } from '../../en/scenario-text/scenario-errors';
 
@@ -216,6 +222,10 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
       return `“${problem.text}”不是条目。条目写任期就行，如 2；带命令时写成 2:x←3。`;
     case 'badName':
       return `“${problem.text}”不能用作节点名。名字只能是一个词，如 S2 或 甲；名字后面的括号里只能写角色或任期。`;
+    case 'spacedName':
+      return `“${problem.text}”里有空格，而节点名只能是一个词。如果这是一个节点，请写成“${problem.text.replaceAll(' ', '-')}”；如果是几个节点，请用顿号隔开。`;
+    case 'unclearNames':
+      return `看不出“${problem.text}”指的是哪些节点。请逐个列出名字，如“节点 甲、乙、丙”，或者只写数量，如“5 个节点”。`;
     case 'diagramSyntax':
       return '这像是 Mermaid 或 PlantUML 的写法。场景里只写每轮通信的起因，箭头由模拟器画出。先写“servers 3”，再用“S1 超时”发出 RequestVote，用“向 S1 写入 x←1”发出 AppendEntries，用“> 文字”添加说明。时序图在编辑器的“下载”里。';
     case 'sequenceView':
@@ -395,7 +405,7 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
         advice,
       );
     case 'notChanged':
-      return '成员变更提交不了：它到不了多数派，或者到不了新节点。';
+      return '成员变更没有生效，因为领导者退位了，或者新节点一直没追上日志。如果只想展示这次尝试，请在行尾加上“，暂不发送”。';
     case 'nothingApplied':
       return `${problem.server} 还没有应用新的条目，快照没有东西可以取代。`;
     case 'termsFall':
@@ -428,6 +438,14 @@ function describeProblem(problem: ScenarioProblem & { readonly advice?: CheckedA
 }
 
 const TO_LOSE_A_WRITE = '想看到写入丢失，请在写入之前加上“磁盘耗时 5000 毫秒”，写入之后紧接着写“全部宕机”。';
+
+const POINT_NOTES: Readonly<Record<PointNote['type'], (text: string) => string>> = {
+  unknownTarget: (text) =>
+    `找不到“${text}”，所以这一行不起作用。可以指向节点（S2）、条目（S2 的条目 3）、客户端或箭头（S2 到 S1）。`,
+  absentTarget: (text) => `这一步结束时并没有“${text}”，所以这一行不起作用。`,
+  noSuchArrow: (text) => `这一步里没有从 ${text} 的消息，所以这一行不起作用。`,
+  hiddenTarget: (text) => `这一步的画面不显示“${text}”，所以这一行不起作用。`,
+};
 
 const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) => string>> = {
   heading: (text) => `“${text}”被当作标题，跳过了。`,
@@ -501,11 +519,7 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
   wrapped: describeWrapped,
   placeholder: (text) => `“${text}”会原样显示。只有句子和命令里的 {word} 会被替换，而且前面要有“读者的词 茶”这样一行。`,
   harmless: (text) => `错误选项“${text}”的结局和正确选项一模一样。请接着往下演，直到看得出它的害处。`,
-  unknownTarget: (text) =>
-    `找不到“${text}”，所以这一行不起作用。可以指向节点（S2）、条目（S2 的条目 3）、客户端或箭头（S2 到 S1）。`,
-  absentTarget: (text) => `这一步结束时并没有“${text}”，所以这一行不起作用。`,
-  noSuchArrow: (text) => `这一步里没有从 ${text} 的消息，所以这一行不起作用。`,
-  hiddenTarget: (text) => `这一步的画面不显示“${text}”，所以这一行不起作用。`,
+  ...POINT_NOTES,
   unknownEntry: (text) => `到这一步，还没有哪个节点有条目 ${text}。`,
   unknownChapter: (text, hint) => `没有“${text}”这一章。${hint === undefined ? '' : `是不是 ${hint}？`}`,
 };
@@ -513,10 +527,12 @@ const NOTES: Readonly<Record<ReadingNote['type'], (text: string, hint?: string) 
 export const refusalTexts: Omit<typeof english, 'note'> = {
   problem: describeProblem,
   error: (error) => `第 ${error.line} 行：${describeProblem(error)}`,
+  point: ({ type, line, text }) => `第 ${line} 行：${POINT_NOTES[type](text)}`,
 };
 
 export const scenarioErrorTexts: typeof english = {
   problem: refusalTexts.problem,
   error: refusalTexts.error,
+  point: refusalTexts.point,
   note: ({ type, line, text, hint }) => `第 ${line} 行：${NOTES[type](text, hint)}`,
 };
