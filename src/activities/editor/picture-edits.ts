@@ -49,7 +49,7 @@ export function isChosen(picture: StepPicture | undefined, choice: PictureChoice
 export function withChoice(
   text: string,
   step: PreviewStep,
-  { last }: StepLines,
+  { last, step: parsed }: StepLines,
   [choice, isOn]: readonly [PictureChoice, boolean],
   spelling: Spelling,
 ): StoryEdit {
@@ -57,8 +57,12 @@ export function withChoice(
   const added = choice === 'ring' ? spelling.arrangement(isOn ? 'ring' : 'rows') : spelling.part(choice, isOn);
   const said = (source: string) => inEnglish(normalize(withoutComment(source))).toLowerCase();
   const decides = new RegExp(choice === 'ring' ? '^as \\w' : `^(?:show|hide) [^:]*\\b${choice}\\b`);
-  const opening = stepInText(text, step.scene.line, null)?.last ?? last;
-  const index = lines.findLastIndex((one, i) => i >= step.scene.line - 1 && i < last && decides.test(said(one)));
+  // A question has tallies only if it asks for them itself.
+  const question = choice === 'tallies' && parsed?.options ? parsed.line : undefined;
+  const opening = question ? last : (stepInText(text, step.scene.line, null)?.last ?? last);
+  const index = lines.findLastIndex(
+    (one, i) => i >= (question ?? step.scene.line) - 1 && i < last && decides.test(said(one)),
+  );
   const edit = (at: number, gone: number, ...put: string[]): StoryEdit => {
     const line = step.line ?? step.from ?? step.scene.line;
     return { text: lines.toSpliced(at, gone, ...put).join('\n'), line: line + (at < line - 1 ? put.length - gone : 0) };

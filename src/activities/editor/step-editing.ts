@@ -1,6 +1,6 @@
 /** What the picture can do to the selected step of a story. Every edit is a new text. */
 import type { ServerId } from '../../engine/cluster-model';
-import { linesOf, type ParsedStep, parseLesson, SCENARIO_LIMITS, type ScenarioError } from '../../engine/scenario-text';
+import { linesOf, type ParsedStep, SCENARIO_LIMITS, type ScenarioError } from '../../engine/scenario-text';
 import { isAnswer } from '../../engine/scenario-text/compile/line-ends';
 import { spellingOf } from '../../engine/scenario-text/syntax/line-spelling';
 import { type Action, isServerToServerPacket } from '../../engine/sim';
@@ -10,6 +10,8 @@ import { transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import type { DraftTexts } from '../../i18n';
 import { traceOfStep } from '../../steps/step-stage';
+import { isOverEvents, refusalOf } from './edit-limits';
+import { linesThatHold } from './hold-edits';
 import { linesOfMoveAt } from './move-lines';
 import { isChosen, type PictureChoice, pointAt, spellTarget, withChoice, withPoint } from './picture-edits';
 import { lineOfStep, type PreviewStep, previewOf, type ScenarioPreview } from './preview';
@@ -18,7 +20,6 @@ import { stepInText, typedCaptionAt } from './step-lines';
 import {
   draftAt,
   isMarked,
-  linesThatCanHold,
   linesThatCanLose,
   type StoryEdit,
   withCaption,
@@ -66,24 +67,24 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
   const spelling = spellingOf(texts.language);
   const hasFault = fault !== null && fault.line <= place.last;
   const linesFor = (actions: readonly Action[]) => linesOfMoveAt(trace, frame, actions, spelling);
+  /** Makes an edit or returns its error, so that a dialog can stay open with what was typed. */
+  const submit = (edited: StoryEdit, isMove?: boolean): ScenarioError | null => {
+    const error = refusalOf(edited, preview, texts);
+    // A text that's already over a limit may take several edits to get below it.
+    if (error && !(isOverEvents(error) && isOverEvents(fault))) return error;
+    onEdit(edited, isMove);
+    return null;
+  };
+  const edit = (edited: StoryEdit, isMove?: boolean) => {
+    const error = submit(edited, isMove);
+    if (error) onRefused(error);
+  };
   const makeMove = (actions: readonly Action[]) => {
     const edited = withStepAfter(text, place, linesFor(actions));
-    if (edited.ok) onEdit(edited.value, true);
+    if (edited.ok) edit(edited.value, true);
     else onRefused(edited.error);
   };
   const isTiedToNext = isQuestion(parsed) || (needsNext(parsed) && next !== undefined);
-  /** A text that can't be parsed has no picture, so an edit that leads to one is refused. */
-  const edit = (edited: StoryEdit, isMove?: boolean) => {
-    const read = parseLesson(edited.text);
-    if (read.ok) onEdit(edited, isMove);
-    else onRefused(read.error);
-  };
-  /** Like `edit`, but returns the error, so that a dialog can stay open with what was typed. */
-  const submit = (edited: StoryEdit): ScenarioError | null => {
-    const read = parseLesson(edited.text);
-    if (read.ok) onEdit(edited);
-    return read.ok ? null : read.error;
-  };
   // A new question can't come between a step and the one that it leads to, and a turn's options have outcomes.
   const canAsk =
     !(hasFault || step.isTable || parsed?.turn || previous?.goal) && (isQuestion(parsed) || !needsNext(parsed));
@@ -93,14 +94,15 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
     const suffixes = what === 'answer' ? { losesAnswer: true } : { losesReplies: true };
     return ofStep((at) => () => edit({ text: withSuffixes(text, lines, suffixes), line: at }, true), lines.length > 0);
   };
-  const holds = frame.servers.flatMap(({ id, name }) => {
-    const isReached = arrived.some(
-      ({ packet, sentAt }) => isServerToServerPacket(packet) && packet.to === id && sentAt > from,
-    );
-    const lines = parsed && isReached && !hasFault ? linesThatCanHold(parsed, id) : [];
-    if (line === null || lines.length === 0) return [];
-    return { to: name, hold: () => edit({ text: withSuffixes(text, lines, { heldFor: name }), line }, true) };
-  });
+  const findHolds = () =>
+    frame.servers.flatMap(({ id, name }) => {
+      const isReached = arrived.some(
+        ({ packet, sentAt }) => isServerToServerPacket(packet) && packet.to === id && sentAt >= from,
+      );
+      const lines = isReached && !hasFault ? linesThatHold(text, place, id, name) : [];
+      if (line === null || lines.length === 0) return [];
+      return { to: name, hold: () => edit({ text: withSuffixes(text, lines, { heldFor: name }), line }, true) };
+    });
   const canMove = !(hasFault || isTiedToNext || step.isTable || step.hasNoCluster);
   const nameOf = (id: ServerId) => frame.servers[id - 1].name;
   const waiting = frame.messages.filter(({ phase }) => canMove && phase === 'held');
@@ -133,8 +135,8 @@ export function editingOf({ text, preview, step, fault, texts }: SelectedStep, {
     makeMove: canMove ? makeMove : undefined,
     loseReplies: lose('replies'),
     loseAnswer: lose('answer'),
-    /** One for each server that a message of this step reaches. */
-    holds,
+    /** One for each server whose messages this step can hold. It plays the scene once for each, so it's slow. */
+    findHolds,
     /** One for each link on which a message waits. */
     releases,
     rename: step.hasNoCluster ? undefined : rename,

@@ -248,11 +248,15 @@ describe('typing', () => {
 describe('a late message', () => {
   const story = 'servers 3\nelect S1\n\n> Start.\n';
   const written = add(story, 'Start', 'write x←1 at S1');
-  const held = edit(written, 'S1', ({ holds }) => holds.find(({ to }) => to === 'S2')?.hold());
+  const held = edit(written, 'S1', ({ findHolds }) =>
+    findHolds()
+      .find(({ to }) => to === 'S2')
+      ?.hold(),
+  );
 
   it('is held by a suffix, and the draft says so', () => {
     expect(held).toContain('The message from S1 to S2 is delayed.\nwrite x←1 at S1, held for S2\n');
-    edit(held, 'S1', ({ holds }) => expect(holds.map(({ to }) => to)).toEqual(['S1', 'S3']));
+    edit(held, 'S1', ({ findHolds }) => expect(findHolds().map(({ to }) => to)).toEqual(['S1', 'S3']));
   });
 
   it('is released in a step of its own', () => {

@@ -1,9 +1,29 @@
+import { useEffect, useState } from 'react';
 import type { StoryEditing } from '../../activities/editor/step-editing';
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { Button, MenuButton, menuItem, onSingleClick } from '../../ui';
 
+const PAUSE_MS = 200;
+
+/** Finding the holds would slow down typing, so it waits for a pause. Meanwhile, the previous buttons stay in place. */
+function useHolds(findHolds: StoryEditing['findHolds']): ReturnType<StoryEditing['findHolds']> {
+  const [names, setNames] = useState(() => findHolds().map(({ to }) => to));
+  useEffect(() => {
+    const timer = setTimeout(() => setNames(findHolds().map(({ to }) => to)), PAUSE_MS);
+    return () => clearTimeout(timer);
+  }, [findHolds]);
+  return names.map((to) => ({
+    to,
+    hold: () =>
+      findHolds()
+        .find((one) => one.to === to)
+        ?.hold(),
+  }));
+}
+
 /** The buttons that hold a step's messages to one server, and that release them in a new step. */
-export function LateMessageControls({ holds, releases }: Pick<StoryEditing, 'holds' | 'releases'>) {
+export function LateMessageControls({ findHolds, releases }: Pick<StoryEditing, 'findHolds' | 'releases'>) {
+  const holds = useHolds(findHolds);
   const words = useTexts(EDITOR_TEXTS).late;
   return (
     <>

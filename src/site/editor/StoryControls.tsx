@@ -116,7 +116,7 @@ export function StoryControls({ editing, selected, hasCluster, offered }: StoryC
               </Button>
             ),
         )}
-        <LateMessageControls holds={editing.holds} releases={editing.releases} />
+        <LateMessageControls findHolds={editing.findHolds} releases={editing.releases} />
       </div>
       {editing.renaming.dialog}
       {teaching.dialog}
