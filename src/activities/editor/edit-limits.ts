@@ -6,12 +6,11 @@ import { draftAt, type StoryEdit } from './story-edits';
 
 /** The text with the caption that a new or joined step is about to get. */
 function withDraft({ text, scope = text, drafted }: StoryEdit, texts: DraftTexts): string {
-  const draft = drafted === undefined ? null : draftAt(scope, drafted, texts);
-  return drafted === undefined || draft === null
-    ? text
-    : linesOf(text)
-        .with(drafted - 1, `> ${draft}`)
-        .join('\n');
+  const draft = drafted && draftAt(scope, drafted.line, texts);
+  if (!drafted || !draft) return text;
+  const lines = linesOf(text);
+  // A joined step may keep its author's caption, so the longer of the two counts.
+  return lines[drafted.line - 1].length > draft.length ? text : lines.with(drafted.line - 1, `> ${draft}`).join('\n');
 }
 
 export const isOverEvents = (error: ScenarioError | null) => error?.type === 'limit' && error.limit === 'events';
