@@ -3,7 +3,7 @@ import * as fc from 'fast-check';
 import { act } from 'react';
 import { createRoot } from 'react-dom/client';
 import { afterEach, describe, expect, test } from 'vitest';
-import { linesOf } from '../../engine/scenario-text';
+import { linesOf, SCENARIO_LIMITS } from '../../engine/scenario-text';
 import { isMarkLine, isTitleMarkLine, MARK_LINES } from '../../engine/scenario-text/syntax/mark-lines';
 import { draftTexts as texts } from '../../i18n/en/scenario-text/drafts';
 import { draftTexts as chinese } from '../../i18n/zh/scenario-text/drafts';
@@ -281,6 +281,16 @@ describe('the author’s title', () => {
     tab.click('crash S3', (step) => step.rename?.(3, 'Cy'));
     expect(tab.marked).toEqual(['S3 fails']);
   });
+});
+
+test('an edit is refused if its marks would take the text past a limit', () => {
+  const full = STORY + '\n'.repeat(SCENARIO_LIMITS.lines - linesOf(STORY).length);
+  const tab = open(full);
+  tab.click('write x', (step) => step.loseReplies?.());
+  expect(tab.text).toBe(full);
+  tab.type(/\n\n$/, '');
+  tab.click('write x', (step) => step.loseReplies?.());
+  expect(tab.marked).toEqual(['Everyone stores the write.']);
 });
 
 test('a draft stays in its language for as long as it’s true', () => {

@@ -2,7 +2,7 @@
 
 import { useEffect, useLayoutEffect, useState } from 'react';
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
-import { hasPuzzle, type Lesson, parseLesson } from '../../engine/scenario-text';
+import { hasPuzzle, type Lesson, parseLesson, type ScenarioResult } from '../../engine/scenario-text';
 import { upgradedTextOf } from '../../engine/scenario-text/tables/print-table';
 import { forAudience } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
@@ -50,8 +50,11 @@ export interface EditorText {
    * @param line the line that was selected before the edit, which Undo returns to
    */
   type(text: string, replacesAll: boolean, line?: number): void;
-  /** Changes the text after a click, and checks its words. Unlike a keystroke, each click is undone separately. */
-  replace(revision: Revision, line: number): Pick<CheckedRevision, 'text' | 'lineOf'>;
+  /**
+   * Changes the text after a click, and checks its words. Unlike a keystroke, each click is undone separately. It's
+   * refused if the new drafts and marks would take the text past a limit.
+   */
+  replace(revision: Revision, line: number): ScenarioResult<Pick<CheckedRevision, 'text' | 'lineOf'>>;
   /** Checks the words that aren't checked yet, as part of the same Undo. Returns where the cursor's line has gone. */
   settle(line: number): number;
   /** Whether the latest change was typed. */
@@ -189,9 +192,11 @@ export function useEditorText(link: EditorLink, first: string, texts: DraftTexts
       // The title is about every scene, and the page is about to compile them all anyway.
       const whole = isChecked(checked.record, checked.text) ? null : checkWords(checked.record, checked, texts);
       const result = whole ? { ...whole, lineOf: (one: number) => whole.lineOf(checked.lineOf(one)) } : checked;
+      const read = result.text === revision.text ? null : parseLesson(result.text);
+      if (read?.ok === false) return read;
       if (result.text !== text)
         keep(result.text, result.record, saved, { history: afterEdit(history, { text, record, line }, null) });
-      return result;
+      return { ok: true, value: result };
     },
     settle: (line) => {
       const { record } = state;

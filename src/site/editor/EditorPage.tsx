@@ -110,8 +110,8 @@ function Editor({ draft }: { readonly draft: EditorText }) {
   usePageTitle(`${draft.saved && hasBackupLabel(draft.saved) ? words.fromBackup(name) : name} · Raftarium`);
 
   const edit = (edited: StoryEdit) => {
-    const { text: result, lineOf } = draft.replace(edited, cursor.line);
-    goTo(lineOf(edited.line));
+    const result = draft.replace(edited, cursor.line);
+    if (result.ok) goTo(result.value.lineOf(edited.line));
     return result;
   };
   /** Changes lines above the selected step, or its table, and keeps the step selected. */

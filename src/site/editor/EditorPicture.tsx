@@ -8,7 +8,7 @@ import type { StoryEdit } from '../../activities/editor/story-edits';
 import { impossibilityIn } from '../../activities/editor/useLogAnswers';
 import { useTableEditor } from '../../activities/editor/useTableEditor';
 import type { ServerId } from '../../engine/cluster-model';
-import type { LogTable, ScenarioError } from '../../engine/scenario-text';
+import type { LogTable, ScenarioError, ScenarioResult } from '../../engine/scenario-text';
 import type { PointTarget, StepSubject } from '../../engine/trace/step-subject';
 import { USUAL_WIDTH } from '../../figure/figure-content';
 import { EDITOR_TEXTS, SCENARIO_ERROR_TEXTS, useTexts } from '../../i18n';
@@ -42,7 +42,7 @@ interface EditorPictureProps {
   readonly onTable: ((table: LogTable, scene: number) => void) | null;
   readonly text: string;
   /** Takes an edit made in the picture, and returns the text that results. Null while the preview is behind the text. */
-  readonly onEdit: ((edit: StoryEdit) => string) | null;
+  readonly onEdit: ((edit: StoryEdit) => ScenarioResult<{ readonly text: string }>) | null;
   /** Whether the questions about the logs are shown below the picture. */
   readonly areQuestionsOpen: boolean;
   /** Called when the reader moves to another step. */
@@ -61,8 +61,10 @@ export function EditorPicture({ cursor, onEdit, onStep, ...props }: EditorPictur
       player={player}
       detour={detour}
       onEdit={(edit, isMove) => {
-        const text = onEdit?.(edit);
-        if (isMove) playWhenShown(text);
+        const result = onEdit?.(edit);
+        if (result?.ok === false) return result.error;
+        if (isMove) playWhenShown(result?.value.text);
+        return null;
       }}
       onDetour={setDetour}
     />
@@ -72,7 +74,7 @@ export function EditorPicture({ cursor, onEdit, onStep, ...props }: EditorPictur
 interface StepsProps extends Omit<EditorPictureProps, 'cursor' | 'onStep' | 'onEdit'> {
   readonly player: StepPlayer<PreviewStep>;
   readonly detour: Detour | null;
-  readonly onEdit: (edit: StoryEdit, isMove?: boolean) => void;
+  readonly onEdit: (edit: StoryEdit, isMove?: boolean) => ScenarioError | null;
   /** Starts a detour, or ends it. */
   readonly onDetour: (detour: ScenarioPreview | null) => void;
 }
@@ -118,7 +120,8 @@ function Steps(props: StepsProps) {
     fault,
     onEdit: (edit, isMove) => {
       setSelected(null);
-      onEdit(edit, isMove);
+      const refusal = onEdit(edit, isMove);
+      if (refusal !== null) setNote({ step: steps[narratedIndex], error: refusal });
     },
     onRefused: (problem) => setNote({ step: steps[narratedIndex], error: problem }),
   });
