@@ -44,7 +44,11 @@ test('a new server that crashes blocks other changes until it’s removed', asyn
   const members = sheet(page, en.panels.panels.members);
   await members.getByRole('button', { name: en.dialogs.members.votes(2) }).click();
   await expect(members.getByText(refusal)).toBeVisible();
+  await expect(members.getByText(en.dialogs.members.disruption)).toHaveCount(0);
   await members.getByRole('button', { name: en.dialogs.members.joins(4) }).click();
+  // Canceling leaves S2 in the cluster, although it's deselected.
+  const { now, remove, unstarted } = en.dialogs.members;
+  await expect(members.locator('.members li > span')).toHaveText([now, now, now, remove, unstarted, unstarted]);
   await members.getByRole('button', { name: en.dialogs.members.cancel }).click();
   await expect(members.getByText(en.dialogs.members.learner)).toHaveCount(0);
   await members.getByRole('button', { name: en.dialogs.members.change }).click();

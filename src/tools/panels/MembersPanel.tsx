@@ -43,6 +43,14 @@ export function MembersPanel() {
   const starts = Array<Action>(Math.max(count, ...voters) - count).fill(start);
   const isUnchanged = changes === 0 && !cancels;
   const why = useFrameSelector(() => (leader === 0 || isUnchanged ? null : store.refusal(action, starts)));
+  const refusal = leader === 0 && changes > 0 ? words.noLeader : why && refusals[why]({ server: leader, newcomers });
+  /** What the button will do to a server. Canceling drops every newcomer and touches nobody else. */
+  const changeOf = (id: ServerId): MemberProps['change'] => {
+    if (cancels) return newcomers.includes(id) ? 'remove' : null;
+    if (isChosen(id) === isWanted(state, id)) return null;
+    return isChosen(id) ? 'add' : 'remove';
+  };
+  const hasWaitingEdits = ids.some((id) => !newcomers.includes(id) && isChosen(id) !== isWanted(state, id));
   const submit = () => {
     if (!store.act(action, { setUp: starts }).ok) return;
     setEdits(cancels ? Object.fromEntries(Object.entries(edits).filter(([id]) => !newcomers.includes(+id))) : {});
@@ -58,10 +66,14 @@ export function MembersPanel() {
             id={id}
             state={state}
             votes={isChosen(id)}
+            change={changeOf(id)}
             onToggle={() => setEdits({ ...edits, [id]: !isChosen(id) })}
           />
         ))}
       </ul>
+      <p className="field__fault" aria-live="polite">
+        {refusal}
+      </p>
       {sites && (
         <SelectField
           label={words.site}
@@ -70,7 +82,7 @@ export function MembersPanel() {
           onChange={setSite}
         />
       )}
-      {current.some((id) => !voters.includes(id)) && (
+      {!refusal && current.some((id) => !voters.includes(id)) && (
         <>
           <p>{words.disruption}</p>
           <OptionSwitch name="stickyLeader" />
@@ -84,10 +96,7 @@ export function MembersPanel() {
           {words.addSpare}
         </Button>
       </div>
-      <p className="field__fault" aria-live="polite">
-        {leader === 0 && changes > 0 ? words.noLeader : why && refusals[why]({ server: leader, newcomers })}
-      </p>
-      {cancels && <p>{words.cancelHint(newcomers)}</p>}
+      {cancels && <p>{words.cancelHint(newcomers, hasWaitingEdits)}</p>}
       {(changes > 0 || state.next !== null) && (
         <>
           <SegmentedControl
@@ -108,14 +117,14 @@ interface MemberProps {
   readonly id: ServerId;
   readonly state: MembersPanelState;
   readonly votes: boolean;
+  readonly change: 'add' | 'remove' | null;
   readonly onToggle: () => void;
 }
 
-function Member({ id, state, votes, onToggle }: MemberProps) {
+function Member({ id, state, votes, change, onToggle }: MemberProps) {
   const words = useTexts(DIALOG_TEXTS).members;
   const { server } = useTexts().common;
   const isIn = isMember({ voters: state.voters, next: state.next }, id);
-  const isEdited = votes !== isWanted(state, id);
   const now = isIn
     ? words.now
     : state.newcomers.includes(id)
@@ -134,7 +143,7 @@ function Member({ id, state, votes, onToggle }: MemberProps) {
       >
         {server(id)}
       </button>
-      <span>{isEdited ? words[votes ? 'add' : 'remove'] : now}</span>
+      <span>{change === null ? now : words[change]}</span>
     </li>
   );
 }

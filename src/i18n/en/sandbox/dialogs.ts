@@ -161,8 +161,8 @@ export const dialogTexts = {
     nobody: 'nobody',
     change: 'Change members',
     cancel: 'Cancel the change',
-    cancelHint: (ids: readonly number[]): string =>
-      `The leader will stop adding ${servers(ids)} and keep the current configuration.`,
+    cancelHint: (ids: readonly number[], hasOtherEdits: boolean): string =>
+      `The leader will stop adding ${servers(ids)} and keep the current configuration.${hasOtherEdits ? ' You can make your other changes after that.' : ''}`,
     site: 'Site for new servers',
     addSpare: 'Add a spare',
     disruption:

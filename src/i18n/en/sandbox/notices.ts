@@ -62,7 +62,7 @@ export const actionRefusalTexts = {
   catchingUp: sentence(({ newcomers = [] }) =>
     newcomers.length > 1
       ? `The leader is still waiting for ${servers(newcomers)} to catch up. Wait, or remove any one of them to cancel that whole change.`
-      : `${newcomers.length > 0 ? servers(newcomers) : 'A new server'} is still catching up. Wait until it joins, or remove it to cancel that change.`,
+      : `${newcomers.length > 0 ? servers(newcomers) : 'A new server'} hasn’t caught up yet. Wait until it joins, or remove it to cancel that change.`,
   ),
   ownTermFirst: sentence(
     (facts) => `${name(facts)} must commit an entry from its own term before it can change the configuration.`,

@@ -144,7 +144,8 @@ export const dialogTexts: typeof english = {
     nobody: '无',
     change: '变更成员',
     cancel: '取消变更',
-    cancelHint: (ids) => `领导者将不再添加 ${servers(ids)}，配置保持不变。`,
+    cancelHint: (ids, hasOtherEdits) =>
+      `领导者将不再添加 ${servers(ids)}，配置保持不变。${hasOtherEdits ? '取消之后，才能进行你选的其他变更。' : ''}`,
     site: '新节点所在的机房',
     addSpare: '添加备用节点',
     disruption: '被移除的节点收不到心跳，可能不断发起选举，迫使领导者退位。打开下面的选项就能避免。',

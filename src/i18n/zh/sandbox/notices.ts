@@ -51,7 +51,7 @@ export const actionRefusalTexts: typeof enRefusals = {
   catchingUp: ({ newcomers = [] }) =>
     newcomers.length > 1
       ? `领导者还在等 ${servers(newcomers)} 追上日志。可以继续等，也可以移除其中任何一个，取消整个变更。`
-      : `${newcomers.length > 0 ? `${servers(newcomers)} ` : '新节点'}还在追赶日志。可以等它加入，也可以移除它，取消那次变更。`,
+      : `${newcomers.length > 0 ? `${servers(newcomers)} ` : '新节点'}还没有追上日志。可以等它加入，也可以移除它，取消那次变更。`,
   ownTermFirst: (facts) => `${name(facts)} 须先提交一个自己任期的条目，才能变更成员。`,
   noSay: (facts) =>
     facts.type === 'talk' ? `${name(facts)} 不能发起选举。` : `${name(facts)} 只负责询问和计票。请让某个参与者拒绝。`,
