@@ -6,6 +6,7 @@ import {
   LECTURE_LIMITS,
   type Lecture,
   type LectureStep,
+  presentedScenarioOf,
   questionSourceOf,
   unsplitId,
   withoutIdentity,
@@ -36,7 +37,7 @@ export function withEditedLectureStep(lecture: Lecture, place: number, words: Le
   const isCleared = notes === '' && 'chapter' in step && isReadyLecture(step.chapter);
   const next = {
     ...step,
-    ...(isRewritten && { presented: before.presented ?? { text: before.text } }),
+    ...(isRewritten && { presented: before.presented ?? presentedScenarioOf(before.text) }),
     ...(minutes ? { minutes } : {}),
     ...(caption ? { caption } : {}),
     ...(notes || isCleared ? { notes } : {}),

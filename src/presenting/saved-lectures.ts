@@ -84,6 +84,35 @@ export function createSavedLectureStore(storage: StorageArea) {
     store.setState(unsaved.change(lastStored, change, save).all, true);
   };
   const isSaved = (id?: string) => isReadable && !unsaved.has(id);
+  const checked = new Set(['']);
+  /**
+   * An earlier text that doesn't parse has no polls, and may hold a mistyped note, so it's emptied. The parser is large,
+   * so it's loaded only if there's a text to check. One that has `polls` is known to parse.
+   */
+  const forgetUnreadableTexts = async () => {
+    const texts = store
+      .getState()
+      .flatMap(({ lecture }) => lecture.steps)
+      .flatMap(({ presented }) =>
+        presented && !presented.polls && !checked.has(presented.text) ? presented.text : [],
+      );
+    if (texts.length === 0) return;
+    const { parseLesson } = await import('../engine/scenario-text/parse/parse-lesson');
+    const unreadable = texts.filter((text) => !parseLesson(text).ok);
+    for (const text of texts) if (!unreadable.includes(text)) checked.add(text);
+    if (unreadable.length === 0) return;
+    const emptied = (step: IdentifiedStep): IdentifiedStep =>
+      step.presented && unreadable.includes(step.presented.text)
+        ? { ...step, presented: { ...step.presented, text: '' } }
+        : step;
+    set((all) =>
+      all.map((kept) => ({ ...kept, lecture: { ...kept.lecture, steps: kept.lecture.steps.map(emptied) } })),
+    );
+  };
+  // If the parser can't be loaded, the next change tries again.
+  const tidy = () => void forgetUnreadableTexts().catch(() => undefined);
+  store.subscribe(tidy);
+  tidy();
   return {
     getState: store.getState,
     subscribe: store.subscribe,

@@ -7,6 +7,7 @@
 import { isAsUpgraded, upgradeRun } from '../../upgrade/runs';
 import { forAudience, hasSpeakerNotes } from '../share/for-audience';
 import { runLinkErrorMessage } from '../share/link-errors';
+import { withOnlySpeakerNotes } from '../share/note-lines';
 import { RUN_LIMITS } from '../share/run-limits';
 import { decodeRun as decodeRaftRun, encodeRun as encodeRaftRun } from '../share/run-link';
 import { crc16, fromBase64Url, fromUtf8, toBase64Url, toUtf8 } from '../share/text-encoding';
@@ -83,4 +84,13 @@ export const checkRunLink = (text: string): Result<Pick<RunFields, 'bookmarks'>>
 export function linkWithoutSpeakerNotes(text: string): string {
   const read = checkRunLink(text);
   return read.ok && hasSpeakerNotes(read.value) ? encodeAnyRun(forAudience(read.value) as AnyRun) : text;
+}
+
+/** Removes the comments and marking guides from a link that's published with its speaker notes. */
+export function linkWithOnlySpeakerNotes(link: string): string {
+  const read = checkRunLink(link);
+  const run = read.ok ? (read.value as AnyRun) : null;
+  if (run?.text === undefined) return link;
+  const text = withOnlySpeakerNotes(run.text);
+  return text === run.text ? link : encodeAnyRun({ ...run, text });
 }

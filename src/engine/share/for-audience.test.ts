@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { encodeAnyRun } from '../protocols/run-link';
+import { decodeAnyRun, encodeAnyRun, linkWithOnlySpeakerNotes } from '../protocols/run-link';
 import { compileScenario, parseScenario } from '../scenario-text';
 import { forAudience, hasSpeakerNotes } from './for-audience';
 import { createLecture, withoutSpeakerNotes } from './lecture-file';
@@ -31,4 +31,12 @@ test('a lecture loses the notes in the text of a run, too', () => {
 test('a bookmark loses its notes but keeps its name and caption', () => {
   const bookmark = { at: 0, name: 'One', caption: 'Look.', notes: 'secret' };
   expect(forAudience({ bookmarks: [bookmark] }).bookmarks).toEqual([{ ...bookmark, notes: '' }]);
+});
+
+test('an embed with speaker notes has no comments or marking guides', () => {
+  const scene = compileScenario(
+    '// secret\nservers 3 // secret\n> One\nnote Pause.\nmarking secret\ncrash S1 // secret',
+  );
+  const link = linkWithOnlySpeakerNotes(scene.ok ? encodeAnyRun(scene.value.run) : '');
+  expect(decodeAnyRun(link)).toMatchObject({ value: { text: '\nservers 3\n> One\nnote Pause.\n\ncrash S1' } });
 });

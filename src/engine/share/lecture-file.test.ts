@@ -97,8 +97,8 @@ describe('a bad file', () => {
   test('is answered with its cause', () => {
     expect(faultOf({})).toBe('opens');
     expect(faultOf({ format: 'raft-trace' })).toBe('notALecture');
-    expect(faultOf({ version: 7 })).toBe('newer');
-    expect(faultOf({ version: 0 })).toBe('invalid: version must be one of 1, 2, 3, 4, 5, 6, not 0');
+    expect(faultOf({ version: 8 })).toBe('newer');
+    expect(faultOf({ version: 0 })).toBe('invalid: version must be one of 1, 2, 3, 4, 5, 6, 7, not 0');
     expect(faultOf({ name: 5 })).toBe('invalid: name must be a string, not 5');
     expect(faultOf({ steps: 'none' })).toBe('invalid: steps must be a list');
     expect(faultOf({ title: 'x' })).toBe('invalid: "title" is not known here');
@@ -118,7 +118,9 @@ describe('a bad file', () => {
       }),
     ).toBe('invalid: step 2 has the ID of an earlier step');
     expect(faultOf({ version: 4 })).toBe('invalid: step 1: "id" is not known here');
-    const edited = (polls: unknown) => [{ id: '1', type: 'scenario', text: '', presented: { text: '', polls } }];
+    const edited = (polls: unknown) => [
+      { id: '1', type: 'scenario', text: '', presented: { text: '', hash: '1', polls } },
+    ];
     expect(faultOf({ steps: edited(['own-1en12w6-1.1']) })).toBe('opens');
     expect(faultOf({ steps: edited(['healing.2']) })).toMatch(/^invalid: step 1.*is not the ID of a poll$/);
     expect(faultOf({ steps: edited([]), version: 5 })).toBe('invalid: step 1: "presented" is not known here');
@@ -143,6 +145,6 @@ describe('a bad file', () => {
 
 test('a lecture with parts survives in a link', () => {
   const lecture: Lecture = createLecture('x', [{ type: 'part', chapter: 'tour', cue: 'raft', minutes: 6 }]);
-  expect(JSON.parse(lectureToJson(lecture)).version).toBe(6);
+  expect(JSON.parse(lectureToJson(lecture)).version).toBe(7);
   expect(decodeLecture(encodeLecture(lecture))).toEqual({ ok: true, value: lecture });
 });

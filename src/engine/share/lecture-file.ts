@@ -10,9 +10,11 @@ import { compressText, decompressText } from './compress-text';
 import { forAudience } from './for-audience';
 import { jsonErrorPosition } from './json-error-position';
 import { parseRunLinkError, type TextPosition } from './link-errors';
+import { withoutNoteLines } from './note-lines';
 import { RUN_LIMITS } from './run-limits';
 import { jsonErrorOf } from './text-damage';
 import { crc16, fromBase64Url, toBase64Url } from './text-encoding';
+import { hashOf } from './text-hash';
 import {
   fieldPath,
   integerValidator,
@@ -88,12 +90,21 @@ export type LectureStep =
 
 /** A scenario step as a class may last have seen it, so that its polls can be recognized in the edited text. */
 export interface PresentedScenario {
+  /** Has no notes or comments, because the instructor can't see this text, and so couldn't delete them from it. */
   readonly text: string;
-  /** The IDs of the text's polls, in order. If this is absent, they're the ones that the text alone gives them. */
+  /** The hash of the text as it was typed, which its polls' first IDs were made from. */
+  readonly hash: string;
+  /** The IDs of the text's polls, in order. If this is absent, they're the ones that `hash` gives them. */
   readonly polls?: readonly string[];
   /** How many edited texts have been presented. It's part of a new poll's ID, so that no ID is used twice. */
   readonly revision?: number;
 }
+
+export const presentedScenarioOf = (text: string): PresentedScenario => ({
+  text: withoutNoteLines(text),
+  // The compiler replaces lone surrogates before a poll gets its ID.
+  hash: hashOf(text.replace(/\p{Surrogate}/gu, '\ufffd')),
+});
 
 /** A step in a lecture. No edit changes its `id` or its `repeat`. */
 export type IdentifiedStep = LectureStep & {
@@ -112,7 +123,7 @@ export interface Lecture {
 
 const LECTURE_FORMAT = 'raftarium-lecture';
 /** docs/contributing/internals.md lists what each version added. */
-const VERSION = 6;
+const VERSION = 7;
 
 export const LECTURE_LIMITS = {
   name: 80,
@@ -207,8 +218,12 @@ export function lectureFromJson(json: string): LectureReading {
     return seen.has(owner) || !seen.add(owner);
   });
   if (clash >= 0) return fault('invalid', `step ${clash + 1} has the ID of an earlier step`);
-  return { ok: true, value: { name, steps } };
+  return { ok: true, value: { name, steps: version < 7 ? steps.map(withoutEarlierNotes) : steps } };
 }
+
+/** Version 6 stored a scenario's earlier text as it was typed. */
+const withoutEarlierNotes = (step: IdentifiedStep): IdentifiedStep =>
+  step.presented ? { ...step, presented: { ...step.presented, ...presentedScenarioOf(step.presented.text) } } : step;
 
 /** The ID of the part that a step was split from, or else its own. */
 export const unsplitId = (id: string): string => id.split('-')[0];
@@ -282,13 +297,20 @@ const identityFields = (shape: RegExp): Readonly<Record<string, Validator>> => (
 const pollId: Validator = (value, name) =>
   typeof value === 'string' && /^own-[a-z0-9-]{1,40}\.1$/.test(value) ? null : `${name} is not the ID of a poll`;
 
-const presented = optionalValidator(
-  objectValidator({
-    text: textValidator(LECTURE_LIMITS.scenario),
-    polls: optionalValidator(listValidator(pollId, LECTURE_LIMITS.scenario)),
-    revision: optionalValidator(integerValidator(1, Number.MAX_SAFE_INTEGER)),
-  }),
-);
+const hash: Validator = (value, name) =>
+  typeof value === 'string' && /^[a-z0-9]{1,7}$/.test(value)
+    ? null
+    : `${name} must be up to 7 small letters and digits`;
+
+const presentedValidator = (version: number) =>
+  optionalValidator(
+    objectValidator({
+      text: textValidator(LECTURE_LIMITS.scenario),
+      ...(version >= 7 && { hash }),
+      polls: optionalValidator(listValidator(pollId, LECTURE_LIMITS.scenario)),
+      revision: optionalValidator(integerValidator(1, Number.MAX_SAFE_INTEGER)),
+    }),
+  );
 
 const FIELDS: Readonly<Record<LectureStep['type'], Readonly<Record<string, Validator>>>> = {
   chapter: { chapter: id, cue: id },
@@ -317,12 +339,12 @@ function fileValidator(version: number): Validator {
       ...fields,
       ...words,
       ...(version >= 5 && identityFields(shape)),
-      ...(version >= 6 && value.type === 'scenario' && { presented }),
+      ...(version >= 6 && value.type === 'scenario' && { presented: presentedValidator(version) }),
     })(value, name);
   };
   return objectValidator({
     format: known,
-    version: oneOfValidator([1, 2, 3, 4, 5, VERSION]),
+    version: oneOfValidator([1, 2, 3, 4, 5, 6, VERSION]),
     name: textValidator(LECTURE_LIMITS.name),
     steps: listValidator(step, LECTURE_LIMITS.steps, (_, i) => `step ${i + 1}`),
   });

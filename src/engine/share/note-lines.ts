@@ -42,7 +42,12 @@ function withoutComment(typed: string): string {
  * Removes the instructor's notes, marking guides, and comments from a lesson's source, which then compiles to the same
  * run. Every line keeps its number. This can't recognize a mistyped note, so the text must be one that parses.
  */
-export function withoutNoteLines(text: string): string {
+export const withoutNoteLines = (text: string): string => withoutPrivateLines(text, false);
+
+/** Like `withoutNoteLines`, but keeps the speaker notes, for an export that has a presenter window. */
+export const withOnlySpeakerNotes = (text: string): string => withoutPrivateLines(text, true);
+
+function withoutPrivateLines(text: string, keepsNotes: boolean): string {
   let isInStep = false;
   let hasOptions = false;
   let titleMark: string | undefined;
@@ -66,6 +71,7 @@ export function withoutNoteLines(text: string): string {
     // Above a scene's first step, a line that starts with a keyword is the row of a server with that name.
     const detail = isInStep ? stepLineOf(line) : null;
     const keyword = detail?.keyword;
+    if (keyword === 'note' && keepsNotes) return typed;
     if (keyword === 'note' || keyword === 'marking') return '';
     hasOptions ||= keyword === 'predict' || keyword === 'turn';
     if (detail && (SHOWN_IN_FULL.includes(detail.keyword) || isLabelAsTyped(detail))) return typed;

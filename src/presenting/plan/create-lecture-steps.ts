@@ -6,6 +6,7 @@ import { loadDetectedProtocol } from '../../engine/protocols/load-detected-proto
 import { decodeAnyRun, encodeAnyRun } from '../../engine/protocols/run-link';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { parseAnyRun } from '../../engine/protocols/serialize-any-run';
+import { forAudience } from '../../engine/share/for-audience';
 import {
   createLecture,
   decodeLecture,
@@ -34,12 +35,15 @@ type StepsFound =
 const found = (steps: readonly LectureStep[]): StepsFound => ({ ok: true, ...createLecture('', steps), name: null });
 const fault = (code: StepsFault['code']): StepsFound => ({ ok: false, fault: { code, detail: '' } });
 
-/** A step that shows a run at `at`. It takes its caption and notes from the bookmark at that time, if there is one. */
+/**
+ * A step that shows a run at `at`. It takes its caption and notes from the bookmark at that time, if there is one.
+ * The notes and comments in the run's text are left out, because the lecture has no place to show or delete them.
+ */
 export function lectureStepOfRun(run: AnyRun, at: Microseconds, group = 1): LectureRunStep {
   const { name = '', caption = '', notes = '' } = run.bookmarks?.find((bookmark) => bookmark.at === at) ?? {};
   return {
     type: 'run',
-    run: encodeAnyRun(run.bookmarks === undefined ? run : withBookmarks(run, [])),
+    run: encodeAnyRun(forAudience(run.bookmarks === undefined ? run : withBookmarks(run, []))),
     at,
     ...(group === 1 ? {} : { group }),
     ...(caption === '' || name === '' ? {} : { name }),

@@ -19,6 +19,7 @@ import {
   unsplitId,
   withoutIdentity,
 } from '../../engine/share/lecture-file';
+import { hashOf } from '../../engine/share/text-hash';
 import { type AnyRun, asScript } from '../../engine/sim';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
@@ -38,7 +39,7 @@ import { challengeStepTexts } from './challenge-step-texts';
 import { countLectureSteps, createSlideStep, type LecturePlan, type SlideStep, textSlideOf } from './lecture-plan';
 import { withFrameSlides, withOpeningsAndRules } from './part-slides';
 import { identifyPolls, withPollIds } from './scenario-polls';
-import { hashOf, loadStoryPlan, planOfStory, withAnsweredQuestions } from './story-plan';
+import { loadStoryPlan, planOfStory, withAnsweredQuestions } from './story-plan';
 
 interface PlanContext {
   readonly texts: Texts;

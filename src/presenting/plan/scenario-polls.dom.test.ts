@@ -1,18 +1,21 @@
 /** A poll keeps exactly its own votes while its lecture is edited during a class. */
 import { csvParseRows } from 'd3';
 import * as fc from 'fast-check';
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, expect, test, vi } from 'vitest';
 import { ClassRoomModel } from '../../class-server/class-room';
 import {
   createLecture,
   encodeLecture,
   type Lecture,
   lectureFromJson,
+  lectureToJson,
   withoutSpeakerNotes,
 } from '../../engine/share/lecture-file';
 import { loadTexts } from '../../i18n';
 import { importLinkCodec } from '../../store';
+import { LECTURES_KEY } from '../../store/stored-keys';
 import { runsOf } from '../../testing/seeded-sample';
+import { SECRET, withLinksOpened } from '../../testing/teaching/marked-notes';
 import {
   moveLectureStep,
   restoreLectureStep,
@@ -116,6 +119,60 @@ test('a link has the same poll IDs in another browser, and a link for students h
   clearShelf();
   const plan = await loadLinkedLecturePlan({ type: 'named', steps: encodeLecture(lecture) }, context);
   expect(plan?.steps.find(({ isQuestion }) => isQuestion)?.poll).toEqual(polls[0]);
+});
+
+const CLEAN =
+  'servers 3\n? Who wins?\n- [x] S1\n- [ ] S2\n> S1 does.\nelect S1\n? Is it safe now?\nname safe\n- [x] Yes\n- [ ] No\n';
+const noted = (word: string) => `// ${word}\n${CLEAN.replace('elect S1', `elect S1 // ${word}\nnote ${word}`)}`;
+
+/** A lecture's file, its link with notes, its part of a backup, and the browser's storage. */
+const copiesOf = (lecture: Lecture) =>
+  [
+    lectureToJson(lecture),
+    withLinksOpened(`#lecture=named&steps=${encodeLecture(lecture)}`),
+    JSON.stringify(getSavedLectureStore().records()),
+    localStorage.getItem(LECTURES_KEY),
+  ].map((copy) => copy?.includes(SECRET));
+
+const NOWHERE = [false, false, false, false];
+
+test.each([false, true])(
+  'a deleted note or comment is gone, and the polls stay (edited before: %s)',
+  async (isEdited) => {
+    const talk = saved(lectureOf(isEdited ? CLEAN : noted(SECRET)));
+    talk.write(noted(SECRET));
+    const polls = await talk.present();
+    expect(copiesOf(talk.lecture())).toEqual([true, true, true, true]);
+    talk.write(CLEAN);
+    expect(copiesOf(talk.lecture())).toEqual(NOWHERE);
+    expect(await talk.present()).toEqual(polls);
+  },
+);
+
+test('a deleted note is gone even if it was mistyped', async () => {
+  const talk = saved(lectureOf(`${CLEAN}notes: ${SECRET}`));
+  talk.write(CLEAN);
+  await vi.waitFor(() => expect(copiesOf(talk.lecture())).toEqual(NOWHERE));
+  expect(await talk.present()).toHaveLength(2);
+});
+
+// The IDs are the ones that the last release with version 6 gave these steps.
+test.each([
+  [CLEAN, {}, 'own-26dj00-1.1 own-1imrl99-named.1'],
+  [
+    CLEAN.replace('Is it safe now', 'How many votes did S1 get'),
+    { polls: ['own-a-1.1', 'own-b-r2.1'], revision: 2 },
+    'own-a-1.1 own-1pgaug2-r3.1',
+  ],
+])('version 6 lecture %# keeps its poll IDs, and is saved without its deleted notes', async (text, known, ids) => {
+  const steps = [{ id: 'a', type: 'scenario', text, presented: { text: noted('SECRET'), ...known } }];
+  const file = JSON.stringify({ format: 'raftarium-lecture', version: 6, name: '', steps });
+  localStorage.setItem(LECTURES_KEY, JSON.stringify([{ id: 'old', file }]));
+  getSavedLectureStore().change('old', (lecture) => ({ ...lecture, name: 'Week 3' }));
+  expect(localStorage.getItem(LECTURES_KEY)).not.toContain('SECRET');
+  closeSavedLectureStore();
+  const plan = await loadLinkedLecturePlan({ type: 'saved', id: 'old' }, context);
+  expect(plan?.steps.flatMap(({ isQuestion, poll }) => (isQuestion ? poll!.question : [])).join(' ')).toBe(ids);
 });
 
 /** A question, and the phones that voted on it. An edit that starts it over empties `voters`. */

@@ -2,14 +2,15 @@
  * Lets a scenario's polls keep their IDs, and so their votes, through edits. The text is compared with the one that was
  * last presented instead of the previous edit, because typing passes through drafts that lack a question or an option.
  */
-import type { PresentedScenario } from '../../engine/share/lecture-file';
+import { type PresentedScenario, presentedScenarioOf } from '../../engine/share/lecture-file';
+import { hashOf } from '../../engine/share/text-hash';
 import { editDistance } from '../../engine/spelling-suggestions';
 import { frameAt } from '../../engine/trace/frame-at';
 import { createTrace } from '../../engine/trace/trace-operations';
 import { memoize } from '../../engine/utils';
 import type { Step, StepPair } from '../../steps/step';
 import type { SlideStep } from './lecture-plan';
-import { hashOf } from './story-plan';
+import { pollIdOf } from './story-plan';
 
 type PollSlide = Step & Partial<SlideStep>;
 
@@ -32,7 +33,7 @@ interface ScenarioPoll {
   readonly id: string;
   readonly question: string;
   readonly options: readonly string[];
-  readonly slide: Step;
+  readonly slide: PollSlide;
 }
 
 /**
@@ -129,17 +130,19 @@ export async function identifyPolls(
   const slides = await load(text);
   if (slides.length === 0) return { slides, presented };
   const [earlier, later] = [pollsIn(await load(presented.text)), pollsIn(slides)];
-  const isEdited = text !== presented.text;
+  const current = presentedScenarioOf(text);
+  const isEdited = current.hash !== presented.hash || current.text !== presented.text;
   const matches = isEdited ? matchPolls(earlier, later) : new Map(later.map((poll, i) => [poll, i]));
   const revision = (presented.revision ?? 0) + Number(isEdited);
   const polls = later.map((poll) => {
     const from = matches.get(poll);
     if (from === undefined) return `own-${hashOf(`${id} ${poll.id}`)}-r${revision}.1`;
-    return presented.polls?.[from] ?? earlier[from].id;
+    const { slide } = earlier[from];
+    return presented.polls?.[from] ?? pollIdOf(presented.hash, slide.origin?.stepId ?? slide.id);
   });
   const ids = new Map(later.map((poll, i) => [poll.id, polls[i]]));
   return {
     slides: slides.map((slide) => withPollIds(slide, (own) => ids.get(own) ?? own)),
-    presented: isEdited ? { text, polls, revision } : presented,
+    presented: isEdited ? { ...current, polls, revision } : presented,
   };
 }

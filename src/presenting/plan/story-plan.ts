@@ -2,6 +2,7 @@
 
 import { loadStory } from '../../activities/chapter/load-story';
 import { STEPS_BACK_AT_RULES } from '../../content/rule-steps';
+import { hashOf } from '../../engine/share/text-hash';
 import { CHAPTER_LIST_TEXTS, formatInstant, type Language, STEP_QUESTION_TEXTS } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 import { rightChoicesOf, type Step, type StepTurn, type Story, stepsWithWord } from '../../steps/step';
@@ -125,8 +126,9 @@ const withLetters = (choices: readonly string[]): readonly string[] =>
     ? choices
     : choices.map((choice, i) => `${String.fromCharCode(65 + i)}. ${choice}`);
 
-export const hashOf = (text: string): string =>
-  ([...text].reduce((sum, letter) => Math.imul(sum ^ (letter.codePointAt(0) ?? 0), 0x01000193), 1) >>> 0).toString(36);
+/** A step's name is hashed too, because it may contain characters that aren't allowed in a poll ID. */
+export const pollIdOf = (storyHash: string, stepId: string): string =>
+  /^\d+$/.test(stepId) ? `own-${storyHash}-${stepId}.1` : `own-${hashOf(stepId, storyHash)}-named.1`;
 
 /**
  * The poll for a step's question. Its ID includes a hash of `story` (the story's ID, or a custom lesson's text),
@@ -135,10 +137,8 @@ export const hashOf = (text: string): string =>
  */
 function pollOf(story: string, { id, sentence, question }: Step): ClassPollQuestion {
   const options = question?.options ?? [];
-  // Hash the step's name, because it may contain characters that aren't allowed in a poll ID.
-  const isNumbered = /^\d+$/.test(id);
   return {
-    question: isNumbered ? `own-${hashOf(story)}-${id}.1` : `own-${hashOf(story + id)}-named.1`,
+    question: pollIdOf(hashOf(story), id),
     text: (question?.sentence ?? sentence).text,
     parts: [{ label: '', choices: withLetters(options.map(({ text }) => text)), answer: rightChoicesOf(options) }],
   };

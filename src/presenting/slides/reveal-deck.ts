@@ -23,16 +23,9 @@ export const slideImageName = (place: number): string => `pictures/${String(plac
 export const isLongCaption = ({ sentence, asks }: SlideStep): boolean =>
   [...sentence.text, ...(asks?.text ?? '')].reduce((sum, character) => sum + (character > '\u2e7f' ? 2 : 1), 0) > 130;
 
-/**
- * Removes the slides' notes, and also those in bookmarks and lesson sources, which would leak into the embeds' URLs.
- */
 export const withoutAnyNotes = (plan: LecturePlan): LecturePlan => ({
   ...plan,
-  steps: plan.steps.map((step) => ({
-    ...step,
-    notes: '',
-    run: forAudience(withBookmarks(step.run, [])),
-  })),
+  steps: plan.steps.map((step) => ({ ...step, notes: '' })),
 });
 
 /** @param isLive whether the folder includes the files that live clusters need */
@@ -84,10 +77,15 @@ const htmlOf = ({ spans }: Sentence): string =>
     })
     .join('');
 
-/** The URL of a slide's embed. It's scaled by two, so that no text is smaller than 24 pixels. */
+/**
+ * The URL of a slide's embed. It's scaled by two, so that no text is smaller than 24 pixels. An embed shows no notes or
+ * comments, so its URL has none, even in a deck with speaker notes.
+ */
 function liveAddress({ run, group = 1, time, picture, origin }: SlideStep, language: Language): string {
   const address = embedRelativeUrl({
-    ...(origin?.story ? { story: origin.story } : { run: encodeAnyRun(runOfRaftGroup(run, group)) }),
+    ...(origin?.story
+      ? { story: origin.story }
+      : { run: encodeAnyRun(forAudience(withBookmarks(runOfRaftGroup(run, group), []))) }),
     t: origin ? { type: 'cue', id: origin.stepId } : { type: 'time', at: time },
     word: origin?.word || null,
     views: picture?.without?.includes('logs') && !picture.isChosen ? ['cluster'] : ['cluster', 'log'],

@@ -8,7 +8,12 @@ import { DEFAULT_PROTOCOL } from '../../engine/protocols/default-protocol';
 import { protocolInLink } from '../../engine/protocols/detect-protocol';
 import { protocolKitOf } from '../../engine/protocols/kit-registry';
 import { PROTOCOL_IDS, type ProtocolId } from '../../engine/protocols/protocol-registry';
-import { decodeAnyRun, encodeAnyRun, linkWithoutSpeakerNotes } from '../../engine/protocols/run-link';
+import {
+  decodeAnyRun,
+  encodeAnyRun,
+  linkWithOnlySpeakerNotes,
+  linkWithoutSpeakerNotes,
+} from '../../engine/protocols/run-link';
 import { parseScenarioName, qualifiedScenarioName } from '../../engine/protocols/scenario-name';
 import { EMBED_DEFAULTS, type EmbedOptions, parseEmbedOptions } from '../../engine/share/embed-options';
 import { defaultEmbedSize } from '../../engine/share/embed-size';
@@ -192,7 +197,7 @@ export function draftToEmbedOptions(draft: EmbedDraft, views = EMBED_DEFAULTS.vi
     case 'link': {
       const whole = runOfLink(draft.link);
       if (whole === null && draft.link.trim() !== '') faults.push('link');
-      const run = whole === null || draft.notes ? whole : linkWithoutSpeakerNotes(whole);
+      const run = whole && (draft.notes ? linkWithOnlySpeakerNotes(whole) : linkWithoutSpeakerNotes(whole));
       return { options: { ...common, run, t, ...steps }, faults };
     }
   }
@@ -246,7 +251,7 @@ const storyOfDraft = (draft: EmbedDraft): string | null =>
 
 export function draftHasSpeakerNotes({ content, link }: EmbedDraft): boolean {
   const run = content === 'link' ? runOfLink(link) : null;
-  return run !== null && linkWithoutSpeakerNotes(run) !== run;
+  return run !== null && linkWithoutSpeakerNotes(run) !== linkWithOnlySpeakerNotes(run);
 }
 
 /** The protocol that the embed shows. A chapter about another protocol has the same ID as that protocol. */

@@ -45,7 +45,7 @@ test('a fix reaches every tied step, but an error and a deletion reach none', ()
   addLecture(stepOfScenario(saved));
   edit(saved.key, FIXED);
   expect(texts()).toEqual([FIXED, TYPO, FIXED]);
-  expect(lectures()[0].lecture.steps[0].presented).toEqual({ text: TYPO });
+  expect(lectures()[0].lecture.steps[0].presented).toEqual({ text: TYPO, hash: expect.any(String) });
   edit(saved.key, `${FIXED}elect S9`);
   removeText(saved);
   expect(texts()).toEqual([FIXED, TYPO, FIXED]);

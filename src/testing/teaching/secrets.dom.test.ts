@@ -11,6 +11,7 @@ import markdownItRaftarium from '../../markdown/markdown-it';
 import remarkRaftarium from '../../markdown/remark';
 import { parseLectureAddress } from '../../presenting/lecture-address';
 import { parseProjectedRunState, projectionOf, writeLook } from '../../presenting/phone-mirroring';
+import { lectureStepOfRun } from '../../presenting/plan/create-lecture-steps';
 import { loadLecturePlan } from '../../presenting/plan/load-plan';
 import { FIGURE_CODE_KINDS, figureCode } from '../../presenting/share/figure-code';
 import { revealDeckHtml, withoutAnyNotes } from '../../presenting/slides/reveal-deck';
@@ -65,6 +66,8 @@ async function outletsOf(lesson: Lesson): Promise<Record<string, unknown>> {
       figureCode(kind, { text, base: '', language: 'en', sandbox: true, height: 300 }),
     ),
     deck: opened(revealDeckHtml(withoutAnyNotes(plan), 'en', true)),
+    urlsOfDeckWithNotes: opened(revealDeckHtml(plan, 'en', true).replace(/<aside class="notes">.*<\/aside>/g, '')),
+    addedMoment: opened(`#run=${lectureStepOfRun(lesson.scenes[0].run, 0).run}`),
     phones: await Promise.all(
       plan.steps.map(async (step) => parseProjectedRunState(await writeLook(projectionOf(step, plan.steps)))),
     ),
