@@ -45,7 +45,8 @@ test('six scenarios become a talk, and one fix reaches its slides, its PowerPoin
 
   await link(lecture.presentFrom(2)).click();
   const caption = page.locator('.slide__caption');
-  await expect(caption).toContainText('Story 1');
+  await expect(page.getByRole('heading', { name: 'Story 1' })).toBeVisible();
+  await expect(caption).toHaveText('');
   await page.keyboard.press('PageDown');
   await expect(caption).toContainText('S1 wins round 1.');
   await page.keyboard.press('F2');

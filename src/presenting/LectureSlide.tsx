@@ -26,7 +26,7 @@ import {
   useStepOfShownCaption,
 } from './lecture-hooks';
 import { type PenStroke, SLIDE_UNITS, slidePointUnderPointer } from './overlay-state';
-import type { SlideStep } from './plan/lecture-plan';
+import { runningTitleOf, type SlideStep } from './plan/lecture-plan';
 import { SlideFooter } from './SlideFooter';
 import { SlideLines, SlideTask, SlideWords } from './SlideWords';
 import { TextSlide } from './TextSlide';
@@ -125,11 +125,12 @@ function Contents({ quiet }: { readonly quiet: boolean }) {
   // picture sets `words`.
   const isWide = picture.arrangement === 'rows' && picture.words === undefined && lines === undefined;
   const layout = step.hasNoCluster ? ' has-only-words' : isWide || !showsStage(step) ? ' has-figure' : '';
+  const title = runningTitleOf(step);
   return (
     <Overlays quiet={quiet}>
-      {step.inPart && step.heading !== step.inPart.title && (
+      {title !== undefined && step.heading !== title && (
         <h2 className="slide__title" lang={step.voice?.language}>
-          {step.inPart.title}
+          {title}
         </h2>
       )}
       {step.heading === undefined ? (

@@ -33,7 +33,8 @@ interface TellingOptions {
 
 /**
  * A step's ID is its name, or its number if it has none. If a scene's first step has actions, we insert an opening step
- * so that the animation has a picture to start from.
+ * so that the animation has a picture to start from. The lesson's title isn't that picture's caption, because it tells
+ * what hasn't happened yet, unless there are no steps and the picture is the whole story.
  */
 export function stepsOfLesson(
   lesson: Lesson,
@@ -125,7 +126,8 @@ export function stepsOfLesson(
     if (written[0]?.time === start || written[0]?.isSkipped) return written;
     // Draw the opening like a regular step if actions ran before it, or to hide spare servers in a one-server cluster.
     const isTold = start > scene.tableAt || scene.table.rows.length === 1;
-    const title = place === 0 ? undefined : all.slice(0, before + 1).findLast(({ part }) => part)?.part;
+    const part = place === 0 ? undefined : all.slice(0, before + 1).findLast((step) => step.part)?.part;
+    const caption = all.length === 0 ? lesson.title : part;
     const opening: TextStep = {
       run,
       scene,
@@ -140,7 +142,7 @@ export function stepsOfLesson(
       isCustom,
       id: place === 0 ? '0' : `${place + 1}-scene`,
       time: start,
-      sentence: plainSentence(title ?? lesson.title ?? ''),
+      sentence: plainSentence(caption ?? ''),
       about: isTold ? subjectOfStep(scene, { subject: {}, sentSince: scene.sentSince, at: start }) : undefined,
       picture: pictureOf(scene, scene.view),
     };

@@ -10,7 +10,7 @@ import {
 } from '../../engine/scenario-text';
 import { frameAt } from '../../engine/trace/frame-at';
 import { stepsOfLesson, type TextStep } from '../../steps/scenario-steps';
-import { plainSentence, type TurnState } from '../../steps/step';
+import { SILENCE, type TurnState } from '../../steps/step';
 import { traceOfStep } from '../../steps/step-stage';
 import { stepsBehindTurn } from '../../steps/turns';
 
@@ -73,8 +73,17 @@ function withSteps(lesson: Lesson): ScenarioPreview {
     const from = scene.line;
     if (setup === undefined) return [{ ...first, from }, ...rest];
     const { run, picture, number } = first;
-    const sentence = plainSentence(lesson.title ?? '');
-    const table = { id: 'table', run, scene, number, picture, from, line: null, sentence, time: scene.tableAt };
+    const table = {
+      id: 'table',
+      run,
+      scene,
+      number,
+      picture,
+      from,
+      line: null,
+      sentence: SILENCE,
+      time: scene.tableAt,
+    };
     // Readers never see the table, so a caption with no lines of its own mustn't get the setup's labels and arrows.
     const start = first.line !== null && first.time === scene.start && { playsFrom: first.time };
     return [{ ...table, isTable: true }, { ...first, ...start, from: setup.line }, ...rest];

@@ -29,6 +29,10 @@ export interface SlideStep extends Step {
   readonly notes: string;
   /** The part of the lecture that this slide belongs to. */
   readonly inPart?: { readonly title: string; readonly notes: string };
+  /** The title of the scenario that the slide comes from, if it's shown where a part's title would be. */
+  readonly storyTitle?: string;
+  /** Marks the picture that a scene starts from, which needs no caption because nothing has happened yet. */
+  readonly opensScene?: true;
   /** Whether the slide isn't a key step, so that short handouts and decks omit it. */
   readonly isMinor?: boolean;
   /** Marks a slide that the instructor can skip if time is short. */
@@ -74,9 +78,12 @@ export interface SlideStep extends Step {
   readonly origin?: { readonly story: string | null; readonly stepId: string; readonly word: string };
 }
 
-/** The step's caption, or its name if it has no caption. */
-export const printedSentenceOf = ({ sentence, name }: SlideStep): Sentence =>
-  sentence.text === '' ? plainSentence(name) : sentence;
+/** The step's caption, or its name if it needs a caption and has none. */
+export const printedSentenceOf = ({ sentence, name, opensScene }: SlideStep): Sentence =>
+  sentence.text === '' && !opensScene ? plainSentence(name) : sentence;
+
+/** The title above a slide's picture and caption. */
+export const runningTitleOf = ({ storyTitle, inPart }: SlideStep): string | undefined => storyTitle ?? inPart?.title;
 
 /**
  * The question to show above an answer. Null if the step isn't the answer to a poll that has a `text`, or if its

@@ -33,17 +33,19 @@ export async function planOfStory(story: Story, language: Language, word = store
     // A lesson's notes on a part are stored on its first step. A deck has already given each note to its own slide.
     const partNotes = story.deck ? (source?.text ?? '') : notes.join('\n');
     const tourStep = story.deck ? step.id : `${story.id}-${step.id}`;
+    const opensScene = (step as Partial<TextStep>).line === null;
     return {
       ...step,
+      ...(opensScene && { opensScene }),
       ...(STEPS_BACK_AT_RULES.includes(tourStep) && { isBackAtRules: true }),
-      name: sentence.text || formatInstant(step.time),
+      name: sentence.text || (opensScene && story.title) || formatInstant(step.time),
       source,
       task: (step as Partial<TextStep>).scene?.steps.find(({ goal }) => goal)?.sentence,
       minutes: step.teaching?.minutes,
       notes: [...notes, ...answer].join('\n'),
       ...(step.part !== undefined && { inPart: { title: step.part, notes: partNotes } }),
       showsFaults: story.lesson !== undefined,
-      explains: sentence.text === '' && step.id !== '0' && !step.voice?.isForeign,
+      explains: sentence.text === '' && !opensScene && !step.voice?.isForeign,
       origin: { story: story.id, stepId: step.id, word },
     };
   };
@@ -79,8 +81,18 @@ export async function planOfStory(story: Story, language: Language, word = store
       const answering: SlideStep = { ...slideOf(step), ...answer, id: answerId, part: undefined, continues: true };
       return [{ ...asking, answerId }, ...(runDecides ? [] : [answering])];
     });
-  const plan = { title: story.title, steps: withParts(slidesOf(stepsWithWord(story, word))) };
+  const plan = { title: story.title, steps: withStoryTitle(withParts(slidesOf(stepsWithWord(story, word))), story) };
   return story.deck ? withDeck(plan, story.deck, language) : plan;
+}
+
+/**
+ * Puts a scenario's title above its first picture, if that has no caption. The title stays until a part's replaces it,
+ * so that the picture doesn't move.
+ */
+function withStoryTitle(slides: readonly SlideStep[], { title }: Story): readonly SlideStep[] {
+  const [first] = slides;
+  if (title === '' || !first?.opensScene || first.sentence.text !== '') return slides;
+  return slides.map((slide) => (slide === first || !slide.inPart ? { ...slide, storyTitle: title } : slide));
 }
 
 function answerLinesOf(

@@ -51,7 +51,7 @@ const orAll = <T>(all: readonly T[], isWanted: (one: T) => boolean) =>
 const toldStepsOf = ({ steps }: PostPart) =>
   orAll(steps, (step) => {
     const isTurn = step.question?.turn || steps[steps.indexOf(step) - 1]?.question?.turn;
-    return step.id !== '0' && step.picture?.you === undefined && !isTurn;
+    return (step.origin?.stepId ?? step.id) !== '0' && step.picture?.you === undefined && !isTurn;
   });
 
 export const keyStepsOfPost = (part: PostPart): readonly SlideStep[] =>

@@ -3,7 +3,7 @@ import '../handout.css';
 import './slides.css';
 import { type ReactNode, type Ref, Suspense, useLayoutEffect, useRef } from 'react';
 import { PrintedStepPicture, type StepStill } from '../PrintedStepPicture';
-import { type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
+import { runningTitleOf, type SlideStep, stepNeedsFullWidth } from '../plan/lecture-plan';
 import { SlideWords } from '../SlideWords';
 import { TextSlide } from '../TextSlide';
 import { isLongCaption } from './reveal-deck';
@@ -27,8 +27,9 @@ interface SlidePictureProps {
 }
 
 export function SlidePicture({ ref, step, still, isBare, onDrawn }: SlidePictureProps) {
-  const section = step.inPart?.title;
-  const title = section && section !== step.heading && <div className="slide-picture__title">{section}</div>;
+  const section = runningTitleOf(step);
+  const className = `slide-picture__title${step.storyTitle === undefined ? '' : ' is-of-story'}`;
+  const title = section && section !== step.heading && <div className={className}>{section}</div>;
   if (step.heading !== undefined) {
     return (
       <div ref={ref} className="slide-picture">

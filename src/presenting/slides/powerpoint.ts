@@ -8,6 +8,7 @@ import {
   answeredQuestionOf,
   listItemsOf,
   printedSentenceOf,
+  runningTitleOf,
   type SlideStep,
   stepNeedsFullWidth,
 } from '../plan/lecture-plan';
@@ -129,7 +130,7 @@ export async function powerPointOf(slides: readonly DeckSlide[], options: DeckOp
     const lang = step.voice?.language ?? options.language;
     const slide = deck.addSlide({ masterName: layout });
     const title = {
-      text: printable(step.heading ?? step.inPart?.title ?? options.title),
+      text: printable(step.heading ?? runningTitleOf(step) ?? options.title),
       options: { lang, fontSize: (layout === 'words' ? HEADING : PART_NAME).fontSize },
     };
     slide.addText(fittedText([title], LAYOUTS[layout].title), { placeholder: 'title' });

@@ -12,6 +12,7 @@ import {
   answeredQuestionOf,
   type LecturePlan,
   printedSentenceOf,
+  runningTitleOf,
   type SlideStep,
   stepNeedsFullWidth,
 } from '../plan/lecture-plan';
@@ -49,12 +50,14 @@ function slideOf(step: SlideStep, place: number, language: Language, isLive: boo
   // A live cluster would give an answer away.
   const canRun = !isWhole && !step.isQuestion;
   const live = isLive && canRun ? ` data-live="${escapeHtml(liveAddress(step, language))}"` : '';
-  const sentence = `            <h2${isLongCaption(step) ? ' class="is-long"' : ''}>${htmlOf(said)}</h2>`;
+  const title = runningTitleOf(step);
+  const titleClass = step.storyTitle === undefined ? '' : ' class="story-title"';
+  const sentence = said.text && `            <h2${isLongCaption(step) ? ' class="is-long"' : ''}>${htmlOf(said)}</h2>`;
   return [
     '        <section>',
     `          <div class="picture${isWhole ? ' is-whole' : ''}"${live}><img src="${slideImageName(place)}" alt="${escapeHtml(said.text)}" /></div>`,
     `          <div class="${isWhole ? 'unseen' : 'words'}">`,
-    step.inPart === undefined ? '' : `            <small>${escapeHtml(step.inPart.title)}</small>`,
+    title === undefined ? '' : `            <small${titleClass}>${escapeHtml(title)}</small>`,
     answered ? '' : sentence,
     asks === undefined ? '' : `            <h3>${htmlOf(asks)}</h3>`,
     lines.length === 0 ? '' : `            <ul>${lines.map((line) => `<li>${escapeHtml(line)}</li>`).join('')}</ul>`,

@@ -182,7 +182,12 @@ export function EditSlideDialog({ isProjected, onClose }: EditSlideDialogProps) 
                 onChange={setTitle}
               />
             )}
-            <LimitedTextField {...field} label={editor.caption} value={caption} onChange={setCaption} />
+            <LimitedTextField
+              {...field}
+              label={scenario?.isTitle ? editor.heading : editor.caption}
+              value={caption}
+              onChange={setCaption}
+            />
             {hidesNotes ? (
               <div>
                 <Button onClick={() => setHidesNotes(false)}>{texts.showNotes}</Button>

@@ -120,13 +120,19 @@ function Handout(props: HandoutProps) {
   const page = publicPageUrl();
   const partOf = (first: number, end?: number) =>
     steps.slice(first, end).map((step, i) => [headingOf(step, steps[first + i - 1]), stepOf(step, first + i)]);
-  const headingOf = ({ id, inPart, heading }: SlideStep, before: SlideStep | undefined) =>
-    inPart !== undefined &&
-    heading === undefined &&
-    inPart.title !== before?.inPart?.title && (
-      <li key={`part ${id}`} className="is-wide is-heading">
-        <h2>{inPart.title}</h2>
-      </li>
+  const headingOf = ({ id, inPart, storyTitle, heading }: SlideStep, before: SlideStep | undefined) =>
+    [
+      // A lone scenario's title is already at the top of the page.
+      storyTitle !== before?.storyTitle && storyTitle !== title && storyTitle,
+      heading === undefined && inPart?.title !== before?.inPart?.title && inPart?.title,
+    ].map(
+      (text, level) =>
+        text && (
+          // biome-ignore lint/suspicious/noArrayIndexKey: the two headings never swap places.
+          <li key={`heading ${level} ${id}`} className="is-wide is-heading">
+            <h2>{text}</h2>
+          </li>
+        ),
     );
   const stepOf = (step: SlideStep, i: number) => (
     <li key={step.id} className={classOf(step, steps[i - 1], isSmall)} lang={step.voice?.language}>

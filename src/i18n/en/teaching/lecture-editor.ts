@@ -129,7 +129,7 @@ S1 times out
     addedTitle: 'Title of the new slide',
     about: (name: string) => `Changes are saved to “${name}”, which you’ll find on the Teach page.`,
     aboutScenario: 'The caption and notes are saved to your scenario, so they change in every lecture that has it.',
-    aboutTitle: 'This caption is your scenario’s title, so it changes in every lecture that has the scenario.',
+    aboutTitle: 'This is your scenario’s title, so it changes in every lecture that has the scenario.',
     outdated:
       'This scenario has changed since you opened the lecture, so your edit wasn’t saved. Reload this page and try again.',
     faulty:
