@@ -74,4 +74,18 @@ test('six scenarios become a talk, and one fix reaches its slides, its PowerPoin
   await button(lecture.scenarios.open).click();
   await link(en.editor.lectures.back).click();
   await expect(page.locator('.editor__what').last()).toContainText(lecture.scenario);
+
+  // Once a question has an action, its box locks, and it opens in the editor.
+  await button(lecture.addQuestion).click();
+  await page.locator('.editor__scenario .cm-content').click();
+  await page.keyboard.press('ControlOrMeta+End');
+  await page.keyboard.type('crash S3');
+  await expect(page.getByText(lecture.scenarios.needsEditor)).toBeVisible();
+  await page.keyboard.type('\ncrash S2');
+  await page.getByRole('textbox', { name: lecture.notes }).click();
+  await expect(page.locator('.editor__scenario [inert] .cm-content')).toBeVisible();
+  await button(lecture.editStep(9)).click();
+  await expect(page.locator('.cm-content')).toContainText('crash S2');
+  await link(en.editor.lectures.back).click();
+  await expect(page.locator('.editor__what').last()).not.toContainText(lecture.scenarios.copy);
 });

@@ -148,11 +148,13 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     closeRow();
     rows.current?.children[to].querySelector<HTMLElement>('.editor__what')?.focus();
   };
-  /** Replaces a step, unless it was edited or removed while its replacement was loading. */
-  const replace = (step: IdentifiedStep, steps: Lecture['steps']) => {
-    const current = getSavedLectureStore()
+  const latestLecture = () =>
+    getSavedLectureStore()
       .refresh()
       .find((saved) => saved.id === id)?.lecture;
+  /** Replaces a step, unless it was edited or removed while its replacement was loading. */
+  const replace = (step: IdentifiedStep, steps: Lecture['steps']) => {
+    const current = latestLecture();
     if (!current?.steps.some((one) => isSame(one, step))) return;
     if (current.steps.length - 1 + steps.length > LECTURE_LIMITS.steps)
       return tools.say(texts.faults.full(LECTURE_LIMITS.steps));
@@ -191,16 +193,25 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
     setPlace(at + 1);
   };
   /** Opens a scenario step in the editor. A copy first becomes a saved scenario that the step is tied to. */
-  const editScenario = (at: number) => {
-    const step = lecture.steps[at];
-    if (step.type !== 'scenario') return;
+  const editScenario = (stepId: string) => {
+    const steps = latestLecture()?.steps ?? [];
+    const at = steps.findIndex((one) => one.id === stepId);
+    const step = steps[at];
+    if (step?.type !== 'scenario') return;
     const savedAs = idOfKey((scenarioOfStep(step) ?? saveText(step.text, null)).key);
     if (savedAs !== step.savedAs) change((one) => withEditedLectureStep(one, at, { savedAs }));
     navigate(savedScenarioAddress(savedAs), { state: { fromLecture: id } });
   };
+  const edit = async (at: number) => {
+    const step = lecture.steps[at];
+    if (step.type !== 'scenario') return show(at);
+    const isPlain = !scenarioOfStep(step) && (await import('./has-actions')).hasActions(step.text) === false;
+    if (isPlain) show(at);
+    else editScenario(step.id);
+  };
   const actions = useLatest<RowActions>({
     open: show,
-    edit: (at) => (scenarioOfStep(lecture.steps[at]) ? editScenario(at) : show(at)),
+    edit: (at) => void edit(at).catch(() => tools.say(app.missing.text)),
     drag: (from) => setDragged(from === null ? null : { from, over: from }),
     move,
     setMinutes: (at, minutes) => change((one) => withEditedLectureStep(one, at, { minutes })),
@@ -260,7 +271,7 @@ function Fields({ id, lecture }: { readonly id: string; readonly lecture: Lectur
                       {texts.split}
                     </Button>
                   ) : step.type === 'scenario' ? (
-                    <Button onClick={onSingleClick(() => editScenario(i))}>{texts.scenarios.open}</Button>
+                    <Button onClick={onSingleClick(() => editScenario(step.id))}>{texts.scenarios.open}</Button>
                   ) : step.type === 'chapter' && isTour(step.chapter) ? (
                     <MakeItYours tour={step.chapter} stepId={step.cue.replace(/-(opening|closing)$/, '')} />
                   ) : (step.type === 'chapter' || step.type === 'run') && !slides?.get(keyOf(step))?.isQuestion ? (
@@ -504,7 +515,7 @@ function useSteps(steps: readonly LectureStep[]): Slides | undefined {
 /** What a row's controls do. Each gets the row's index. */
 interface RowActions {
   open(at: number): void;
-  /** Like `open`, except that a step that's tied to a scenario opens in the editor. */
+  /** Like `open`, except that a scenario opens in the editor, unless it's a plain question that only this lecture has. */
   edit(at: number): void;
   /** Null when the drag ends. */
   drag(at: number | null): void;

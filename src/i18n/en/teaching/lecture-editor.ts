@@ -95,6 +95,8 @@ export const lectureEditorTexts = {
     faultyCount: (count: number) => (count === 1 ? 'A scenario has an error' : `${count} scenarios have errors`),
     copy: 'Scenario, only in this lecture',
     open: 'Open in the editor',
+    needsEditor:
+      'Only a plain question can be edited here. Choose “Open in the editor,” which tells you when an action makes a caption untrue.',
   },
   faultyScenario: 'This scenario has an error, so its slide has no picture.',
   textStep: 'Text slide',
@@ -115,8 +117,7 @@ S3: 1 2
 - [ ] Yes
 - [x] No
 
-> S2 and S3 vote no, because their logs end in a higher term.
-S1 times out
+> S2 and S3 would vote no, because their logs end in a higher term.
 `,
   /** @param protocol the protocol's name, if it isn't Raft */
   run: (at: number, protocol = 'Run') => `${protocol} at ${formatInstant(at)}`,

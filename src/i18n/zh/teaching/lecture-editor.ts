@@ -93,6 +93,7 @@ export const lectureEditorTexts: typeof english = {
     faultyCount: (count) => `${count} 个场景里有错`,
     copy: '场景（只在这堂课里）',
     open: '在编辑器中打开',
+    needsEditor: '这里只能修改不含动作的问题。请选择“在编辑器中打开”，动作和说明对不上时，编辑器会提醒你。',
   },
   faultyScenario: '文本里有错，所以这一页没有图。',
   textStep: '标题或文字',
@@ -112,8 +113,7 @@ S3: 1 2
 - [ ] 能
 - [x] 不能
 
-> S2 和 S3 都拒绝：它们最后一个条目的任期更大。
-S1 times out
+> S2 和 S3 都会拒绝，因为它们最后一个条目的任期更大。
 `,
   run: (at: number, protocol = '沙盒') => `${protocol}，${formatInstant(at)}`,
 
