@@ -284,11 +284,11 @@ describe('the author’s title', () => {
 });
 
 test('an edit is refused if its marks would take the text past a limit', () => {
-  const full = STORY + '\n'.repeat(SCENARIO_LIMITS.lines - linesOf(STORY).length);
+  const full = `${STORY}${'//\n'.repeat(SCENARIO_LIMITS.lines - STORY.split('\n').length)}// The end.`;
   const tab = open(full);
   tab.click('write x', (step) => step.loseReplies?.());
   expect(tab.text).toBe(full);
-  tab.type(/\n\n$/, '');
+  tab.type('//\n//\n', '');
   tab.click('write x', (step) => step.loseReplies?.());
   expect(tab.marked).toEqual(['Everyone stores the write.']);
 });

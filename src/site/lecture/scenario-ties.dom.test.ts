@@ -89,7 +89,8 @@ test('a slide’s caption and notes are saved to its scenario, unless that has c
     notes: 'Hi.',
   });
   expect(slide.caption).toBe('S1 wnis.');
-  expect(slide.editOf({ caption: 'Hm.', notes: '12' }, id)).toBe('unreadable');
+  expect(slide.editOf({ notes: '12' }, id)).toMatchObject({ text: expect.stringMatching(/note \W?12/) });
+  expect(slide.editOf({ caption: 'Hm.', notes: 'Long. '.repeat(12_000) }, id)).toBe('unreadable');
   const words = slide.editOf({ caption: 'S1 wins.', notes: 'Pause.' }, id) as LectureStepEdit;
   saveToScenario(withEditedLectureStep(lecture, 0, words).steps[0]);
   const noted = FIXED.replace('elect S1', 'elect S1\nnote Pause.');
