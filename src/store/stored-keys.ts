@@ -2,11 +2,13 @@
  * The storage keys for the reader's data. A page can check whether any data exists without loading the code that reads
  * it.
  */
-import { loadText, storeText } from './browser-storage';
+import { browserStorage, loadText, storeText } from './browser-storage';
 
 export const READING_KEY = 'raftarium.reading';
 export const PRACTICE_KEY = 'raftarium.practice';
 export const LECTURES_KEY = 'raftarium.lectures';
+/** The prefix of the scenarios' keys. A new one's key adds a dot and an ID, but a text under the bare key is read too. */
+export const SCENARIO_KEY = 'raftarium.example';
 export const CLASS_KEY = 'raftarium.class';
 /**
  * The sessionStorage key for the word that the reader wrote on the home page or in a tour, which the tours then use.
@@ -22,6 +24,13 @@ export const hasProgress = (): boolean => hasReadChapters() || hasStored(PRACTIC
 
 /** Whether a lecture is saved on this device. Menus offer to add a step to a lecture only if there is one. */
 export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
+
+export const isScenarioKey = (key: string): boolean => key === SCENARIO_KEY || key.startsWith(`${SCENARIO_KEY}.`);
+
+export function scenarioKeys(): readonly string[] {
+  const storage = browserStorage('localStorage');
+  return Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '').filter(isScenarioKey);
+}
 
 /** Whether this browser has opened the instructor's link of a class at this address. */
 export const hasClass = (): boolean => hasStored(CLASS_KEY);

@@ -5,12 +5,11 @@
  */
 import { isRecord } from '../../engine/utils';
 import { isTime } from '../../store/backup-copies';
-import { browserStorage, loadText, onStorageChange, storedJson, storeText } from '../../store/browser-storage';
+import { loadText, onStorageChange, storedJson, storeText } from '../../store/browser-storage';
 import { reportSave, saveInPart } from '../../store/failed-saves';
+import { isScenarioKey, SCENARIO_KEY, scenarioKeys } from '../../store/stored-keys';
 import { headingOf, titleOf } from './listed-title';
 
-/** The prefix of the storage keys. A new text's key adds a dot and an ID, but a text under the bare key is read too. */
-const FIRST_KEY = 'raftarium.example';
 const FACTS_KEY = 'raftarium.example-facts';
 const LATEST_KEY = 'raftarium.latest-example';
 
@@ -42,8 +41,8 @@ export type BackedUpText = Omit<SavedText, 'key'> & { readonly key?: string };
 export const identityOf = ({ key, versionOf }: BackedUpText) => versionOf ?? (key && idOfKey(key));
 
 /** The part of a key that goes into URLs and backups. It's the creation time, or empty for the bare key. */
-export const idOfKey = (key: string): string => key.slice(FIRST_KEY.length + 1);
-export const keyOfId = (id: string): string => (id === '' ? FIRST_KEY : `${FIRST_KEY}.${id}`);
+export const idOfKey = (key: string): string => key.slice(SCENARIO_KEY.length + 1);
+export const keyOfId = (id: string): string => (id === '' ? SCENARIO_KEY : `${SCENARIO_KEY}.${id}`);
 
 export const isId = (value: unknown): value is string => typeof value === 'string' && /^\d{0,15}$/.test(value);
 
@@ -72,14 +71,12 @@ export function readFacts(stored: unknown, id: string): TextFacts {
 }
 
 const factsOf = (key: string) =>
-  storedJson(`${FACTS_KEY}${key.slice(FIRST_KEY.length)}`, (stored) => readFacts(stored, idOfKey(key)));
-
-const isTextKey = (key: string) => key === FIRST_KEY || key.startsWith(`${FIRST_KEY}.`);
+  storedJson(`${FACTS_KEY}${key.slice(SCENARIO_KEY.length)}`, (stored) => readFacts(stored, idOfKey(key)));
 
 /** Reports the texts whenever another tab changes them. Returns a function that stops it. */
 export const followSavedTexts = (listener: (texts: readonly SavedText[]) => void) =>
   onStorageChange(
-    (key) => isTextKey(key) || key.startsWith(FACTS_KEY),
+    (key) => isScenarioKey(key) || key.startsWith(FACTS_KEY),
     () => listener(savedTexts()),
   );
 
@@ -105,7 +102,7 @@ function unsavedTexts(): typeof unsaved {
 }
 
 export function savedTextAt(key: string): SavedText | null {
-  const text = isTextKey(key) ? loadText(key) : null;
+  const text = isScenarioKey(key) ? loadText(key) : null;
   return unsavedTexts().get(key)?.saved ?? (text === null ? null : { ...factsOf(key).load(), key, text });
 }
 
@@ -120,7 +117,7 @@ export function storeTexts(texts: readonly SavedText[]): boolean {
       else unsaved.set(key, { saved: { ...facts, key, text }, stored: text });
     }
   });
-  return reportSave(FIRST_KEY, unsaved.size === 0);
+  return reportSave(SCENARIO_KEY, unsaved.size === 0);
 }
 
 export function setLatest(key: string): void {
@@ -129,9 +126,7 @@ export function setLatest(key: string): void {
 
 /** Returns the saved scenarios, in the order in which they were created. */
 export function savedTexts(): readonly SavedText[] {
-  const storage = browserStorage('localStorage');
-  const keys = Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '').filter(isTextKey);
-  return [...new Set([...keys, ...unsavedTexts().keys()])]
+  return [...new Set([...scenarioKeys(), ...unsavedTexts().keys()])]
     .sort()
     .flatMap((key) => savedTextAt(key) ?? [])
     .filter(({ text }) => text.trim() !== '');
@@ -184,7 +179,7 @@ export const isFree = (key: string) => !unsaved.has(key) && loadText(key) === nu
 
 export function* freeKeys(reserved?: ReadonlySet<string>): Generator<string, never> {
   for (let id = Date.now(); ; id++) {
-    const key = `${FIRST_KEY}.${id}`;
+    const key = `${SCENARIO_KEY}.${id}`;
     if (isFree(key) && !reserved?.has(key)) yield key;
   }
 }

@@ -7,8 +7,9 @@ import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddChapterStepToLecture, LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
+import { historyState } from '../../store/address/url-writer';
 import { type ChapterLink, chapterAddress, chapterLectureAddress, editorAddress } from '../../store/route';
-import { hasLecture } from '../../store/stored-keys';
+import { hasLecture, scenarioKeys } from '../../store/stored-keys';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { MenuButton, type MenuItem, menuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
@@ -67,11 +68,12 @@ function PartMenu({ story, link, player }: StoryHeaderProps) {
   );
 }
 
-/** Only a story from a link can be one of the reader's own, so the tours don't load the code that finds those. */
+/** Loads the code that finds the reader's own scenario, but only for a story from a link, and if they have any. */
 function useOwnScenarios(isLinked: boolean) {
   const [loaded, setLoaded] = useState<typeof import('../../activities/editor/own-scenario')>();
   useEffect(() => {
-    if (isLinked) import('../../activities/editor/own-scenario').then(setLoaded, () => undefined);
+    const mayBeOwn = isLinked && (scenarioKeys().length > 0 || historyState().fromScenario !== undefined);
+    if (mayBeOwn) import('../../activities/editor/own-scenario').then(setLoaded, () => undefined);
   }, [isLinked]);
   return isLinked ? loaded : undefined;
 }

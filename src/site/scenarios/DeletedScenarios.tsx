@@ -8,7 +8,6 @@ import {
 } from '../../activities/editor/scenario-trash';
 import { SCENARIO_LIST_TEXTS, useTexts } from '../../i18n';
 import { Button, IconMenuButton, menuItem, onSingleClick } from '../../ui';
-import { announce } from '../../ui/announcer';
 
 interface DeletedScenariosProps {
   readonly deleted: readonly DeletedScenario[];
@@ -21,11 +20,10 @@ export function DeletedScenarios({ deleted, onRestore, onErase }: DeletedScenari
   const words = texts.trash;
   const summary = useRef<HTMLElement>(null);
   if (deleted.length === 0) return null;
-  const erase = (item: DeletedScenario, title: string) => {
+  const erase = (item: DeletedScenario) => {
     // The row takes the focus with it, and the last one takes the whole list.
     (deleted.length > 1 ? summary.current : document.querySelector<HTMLElement>('main h1'))?.focus();
     onErase(item);
-    announce(words.erased(title));
   };
   return (
     <details className="scenarios__trash">
@@ -45,10 +43,7 @@ export function DeletedScenarios({ deleted, onRestore, onErase }: DeletedScenari
               <Button aria-label={words.restoreOf(title)} onClick={onSingleClick(() => onRestore(item))}>
                 {words.restore}
               </Button>
-              <IconMenuButton
-                label={words.more(title)}
-                items={() => [menuItem(words.erase, () => erase(item, title))]}
-              />
+              <IconMenuButton label={words.more(title)} items={() => [menuItem(words.erase, () => erase(item))]} />
             </li>
           );
         })}

@@ -2,7 +2,6 @@ import { useEffect, useState } from 'react';
 import { followSavedTexts } from '../../activities/editor/saved-texts';
 import type { Lecture } from '../../engine/share/lecture-file';
 import { catchUpWithScenario, scenarioCompiles, scenarioOfStep } from '../../presenting/scenario-ties';
-import { nextTurn } from '../../store/next-turn';
 
 /**
  * Returns the IDs of the steps whose saved scenario has an error. It follows changes from other tabs, and passes on
@@ -24,7 +23,8 @@ export function useFaultyScenarios({ steps }: Lecture): readonly string[] {
     const check = async () => {
       const found: string[] = [];
       for (const [id, key, text] of JSON.parse(ties) as string[][]) {
-        await nextTurn();
+        // A task for each scenario lets the page respond while they compile.
+        await new Promise((resolve) => setTimeout(resolve));
         if (!isWanted) return;
         if (await scenarioCompiles({ key, text })) await catchUpWithScenario(key);
         else found.push(id);

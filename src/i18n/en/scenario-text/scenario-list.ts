@@ -34,7 +34,6 @@ export const scenarioListTexts = {
     restoreOf: (title: string) => `Restore “${title}”`,
     more: (title: string) => `More for the deleted “${title}”`,
     erase: 'Delete permanently',
-    erased: (title: string) => `Permanently deleted “${title}”.`,
   },
   notOpened: (name: string, reason: string) => `Couldn’t open “${name}”. ${reason}`,
   fileFaults: {

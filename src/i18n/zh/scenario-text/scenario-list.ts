@@ -31,7 +31,6 @@ export const scenarioListTexts: typeof english = {
     restoreOf: (title) => `恢复“${title}”`,
     more: (title) => `已删除的“${title}”的更多操作`,
     erase: '永久删除',
-    erased: (title) => `已永久删除“${title}”。`,
   },
   notOpened: (name, reason) => `无法打开“${name}”。${reason}`,
   fileFaults: {
