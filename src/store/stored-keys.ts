@@ -25,6 +25,9 @@ export const hasProgress = (): boolean => hasReadChapters() || hasStored(PRACTIC
 /** Whether a lecture is saved on this device. Menus offer to add a step to a lecture only if there is one. */
 export const hasLecture = (): boolean => hasStored(LECTURES_KEY);
 
+/** The part of a key that goes into URLs and backups. It's the creation time, or empty for the bare key. */
+export const idOfKey = (key: string): string => key.slice(SCENARIO_KEY.length + 1);
+
 export const isScenarioKey = (key: string): boolean => key === SCENARIO_KEY || key.startsWith(`${SCENARIO_KEY}.`);
 
 export function scenarioKeys(): readonly string[] {

@@ -7,7 +7,7 @@ import { isRecord } from '../../engine/utils';
 import { isTime } from '../../store/backup-copies';
 import { loadText, onStorageChange, storedJson, storeText } from '../../store/browser-storage';
 import { reportSave, saveInPart } from '../../store/failed-saves';
-import { isScenarioKey, SCENARIO_KEY, scenarioKeys } from '../../store/stored-keys';
+import { idOfKey, isScenarioKey, SCENARIO_KEY, scenarioKeys } from '../../store/stored-keys';
 import { headingOf, titleOf } from './listed-title';
 
 const FACTS_KEY = 'raftarium.example-facts';
@@ -40,8 +40,7 @@ export type BackedUpText = Omit<SavedText, 'key'> & { readonly key?: string };
 /** The ID that all versions of a scenario share, in every browser. */
 export const identityOf = ({ key, versionOf }: BackedUpText) => versionOf ?? (key && idOfKey(key));
 
-/** The part of a key that goes into URLs and backups. It's the creation time, or empty for the bare key. */
-export const idOfKey = (key: string): string => key.slice(SCENARIO_KEY.length + 1);
+export { idOfKey };
 export const keyOfId = (id: string): string => (id === '' ? SCENARIO_KEY : `${SCENARIO_KEY}.${id}`);
 
 export const isId = (value: unknown): value is string => typeof value === 'string' && /^\d{0,15}$/.test(value);

@@ -1,5 +1,5 @@
 /** A story's header: the current part, the button to take over the cluster, and a menu. */
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import { type Autoplay, partItems, ReaderMenu, TakeOverButton } from '../../activities/reader/ReaderControls';
 import { partsOfTour, partWithStep } from '../../content/course';
 import { isTour } from '../../content/tours/catalog';
@@ -7,9 +7,9 @@ import { TOUR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddChapterStepToLecture, LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import type { Story } from '../../steps/step';
 import type { StepPlayer } from '../../steps/step-player';
-import { historyState } from '../../store/address/url-writer';
+import { addressOfOpenedScenario } from '../../store/address/opened-scenario';
 import { type ChapterLink, chapterAddress, chapterLectureAddress, editorAddress } from '../../store/route';
-import { hasLecture, scenarioKeys } from '../../store/stored-keys';
+import { hasLecture } from '../../store/stored-keys';
 import { articleAddress, hasArticle } from '../../store/texts/article-address';
 import { MenuButton, type MenuItem, menuItem } from '../../ui';
 import { usePageLayout } from '../../views/layout/layout-hooks';
@@ -68,16 +68,6 @@ function PartMenu({ story, link, player }: StoryHeaderProps) {
   );
 }
 
-/** Loads the code that finds the reader's own scenario, but only for a story from a link, and if they have any. */
-function useOwnScenarios(isLinked: boolean) {
-  const [loaded, setLoaded] = useState<typeof import('../../activities/editor/own-scenario')>();
-  useEffect(() => {
-    const mayBeOwn = isLinked && (scenarioKeys().length > 0 || historyState().fromScenario !== undefined);
-    if (mayBeOwn) import('../../activities/editor/own-scenario').then(setLoaded, () => undefined);
-  }, [isLinked]);
-  return isLinked ? loaded : undefined;
-}
-
 /** The menu with the other ways to use a story, such as presenting or sharing it, and the rest of the site. */
 function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: StoryHeaderProps) {
   const { language, pages } = useTexts();
@@ -91,9 +81,8 @@ function StoryMenu({ story: { lesson, steps }, link, more, player, autoplay }: S
     ...(isTour(link.chapter) ? { tour: link.chapter } : lesson?.text && { figure: { text: lesson.text } }),
     iframe: address.replace('#', '#embed&'),
   };
-  const ownScenarios = useOwnScenarios(Boolean(link.run));
   const editItem = (text: string) => {
-    const own = ownScenarios?.ownScenarioAddress(text, link.stepId);
+    const own = addressOfOpenedScenario(link.stepId);
     return linkItem('text', own ? texts.editOwn : texts.makeItYours, own ?? editorAddress(text, link.stepId));
   };
   const add = menuItem(pages.story.addToLecture, () => setDialog('lecture'));

@@ -7,7 +7,7 @@ import { isMarkLine, isTitleMarkLine } from '../../engine/scenario-text/syntax/m
 import { EDITOR_TEXTS, useTexts } from '../../i18n';
 import { LazyAddScenarioToLecture, LazyClassDialog, LazyShareDialog } from '../../presenting/lazy-lecture-components';
 import type { TextStep } from '../../steps/scenario-steps';
-import { navigate } from '../../store/address/url-writer';
+import { openFromScenario } from '../../store/address/opened-scenario';
 import { protectSavedWork } from '../../store/lasting-storage';
 import { hasLecture } from '../../store/stored-keys';
 import { Button, IconMenuButton, joinMenus, type MenuItem, menuItem } from '../../ui';
@@ -39,7 +39,7 @@ export function EditorActions({ text, whole, step, savedAs, onText, items }: Edi
   const isPhone = usePageLayout().form === 'narrow';
   const siteItems = useSiteMenuItems();
   const isPuzzle = whole !== null && hasPuzzle(whole);
-  const open = (address: string) => navigate(address, { state: { fromScenario: savedAs } });
+  const open = (address: string) => openFromScenario(address, savedAs);
   const go = (addressOf: (run: string) => string) => () => {
     if (whole !== null) open(addressOf(runFieldOf(whole)));
   };

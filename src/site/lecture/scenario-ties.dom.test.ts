@@ -143,12 +143,12 @@ test.each(['in the trash', 'gone'])(
   },
 );
 
-test('a story leads back to the scenario that the history entry names, or that alone has its exact text', () => {
+test('a presentation leads back to the scenario that the history entry names, or that alone has its exact text', () => {
   const noted = (note: string) => saveText(TYPO.replace('elect S1', `elect S1\nnote ${note}`), null);
   const read = TYPO.replace('elect S1', 'elect S1\n');
   expect(ownScenarioAddress(read)).toBeUndefined();
   const first = noted('Pause.');
-  expect(ownScenarioAddress(read, '2')).toBe(`#example&id=${idOfKey(first.key)}&cue=2`);
+  expect(ownScenarioAddress(read)).toBe(`#example&id=${idOfKey(first.key)}`);
   expect(ownScenarioAddress(read.replace('wnis', 'wins'))).toBeUndefined();
   noted('Hurry.');
   expect(ownScenarioAddress(read)).toBeUndefined();
