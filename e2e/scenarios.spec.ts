@@ -104,7 +104,7 @@ test('a scenario stays one scenario through Read, Rename, a deletion, and an err
 
   await page.keyboard.press('Enter');
   await chooseFromMenu(page, en.editor.actions.menu, en.editor.actions.read);
-  await expect(page).toHaveURL(/#story=own/);
+  await expect(page.getByRole('heading', { name: 'Renamed', exact: true })).toBeAttached();
   await page.reload();
   await chooseFromMenu(page, en.tour.more, en.tour.editOwn);
   await expect(editorOf(page)).toContainText('note Pause.');

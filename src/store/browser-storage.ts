@@ -20,6 +20,12 @@ export function browserStorage(kind: 'localStorage' | 'sessionStorage'): Storage
 
 const open = (area: StorageArea) => (typeof area === 'string' ? browserStorage(area) : area);
 
+/** Every key in localStorage. */
+export function storedKeys(): readonly string[] {
+  const storage = browserStorage('localStorage');
+  return Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '');
+}
+
 export function loadText(key: string, area: StorageArea = 'localStorage'): string | null {
   try {
     return open(area)?.getItem(key) ?? null;

@@ -2,7 +2,7 @@
  * The storage keys for the reader's data. A page can check whether any data exists without loading the code that reads
  * it.
  */
-import { browserStorage, loadText, storeText } from './browser-storage';
+import { loadText, storedKeys, storeText } from './browser-storage';
 
 export const READING_KEY = 'raftarium.reading';
 export const PRACTICE_KEY = 'raftarium.practice';
@@ -30,10 +30,7 @@ export const idOfKey = (key: string): string => key.slice(SCENARIO_KEY.length + 
 
 export const isScenarioKey = (key: string): boolean => key === SCENARIO_KEY || key.startsWith(`${SCENARIO_KEY}.`);
 
-export function scenarioKeys(): readonly string[] {
-  const storage = browserStorage('localStorage');
-  return Array.from({ length: storage?.length ?? 0 }, (_, i) => storage?.key(i) ?? '').filter(isScenarioKey);
-}
+export const scenarioKeys = (): readonly string[] => storedKeys().filter(isScenarioKey);
 
 /** Whether this browser has opened the instructor's link of a class at this address. */
 export const hasClass = (): boolean => hasStored(CLASS_KEY);
