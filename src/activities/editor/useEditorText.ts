@@ -116,9 +116,11 @@ export function useEditorText(link: EditorLink, first: string, texts: DraftTexts
   const [state, setState] = useState(() => stateOf(link, first, 0));
   if (state.link !== link) setState(stateOf(link, first, state.opened + 1));
   const { shown, history, saved, original, isConflict, isFromOutside } = state;
+  // Leaving the page can save the text once more, and that mustn't name this scenario in the next history entry.
+  // biome-ignore lint/correctness/useExhaustiveDependencies: each link that's opened has an entry of its own.
   useLayoutEffect(
     () => updateHistoryState({ text: saved?.key, original: original?.key, isConflict }),
-    [saved, original, isConflict],
+    [saved?.key, original?.key, isConflict, state.opened],
   );
   useEffect(() => followSavedTexts(() => setState(followed)), []);
   const translated = useInCurrentLanguage(shown, [first]);
