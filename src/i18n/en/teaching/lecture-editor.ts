@@ -135,8 +135,7 @@ S3: 1 2
       'This scenario has changed since you opened the lecture, so your edit wasn’t saved. Reload this page and try again.',
     faulty:
       'This slide’s scenario has an error, so your edit wasn’t saved. Fix the error in the editor, and then try again.',
-    unreadable:
-      'The scenario can’t hold this text, so it wasn’t saved. Check that it isn’t too long, and that every line of the notes has a word in it.',
+    unreadable: 'The scenario can’t hold this text, so it wasn’t saved. Check that it isn’t too long.',
     generated: 'This slide can’t be edited on its own, because it’s generated from other steps or from a prediction.',
     reworded: (caption: string) =>
       `In your saved copy, this caption has been changed to “${caption}”. Save again to replace it with yours.`,
