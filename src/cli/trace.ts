@@ -2,10 +2,10 @@
 
 import { existsSync } from 'node:fs';
 import { resolveScenarioByName, scenarioIdsOf } from '../content/scenario-registry';
+import { createAnyTraceExporter } from '../engine/protocols/export-any-trace';
 import { loadAllProtocols, protocolIdOf } from '../engine/protocols/kit-registry';
 import { BUILT_IN_PROTOCOL_IDS } from '../engine/protocols/protocol-registry';
 import { qualifiedScenarioName } from '../engine/protocols/scenario-name';
-import { createAnyTraceExporter } from '../engine/protocols/serialize-any-run';
 import type { RaftOptions } from '../engine/raft';
 import { runFromAnyText } from '../engine/scenario-text';
 import { linkFragmentOf, type ParsedRunText } from '../engine/share/parse-run-text';

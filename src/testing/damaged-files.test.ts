@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { ask } from '../ask';
 import { MultiRunRecordingReader } from '../diagnose/recordings';
-import { createAnyTraceExporter } from '../engine/protocols/serialize-any-run';
+import { createAnyTraceExporter } from '../engine/protocols/export-any-trace';
 import { beginsAsScenario } from '../engine/scenario-text';
 import { lectureFromJson, lectureToJson } from '../engine/share/lecture-file';
 import { createRaftRun } from '../engine/sim';

@@ -5,12 +5,12 @@ import { useTexts } from '../i18n';
 import { Timeline } from '../picture/timeline/Timeline';
 import { rateForTimeWindowSpan } from '../picture/timeline/timeline-lanes';
 import { isComparing, useAppState, useAppStore, useViolationToExplain } from '../store';
-import { LoadBoundary } from '../store/loading/LoadBoundary';
+import { lazyComponent } from '../store/loading/lazy-component';
 import { useFrameSource } from '../store/playback/frame-source-hooks';
 import { useSize } from '../ui';
 import { usePageLayout } from '../views/layout/layout-hooks';
 import { PlaybackControls } from '../views/PlaybackControls';
-import { ProofMarks } from '../views/safety/ProofMarks';
+import type { ProofMarksProps } from '../views/safety/ProofMarks';
 import { showOutage } from '../views/show-outage';
 import { BookmarkFlags } from './bookmarks/BookmarkFlags';
 import { BreakpointBar } from './breakpoints/BreakpointBar';
@@ -49,6 +49,12 @@ export function TimelinePane({ low = false, hasTiming, children }: TimelinePaneP
     </section>
   );
 }
+
+/** Only a run with a violation has a proof to mark. */
+const ProofMarks = lazyComponent<ProofMarksProps>(
+  async () => (await import('../views/safety/ProofMarks')).ProofMarks,
+  () => null,
+);
 
 const COMPACT = 64;
 
@@ -95,9 +101,7 @@ export function TimelinePicture({
               {compact && !isNearMiss && <MoveTicks axis={axis} layout={layout} />}
               <BookmarkFlags axis={axis} layout={layout} />
               {violation === null || violation.proof.length === 0 ? null : (
-                <LoadBoundary>
-                  <ProofMarks violation={violation as Violation} axis={axis} layout={layout} />
-                </LoadBoundary>
+                <ProofMarks violation={violation as Violation} axis={axis} layout={layout} />
               )}
               {isLooped ? <TimelineLoopRange axis={axis} layout={layout} /> : null}
             </>

@@ -2,7 +2,7 @@
 import { autocompletion, type CompletionContext } from '@codemirror/autocomplete';
 import { StreamLanguage } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
-import { DIALOG_TEXTS, EDITOR_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
+import { DIALOG_TEXTS, type DialogTexts, EDITOR_TEXTS, useTexts } from '../../i18n';
 import { useLatest } from '../../ui/useLatest';
 import { TextEditor, type TextEditorProps } from '../code-editor/TextEditor';
 import { completionsOf, ruleOfLine } from './completions';
@@ -32,19 +32,26 @@ const BEFORE_QUOTED_LINK = /^\s*(?:[>?＞？]|\/\/|note|marking|备注|评分)(?
 
 export function ScenarioEditor({ names, ...editor }: ScenarioEditorProps) {
   const { spelling } = useTexts(EDITOR_TEXTS).grammar;
-  const switches = useLocalizedResource(DIALOG_TEXTS).data?.switches;
+  const { language } = useTexts();
   const { paste, notice } = usePastedLink(editor.source);
-  const current = useLatest({ names, spelling, switches, paste });
-  const explained = (label: string) => {
-    const rule = current.current.switches?.[ruleOfLine(label) ?? ''];
-    return { label, detail: rule?.name, info: rule?.says };
-  };
+  const current = useLatest({ names, spelling, language, paste });
   const complete = ({ state, pos, explicit }: CompletionContext) => {
     const line = state.doc.lineAt(pos);
     const typed = line.text.slice(0, pos - line.from);
     if (!explicit && (pos < line.to || !/[^\s,，]\s?$/.test(typed))) return null;
     const { from, options } = completionsOf(typed, current.current.names, current.current.spelling);
-    return { from: line.from + from, options: options.map(explained), filter: false };
+    const explainedBy = (texts?: DialogTexts) => ({
+      from: line.from + from,
+      options: options.map((label) => {
+        const rule = texts?.switches[ruleOfLine(label) ?? ''];
+        return { label, detail: rule?.name, info: rule?.says };
+      }),
+      filter: false,
+    });
+    // The rules' descriptions are large, so they load when a rule is first suggested.
+    const loaded = DIALOG_TEXTS.peek(current.current.language);
+    if (loaded !== undefined || !options.some(ruleOfLine)) return explainedBy(loaded);
+    return DIALOG_TEXTS.load(current.current.language).then(explainedBy, () => explainedBy());
   };
   const onPaste = ({ clipboardData }: ClipboardEvent, { state }: EditorView) => {
     const { from } = state.selection.main;

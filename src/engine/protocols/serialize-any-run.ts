@@ -1,12 +1,9 @@
-/** Runs as JSON, and their traces as JSON Lines, for every protocol. */
+/** Runs as JSON, for every protocol. */
 
 import { upgradeRun } from '../../upgrade/runs';
 import { runFromJson, runToJson } from '../share/run-json';
-import type { AnyRun, Microseconds, Run } from '../sim';
-import { createRaftTraceExporter } from '../trace/export/export-trace';
+import type { AnyRun, Run } from '../sim';
 import { isRecord, okResult, parseJson, type Result } from '../utils';
-import { createProtocolTraceExporter } from './export-trace';
-import { protocolKitOf } from './kit-registry';
 import { validateNonRaftRun } from './validate-run';
 
 /** The file version of non-Raft runs. Older pages report it as too new, instead of opening it as a run of Raft. */
@@ -26,9 +23,3 @@ export function parseAnyRun(text: string): Result<AnyRun> {
   const checked = validateNonRaftRun({ ...run, version: 1 } as never);
   return checked.ok && run.version !== VERSION ? okResult(upgradeRun(checked.value)) : checked;
 }
-
-/** Writes the header, and returns a function that exports the trace up to a given time. */
-export const createAnyTraceExporter = (run: AnyRun, write: (line: string) => void): ((until: Microseconds) => void) =>
-  run.protocol === undefined
-    ? createRaftTraceExporter(run as Run, write)
-    : createProtocolTraceExporter(protocolKitOf(run), run, write);

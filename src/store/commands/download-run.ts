@@ -1,7 +1,8 @@
 /** Downloads the run, or the trace simulated so far. */
 
+import { createAnyTraceExporter } from '../../engine/protocols/export-any-trace';
 import { qualifiedScenarioName } from '../../engine/protocols/scenario-name';
-import { createAnyTraceExporter, serializeAnyRun } from '../../engine/protocols/serialize-any-run';
+import { serializeAnyRun } from '../../engine/protocols/serialize-any-run';
 import { forAudience, hasSpeakerNotes } from '../../engine/share/for-audience';
 import { formatLinkTime } from '../../engine/share/link-time-format';
 import { downloadBlob } from '../../ui/download';
