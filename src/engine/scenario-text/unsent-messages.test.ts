@@ -33,6 +33,9 @@ test.each([
   ['cut S1 S2 | S3 S4 / S1 sends heartbeats, sent only to S2 S3', ['1→3']],
   ['write x=1 at S1, sent only to S2, replies lost', ['2→1']],
   ['write x=1 at S1, sent only to S2 S3, only to S2', ['1→3']],
+  ['elect S2 by S3 S4', []],
+  ['isolate S1 / elect S2 by S3 S4', []],
+  ['write x=1 at S1, not sent / copy S1 to S2', []],
   ['write x=1 at S1, only to S2', ['1→3', '1→4']],
   ['S1 sends heartbeats until sent only to S2 / go on', ['1→3', '1→4']],
 ])('“%s” shows only the losses that it asks for', (lines, links) => expect(visibleLosses(lines).sort()).toEqual(links));

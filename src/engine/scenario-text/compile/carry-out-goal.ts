@@ -45,7 +45,7 @@ export class GoalRunner {
     const id = this.servers.standing(server);
     const hears = this.servers.audienceOf([id], by);
     const watch: Watch = {
-      loses: (packet) => isServerToServerPacket(packet) && !hears(packet.to),
+      loses: (packet) => isServerToServerPacket(packet) && !hears(packet.to) && 'unsent',
       // The new leader's first heartbeats arrive, but nothing that would begin to repair a log.
       losesUnasked: (packet) =>
         (packet.type === 'AppendEntries' &&
@@ -141,7 +141,8 @@ export class GoalRunner {
     const followers = this.servers.ids(to).filter((other) => other !== id);
     const hasEnough = (other: ServerId) => termAt(this.servers.host(other).server.log, last) === termAt(log, last);
     const watch: Watch = {
-      loses: (packet) => isServerToServerPacket(packet) && packet.to !== id && !followers.includes(packet.to),
+      loses: (packet) =>
+        isServerToServerPacket(packet) && packet.to !== id && !followers.includes(packet.to) && 'unsent',
       losesUnasked: (packet) =>
         packet.type === 'AppendEntries' && packet.entries.some(({ index }) => index > last) && hasEnough(packet.to),
     };
