@@ -101,7 +101,7 @@ export const editorTexts = {
     edit: 'Edit the caption',
     empty: 'Add a caption',
     changed: (draft: string, hasLabels: boolean) =>
-      `This step has changed, so check its caption${hasLabels ? ' and its labels' : ''}.${draft && ` A new draft says, “${draft}”`}`,
+      `The story has changed, so check this step’s caption${hasLabels ? ' and its labels' : ''}.${draft && ` A new draft says, “${draft}”`}`,
     accept: 'Keep the caption',
     acceptAll: 'Keep them',
     redraft: 'Use the draft',

@@ -96,7 +96,7 @@ export const editorTexts: typeof english = {
     edit: '修改说明文字',
     empty: '添加说明文字',
     changed: (draft, hasLabels) =>
-      `这一步变了，请检查它的说明文字${hasLabels ? '和标注' : ''}。${draft && `新的草稿是：“${draft}”`}`,
+      `故事变了，请检查这一步的说明文字${hasLabels ? '和标注' : ''}。${draft && `新的草稿是：“${draft}”`}`,
     accept: '保留原文',
     acceptAll: '都保留',
     redraft: '改用草稿',
