@@ -19,14 +19,22 @@ import type { StageScene } from '../stage/scene/stage-scene';
 
 /** How far a lost reply gets: this share of its path, but no more than this many of a server's radii. */
 const LOST = { share: 0.45, radii: 2 };
-/** With more arrows than this, a lost reply stands for its request too. */
+/** With more arrows than this, a reply stands for its request too, unless that changed something. */
 const MAX_ARROWS = 7;
 /** Where a word may stand, as shares of the path. Near the server that was asked, a fan's arrows are far apart. */
 const SPOTS = [0.45, 0.28, 0.62];
+/** How much further each arrow on a shared link bends, in a server's radii. */
+const SWING = 1.2;
 const PIECES = 16;
 const GAP = 4;
 /** With more servers than this, a straighter arrow would graze the discs between its ends. */
 const MAX_STRAIGHTENED = 6;
+
+/** Moves a curve's middle to its right. */
+function swungOut({ a, control, b }: QuadraticCurve, pixels: number): QuadraticCurve {
+  const share = pixels / distance(a, b);
+  return { a, control: { x: control.x - (b.y - a.y) * share, y: control.y + (b.x - a.x) * share }, b };
+}
 
 /** A message keeps to its right. Its arrow takes the middle of the way, unless another one comes toward it. */
 function curveOf({ layout, clients, frame }: StageScene, arrow: Arrow, all: readonly Arrow[]): QuadraticCurve {
@@ -34,6 +42,11 @@ function curveOf({ layout, clients, frame }: StageScene, arrow: Arrow, all: read
     return layout.wayOfClient(layout.clients[clients.indexOf(arrow.asker)], arrow.other, !arrow.isReply);
   const [from, to] = [senderOf(arrow), receiverOf(arrow)];
   const there = layout.wayBetween(from, to);
+  // Each further arrow on the same link swings out wider than the one before it.
+  const place = all
+    .filter((one) => one.topic !== 'client' && senderOf(one) === from && receiverOf(one) === to)
+    .indexOf(arrow);
+  if (place > 0) return swungOut(there, place * SWING * layout.r);
   const isOpposed = all.some((one) => one.topic !== 'client' && senderOf(one) === to && receiverOf(one) === from);
   if (isOpposed) return there;
   const [a, b] = [from, to].map((id) => layout.seats[id - 1]);
@@ -49,10 +62,14 @@ function curveOf({ layout, clients, frame }: StageScene, arrow: Arrow, all: read
 }
 
 /** In a crowded ring, a message that arrived bends away from a partition line that it would seem to cross. */
-function besideCuts({ cuts }: StageScene, { topic, fate }: Arrow, curve: QuadraticCurve): QuadraticCurve | undefined {
-  if (topic === 'client' || fate !== 'arrived') return curve;
+function besideCuts(
+  { cuts }: StageScene,
+  { topic, fate, isBeforeCut }: Arrow,
+  curve: QuadraticCurve,
+): QuadraticCurve | undefined {
+  if (topic === 'client' || fate !== 'arrived' || isBeforeCut) return curve;
   const middle = interpolatePoint(curve.a, curve.b);
-  return [1, 0, -1]
+  return [1, 0, -1, 2, -2, -3]
     .map((bend) => ({ ...curve, control: interpolatePoint(middle, curve.control, bend) }))
     .find((one) => shareAtCut(one, cuts) === null);
 }
@@ -77,8 +94,8 @@ export function ringRoutes(scene: StageScene, all: readonly Arrow[]): ArrowRoute
   const isImplied = (arrow: Arrow) =>
     !arrow.isReply &&
     !arrow.isPointed &&
-    (arrow.topic === 'client' || all.length > MAX_ARROWS) &&
-    all.some((one) => one.isReply && exchangeOf(one) === exchangeOf(arrow));
+    (arrow.topic === 'client' || (all.length > MAX_ARROWS && !arrow.changes)) &&
+    all.some((one) => one.isReply && one.round === arrow.round && exchangeOf(one) === exchangeOf(arrow));
   const arrows = all.filter((arrow) => !isImplied(arrow));
   const routes = arrows.flatMap((arrow): ArrowRoute | [] => {
     const whole = besideCuts(scene, arrow, curveOf(scene, arrow, arrows));

@@ -16,6 +16,7 @@ import {
   wordsOf,
 } from '../../testing/pictures/chapter-films';
 import { findCoveringArrows, findFalseArrows } from '../../testing/pictures/find-false-arrows';
+import { findMissingArrows } from '../../testing/pictures/find-missing-arrows';
 import { randomStory } from '../../testing/pictures/random-stories';
 import { sampleUnlessFull, TEST_SEED } from '../../testing/seeded-sample';
 import { playedStepsOf } from '../../testing/teaching/played-steps';
@@ -36,6 +37,7 @@ function faultsOf(step: Step, steps: readonly Step[], size: Size, texts = englis
   const { moment, ...picture } = draw(step, steps, size, texts);
   const faults = [
     ...findFalseArrows(moment, picture, moment.view.playedFrom ?? moment.time, texts === english),
+    ...findMissingArrows(moment, picture, moment.view.playedFrom ?? moment.time),
     ...findCoveringArrows(picture),
   ];
   return faults.map((fault) => `${step.id} at ${size.width}: ${fault}`);
@@ -56,7 +58,19 @@ const saidBy = (lines: string) =>
 describe('a step keeps one arrow for each exchange', () => {
   test.each([
     ['servers 3; > A.; S1 times out', ['S2 and S3 sent “vote” to S1.']],
-    ['servers 3; with no-op; > A.; S1 times out', ['S2 and S3 sent “vote” to S1.']],
+    ['servers 3; with no-op; > A.; S1 times out', ['S2 and S3 sent “vote” to S1.', 'S1 sent “no-op” to S2 and S3.']],
+    ['servers 3; with no-op; hide indexes; > A.; S1 times out', ['S2 and S3 sent “vote” to S1.']],
+    [
+      'servers 3; > A.; S1 and S2 and S3 time out',
+      ['S2 and S3 sent “no” to S1.', 'S1 and S3 sent “no” to S2.', 'S1 and S2 sent “no” to S3.'],
+    ],
+    ['servers 3; > A.; S1 times out; cut S1', ['S2 and S3 sent “vote (earlier)” to S1.']],
+    ['servers 3; elect S1; > A.; write x=1 at S2', ['S2 sent “not the leader” to the client.']],
+    [
+      'servers 3; elect S1; write x=1, held for S2; > A.; write x=2',
+      ['S1 sent “2 entries” to S2.', 'S1 sent “x←2” to S3.'],
+    ],
+    ['servers 3; elect S1; write x=1, held for S2; write x=2; > A.; release', ['S1 sent “x←1” to S2.']],
     ['S1: 1; S2: 1 1; S3: 1 1; > A.; S1 times out', ['S2 and S3 sent “no” to S1.']],
     ['servers 3; elect S1; > A.; write x=1', ['S1 sent “x←1” to S2 and S3.']],
     ['servers 3; elect S1; crash S3; > A.; write x=1', ['S1 sent “x←1” to S2.']],
@@ -94,6 +108,13 @@ describe('a step keeps one arrow for each exchange', () => {
   ])('%s', (lines, sentences) => {
     expect(saidBy(lines).sort()).toEqual(sentences.toSorted());
     expect(arrowsIn(lastPicture(lines).marks).length > 0).toBe(sentences.length > 0 || lines.includes('not sent'));
+  });
+
+  test('and says how many earlier ones it has no room for', () => {
+    const elections = [1, 2, 3, 1, 2, 3].map((id) => `S${id} times out`).join('; ');
+    const { marks } = lastPicture(`servers 3; > A.; ${elections}`);
+    expect(wordsOf(arrowsIn(marks))).toContain('4 earlier messages not shown');
+    expect(marks.filter(({ key }) => /^arrow \d+$/.test(key))).toHaveLength(8);
   });
 
   test('even in a still without its caption, where unsent messages stay untold', () => {
@@ -176,6 +197,19 @@ describe('every arrow is true, and covers nothing', () => {
     ).toMatch(/begin at its sender/);
     expect(faultsIf((mark) => (mark.type === 'pill' ? { ...mark, lines: ['x←2'] } : mark))).toMatch(/is called/);
     expect(faultsIf((mark) => ({ ...mark, key: mark.key.replace(/\d+/, '999') }))).toMatch(/no message/);
+    const missingIn = (lines: string, isDropped: (mark: Mark, i: number) => boolean) => {
+      const { moment: one, marks } = lastPicture(lines);
+      const dropped = arrowsIn(marks).filter(isDropped);
+      return findMissingArrows(
+        one,
+        { marks: marks.filter((mark) => !dropped.includes(mark)) },
+        one.view.playedFrom ?? 0,
+      ).join();
+    };
+    expect(missingIn('servers 3; elect S1; > A.; write x=1', () => true)).toMatch(/\(entries\), but has no arrow/);
+    expect(missingIn('servers 3; > A.; S1 times out', () => true)).toMatch(/\(vote\), but has no arrow/);
+    expect(missingIn('servers 3; elect S1; > A.; S2 times out', () => true)).toMatch(/\(deposes\), but has no arrow/);
+    expect(missingIn('S1: 1; S2: 1 1; S3: 1 1; > A.; S1 times out', (_, i) => i === 0)).toMatch(/unlike other replies/);
     const cell = picture.marks.find(({ type }) => type === 'entry') as Mark;
     expect(faultsIf((mark) => (mark.type === 'pill' ? { ...mark, x: cell.x, y: cell.y } : mark))).toMatch(
       /covers cell/,

@@ -104,7 +104,7 @@ const subjectOf = (marks: readonly Mark[], spoken: Spoken): string[] =>
     spoken,
     /^(violation|harm)/,
     /^point \d/,
-    /^arrow \d/,
+    /^arrow (?:\d|earlier)/,
     /^(change \w+|deleted) \d/,
     /^cause /,
     /^verdict/,

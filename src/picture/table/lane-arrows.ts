@@ -109,7 +109,10 @@ export function laneRoutes(scene: StageScene, all: readonly Arrow[]): ArrowRoute
         ? [over + 10, over].map((y) => ({ x: client.x, y })).concat({ x: track, y: over })
         : [near, { x: track, y: near.y }];
     const points = isLevel ? [near, far] : [...start, { x: track, y: far.y }, far];
-    if (arrow.fate === 'arrived') return routeAlong(arrow, arrow.isReply ? points.toReversed() : points, []);
+    if (arrow.fate === 'arrived') {
+      const spots = [{ x: track - GAP, y: far.y, isLeft: true }, ...besideLine(far, track)];
+      return routeAlong(arrow, arrow.isReply ? points.toReversed() : points, arrow.kind === 'redirect' ? spots : []);
+    }
     if (!arrow.isReply) return routeAlong(arrow, points.with(-1, { x: far.x - 2 * CROSS, y: far.y }), []);
     const stop = { x: isLevel ? Math.min(track, (near.x + far.x) / 2) : track + 2 * CROSS + 3, y: far.y };
     return routeAlong(arrow, [far, stop], [{ x: stop.x - 2 * CROSS, y: far.y, isLeft: true }]);

@@ -1,7 +1,8 @@
 /** Compares a picture's arrows with the messages in its trace, by where each arrow is drawn and what it says. */
 import { least, pairs, range } from 'd3';
 import type { Flight, Microseconds, Transition } from '../../engine/sim';
-import { transitionsBetween } from '../../engine/trace/trace-operations';
+import { isLinkCut } from '../../engine/sim/cluster-state';
+import { clusterAt, transitionsBetween } from '../../engine/trace/trace-operations';
 import type { RaftTrace } from '../../engine/trace/trace-types';
 import { boxOfMark } from '../../picture/marks/mark-box';
 import type { Mark } from '../../picture/marks/mark-types';
@@ -12,10 +13,12 @@ import type { StageMoment } from '../../picture/stage/stage-view';
 type Picture = Pick<StagePicture, 'marks' | 'cuts'>;
 type Packet = Flight['packet'];
 
-const linesIn = (marks: readonly Mark[]) =>
+const EARLIER = ' (earlier)';
+
+export const linesIn = (marks: readonly Mark[]) =>
   marks.flatMap((mark) => (mark.type === 'path' && mark.pieces ? { key: mark.key, points: mark.pieces.flat() } : []));
 
-const dotsOn = (points: readonly Point[]) =>
+export const dotsOn = (points: readonly Point[]) =>
   pairs(points).flatMap(([a, b]) =>
     range(0, 1, 1 / Math.ceil(distance(a, b) + 1)).map((t) => interpolatePoint(a, b, t)),
   );
@@ -29,7 +32,7 @@ function partyAt(marks: readonly Mark[], point: Point): string | undefined {
   return nearest.type === 'server' ? `S${nearest.id}` : nearest.key;
 }
 
-const endsOf = ({ type, from, to }: Packet) => [
+export const endsOf = ({ type, from, to }: Packet) => [
   type === 'ClientRequest' ? `client ${from}` : `S${from}`,
   type === 'ClientResponse' ? `client ${to}` : `S${to}`,
 ];
@@ -58,12 +61,13 @@ function mayBeCalled(packet: Packet, word: string): boolean {
     TimeoutNow: 'TimeoutNow',
     ReadIndex: 'read index',
     ReadIndexResponse: 'read index',
-    ClientResponse: 'answer',
+    ClientRequest: 'not the leader',
+    ClientResponse: 'answer' in packet && packet.answer.type === 'redirect' ? 'not the leader' : 'answer',
   };
   return words[packet.type] === word;
 }
 
-function endedIn(transitions: readonly Transition[]) {
+export function endedIn(transitions: readonly Transition[]) {
   return transitions.flatMap(({ kind, flight, events }) => [
     ...(kind === 'deliver' && flight ? [{ flight, loss: null }] : []),
     ...events.flatMap((event) => (event.type === 'lose' ? { flight: event.flight, loss: event.reason } : [])),
@@ -91,8 +95,11 @@ export function findFalseArrows(
     const name = `${flight.packet.type} from ${sender} to ${receiver}`;
     const [cross, word] = ['cross', 'word'].map((part) => marks.find((mark) => mark.key === `${key} ${part}`));
     const text = word?.type === 'pill' && checksWords ? word.lines[0].replaceAll('\u00a0', ' ') : null;
+    const [{ network }, { packet }] = [clusterAt(trace, time), flight];
+    const isCutSince = !name.includes('client') && isLinkCut(network, packet.from, packet.to);
     const crossesCut =
       cross === undefined &&
+      !isCutSince &&
       !name.includes('client') &&
       dotsOn(points).some((dot) => cuts.some((cut) => isOnCut(cut, dot)));
     return [
@@ -102,7 +109,8 @@ export function findFalseArrows(
       (loss === null) !== (cross === undefined) &&
         `${name} ${loss ? 'was lost, but has no cross' : 'arrived, but has a cross'}`,
       crossesCut && `${name} crosses a partition`,
-      text !== null && !mayBeCalled(flight.packet, text) && `${name} is called "${text}"`,
+      text?.endsWith(EARLIER) && !isCutSince && `${name} is called earlier than a partition that isn't there`,
+      text !== null && !mayBeCalled(flight.packet, text.replace(EARLIER, '')) && `${name} is called "${text}"`,
     ].filter((fault) => typeof fault === 'string');
   });
 }
@@ -124,8 +132,11 @@ export function findCoveringArrows({ marks, viewBox }: Pick<StagePicture, 'marks
     return box !== null && holds(box, dot);
   };
   return marks.flatMap((arrow) => {
-    if (!/^arrow \d/.test(arrow.key)) return [];
-    const box = arrow.type === 'pill' ? boxOfMark(arrow) : { x: arrow.x - 4, y: arrow.y - 4, width: 8, height: 8 };
+    if (!/^arrow (?:\d|earlier)/.test(arrow.key)) return [];
+    const box =
+      arrow.type === 'pill' || arrow.type === 'text'
+        ? boxOfMark(arrow)
+        : { x: arrow.x - 4, y: arrow.y - 4, width: 8, height: 8 };
     const line = arrow.type === 'path' ? arrow.pieces : undefined;
     const { x = 0, y = 0, width = 0, height = 0 } = box ?? {};
     const dots = (

@@ -14,7 +14,10 @@ export const arrowTexts = {
     readIndex: 'read index',
     request: 'request',
     answer: 'answer',
+    redirect: 'not the leader',
   },
+  beforeCut: (word: string): string => `${word} (earlier)`,
+  earlier: (count: number): string => `${count} earlier ${count === 1 ? 'message' : 'messages'} not shown`,
   /** The things that an author can point at, in the middle of a sentence. */
   targets: {
     client: (id: number): string => (id > 1 ? `client ${id}` : 'the client'),

@@ -11,7 +11,10 @@ export const arrowTexts: typeof english = {
     readIndex: '读索引',
     request: '请求',
     answer: '回复',
+    redirect: '不是领导者',
   },
+  beforeCut: (word) => `${word}（分区前）`,
+  earlier: (count) => `之前还有 ${count} 条消息未画出`,
   targets: {
     client: (id) => (id > 1 ? `客户端 ${id}` : '客户端'),
     entry: (server, index) => `${server} 的条目 ${index}`,

@@ -2,6 +2,7 @@
 import { cross, groups, range, sort } from 'd3';
 import { directedLinkIndex } from '../../../engine/sim/cluster-state';
 import { faded } from '../../marks/blend-marks';
+import { textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark, type PillMark, pathMark } from '../../marks/mark-types';
 import {
@@ -16,7 +17,7 @@ import {
 import { crossPath, solidHeadPath } from '../../primitives/svg-paths';
 import { ringRoutes } from '../../ring/ring-arrows';
 import { laneRoutes } from '../../table/lane-arrows';
-import { arrowsOf } from '../scene/arrows';
+import { stepArrowsOf } from '../scene/arrows';
 import { type Arrow, fanOf, senderOf, waysOf } from '../scene/exchanges';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
@@ -119,8 +120,23 @@ function wordMarks(scene: StageScene, routes: readonly ArrowRoute[], taken: Box[
   return placed;
 }
 
+/** Says how many arrows were left out, at the first free place along the picture's edge. */
+function earlierMark(scene: StageScene, count: number, taken: readonly Box[], lines: readonly Point[]): Mark {
+  const { viewBox, layout, texts } = scene;
+  const [text, font] = [texts.verdicts.arrows.earlier(count), layout.sizes.note];
+  const [width, height] = [estimateTextWidth(text, font) * 1.08 + 6, font + 6];
+  const places = cross([0, 1, 0.5, 0.25, 0.75], [0, 1, 0.5], (down, across) => ({
+    x: viewBox.x + width / 2 + across * (viewBox.width - width),
+    y: viewBox.y + height / 2 + down * (viewBox.height - height),
+  }));
+  const isFree = (box: Box) =>
+    !taken.some((other) => boxesOverlap(box, other)) && !lines.some((dot) => holds(box, dot));
+  const { x, y } = places.find((place) => isFree(boxAround(place, width, height))) ?? places[0];
+  return textMark({ key: 'arrow earlier', text, look: 'quiet' }, x, y, font);
+}
+
 /** The arrows of a picture at rest, each with the time at which it appears. */
-function drawArrows(scene: StageScene, arrows: readonly Arrow[], others: readonly Mark[]) {
+function drawArrows(scene: StageScene, arrows: readonly Arrow[], earlier: number, others: readonly Mark[]) {
   const whole = (scene.layout.arrangement === 'rows' ? laneRoutes : ringRoutes)(scene, arrows);
   // In a small ring, a round trip's label can stand right in front of a disc, where a gap would hide an arrow's end.
   const ends = whole.flatMap(({ points }) => [points[0], points[points.length - 1]]);
@@ -130,31 +146,41 @@ function drawArrows(scene: StageScene, arrows: readonly Arrow[], others: readonl
   );
   const standing = others.filter((mark) => !hidden.includes(mark));
   const touches = touchTest(standing);
-  // A client's arrow comes from outside, past the labels. If it arrived, the client's own label says as much.
+  // A client's arrow comes from outside, past the labels. If a server took it, the client's label says as much.
   const routes = whole
     .flatMap((route) => withGaps(route, touches) ?? [])
     .filter(
       ({ arrow, pieces }) =>
-        arrow.topic !== 'client' || arrow.fate !== 'arrived' || arrow.isPointed || pieces.length === 1,
+        arrow.kind !== 'request' || arrow.fate !== 'arrived' || arrow.isPointed || pieces.length === 1,
     );
-  const words = wordMarks(scene, routes, [...boxesOf(standing), ...barsOfBrokenLinks(scene)]);
+  const taken = [...boxesOf(standing), ...barsOfBrokenLinks(scene)];
+  const words = wordMarks(scene, routes, taken);
   const drawn = routes.map((route) => ({
     at: route.arrow.at,
     marks: [lineMarks(scene, route), words.get(route) ?? []].flat(),
   }));
+  if (earlier > 0) {
+    const lines = routes.flatMap(({ points }) => dotsOn(points));
+    drawn.push({ at: Math.min(...arrows.map(({ at }) => at)), marks: [earlierMark(scene, earlier, taken, lines)] });
+  }
   return { drawn, hidden: hidden.map(({ key }) => key) };
 }
 
 /** @param marksAt draws everything else in a scene */
 export function withArrows(scene: StageScene, marksAt: (scene: StageScene) => Mark[]): Mark[] {
-  const [others, arrows] = [marksAt(scene), arrowsOf(scene)];
+  const [others, { arrows, earlier }] = [marksAt(scene), stepArrowsOf(scene)];
   if (arrows.length === 0) return others;
-  if (scene.options.isSpoken) return [...spokenArrowMarks(scene, arrows), ...others];
+  if (scene.options.isSpoken)
+    return [
+      ...(earlier > 0 ? [earlierMark(scene, earlier, [], [])] : []),
+      ...spokenArrowMarks(scene, arrows),
+      ...others,
+    ];
   const end = scene.atEnd();
   // If a partition moves the servers during the step, the arrows wait for them.
   if (`${end.layout.seating}` !== `${scene.layout.seating}`) return others;
   const { drawn, hidden } = remember(arrows, 'marks', () =>
-    drawArrows(end, arrows, end === scene ? others : marksAt(end)),
+    drawArrows(end, arrows, earlier, end === scene ? others : marksAt(end)),
   );
   const begun = Math.max(0, ...drawn.map(({ at }) => scene.effect(at)));
   return [

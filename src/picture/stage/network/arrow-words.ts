@@ -6,7 +6,12 @@ import { type Arrow, fanOf } from '../scene/exchanges';
 import type { StageScene } from '../scene/stage-scene';
 
 /** An arrow's word, followed by a shorter one if there is one. The client's label already says what it asked. */
-export function wordsOfArrow(scene: StageScene, { kind, entries, isPreVote, isNewer, term }: Arrow): string[] {
+export function wordsOfArrow(scene: StageScene, arrow: Arrow): string[] {
+  const words = wordsOfMessage(scene, arrow);
+  return arrow.isBeforeCut ? [...words.map(scene.texts.verdicts.arrows.beforeCut), ...words] : words;
+}
+
+function wordsOfMessage(scene: StageScene, { kind, entries, isPreVote, isNewer, term }: Arrow): string[] {
   const { verdicts } = scene.texts;
   const { words } = verdicts.arrows;
   switch (kind) {
@@ -20,10 +25,8 @@ export function wordsOfArrow(scene: StageScene, { kind, entries, isPreVote, isNe
       return [isPreVote ? words.preVote : scene.texts.labels.vote];
     case 'entries': {
       const shown = entries.filter((entry) => !scene.isLeftOut(entry));
-      if (shown.length === 0) return [scene.texts.labels.heartbeat];
-      return shown.length > 1
-        ? [words.entries(shown.length)]
-        : [scene.labelOf(shown[0]) || [], scene.texts.labels.entry].flat();
+      if (shown.length > 1) return [words.entries(shown.length)];
+      return [(!scene.view.hidesCommands && scene.labelOf(shown[0])) || [], scene.texts.labels.entry].flat();
     }
     case 'heartbeat':
     case 'snapshot':
@@ -36,13 +39,15 @@ export function wordsOfArrow(scene: StageScene, { kind, entries, isPreVote, isNe
 /** One sentence for the arrows of a fan that say the same and ended alike. */
 export function spokenArrowMarks(scene: StageScene, arrows: readonly Arrow[]): Mark[] {
   const { arrows: texts, spoken } = scene.texts.verdicts;
-  const told = arrows.filter(({ topic, fate }) => topic !== 'client' || fate !== 'arrived');
+  const told = arrows.filter(
+    ({ topic, kind, fate }) => topic !== 'client' || fate !== 'arrived' || kind === 'redirect',
+  );
   return groups(told, (one) => `${fanOf(one)} ${one.fate} ${wordsOfArrow(scene, one)}`).map(([key, alike]) => {
-    const [{ asker, isReply, fate, topic }] = alike;
+    const [{ asker, isReply, kind, fate, topic }] = alike;
     const own = topic === 'client' ? spoken.client(scene.clients.length > 1 ? asker : null) : scene.nameOf(asker);
     const others = sort(alike, ({ other }) => other).map(({ other }) => scene.nameOf(other));
-    const [from, to] = isReply ? [others, [own]] : [[own], others];
+    const [from, to] = isReply || kind === 'redirect' ? [others, [own]] : [[own], others];
     const word = wordsOfArrow(scene, alike[0])[0] ?? texts.words.request;
-    return textMark({ key: `arrow ${key}`, text: texts.says(from, to, word, fate), look: 'plain' }, 0, 0, 0);
+    return textMark({ key: `arrow ${asker} ${key}`, text: texts.says(from, to, word, fate), look: 'plain' }, 0, 0, 0);
   });
 }

@@ -1,10 +1,11 @@
-/** Chooses the few arrows that a teacher would draw for a step, or for a move by hand. */
-import { groups, max, sort } from 'd3';
-import type { ServerId } from '../../../engine/cluster-model';
-import { type AnyTransition, type Microseconds, SECOND } from '../../../engine/sim';
+/** Chooses the arrows for a step, or for a move by hand. docs/contributing/stage.md states the rules. */
+import { greatest, groups, max, sort } from 'd3';
+import type { Entry, ServerId } from '../../../engine/cluster-model';
+import type { AnyTransition, Microseconds } from '../../../engine/sim';
 import { BY_HAND_ACTION_TYPES } from '../../../engine/sim/by-hand';
+import { isLinkCut } from '../../../engine/sim/cluster-state';
 import { goesBetween, keyOfTarget } from '../../../engine/trace/step-subject';
-import { transitionsBetween } from '../../../engine/trace/trace-operations';
+import { clusterAt, transitionsBetween } from '../../../engine/trace/trace-operations';
 import { sidesAmong } from '../layout/sides';
 import { isRoutine } from './emphasis';
 import {
@@ -15,16 +16,23 @@ import {
   outcomesOf,
   placeOfMessage,
   receiverOf,
+  roundOf,
+  senderOf,
   waysOf,
 } from './exchanges';
 import { remember } from './remember';
 import type { StageScene } from './stage-scene';
 
-/** A long step keeps only this many fans between servers, from no more than its last stretch. */
-const MAX_FANS = 2;
-const LONGEST: Microseconds = 3 * SECOND;
+/** A picture has room for this many rounds between servers, and for this many arrows per server. */
+const ROOM = { rounds: 4, arrowsPerServer: 3 };
 
-const NONE: readonly Arrow[] = [];
+interface StepArrows {
+  readonly arrows: readonly Arrow[];
+  /** How many earlier arrows there's no room for. */
+  readonly earlier: number;
+}
+
+const NONE: StepArrows = { arrows: [], earlier: 0 };
 
 /** The time since which messages leave arrows, if they do. */
 function startOfArrows({ look, view, frame, trace, time }: StageScene): Microseconds | undefined {
@@ -36,141 +44,137 @@ function startOfArrows({ look, view, frame, trace, time }: StageScene): Microsec
 const changesServer = ({ before, after }: AnyTransition): boolean =>
   before?.status !== after?.status || before?.role !== after?.role;
 
-/** Leaves out the votes that other arrows imply. */
-function withoutImpliedVotes(arrows: readonly Arrow[]): Arrow[] {
-  const votes = arrows.filter(({ kind, fate }) => kind === 'vote' && fate === 'arrived');
-  return arrows.filter(({ topic, kind, term, other, asker, isPreVote, fate }) => {
-    if (topic !== 'votes') return true;
-    // Of several elections, only the last counts, and a real one follows from its pre-vote.
-    if (votes.some((one) => !one.isPreVote && (isPreVote ? one.asker === asker : one.term > term))) return false;
-    // A vote for one candidate, even for oneself, is a refusal of its rivals.
-    const hasVoted = (one: Arrow) => one.term === term && one.asker !== asker && [one.other, one.asker].includes(other);
-    return kind !== 'no' || fate !== 'arrived' || !votes.some(hasVoted);
-  });
+/** Leaves out what an earlier step sent, unless it changed something, or this step released it or made it fail. */
+function withoutLeftovers({ trace, network, subject }: StageScene, messages: readonly Arrow[], from: Microseconds) {
+  const before = clusterAt(trace, from).network;
+  const isOfStep = (one: Arrow) => {
+    if (one.sentAt > from || one.isNews || one.isLate || one.topic === 'client') return true;
+    if (one.fate === 'arrived') return subject.heartbeats && one.kind === 'heartbeat';
+    const [wasCut, isCut] = [before, network].map((links) => isLinkCut(links, senderOf(one), receiverOf(one)));
+    return one.fate === 'cut' ? isCut && !wasCut : one.isDropped;
+  };
+  const fans = new Set(messages.filter((one) => one.sentAt <= from && isOfStep(one)).map(fanOf));
+  return messages.filter((one) => isOfStep(one) || fans.has(fanOf(one)));
 }
 
-function betweenServers(scene: StageScene, all: readonly Arrow[], from: Microseconds, isEventful: boolean): Arrow[] {
-  const { subject, frame, look, history } = scene;
-  const exchanges = withoutImpliedVotes(all);
-  const isNamed = ({ entries }: Arrow) =>
-    entries.some(({ index }) => subject.cells?.some(({ from, to }) => from <= index && index <= to));
-  // A winner's first heartbeats and its no-op follow from its votes.
-  const followsWin = (arrow: Arrow) =>
-    arrow.topic === 'log' &&
-    exchanges.some(({ asker, topic }) => asker === arrow.asker && topic === 'votes') &&
-    exchanges.every(
-      (one) =>
-        exchangeOf(one) !== exchangeOf(arrow) ||
-        (!isNamed(one) && one.kind !== 'snapshot' && one.entries.every(({ command }) => command.type === 'noop')),
-    );
-  const isIdle = (arrow: Arrow) =>
-    arrow.kind === 'ack'
-      ? arrow.fate === 'arrived' || exchanges.some((one) => exchangeOf(one) === exchangeOf(arrow) && isBeat(one))
-      : isBeat(arrow);
-  // Beside a leader's entries or their rejection, its heartbeats to the others add nothing.
-  const isUpstaged = ({ asker }: Arrow) =>
-    !subject.commitIndex &&
-    exchanges.some(
-      (one) =>
-        one.asker === asker &&
-        one.topic === 'log' &&
-        one.fate === 'arrived' &&
-        one.isNews &&
-        one.kind !== 'heartbeat' &&
-        one.kind !== 'ack',
-    );
+/** The arrows that tell the step. If there are none, it falls back on ever more routine messages. */
+function tellingOf(scene: StageScene, outcomes: readonly Arrow[], isCalm: boolean): Arrow[] {
+  const { subject, frame, history } = scene;
+  const isAboutHeartbeats = subject.heartbeats || subject.commitIndex;
   const confirmsRead = ({ key }: Arrow) => history.journeys.some((one) => one.flight.key === key && one.confirmsRead);
-  const isBeat = (arrow: Arrow) =>
-    arrow.kind === 'heartbeat' && (isUpstaged(arrow) || !(arrow.isNews || subject.heartbeats || confirmsRead(arrow)));
+  const isTelling = (one: Arrow): boolean => {
+    if (one.changes || one.isLate) return true;
+    if (one.kind === 'heartbeat') return isAboutHeartbeats || confirmsRead(one);
+    if (one.kind !== 'ack') return true;
+    // An acknowledgment goes without saying, unless it's lost.
+    const request = outcomes.find((other) => !other.isReply && isSameExchange(one, other));
+    return one.fate !== 'arrived' && (request === undefined || isTelling(request));
+  };
   // A gray disc already says that nothing reaches it.
-  const isInVain = (arrow: Arrow) =>
-    arrow.fate === 'down' ||
-    (arrow.fate !== 'arrived' && !arrow.isReply && frame.servers[receiverOf(arrow) - 1].status === 'crashed');
-  // The step before already showed a refusal that was on its way.
-  const isOld = ({ sentAt }: Arrow) => sentAt <= from;
-  const isLeftOver = (arrow: Arrow) => arrow.kind === 'no' && isOld(arrow) && !arrow.isNews && !exchanges.every(isOld);
-  const told = exchanges.filter((one) => !followsWin(one) && !isLeftOver(one));
-  const reaching = told.filter((one) => !isInVain(one));
-  const news = reaching.filter((one) => !isIdle(one));
-  // Routine messages get arrows only if they're all that happened.
-  const isCalm = !isEventful && (!look.isQuiet || subject.heartbeats || subject.messages);
-  const counted = reaching.filter(({ kind, isNews }) => kind === 'ack' && isNews);
-  const chosen = [news, counted, ...(isCalm ? [reaching, told] : [])].find(({ length }) => length > 0) ?? [];
-  // A lost reply is drawn beside its request, so they count as one fan.
-  const fans = groups(chosen, (one) =>
-    fanOf(one.topic === 'log' && one.fate !== 'arrived' ? { ...one, isReply: false } : one),
-  );
-  return sort(fans, ([, fan]) => max(fan, ({ at }) => at))
-    .slice(-MAX_FANS)
-    .flatMap(([, fan]) => fan);
+  const isInVain = (one: Arrow) =>
+    one.fate === 'down' ||
+    (one.fate !== 'arrived' && !one.isReply && frame.servers[receiverOf(one) - 1].status === 'crashed');
+  const reaching = outcomes.filter((one) => !isInVain(one));
+  const unanswered = (arrows: readonly Arrow[]) =>
+    arrows.filter(
+      (one) => one.kind !== 'ack' || !outcomes.some((other) => !other.isReply && isSameExchange(one, other)),
+    );
+  const hasNews = (one: Arrow) => outcomes.some((other) => other.isNews && roundOf(other) === roundOf(one));
+  const routine = [reaching.filter(hasNews), ...(isCalm ? [reaching, outcomes] : [])].map(unanswered);
+  const chosen = [reaching.filter(isTelling), ...routine].find(({ length }) => length > 0) ?? [];
+  // A missing reply would read as silence.
+  const answered = new Set(chosen.filter(({ isReply }) => isReply).map(fanOf));
+  return outcomes.filter((one) => chosen.includes(one) || (answered.has(fanOf(one)) && !isInVain(one)));
 }
 
-function readArrows(scene: StageScene, from: Microseconds): readonly Arrow[] {
-  const { trace, kit, time, subject, history, emphasis, clients, look, layout } = scene;
-  const transitions = transitionsBetween(trace, subject.points ? from : Math.max(from, time - LONGEST), time);
+const isSameExchange = (one: Arrow, other: Arrow) => one.other === other.other && roundOf(one) === roundOf(other);
+
+/** A round that changed nothing says no more than its sender's next round about the same topic. */
+function withoutRepeats(arrows: readonly Arrow[]): Arrow[] {
+  const changing = new Set(arrows.filter(({ changes }) => changes).map(roundOf));
+  const isRepeated = ({ asker, topic, round }: Arrow) =>
+    arrows.some((one) => one.asker === asker && one.topic === topic && one.round > round);
+  return arrows.filter((one) => changing.has(roundOf(one)) || !isRepeated(one));
+}
+
+/** Keeps the latest rounds that fit. The rivals in one election stay or go together. */
+function latestOf(all: readonly Arrow[], servers: number): StepArrows {
+  const parts = groups(all, (one) => (one.topic === 'votes' ? one.round : roundOf(one)));
+  let arrows: Arrow[] = [];
+  for (const [, part] of sort(parts, ([, own]) => -(max(own, ({ at }) => at) ?? 0))) {
+    const more = [...part, ...arrows];
+    const isFull = more.length > ROOM.arrowsPerServer * servers || new Set(more.map(roundOf)).size > ROOM.rounds;
+    if (isFull && arrows.length > 0) break;
+    arrows = more;
+  }
+  return { arrows, earlier: all.length - arrows.length };
+}
+
+/** A client keeps the arrows of its latest request, including its redirects, and of any that a server took. */
+const ofClients = (outcomes: readonly Arrow[]): Arrow[] =>
+  groups(outcomes, ({ asker }) => asker).flatMap(([, own]) =>
+    own.filter(({ serial, changes }) => changes || serial === max(own, (one) => one.serial)),
+  );
+
+function readArrows(scene: StageScene, from: Microseconds): StepArrows {
+  const { trace, kit, time, subject, history, emphasis, clients, look, layout, servers } = scene;
+  const transitions = transitionsBetween(trace, from, time);
   const untold = new Set(subject.untold);
+  const isShown = (entry: Entry) => !scene.isLeftOut(entry) && (scene.shows('logs') || entry.command.type !== 'noop');
   const ended = transitions
-    .flatMap((transition) => messagesEndedBy(kit, transition))
+    .flatMap((transition) => messagesEndedBy(kit, transition, isShown))
     .filter(({ key, topic, asker, other }) => {
       const isAskerShown = topic === 'client' ? clients.includes(asker) : scene.isSeated(asker);
       return !untold.has(key) && isAskerShown && scene.isSeated(other);
     });
-  const flying = history.journeys.filter(
+  const underWay = history.journeys.filter(
     (one) =>
       !one.end &&
       (!look.comesToRest ||
         (emphasis.atRest(one) * emphasis.message(one) > 0 && (subject.heartbeats || !isRoutine(scene, one)))),
   );
+  // A held message is overtaken by the rest of its exchange.
+  const flying = underWay.filter(({ waits }) => waits !== 'link');
   const unfinished = new Set(flying.map(({ flight }) => exchangeOf(placeOfMessage(kit, flight))));
-  const sides = sidesAmong(layout.seating, scene.network);
-  // A message that got through before a partition began would seem to have crossed it.
-  const spansCut = ({ topic, asker, other, fate }: Arrow) =>
-    topic !== 'client' && fate === 'arrived' && !sides.some((side) => side.includes(asker) && side.includes(other));
-  // A step that stops with a message in flight is about that message. In rows, it also takes up the lane.
-  const givesWay = ({ fate, kind, isNews }: Arrow) =>
-    look.comesToRest &&
-    flying.length > 0 &&
-    fate === 'arrived' &&
-    kind !== 'request' &&
-    !(isNews && (kind === 'entries' || (kind === 'vote' && layout.arrangement === 'ring')));
-  const outcomes = outcomesOf(ended).filter(
-    (one) => (one.kind === 'request' || !unfinished.has(exchangeOf(one))) && !spansCut(one) && !givesWay(one),
+  // A message in flight stands for its exchange, but not for what the exchange has already brought about.
+  const outcomes = outcomesOf(withoutLeftovers(scene, ended, from)).filter(
+    (one) => !unfinished.has(exchangeOf(one)) || one.kind === 'request' || (one.changes && one.kind !== 'ask'),
   );
-  const ofServers = outcomes.filter(({ topic }) => topic !== 'client');
-  const ofClients = groups(
-    outcomes.filter(({ topic }) => topic === 'client'),
-    ({ asker }) => asker,
-  ).flatMap(([, own]) => {
-    const { other } = sort(
-      own,
-      ({ serial }) => -serial,
-      ({ at }) => -at,
-    )[0];
-    return own.filter((one) => one.other === other);
-  });
+  const [ofServers, fromClients] = [false, true].map((isClient) =>
+    outcomes.filter(({ topic }) => (topic === 'client') === isClient),
+  );
   const isEventful =
-    ofClients.some(({ isReply }) => isReply) ||
+    fromClients.some(({ isReply }) => isReply) ||
     transitions.some(changesServer) ||
-    flying.length > 0 ||
+    underWay.length > 0 ||
     ((history.networkChange?.at ?? from) > from && look.isQuiet);
-  // Two majorities fill the ring's hub.
-  const isHubTaken = subject.claim?.type === 'overlap' && layout.arrangement === 'ring';
-  const chosen = [...(isHubTaken ? [] : betweenServers(scene, ofServers, from, isEventful)), ...ofClients];
-  return (subject.points ?? []).reduce((arrows, { target }) => {
-    const isMeant = (one: Arrow) => waysOf(one).some((way) => keyOfTarget(way) === keyOfTarget(target));
-    const isInFlight = flying.some(({ flight }) => goesBetween(flight.packet, target));
-    const meant = arrows.findLast(isMeant) ?? (isInFlight ? undefined : ended.findLast(isMeant));
-    return meant ? [{ ...meant, isPointed: true }, ...arrows.filter((one) => one !== meant)] : arrows;
-  }, chosen);
+  const isCalm = !isEventful && Boolean(!look.isQuiet || subject.heartbeats || subject.messages);
+  const { arrows, earlier } = latestOf(withoutRepeats(tellingOf(scene, ofServers, isCalm)), servers.length);
+  const pointed = (subject.points ?? []).reduce(
+    (chosen, { target }) => {
+      const isMeant = (one: Arrow) => waysOf(one).some((way) => keyOfTarget(way) === keyOfTarget(target));
+      const isInFlight = flying.some(({ flight }) => goesBetween(flight.packet, target));
+      const meant =
+        greatest(chosen.filter(isMeant), ({ at }) => at) ?? (isInFlight ? undefined : ended.findLast(isMeant));
+      return meant ? [{ ...meant, isPointed: true }, ...chosen.filter((one) => one !== meant)] : chosen;
+    },
+    [...arrows, ...ofClients(fromClients)],
+  );
+  const sides = sidesAmong(layout.seating, scene.network);
+  const isBeforeCut = ({ topic, asker, other, fate }: Arrow) =>
+    topic !== 'client' && fate === 'arrived' && !sides.some((side) => side.includes(asker) && side.includes(other));
+  return { arrows: pointed.map((one) => (isBeforeCut(one) ? { ...one, isBeforeCut: true } : one)), earlier };
 }
 
-/** The arrows that the step ends with. The labels that they replace are left out for the whole step. */
-export function arrowsOf(scene: StageScene): readonly Arrow[] {
+export function stepArrowsOf(scene: StageScene): StepArrows {
   const from = startOfArrows(scene);
   if (from === undefined || scene.isVeiled || scene.look.hidesAnswers || !scene.allowsArrows()) return NONE;
   const end = scene.atEnd();
   return remember(end.frame, `arrows ${from} ${end.id}`, () => readArrows(end, from));
 }
+
+/** The arrows that the step ends with. The labels that they replace are left out for the whole step. */
+export const arrowsOf = (scene: StageScene): readonly Arrow[] => stepArrowsOf(scene).arrows;
 
 /** Whether an arrow of this kind stands for a server's reply, or for what reached it. */
 export const hasArrow = (scene: StageScene, kind: Arrow['kind'], server: ServerId): boolean =>

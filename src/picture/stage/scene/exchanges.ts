@@ -1,5 +1,5 @@
 /** Reduces the messages between two parties to how their exchange ended. */
-import { groups } from 'd3';
+import { groups, max } from 'd3';
 import type { Entry, MessageSymbol, ServerId } from '../../../engine/cluster-model';
 import {
   type AnyProtocolTypes,
@@ -8,6 +8,7 @@ import {
   isServerToServerPacket,
   type Microseconds,
 } from '../../../engine/sim';
+import { deletedEntries } from '../../../engine/trace/harm';
 import type { ProtocolKit } from '../../../engine/trace/protocol-kit';
 import type { PointTarget } from '../../../engine/trace/step-subject';
 
@@ -35,8 +36,8 @@ const ABOUT_VOTES: readonly MessageSymbol[] = ['vote', 'granted', 'denied', 'pre
 export interface Arrow {
   /** The key of its flight. */
   readonly key: number;
-  /** `request` and `answer` are a client's. */
-  readonly kind: (typeof KINDS)[MessageSymbol] | 'request' | 'answer';
+  /** `request`, `answer`, and `redirect` are a client's. */
+  readonly kind: (typeof KINDS)[MessageSymbol] | 'request' | 'answer' | 'redirect';
   readonly topic: 'votes' | 'log' | 'client' | 'handover' | 'readIndex';
   /** The candidate, leader, or client that began the exchange, and the server that it addressed. */
   readonly asker: number;
@@ -46,6 +47,8 @@ export interface Arrow {
   readonly fate: 'arrived' | 'lost' | 'cut' | 'down';
   /** The term that it carried, or 0 if it carried none. */
   readonly term: number;
+  /** The term of the election or the leader that it belongs to. A pre-vote belongs to the election that it's for. */
+  readonly round: number;
   readonly sentAt: Microseconds;
   /** When it arrived or was lost. */
   readonly at: Microseconds;
@@ -53,12 +56,20 @@ export interface Arrow {
   /** The serial number of a client's request, or of the one that it answers. */
   readonly serial: number;
   readonly isPreVote?: boolean;
-  /** Whether it changed its receiver's log, commitIndex, term, or role. */
+  /** Whether it, or a message that it stands for, changed a server's log, term, role, or vote, or a candidate's tally. */
+  readonly changes: boolean;
+  /** Whether it changed anything about its receiver, even if that's only its commitIndex or a hidden no-op. */
   readonly isNews: boolean;
+  /** Whether it was held on its way, so that it arrived only because somebody released it. */
+  readonly isLate: boolean;
+  /** Whether an action dropped it. */
+  readonly isDropped: boolean;
   /** Whether it's a refusal from a later term than its receiver's. */
   readonly isNewer?: boolean;
   /** Whether it stands for the opposite direction too, and so has two heads. */
   readonly isMutual?: boolean;
+  /** Whether it got through before a partition came between its ends. */
+  readonly isBeforeCut?: boolean;
   /** Whether the author points at it, so that it's never left out. */
   readonly isPointed?: boolean;
 }
@@ -77,8 +88,11 @@ export function waysOf({ topic, asker, other, isReply, isMutual }: Arrow): Point
   return (isMutual ? [there, back] : [isReply ? back : there]).map((way) => ({ type: 'arrow', ...way }));
 }
 
-/** Arrows that share an asker and a direction read as one gesture, such as "S1 sends to everyone." */
-export const fanOf = ({ asker, isReply, topic }: Arrow): string => `${asker} ${isReply} ${topic === 'client'}`;
+/** Everything that one party did about one topic in one term, such as a candidate's election. */
+export const roundOf = ({ asker, topic, round }: Arrow): string => `${topic} ${asker} ${round}`;
+
+/** The arrows of a round that share a direction read as one gesture, such as "S1 sends to everyone." */
+export const fanOf = (arrow: Arrow): string => `${roundOf(arrow)} ${arrow.isReply}`;
 
 type AnyFlight = Flight<AnyProtocolTypes>;
 
@@ -97,29 +111,54 @@ export const exchangeOf = ({ asker, other, topic }: Pick<Arrow, 'asker' | 'other
   `${topic} ${asker} ${other}`;
 
 const FATES = { cut: 'cut', crashed: 'down', loss: 'lost', dropped: 'lost' } as const;
-const STATE = ['log', 'commitIndex', 'currentTerm', 'role'] as const;
+const COUNTS: readonly string[] = ['countVote', 'countPreVote', 'countRefusal'];
+const STATE = ['currentTerm', 'role', 'votedFor'] as const;
 
-/** The messages that a transition delivered or lost. */
-export function messagesEndedBy(kit: ProtocolKit, { kind, flight, events, at, before, after }: AnyTransition): Arrow[] {
+/**
+ * The messages that a transition delivered or lost.
+ *
+ * @param isShown false for a no-op that the picture hides
+ */
+export function messagesEndedBy(
+  kit: ProtocolKit,
+  transition: AnyTransition,
+  isShown: (entry: Entry) => boolean,
+): Arrow[] {
+  const { kind, flight, events, at, before, after } = transition;
   const arrowOf = (ended: AnyFlight, fate: Arrow['fate']): Arrow => {
-    const { key, packet, sentAt } = ended;
+    const { key, packet, sentAt, arrivesAt, due, forced } = ended;
+    const place = placeOfMessage(kit, ended);
     const request = isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
-    const isNews = fate === 'arrived' && STATE.some((field) => before?.[field] !== after?.[field]);
     const entries = request?.type === 'append' ? request.entries : [];
-    const [term, serial] = [
-      Reflect.get(packet, 'term'),
-      Reflect.get(Reflect.get(packet, 'command') ?? packet, 'serial'),
-    ];
+    const term: number = Reflect.get(packet, 'term') ?? 0;
+    const round: number = Reflect.get(packet, 'nextTerm') ?? term;
+    const [was, is] = fate === 'arrived' ? [before, after] : [];
+    const isCounted =
+      place.topic === 'votes' && place.isReply && transition.rules.some((rule) => COUNTS.includes(rule));
+    const logChanges =
+      was?.log && is?.log ? [...deletedEntries(was.log, is.log), ...deletedEntries(is.log, was.log)] : [];
+    const changes =
+      (fate === 'arrived' && isCounted) ||
+      STATE.some((field) => was?.[field] !== is?.[field]) ||
+      logChanges.some(isShown);
     return {
-      ...placeOfMessage(kit, ended),
+      ...place,
+      ...(packet.type === 'ClientResponse' &&
+        Reflect.get(packet, 'answer').type === 'redirect' && { kind: 'redirect' }),
+      // A hidden no-op looks like a heartbeat.
+      ...(place.kind === 'entries' && !entries.some(isShown) && { kind: 'heartbeat' }),
       key,
       fate,
-      term: term ?? 0,
-      serial: serial ?? 0,
+      term,
+      round,
+      serial: Reflect.get(Reflect.get(packet, 'command') ?? packet, 'serial') ?? 0,
       sentAt,
       at,
       entries,
-      isNews,
+      changes,
+      isNews: changes || was?.log !== is?.log || was?.commitIndex !== is?.commitIndex,
+      isLate: fate === 'arrived' && (due > arrivesAt || forced === true),
+      isDropped: fate === 'lost' && kind === 'action',
     };
   };
   return [
@@ -128,16 +167,24 @@ export function messagesEndedBy(kit: ProtocolKit, { kind, flight, events, at, be
   ];
 }
 
+/** The request that tells the most, with all the entries that were stored, and the last reply. */
 function outcomeOfLog(requests: readonly Arrow[], reply: Arrow | undefined): Arrow[] {
   const stored = requests.filter(({ kind, isNews }) => kind !== 'heartbeat' && isNews);
   const last = stored.at(-1);
-  // A rejection is the point only if nothing repaired it.
-  if (reply?.kind === 'no' && reply.fate === 'arrived' && reply.at >= (last?.at ?? 0)) return [reply];
+  // A rejection stands for its request, unless the log gained something first.
+  if (reply?.kind === 'no' && reply.fate === 'arrived' && last === undefined)
+    return [{ ...reply, changes: [reply, ...requests].some(({ changes }) => changes) }];
   const carried = requests.findLast(({ kind }) => kind !== 'heartbeat');
   const missed = carried?.fate === 'arrived' ? undefined : carried;
   const entries = [...new Map(stored.flatMap((one) => one.entries).map((one) => [one.index, one])).values()];
-  const sent = (last && { ...last, entries }) ?? missed ?? requests.findLast(({ isNews }) => isNews) ?? requests.at(-1);
-  return [sent ?? [], reply && (reply.fate === 'lost' || reply.fate === 'cut' || !sent) ? reply : []].flat();
+  const sent =
+    (last && { ...last, entries, changes: true }) ??
+    requests.findLast(({ changes }) => changes) ??
+    missed ??
+    requests.findLast(({ isLate }) => isLate) ??
+    requests.findLast(({ isNews }) => isNews) ??
+    requests.at(-1);
+  return [sent ?? [], reply ?? []].flat();
 }
 
 function outcomeOf(all: readonly Arrow[]): Arrow[] {
@@ -149,12 +196,40 @@ function outcomeOf(all: readonly Arrow[]): Arrow[] {
   const answer = messages.findLast(({ isReply }) => isReply);
   const reply = answer && { ...answer, isNewer: answer.kind === 'no' && answer.term > (request?.term || Infinity) };
   if (last.topic === 'log') return outcomeOfLog(requests, reply);
-  if (last.topic === 'votes') return [reply && (last.isReply || last.term <= reply.term) ? reply : last];
+  const changes = all.some((one) => one.changes);
+  if (last.topic === 'votes') {
+    // A real election follows from its pre-vote, and the answer that counted outlasts any that's repeated.
+    const real = messages.filter(({ isPreVote }) => !isPreVote);
+    const told = real.length > 0 ? real : messages;
+    const replies = told.filter(({ isReply }) => isReply);
+    const chosen = replies.findLast((one) => one.changes) ?? replies.at(-1) ?? told[told.length - 1];
+    // A blocked reply may not get far enough to show what it answers.
+    const asked = chosen.isReply && chosen.fate === 'cut' ? told.filter((one) => !one.isReply).slice(-1) : [];
+    return [
+      ...asked,
+      { ...chosen, changes, isNewer: chosen.kind === 'no' && chosen.term > (request?.term || Infinity) },
+    ];
+  }
   // A request and its answer are one arrow with two heads, unless one of them was lost.
-  if (!last.isReply || request === undefined) return [last];
-  return last.fate === 'arrived' ? [{ ...request, at: last.at, isMutual: true }] : [request, last];
+  if (!last.isReply || request === undefined) return [{ ...last, changes }];
+  const kind = last.kind === 'redirect' ? last.kind : request.kind;
+  return last.fate === 'arrived'
+    ? [{ ...request, kind, changes, at: last.at, isMutual: true }]
+    : [{ ...request, changes }, last];
 }
 
-/** One arrow for each exchange among these messages, or two if a request arrived and its reply didn't. */
+/** A refusal may carry a later term than its request, so it joins the latest round that it could be answering. */
+function withRoundsOfRequests(exchange: readonly Arrow[]): Arrow[] {
+  const asked = new Set<number>();
+  return exchange.map((one) => {
+    if (!one.isReply) asked.add(one.round);
+    const round = one.kind === 'no' ? max(asked, (term) => (term <= one.round ? term : undefined)) : undefined;
+    return round === undefined ? one : { ...one, round };
+  });
+}
+
+/** How each exchange among these messages ended in each term: an arrow, and perhaps another one for its reply. */
 export const outcomesOf = (messages: readonly Arrow[]): Arrow[] =>
-  groups(messages, exchangeOf).flatMap(([, exchange]) => outcomeOf(exchange));
+  groups(messages, exchangeOf).flatMap(([, exchange]) =>
+    groups(withRoundsOfRequests(exchange), roundOf).flatMap(([, round]) => outcomeOf(round)),
+  );
