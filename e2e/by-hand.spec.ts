@@ -23,7 +23,7 @@ for (const hasTouch of [false, true])
   test.describe(hasTouch ? 'on a phone @slow' : 'on a laptop', () => {
     test.use({ hasTouch, ...(hasTouch && { viewport: { width: 390, height: 664 } }) });
 
-    test('Figure 8 takes at most 18 gestures', async ({ page }) => {
+    test('Figure 8 takes at most 20 gestures', async ({ page }) => {
       await openPage(page, '#play');
       await expect(page.getByText(byHand.hint)).toBeVisible();
       const first = await serverIdOf(serversInState(page, 'leader'));
@@ -39,7 +39,10 @@ for (const hasTouch of [false, true])
         gestures++;
         await (hasTouch ? swipe : drag)(page, from, to, words);
       };
-      const restart = (id: number) => press(button(byHand.restartServer(id)));
+      const restart = async (id: number) => {
+        await press(serverLocator(page, id));
+        await press(page.locator('.selection-card').getByRole('button', { name: en.commands.crash.states[1] }));
+      };
       const lastEntries = () => Promise.all([s1, s2, s3, s5].map(async (id) => (await entriesOf(page, id)).at(-1)));
       const [tea, milk] = en.stage.moves.words.map((word) => `x←${word}`);
 
@@ -72,7 +75,7 @@ for (const hasTouch of [false, true])
       const ticks = page.getByRole('toolbar', { name: en.tables.timeline.moments }).getByRole('button');
       await expect(ticks.first()).toHaveAccessibleName(new RegExp(en.playback.ticks.request(tea, `S${s1}`)));
       await expect(ticks.last()).toHaveAccessibleName(new RegExp(moves.send(`S${s5}`, `S${s2}`)));
-      expect(gestures).toBeLessThanOrEqual(18);
+      expect(gestures).toBeLessThanOrEqual(20);
     });
   });
 

@@ -48,7 +48,7 @@ test('a leader’s + covers no word at its log', async () => {
     const leaders = frameAt(moment.trace, moment.time).servers.filter(({ role }) => role === 'leader');
     words += boxes.length;
     for (const leader of leaders) {
-      const handle = writeHandleBox(picture, leader.id, leader.log.index);
+      const handle = writeHandleBox(picture, leader.id, leader.log.index) ?? expect.unreachable(id);
       expect(
         boxes.filter((box) => boxesOverlap(box, handle)),
         id,

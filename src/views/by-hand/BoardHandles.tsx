@@ -1,4 +1,4 @@
-/** The controls that are drawn over the stage: drag handles, each leader's + button, and Restart buttons. */
+/** The controls that are drawn over the stage: drag handles and each leader's + button. */
 import './board-handles.css';
 import { type KeyboardEvent, type ReactNode, useRef } from 'react';
 import type { BoardMove } from '../../engine/board';
@@ -11,7 +11,6 @@ import { arrowHeadPath, curvePath } from '../../picture/primitives/svg-paths';
 import type { StageLayout } from '../../picture/stage/layout/stage-layout';
 import { reachOf } from '../../picture/stage/pointer/server-at';
 import type { LogColumns } from '../../picture/table/log-columns';
-import { restartHandles } from './restart-handles';
 import type { BoardGesture } from './useBoardGesture';
 import { useServerDrag } from './useServerDrag';
 import { writeHandleBox } from './write-handle-box';
@@ -26,8 +25,6 @@ export interface BoardHandlesProps {
   readonly canSend: (id: ServerId) => boolean;
   /** The leaders that get a + button, and where their logs end. */
   readonly writable: readonly { readonly id: ServerId; readonly lastIndex: number }[];
-  /** The servers that get a Restart button. */
-  readonly restartable?: readonly ServerId[];
   /** In an embed, only the selected server takes a vertical swipe from the page. */
   readonly selected?: ServerId | null;
   /** Makes each server a button with this name. Leave it out where clicking a server does something else. */
@@ -43,8 +40,7 @@ export interface BoardHandlesProps {
 }
 
 export function BoardHandles(props: BoardHandlesProps) {
-  const { layout, columns, marks, gesture, canSend, writable, tapLabelOf, label, guide, isPlaying } = props;
-  const { restartable = [], selected } = props;
+  const { layout, columns, marks, gesture, canSend, writable, tapLabelOf, label, guide, isPlaying, selected } = props;
   const { byHand } = useTexts().app;
   const group = useRef<SVGGElement>(null);
   const pointer = useServerDrag(group, { layout, gesture, canSend, selected });
@@ -89,8 +85,11 @@ export function BoardHandles(props: BoardHandlesProps) {
       })}
       {writable.map(({ id, lastIndex }) => {
         if (layout.logs === null || !layout.seating.includes(id)) return null;
-        const box = writeHandleBox({ layout, columns, marks }, id, lastIndex);
-        if (layout.machines && box.x + box.width > layout.machines.start) return null;
+        const box =
+          writeHandleBox({ layout, columns, marks }, id, lastIndex) ??
+          // Where a tap on a server doesn't open its menu, + is the only way to write.
+          (tapLabelOf && writeHandleBox({ layout, columns, marks: [] }, id, lastIndex));
+        if (!box || (layout.machines && box.x + box.width > layout.machines.start)) return null;
         const isGuided = guide?.type === 'write' && guide.server === id;
         return (
           <Handle
@@ -103,29 +102,6 @@ export function BoardHandles(props: BoardHandlesProps) {
               <title>{byHand.write(id)}</title>
               <rect {...box} rx={6} />
               <path d={`M${box.x + box.width / 2 - 7} ${box.y + box.height / 2}h14m-7 -7v14`} />
-            </g>
-          </Handle>
-        );
-      })}
-      {restartHandles({ layout, marks }, restartable, byHand.restart).map(({ id, box, font }) => {
-        const [x, y] = [box.x + box.width / 2, box.y + box.height / 2];
-        return (
-          <Handle
-            key={`restart ${id}`}
-            label={byHand.restartServer(id)}
-            onPress={() => gesture.make({ type: 'restart', server: id })}
-          >
-            <TouchTarget box={box} layout={layout} awayFrom={layout.seats[id - 1]} />
-            <g className="board-handles__button is-restart">
-              <title>{byHand.restartServer(id)}</title>
-              <rect {...box} rx={box.height / 2} />
-              {font === null ? (
-                <path d={`M${x + 5.5} ${y + 2}a5.8 5.8 0 1 1 -.8 -5.4m.8 -3.1v4h-4`} />
-              ) : (
-                <text x={x} y={y + 0.35 * font} fontSize={font}>
-                  {byHand.restart}
-                </text>
-              )}
             </g>
           </Handle>
         );

@@ -3,11 +3,11 @@ import { HandOverlay, type HandOverlayProps } from './HandOverlay';
 import { type HandOptions, moveByHand, usedValues } from './hand-on-store';
 
 export interface ByHandProps extends HandOptions, Pick<HandOverlayProps, 'layout' | 'columns' | 'marks' | 'isPuzzle'> {
-  /** Whether the + and Restart buttons also appear during playback. */
+  /** Whether the + buttons also appear during playback. */
   readonly keepsButtons?: boolean;
 }
 
-const COMMAND_OF = { talk: 'deliver', submit: 'write', restart: 'crash' } as const;
+const COMMAND_OF = { talk: 'deliver', submit: 'write' } as const;
 
 /** Connects `HandOverlay` to the store's cluster. */
 export function ByHand({ allows = () => true, words, keepsButtons = false, ...picture }: ByHandProps) {

@@ -22,15 +22,15 @@ export interface HandOverlayProps extends Pick<BoardHandlesProps, 'layout' | 'co
   /** Receives a move that the cluster accepts at this frame. */
   readonly onMove: (actions: readonly Action[]) => void;
   readonly onDragStart?: () => void;
-  /** Whether to offer drags (`talk`), + buttons (`submit`), and Restart buttons. By default, all are offered. */
-  readonly offers?: (type: 'talk' | 'submit' | 'restart') => boolean;
+  /** Whether to offer drags (`talk`) and + buttons (`submit`). By default, both are offered. */
+  readonly offers?: (type: 'talk' | 'submit') => boolean;
   /** The values that + avoids. By default, those are the ones in the run. */
   readonly used?: readonly string[];
   /** In a puzzle, a drag's label doesn't give the answer away. */
   readonly isPuzzle?: boolean;
 }
 
-/** A stage's overlay for directing a cluster by hand, with drags, + buttons, and Restart buttons. */
+/** A stage's overlay for directing a cluster by hand, with drags and + buttons. */
 export function HandOverlay(props: HandOverlayProps) {
   const { trace, frame, onMove, onDragStart, offers = () => true, used, isPuzzle, ...picture } = props;
   const texts = useTexts();
@@ -39,9 +39,7 @@ export function HandOverlay(props: HandOverlayProps) {
     const action: Action =
       move.type === 'talk'
         ? { type: 'talk', server: move.from, to: move.to }
-        : move.type === 'restart'
-          ? { type: 'restart', server: move.server }
-          : freshWrite(move.server, used ?? valuesWrittenIn(trace.run), texts);
+        : freshWrite(move.server, used ?? valuesWrittenIn(trace.run), texts);
     // The label has already said why a drag is refused.
     if (accepts(action)) onMove([action]);
   });
@@ -52,9 +50,6 @@ export function HandOverlay(props: HandOverlayProps) {
   const writable = (offers('submit') ? frame.servers : [])
     .filter(({ id, role }) => role === 'leader' && accepts(freshWrite(id, [], texts)))
     .map(({ id, log }) => ({ id, lastIndex: log.index }));
-  const restartable = (offers('restart') ? frame.servers : []).flatMap(({ id, status }) =>
-    status === 'crashed' && accepts({ type: 'restart', server: id }) ? id : [],
-  );
   const label: BoardHandlesProps['label'] = (way) => {
     const { from, to } = gesture;
     if (from === null) return null;
@@ -70,7 +65,6 @@ export function HandOverlay(props: HandOverlayProps) {
       gesture={{ ...gesture, begin }}
       canSend={() => offers('talk')}
       writable={writable}
-      restartable={restartable}
       label={label}
     />
   );

@@ -9,8 +9,7 @@ import { freshWrite, labelOfTalk } from './moves-by-hand';
 
 export interface HandOptions {
   /**
-   * Whether the page permits a command. A drag needs `deliver`, + needs `write`, Restart needs `crash`, and a link
-   * needs `isolate`.
+   * Whether the page permits a command. A drag needs `deliver`, + needs `write`, and a link needs `isolate`.
    */
   readonly allows?: (id: UiCommandId) => boolean;
   /** The words that the picture shows in place of stored values. */

@@ -125,8 +125,6 @@ export const startupTexts = {
     /** Directing a cluster by hand, which an embed allows from its first picture on. */
     byHand: {
       write: (id: number) => `Append an entry to ${server(id)}’s log`,
-      restart: 'Restart',
-      restartServer: (id: number) => `Restart server ${server(id)}`,
       hint: 'Drag from one server to another to send a message yourself.',
       menu: 'Messages and links',
       send: (to: number) => `Send entries to ${server(to)}`,

@@ -90,8 +90,6 @@ export const startupTexts: typeof en = {
     },
     byHand: {
       write: (id) => `在 ${server(id)} 的日志末尾追加条目`,
-      restart: '重启',
-      restartServer: (id) => `重启节点 ${server(id)}`,
       hint: '从一个节点拖到另一个，就能亲手发一条消息。',
       menu: '消息与链路',
       send: (to) => `把条目发给 ${server(to)}`,
