@@ -398,7 +398,6 @@ test('an audience follows without leading, a preview stands still, and a sandbox
 
   // The lecture view opens in the audience's copy too, with the same overlay, but not in the preview.
   const stepOf = (frame: Frame) => slideOf(frame).locator('.slide__step strong');
-  await lead.locator('#root .stage-svg').hover();
   await lead.getByRole('button', { name: en.embed.lecture }).click();
   await expect(slideOf(lead)).toBeVisible();
   await expect(slideOf(audience)).toBeVisible();

@@ -6,6 +6,7 @@ import { IconButton } from '../../../ui';
 import { useEmbedModel, useEmbedState } from '../embed-context';
 import { fullPageUrl, fullPageUrlForEmbed } from '../full-page-url';
 import { useShortcutNames } from '../playback/useShortcutNames';
+import { LectureButton } from './LectureButton';
 
 const Menus = lazyComponent<object>(
   async () => (await import('./EmbedMenus')).EmbedMenus,
@@ -50,6 +51,7 @@ export function EmbedControlBar() {
       ) : null}
       <Track />
       {full ? <Menus /> : null}
+      <LectureButton />
       <FullPageLink />
     </div>
   );

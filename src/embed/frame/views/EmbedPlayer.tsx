@@ -23,7 +23,6 @@ import { logsOnStageHeight, separateViews, useViewArrangement } from './view-lay
 const ScreenReaderText = lazyComponent(
   async () => (await import('../../../views/screen-reader/ScreenReaderText')).ScreenReaderText,
 );
-const LectureButton = lazyComponent(async () => (await import('./LectureButton')).LectureButton);
 export const LazyEmbedStory = lazyComponent(
   async (language) =>
     (await Promise.all([import('./EmbedStory'), TOUR_TEXTS.load(language), STEP_QUESTION_TEXTS.load(language)]))[0]
@@ -65,20 +64,17 @@ export function EmbedPlayer() {
     return <Puzzle key={challenge.id + challenge.puzzle.run} embed={embed} challenge={challenge} />;
   const fallback = <PausedCluster />;
   return (
-    <>
-      <EmbedErrorBoundary>
-        <Suspense fallback={fallback}>
-          {'exercise' in challenge ? (
-            <Exercise key={challenge.id} embed={embed} challenge={challenge} fallback={fallback} />
-          ) : exercisePlayer === null ? (
-            fallback
-          ) : (
-            <Challenge embed={embed} challenge={challenge} exercisePlayer={exercisePlayer} fallback={fallback} />
-          )}
-        </Suspense>
-      </EmbedErrorBoundary>
-      <LectureButton />
-    </>
+    <EmbedErrorBoundary>
+      <Suspense fallback={fallback}>
+        {'exercise' in challenge ? (
+          <Exercise key={challenge.id} embed={embed} challenge={challenge} fallback={fallback} />
+        ) : exercisePlayer === null ? (
+          fallback
+        ) : (
+          <Challenge embed={embed} challenge={challenge} exercisePlayer={exercisePlayer} fallback={fallback} />
+        )}
+      </Suspense>
+    </EmbedErrorBoundary>
   );
 }
 
@@ -131,7 +127,6 @@ function RunView({ scale, className = '', ...story }: StoryParts & { readonly sc
       {hasActions && <ActionButtons />}
       {story.controls || <EmbedControlBar />}
       {story.wayBack}
-      <LectureButton />
       <ScreenReaderText announces={isSilent || !(story.words || hasStage || hasWhy || turned)} />
     </main>
   );

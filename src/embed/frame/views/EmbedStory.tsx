@@ -25,6 +25,7 @@ import { embeddedSteps } from '../content/step-range';
 import { useChapterPosition, useEmbedModel, useEmbedState } from '../embed-context';
 import { useEmbedView } from './EmbedCluster';
 import { FullPageLink } from './EmbedControlBar';
+import { LectureButton } from './LectureButton';
 
 /** The parts of the embed's layout that a story replaces. */
 export interface StoryParts {
@@ -115,6 +116,7 @@ export function EmbedStory({ story, player, layOut }: EmbedStoryProps) {
         >
           {options.allow.length > 0 && <TakeOverButton player={player} onClick={takeOver} />}
           <ReaderMenu player={player} autoplay={autoplay} items={() => partItems(player)} />
+          <LectureButton />
           <FullPageLink />
         </ReaderControls>
       </div>
