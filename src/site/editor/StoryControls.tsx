@@ -76,6 +76,7 @@ export function StoryControls({ editing, selected, hasCluster, offered }: StoryC
     [words.step.retry, retry ? retryAt : undefined],
     ...(isPhone ? [] : teaching.openers),
   ];
+  const serverMenu = selected === null ? '' : words.step.serverMenu(frame.servers[selected - 1].name);
   const items = () => {
     const ofStep: typeof shortcuts = [
       ...(isPhone ? teaching.openers : []),
@@ -107,6 +108,11 @@ export function StoryControls({ editing, selected, hasCluster, offered }: StoryC
                 {item.label}
               </Button>
             ),
+        )}
+        {selected !== null && (
+          <MenuButton label={serverMenu} items={() => serverItemsOf(editing, selected, texts)}>
+            {serverMenu}
+          </MenuButton>
         )}
         {shortcuts.map(
           ([label, select]) =>

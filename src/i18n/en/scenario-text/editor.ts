@@ -62,7 +62,8 @@ export const editorTexts = {
     name: 'Selected step',
     place: (number: number, count: number) => `Step ${number} of ${count}`,
     start: 'The starting picture',
-    hint: 'Drag from one server to another to send a message, or choose a server under “More for this step” (⋯).',
+    hint: 'Drag from one server to another to send a message. Select a server to rename it, crash it, and more.',
+    serverMenu: (name: string) => `More for ${name}`,
     menu: 'More for this step',
     remove: 'Delete this step',
     skip: 'Skip this step',
@@ -114,7 +115,7 @@ export const editorTexts = {
     done: 'Done',
     title: (target: string) => target.replace(/^(?=(?:the|entry|client) )./, (first) => first.toUpperCase()),
     name: (target: string) => `Label on ${target}`,
-    hint: 'To add a label, select a server, an entry, or an arrow.',
+    hint: 'To add a label, select a server, an entry, or an arrow. A server also has a menu, where you can rename it.',
   },
   picture: {
     menu: 'Picture',

@@ -58,7 +58,8 @@ export const editorTexts: typeof english = {
     name: '当前步骤',
     place: (number, count) => `第 ${number} 步，共 ${count} 步`,
     start: '初始画面',
-    hint: '从一个节点拖到另一个，就能发一条消息；也可以在“这一步的更多操作”（⋯）里选一个节点。',
+    hint: '从一个节点拖到另一个，就能发一条消息。选中节点后，可以给它改名、让它宕机等。',
+    serverMenu: (name) => `${name} 的更多操作`,
     menu: '这一步的更多操作',
     remove: '删除这一步',
     skip: '跳过这一步',
@@ -109,7 +110,7 @@ export const editorTexts: typeof english = {
     done: '完成',
     title: (target) => target,
     name: (target) => `标注：${target}`,
-    hint: '选中节点、条目或箭头，就能添加标注。',
+    hint: '选中节点、条目或箭头，就能添加标注。节点还有自己的菜单，可以在那里改名。',
   },
   picture: {
     menu: '画面',
