@@ -41,7 +41,7 @@ for (const hasTouch of [false, true])
       };
       const restart = async (id: number) => {
         await press(serverLocator(page, id));
-        await press(page.locator('.selection-card').getByRole('button', { name: en.commands.crash.states[1] }));
+        await press(page.locator('.selection-card').getByRole('button', { name: en.commands.crash.states![1] }));
       };
       const lastEntries = () => Promise.all([s1, s2, s3, s5].map(async (id) => (await entriesOf(page, id)).at(-1)));
       const [tea, milk] = en.stage.moves.words.map((word) => `x←${word}`);
