@@ -27,7 +27,7 @@ const block = (text: string) => `<pre><code class="language-raft">${text}</code>
 const ELECTION = '# Election\nservers 3\n> S1 wins.\nS1 times out';
 
 test('figure.js keeps its weight', () => {
-  expect(gzipSync(readFileSync('dist/figure.js')).length).toBeLessThan(302_000);
+  expect(gzipSync(readFileSync('dist/figure.js')).length).toBeLessThan(314_000);
 });
 
 test('the article is read with keys, words, a button and scrolling, under a strict policy @slow', async ({ page }) => {

@@ -62,7 +62,7 @@ for (const [address, [limit, maxFiles]] of Object.entries(LIMITS)) {
   // If this fails, a group in `src/build/chunk-groups.ts` that loads after the first render has taken a module that the
   // first render needs. List that module in an earlier group.
   test(`${address} shows its cluster before the late chunks`, async ({ page }) => {
-    await delayRequests(page, chunkNamed('(links|background|logs|explain|controls|safety)'));
+    await delayRequests(page, chunkNamed('(links|branches|background|logs|explain|controls|safety)'));
     await page.goto(`./${address}`, { waitUntil: 'commit' });
     await expect(page.locator(content)).toBeVisible();
   });

@@ -40,8 +40,6 @@ import '../views/layout/panels.css';
 import '../tools/breakpoints/time.css';
 import '../views/safety/violation-badge.css';
 import '../tools/bookmarks/bookmarks.css';
-import '../picture/timeline/TimelineViolationProof.css';
-import '../views/inspector/inspector.css';
 import '../activities/chapter/side-by-side/protocol-comparison.css';
 import '../activities/progress/next-step.css';
 import '../steps/step-progress.css';

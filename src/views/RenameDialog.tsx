@@ -2,7 +2,7 @@ import { useEffect, useId, useRef, useState } from 'react';
 import { useTexts } from '../i18n';
 import { Button, Dialog, TextField } from '../ui';
 
-interface RenameDialogProps {
+export interface RenameDialogProps {
   readonly words: { readonly title: string; readonly field: string; readonly submit: string };
   /** The current name, which may be empty. */
   readonly name: string;

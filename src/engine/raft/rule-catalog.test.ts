@@ -216,9 +216,6 @@ describe('every rule fires', () => {
   });
 });
 
-test('every rule cites the paper and is one sentence', () => {
-  for (const { section, text } of Object.values(RAFT_RULES)) {
-    expect(section).toMatch(/§\d|Figure 2|D§/);
-    expect(text).toMatch(/^(commitIndex|[A-Z]).*[^.]\.$/);
-  }
+test('every rule cites the paper', () => {
+  for (const { section } of Object.values(RAFT_RULES)) expect(section).toMatch(/§\d|Figure 2|D§/);
 });

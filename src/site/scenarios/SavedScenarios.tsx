@@ -15,14 +15,21 @@ import {
 import { SCENARIO_LIST_TEXTS, useTexts } from '../../i18n';
 import { unclaimedShortcutKey } from '../../store/commands/shortcuts';
 import { protectSavedWork } from '../../store/lasting-storage';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import { OverlayFallback } from '../../store/loading/OverlayFallback';
 import { savedScenarioAddress } from '../../store/route';
 import { hasLecture } from '../../store/stored-keys';
 import { Button, Icon, IconMenuButton, type MenuItem, menuItem, onSingleClick } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
 import { useEventListener } from '../../ui/useEventListener';
-import { RenameDialog } from '../../views/RenameDialog';
+import type { RenameDialogProps } from '../../views/RenameDialog';
 import { DeletedScenarios } from './DeletedScenarios';
 import { ScenarioCard } from './ScenarioCard';
+
+const RenameDialog = lazyComponent<RenameDialogProps>(
+  async () => (await import('../../views/RenameDialog')).RenameDialog,
+  OverlayFallback,
+);
 
 type Scenario = ReturnType<typeof withTitles>[number];
 

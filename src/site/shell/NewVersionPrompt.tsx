@@ -1,9 +1,7 @@
-import { NoticeBox } from '../../views/notices/NoticeBox';
-import '../../views/notices/notices.css';
 import './version.css';
 import { useEffect, useState } from 'react';
-import { NEW_VERSION_TEXTS, useLocalizedResource } from '../../i18n';
-import { Button, Icon, IconButton } from '../../ui';
+import { lazyComponent } from '../../store/loading/lazy-component';
+import type { NewVersionOfferProps } from './NewVersionOffer';
 import { canWorkOffline, registerServiceWorker } from './register-service-worker';
 
 /**
@@ -12,7 +10,6 @@ import { canWorkOffline, registerServiceWorker } from './register-service-worker
  */
 export function NewVersionPrompt({ isPageUnknown }: { readonly isPageUnknown: boolean }) {
   const [switchVersion, setSwitchVersion] = useState<SwitchVersion | null>(null);
-  const texts = useLocalizedResource(switchVersion !== null ? NEW_VERSION_TEXTS : null).data;
   useEffect(() => {
     let shown = true;
     void watchVersion((newer) => {
@@ -27,21 +24,16 @@ export function NewVersionPrompt({ isPageUnknown }: { readonly isPageUnknown: bo
   }, [isPageUnknown, switchVersion]);
   return (
     <div className="newer" aria-live="polite">
-      {switchVersion === null || texts === undefined ? null : (
-        <NoticeBox>
-          <p>{texts.text}</p>
-          <Button onClick={switchVersion}>{texts.reload}</Button>
-          <IconButton
-            label={texts.later}
-            tip="end"
-            icon={<Icon name="close" />}
-            onClick={() => setSwitchVersion(null)}
-          />
-        </NoticeBox>
-      )}
+      {switchVersion && <NewVersionOffer onAccept={switchVersion} onDismiss={() => setSwitchVersion(null)} />}
     </div>
   );
 }
+
+/** Lazy, because every page watches for a new version, and few visits find one. */
+const NewVersionOffer = lazyComponent<NewVersionOfferProps>(
+  async () => (await import('./NewVersionOffer')).NewVersionOffer,
+  () => null,
+);
 
 type SwitchVersion = () => void;
 

@@ -79,7 +79,8 @@ function Actions() {
   const texts = useTexts();
   const options = useEmbedState((state) => state.options);
   const { allow } = options;
-  const names: Readonly<Record<string, string>> = useLocalizedResource(SCENARIO_TEXTS).data ?? {};
+  const offersScenes = isUnrestricted(options);
+  const names: Readonly<Record<string, string>> = useLocalizedResource(offersScenes ? SCENARIO_TEXTS : null).data ?? {};
   const nameOf = useShortcutNames();
   const { moves, make } = useAllowedMoves();
   const itemOf = (id: UiCommandId): MenuItem => {
@@ -112,7 +113,7 @@ function Actions() {
       return menuItem(fullName, () => make(move), { id: `move ${i}`, disabled: !!move.refusal });
     });
     const actions = [...main, ...offered.map(itemOf)];
-    return isUnrestricted(options) ? [...actions, { type: 'rule' }, ...scenes] : actions;
+    return offersScenes ? [...actions, { type: 'rule' }, ...scenes] : actions;
   };
   return (
     <MenuButton className="button button--plain" label={words.act} items={items}>
