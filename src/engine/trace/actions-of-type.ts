@@ -1,9 +1,6 @@
-import type { AnyAction, AnyRun, Microseconds } from '../sim';
+import type { AnyAction, AnyRun, RecordedAction } from '../sim';
 
-interface RecordedActionOfType<Type> {
-  readonly at: Microseconds;
-  readonly action: AnyAction & { readonly type: Type };
-}
+type RecordedActionOfType<Type> = RecordedAction<AnyAction & { readonly type: Type }>;
 
 /** A `submit` is a client's request too. */
 const asRequest = (action: AnyAction): AnyAction =>

@@ -1,10 +1,12 @@
-import { type AnyCluster, directedLinkIndex } from '../../engine/sim';
+import { type AnyCluster, type AnyRun, directedLinkIndex } from '../../engine/sim';
+import { wholeLinkHolds } from '../../engine/trace/late-messages';
 import type { Connectivity, SequenceNote, SequenceWording } from './sequence-types';
 import { trafficChanges } from './setting-changes';
 import { hasLink, nameAmong, namesOfLinks } from './site-names';
 
-export function connectivityOf({ hosts, network }: AnyCluster): Connectivity {
-  const { groups, isolated, cuts, quality, links, holds, sites, roundTrips } = network;
+export function connectivityOf(run: AnyRun, { hosts, network, held, time }: AnyCluster): Connectivity {
+  const { groups, isolated, cuts, quality, links, sites, roundTrips } = network;
+  const holds = wholeLinkHolds(run, time, network.holds, held);
   const ids = hosts.map(({ id }) => id);
   const sides = ids.map((id) => (isolated[id - 1] ? `only ${id}` : groups[id - 1]));
   return {

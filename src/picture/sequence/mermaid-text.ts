@@ -49,7 +49,7 @@ export function mermaidText(sequence: Sequence, warning = ''): string {
       return line(
         event.arrow,
         '>>',
-        sent.length === 0 && !event.arrow.meetsCaption ? texts.message.earlier : undefined,
+        sent.length === 0 && !event.arrow.meetsCaption && !event.arrow.isLate ? texts.message.earlier : undefined,
       );
     });
     for (const arrow of sent) {

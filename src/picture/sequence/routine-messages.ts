@@ -33,7 +33,7 @@ function newsworthyExchanges(events: readonly SequenceEvent[], slow: Microsecond
     if (event.type !== 'send') continue;
     const { arrow } = event;
     const { from, to, content: label, decided, exchange, isHeartbeat } = arrow;
-    if (arrow.matters || (to === CLIENTS && arrow.positive)) news.add(exchange);
+    if (arrow.matters || arrow.isLate || (to === CLIENTS && arrow.positive)) news.add(exchange);
     if (arrow.request !== undefined || arrow.original !== undefined) continue;
     if (arrow.isRequested || decided.seq === noted) news.add(exchange);
     if (from === CLIENTS) {

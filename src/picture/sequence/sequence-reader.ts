@@ -13,6 +13,7 @@ import {
   siteOf,
 } from '../../engine/sim';
 import { commitIndexAdvance } from '../../engine/trace/explain/detect-server-changes';
+import { isLate } from '../../engine/trace/late-messages';
 import type { Trace } from '../../engine/trace/trace-types';
 import type { SequenceTexts } from '../../i18n';
 import { serverName } from '../../i18n/server-display-names';
@@ -111,7 +112,7 @@ export class SequenceReader {
     this.knowsLogs = trace.source.origin?.format !== 'logs';
     this.context = { ...this.wording, cluster: this.cluster, history: new CommitHistory(trace, this.cluster) };
     this.notesOn = createNoteTaker(this.context, this.knowsLogs);
-    this.links = connectivityOf(keyframe);
+    this.links = connectivityOf(run, keyframe);
     const lifelines = keyframe.hosts.map((host) => {
       const { role, term, log, durable } = kit.viewOf(host, keyframe, keyframe.time);
       return { status: host.status, role, currentTerm: term, log, snapshot: durable.snapshot };
@@ -140,7 +141,10 @@ export class SequenceReader {
     this.addCaptions(at);
     if (transition.action?.type === 'expireTimer') this.expiries.add(transition.seq);
     this.slow = Math.max(this.slow, 3 * latencyAcross(this.cluster.network).max);
-    if (transition.action !== null || (transition.recorded && transition.flight === null)) this.readBands(transition);
+    // A link that was held for a late message turns out to hold them all when the next one has to wait.
+    const isHeld = transition.kind === 'wait' && this.cluster.held.length > 0;
+    if (transition.action !== null || isHeld || (transition.recorded && transition.flight === null))
+      this.readBands(transition);
     const arrived = transition.kind === 'deliver' ? this.byFlight.get(transition.flight?.key) : undefined;
     const notes = this.notesOn(transition);
     // Followers learn of commits all the time, but it's the reason that somebody asks for a round of heartbeats.
@@ -152,7 +156,8 @@ export class SequenceReader {
     if (arrived !== undefined) {
       arrived.ended = transition;
       if (arrived.call !== undefined && arrived.positive) arrived.call.returnedAt ??= at;
-      arrived.meetsCaption = arrived.sent.at <= this.captionedAt && at - arrived.sent.at <= this.slow;
+      arrived.meetsCaption =
+        !arrived.isLate && arrived.sent.at <= this.captionedAt && at - arrived.sent.at <= this.slow;
       this.readCheck(arrived, transition);
       arrived.matters = notes.length > 0 || WATCHED.some((field) => before?.[field] !== after?.[field]);
       this.events.push({ type: 'end', column: arrived.to, transition, at, arrow: arrived, keepsLifeline });
@@ -201,7 +206,7 @@ export class SequenceReader {
 
   private readBands(transition: AnyTransition): void {
     const { events, wording, latestChange } = this;
-    const links = connectivityOf(this.cluster);
+    const links = connectivityOf(this.trace.run, this.cluster);
     const { at, action } = transition;
     const common = { type: 'band', at, links, kind: 'plain' } as const;
     const options = action?.type === 'setOptions' ? optionsNote(this.trace.run as Run, action, wording) : null;
@@ -231,10 +236,11 @@ export class SequenceReader {
   /** @param exchanges the exchanges that this transition has started so far, by their labels */
   private readSend(
     transition: AnyTransition,
-    { key, packet, dropReason }: Flight<AnyProtocolTypes>,
+    flight: Flight<AnyProtocolTypes>,
     exchanges: Map<string, number>,
     keepsLifeline: boolean,
   ): void {
+    const { key, packet, dropReason } = flight;
     const decided = transition.kind === 'diskWrite' ? (this.writes.get(transition.server) ?? transition) : transition;
     const look = isServerToServerPacket(packet) ? this.wording.kit.appearanceOf(packet) : null;
     const from = packet.type === 'ClientRequest' ? CLIENTS : packet.from;
@@ -250,11 +256,15 @@ export class SequenceReader {
       return;
     }
     const call = look === null ? this.callOf(packet as ClientRequest | ClientResponse, transition.at) : undefined;
-    const label =
+    const content =
       look === null
         ? clientMessageLabel(packet as ClientRequest | ClientResponse, call, transition.at, this.wording)
         : serverMessageLabel(packet, decided, request?.lastIndex, this.context);
-    const checkLabel = checkLabelOf(packet, label, this.wording);
+    const { texts } = this.wording;
+    const late = isLate(this.trace.run, flight);
+    const marked = (text: string) => (late ? texts.aside(text, texts.message.delayed) : text);
+    const checked = checkLabelOf(packet, content, this.wording);
+    const [label, checkLabel] = [marked(content), checked && marked(checked)];
     const exchange = request?.exchange ?? exchanges.get(checkLabel ?? label) ?? key;
     const term = look === null ? 0 : (transition.after?.currentTerm ?? 0);
     const isDoomed = dropReason !== null;
@@ -278,6 +288,7 @@ export class SequenceReader {
       isRequested: decided.kind === 'action' || (decided.flight === null && this.expiries.has(decided.cause)),
       positive,
       isDoomed,
+      isLate: late,
       isStale: look === null && valueMissedBy(packet as ClientResponse, call) !== undefined,
     };
     if (request !== undefined) request.reply = arrow;

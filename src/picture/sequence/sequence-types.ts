@@ -71,6 +71,8 @@ export interface SequenceArrow {
   readonly positive: boolean | null;
   /** Whether it was bound to be lost when it was sent. Such an arrow has no `end` event. */
   readonly isDoomed: boolean;
+  /** Whether a scenario delays it, with `held for`. */
+  readonly isLate?: boolean;
   /** Whether it answers a read with a value that had been overwritten before the read began. */
   readonly isStale: boolean;
   /** The message that the network copied to make this one. */

@@ -136,8 +136,13 @@ export function isTrueLabel(text: string, flight: Flight, facts: RunFacts, isRaf
   const { packet, key } = flight;
   const isCopy = facts.launched.find((one) => one.packet.id === packet.id)?.key !== key;
   if (isCopy !== text.endsWith(' (duplicate)')) return false;
+  // A delayed message never arrives without having waited.
+  const fate = facts.transitions.find(({ flight: one }) => one?.key === key);
+  if (text.includes(' (delayed)') && fate?.kind === 'deliver') return false;
   const [, label, check, index = '0', term = '0'] =
-    /^(.*?)(, after #(\d+) \(term (\d+)\)|, from the start of the log)?(?: \(duplicate\))?$/s.exec(text) ?? [];
+    /^(.*?)(, after #(\d+) \(term (\d+)\)|, from the start of the log)?(?: \(delayed\))?(?: \(duplicate\))?$/s.exec(
+      text,
+    ) ?? [];
   if (check && !(packet.type === 'AppendEntries' && packet.prevLogIndex === +index && packet.prevLogTerm === +term))
     return false;
   if (packet.type === 'ClientRequest' || packet.type === 'ClientResponse')

@@ -96,6 +96,7 @@ export const sequenceDiagramTexts = {
     redirect: (leader: string | null): string => (leader === null ? 'try another server' : `try ${leader}`),
     from: (sender: string): string => `from ${sender}`,
     duplicate: 'duplicate',
+    delayed: 'delayed',
     lost: 'lost',
     earlier: 'sent earlier',
     stub: 'arrives later',

@@ -81,6 +81,7 @@ export const sequenceDiagramTexts: typeof en = {
     redirect: (leader) => (leader === null ? '请找其他节点' : `请找 ${leader}`),
     from: (sender) => `来自 ${sender}`,
     duplicate: '重复',
+    delayed: '延迟',
     lost: '丢失',
     earlier: '此前发出',
     stub: '稍后到达',
