@@ -2,6 +2,12 @@
 import type { LogIndex, ServerId, Term } from '../engine/cluster-model';
 import type { SituationOf } from './situation-text-params';
 
+interface LateMessages {
+  readonly from: readonly ServerId[];
+  readonly to: readonly ServerId[];
+  readonly isSingle: boolean;
+}
+
 interface StepFacts {
   statusChange: {
     readonly change: 'crash' | 'pause' | 'wipe' | 'restart' | 'resume';
@@ -81,11 +87,14 @@ interface StepFacts {
   /** The script drops the replies to this server, or its answer to the client. Or a request finds it crashed. */
   lost: { readonly server: ServerId; readonly what: 'replies' | 'answer' | 'request' };
   /** Messages from these servers wait on a held link, or were waiting until the step released them. */
-  late: {
-    readonly from: readonly ServerId[];
-    readonly to: readonly ServerId[];
-    readonly isSingle: boolean;
-    readonly isReleased: boolean;
+  late: LateMessages & { readonly isReleased: boolean };
+  /** A later message arrives on each link on which these still wait. */
+  overtaken: LateMessages;
+  /** What the receivers do with them. They're `isOld` if their term is over, and `isAll` if no others were released. */
+  lateReceived: LateMessages & {
+    readonly outcome: 'ignored' | 'rejected' | 'known' | 'granted';
+    readonly isOld: boolean;
+    readonly isAll: boolean;
   };
   retried: { readonly server: ServerId };
   /** After a retry, this leader's log has the same request twice. */

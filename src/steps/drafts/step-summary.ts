@@ -20,7 +20,7 @@ import { readResult, readUnderWay } from '../narration/reads';
 import { violationIn } from '../narration/situation';
 import { routine, withoutOneLeader } from '../narration/standing';
 import { heldBack, holdersOf, holds, overwriting, writeOf } from '../narration/writes';
-import { delaysIn, releasedIn } from './late-facts';
+import { delaysIn, holdsLateMessage, releasedIn } from './late-facts';
 import { movesAmong, type SummaryPart, summaryOfActions } from './step-moves';
 
 /** A sentence, with the part of its step that it's about. It speaks of the cluster as it is at the end of that part. */
@@ -547,9 +547,8 @@ export function summaryOfStep(
     events: transitionsBetween(trace as RaftTrace, start, end),
   });
   const whole = between(from, at);
-  const delays = delaysIn(whole.events, whole.frame);
   const moves = movesAmong(whole.events, (move) => {
-    if (delays.holds.includes(move)) return true;
+    if (holdsLateMessage(trace, move)) return true;
     const entry = requestIn(move, whole.events)?.entry;
     return entry !== undefined && (unmentioned.isBackground(entry) || writeOf(entry) === NOOP_TEXT);
   });
@@ -591,7 +590,7 @@ export function summaryOfStep(
     whole,
     sentences.map(({ part }) => part),
   );
-  sentences.push(...[...stored, ...votes, ...delays.facts].map((part) => ({ part, from, at })));
+  sentences.push(...[...stored, ...votes, ...delaysIn(trace, from, whole.frame)].map((part) => ({ part, from, at })));
   const standing = withoutOneLeader(trace, whole.frame);
   const isStalled = standing?.type === 'tooFewUp' || standing?.type === 'noMajority';
   if (sentences.length === 0)

@@ -205,6 +205,39 @@ const STEP_FACTS: {
       ),
     ),
   }),
+  overtaken: ({ from, to }, { during, steps }) => ({
+    'a message arrives that was sent after one that still waits': to.every((id) =>
+      during.some(
+        ({ kind, flight: later }) =>
+          kind === 'deliver' &&
+          later?.packet.to === id &&
+          from.includes(later.packet.from) &&
+          steps.some(
+            ({ flight }) =>
+              flight?.packet.from === later.packet.from &&
+              flight.packet.to === id &&
+              flight.sentAt < later.sentAt &&
+              steps.findLast((one) => one.flight?.key === flight.key)?.kind === 'wait',
+          ),
+      ),
+    ),
+  }),
+  lateReceived: ({ from, to, outcome, isOld }, { during }) => ({
+    'each receiver does that with a message from one of the senders': to.every((id) =>
+      during.some(({ kind, flight, before, after }) => {
+        const packet = kind === 'deliver' ? flight?.packet : undefined;
+        if (packet?.to !== id || !from.includes(packet.from) || !('term' in packet) || !before || !after) return false;
+        if (isOld !== packet.term < before.currentTerm) return false;
+        if (outcome === 'granted') return after.votedFor === packet.from;
+        if (
+          outcome === 'known' &&
+          !(packet.type === 'AppendEntries' && packet.entries.every((one) => stores(before, one)))
+        )
+          return false;
+        return before.log === after.log && before.role === after.role && before.currentTerm === after.currentTerm;
+      }),
+    ),
+  }),
   won: ({ server, term, voters, outdone }, past) => ({
     'this voter’s last entry was from an earlier term':
       outdone === null ||

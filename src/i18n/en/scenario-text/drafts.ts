@@ -102,6 +102,18 @@ const facts: StepFactTexts = {
       ? `The delayed ${between} ${isSingle ? 'arrives' : 'arrive'}.`
       : `The ${between} ${isSingle ? 'is' : 'are'} delayed.`;
   },
+  overtaken: ({ from, to, isSingle }) =>
+    from.length + to.length === 2
+      ? `A later message from ${servers(from)} to ${servers(to)} overtakes the delayed ${isSingle ? 'one' : 'ones'}.`
+      : `Later messages from ${servers(from)} to ${servers(to)} overtake the delayed ones.`,
+  lateReceived: ({ from, to, isSingle, outcome, isOld, isAll }) => {
+    const does = (one: string, many: string) => `${servers(to)} ${to.length === 1 ? one : many}`;
+    const them = isAll ? (isSingle ? 'it' : 'them') : `the ${isSingle ? 'one' : 'ones'} from ${servers(from)}`;
+    if (outcome === 'granted') return `${does('votes', 'vote')} for ${servers(from)}.`;
+    if (outcome === 'known') return `${does('already has', 'already have')} every entry in ${them}.`;
+    const reason = isOld ? ` because ${isSingle ? 'it’s' : 'they’re'} from an earlier term` : '';
+    return `${outcome === 'ignored' ? does('ignores', 'ignore') : does('rejects', 'reject')} ${them}${reason}.`;
+  },
   retried: ({ server: id }) => `The client retries at ${server(id)}.`,
   repeated: ({ write }) => `The log has ${write} twice, but servers apply a request only once.`,
   unelected: ({ server: id }) => `${server(id)} asks for votes but isn’t elected.`,

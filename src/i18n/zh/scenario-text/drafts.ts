@@ -60,6 +60,16 @@ const facts: StepFactTexts = {
     })[what],
   late: ({ from, to, isReleased }) =>
     `${servers(from)} 发给 ${servers(to)} 的消息${isReleased ? '这时才到' : '在路上耽搁了'}。`,
+  overtaken: ({ from, to }) => `${servers(from)} 后来发给 ${servers(to)} 的消息反而先到了。`,
+  lateReceived: ({ from, to, outcome, isOld, isAll }) => {
+    const message = isAll ? '迟到的消息' : `${servers(from)} 发来的消息`;
+    if (outcome === 'granted') return `${servers(to)} 把票投给了 ${servers(from)}。`;
+    if (outcome === 'known') return `${message}里的条目，${servers(to)} 都已经有了。`;
+    const deed = outcome === 'ignored' ? '不予理会' : '予以拒绝';
+    return isOld
+      ? `${message}属于更早的任期，${servers(to)} ${deed}。`
+      : `对于${isAll ? '' : ' '}${message}，${servers(to)} ${deed}。`;
+  },
   retried: ({ server: id }) => `客户端向 ${server(id)} 重试。`,
   repeated: ({ write }) => `日志里有两条 ${write}，但同一个请求只会执行一次。`,
   unelected: ({ server: id }) => `${server(id)} 请求投票，但没能当选。`,
