@@ -17,7 +17,7 @@ export const pointAt = ({ step }: StepLines, target: PointTarget) =>
 
 export function spellTarget(target: PointTarget, names: readonly string[], { point }: Spelling): string {
   const party = ({ type, id }: Party) => (type === 'server' ? names[id - 1] : point.client(id));
-  if (target.type === 'arrow') return point.arrow(party(target.from), party(target.to));
+  if (target.type === 'arrow') return point.arrow(party(target.from), party(target.to), target.isLate);
   return target.type === 'entry' ? point.entry(names[target.server - 1], target.index) : party(target);
 }
 

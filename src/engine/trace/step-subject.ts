@@ -45,11 +45,11 @@ export interface Party {
   readonly id: number;
 }
 
-/** What an author can point at. An arrow is the last message from one party to the other. */
+/** What an author can point at. An arrow is the last message from one party to the other, or with `isLate`, the held one. */
 export type PointTarget =
   | Party
   | { readonly type: 'entry'; readonly server: ServerId; readonly index: LogIndex }
-  | { readonly type: 'arrow'; readonly from: Party; readonly to: Party };
+  | { readonly type: 'arrow'; readonly from: Party; readonly to: Party; readonly isLate?: true };
 
 export interface StepPoint {
   readonly target: PointTarget;
@@ -60,7 +60,7 @@ export interface StepPoint {
 /** Equal for equal targets. */
 export const keyOfTarget = (target: PointTarget): string =>
   target.type === 'arrow'
-    ? `${keyOfTarget(target.from)} to ${keyOfTarget(target.to)}`
+    ? `${target.isLate ? 'held ' : ''}${keyOfTarget(target.from)} to ${keyOfTarget(target.to)}`
     : target.type === 'entry'
       ? `entry ${target.server} ${target.index}`
       : `${target.type} ${target.id}`;

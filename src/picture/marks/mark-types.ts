@@ -31,6 +31,8 @@ interface MarkBase extends Point {
   readonly labelOf?: string;
   /** The key of the in-flight message that this mark is part of. */
   readonly flight?: number;
+  /** Whom an arrow or a late message joins, in each direction that it points. */
+  readonly ways?: readonly PointTarget[];
   /** The message that the reader selects by clicking this mark. */
   readonly message?: { readonly key: number; readonly description: string };
 }
@@ -189,6 +191,7 @@ export interface PathMark extends MarkBase {
   readonly d: string;
   readonly look:
     | 'way'
+    | 'late-way'
     | 'arrow'
     | 'refusal'
     | 'rule'
@@ -205,8 +208,7 @@ export interface PathMark extends MarkBase {
   readonly thickness?: number;
   /** The points along each part of an arrow's line, from its tail to its tip. */
   readonly pieces?: readonly (readonly Point[])[];
-  /** Whom an arrow joins, in each direction that it points, and the places for a word on it. */
-  readonly ways?: readonly PointTarget[];
+  /** The places for a word on an arrow. */
   readonly spots?: readonly (Point & { readonly isLeft?: boolean })[];
 }
 

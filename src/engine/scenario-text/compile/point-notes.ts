@@ -1,7 +1,8 @@
 /** Finds the `point at` lines whose targets aren't in their step's picture. */
-import type { Microseconds } from '../../sim';
+import type { AnyProtocolTypes, Flight, Microseconds } from '../../sim';
 import { actionsOfType } from '../../trace/actions-of-type';
 import { frameAt } from '../../trace/frame-at';
+import { isLate } from '../../trace/late-messages';
 import { goesBetween, type PointTarget, type StagePart } from '../../trace/step-subject';
 import { createTrace, transitionsBetween } from '../../trace/trace-operations';
 import type { Trace } from '../../trace/trace-types';
@@ -33,10 +34,10 @@ function exists(target: PointTarget, trace: Trace, { unaskedLosses }: CompiledSc
         ...events.flatMap((event) => (event.type === 'lose' ? event.flight.key : [])),
       ]);
       const unseen = new Set([...gone, ...unaskedLosses]);
+      const isMeant = (flight: Flight<AnyProtocolTypes>) =>
+        goesBetween(flight.packet, { ...target, isLate: undefined }) && (!target.isLate || isLate(trace.run, flight));
       return eventsUntil(step.at).some(({ events }) =>
-        events.some(
-          (one) => one.type === 'send' && !unseen.has(one.flight.key) && goesBetween(one.flight.packet, target),
-        ),
+        events.some((one) => one.type === 'send' && !unseen.has(one.flight.key) && isMeant(one.flight)),
       );
     }
   }

@@ -13,6 +13,7 @@ const CLIENT = /^(?:(?:the )?client|客户端) ?(\d)?$/i;
 const ENTRY = /^(.+?)(?:['’]s|,| ?的)? ?(?:entry|条目) ?(\d{1,9})$/i;
 const ENTRY_FIRST = /^entry (\d{1,9}) (?:on|of|at|in) (.+)$/i;
 const ARROW = /^(.+?)(?: to | ?(?:-+>|→|到|发给) ?)(.+?)(?: ?的(?:箭头|消息))?$/i;
+const HELD = /^(?:held |扣住的 ?)(.+)$/i;
 
 function partyOf(text: string, names: readonly string[]): Party | null {
   const [server, client] = [findServer(names, text), CLIENT.exec(text)];
@@ -24,7 +25,10 @@ function targetOf(text: string, names: readonly string[]): PointTarget | null {
   const server = holder && findServer(names, holder);
   if (server) return { type: 'entry', server, index: Number(index) };
   const [from, to] = (ARROW.exec(text)?.slice(1) ?? []).map((one) => partyOf(one, names));
-  return partyOf(text, names) ?? (from && to ? { type: 'arrow', from, to } : null);
+  const named = partyOf(text, names) ?? (from && to ? ({ type: 'arrow', from, to } as const) : null);
+  const rest = named ? undefined : HELD.exec(text)?.[1];
+  const held = rest === undefined ? null : targetOf(rest, names);
+  return held?.type === 'arrow' ? { ...held, isLate: true } : named;
 }
 
 /** Catches a label without its quotes, which would otherwise be taken for a target that doesn't exist. */

@@ -22,7 +22,8 @@ export const arrowTexts = {
   targets: {
     client: (id: number): string => (id > 1 ? `client ${id}` : 'the client'),
     entry: (server: string, index: number): string => `entry ${index} on ${server}`,
-    arrow: (from: string, to: string): string => `the arrow from ${from} to ${to}`,
+    arrow: (from: string, to: string, isLate?: boolean): string =>
+      `the ${isLate ? 'delayed message' : 'arrow'} from ${from} to ${to}`,
   },
   points: (target: string, words: string): string =>
     words === '' ? `The picture points at ${target}.` : `The label on ${target} says “${words}”.`,

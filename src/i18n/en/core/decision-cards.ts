@@ -318,6 +318,16 @@ export const decisionCardTexts = {
     confirmed: () => ['yes'],
   } as Readonly<Record<string, (numbers: readonly (number | string)[]) => readonly string[]>>,
   isHeartbeat: 'heartbeat',
+  /** What has become of a message that a scenario delays. */
+  late: {
+    waits: 'delayed',
+    arrived: 'arrived late',
+    ignored: 'late, ignored',
+    rejected: 'late, rejected',
+    known: 'late, nothing new',
+    tag: (ends: string, word: string, count: number): string =>
+      `${ends && `${ends}: `}${count > 1 ? `${count} ` : ''}${word}`,
+  },
   newerTerm: (term: number): string => `no: term ${term}`,
   again: (request: string): string => `${request} again`,
   snapshot: ({ index, term }: IndexAndTerm): string => `snapshot up to index ${index}, term ${term}`,

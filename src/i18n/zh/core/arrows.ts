@@ -18,7 +18,7 @@ export const arrowTexts: typeof english = {
   targets: {
     client: (id) => (id > 1 ? `客户端 ${id}` : '客户端'),
     entry: (server, index) => `${server} 的条目 ${index}`,
-    arrow: (from, to) => `${from} 到 ${to} 的箭头`,
+    arrow: (from, to, isLate) => `${from} 到 ${to} 的${isLate ? '延迟消息' : '箭头'}`,
   },
   points: (target, words) => (words === '' ? `画面突出了：${target}。` : `${target}，标注为“${words}”。`),
   acksLost: (count) => `${count} 个确认丢失`,

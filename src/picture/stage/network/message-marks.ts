@@ -22,6 +22,7 @@ import type { Journey } from '../scene/recent-history';
 import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { crowdingOf, isThinnedOut, smallParcel } from './crowded-messages';
+import { lateOpacity, lateParcel, lateWord } from './late-marks';
 import {
   clientPart,
   comparesLogs,
@@ -32,7 +33,7 @@ import {
   partsOfMessage,
   pillMark,
 } from './message-parts';
-import { type Parcel, staysOf, travel, wasRefused, wayAlong } from './travel';
+import { type Parcel, staysLate, staysOf, travel, wasRefused, wayAlong } from './travel';
 
 type Message = AnyProtocolTypes['message'];
 
@@ -46,13 +47,14 @@ export function messageMarks(scene: StageScene): Mark[] {
     // A rejected request doesn't linger where it would hide the label of nextIndex.
     const lingers = wasRefused(journey) && !(scene.view.pointers === 'named' && hasCloseRows(scene));
     const stays = end?.isLost || lingers ? staysOf(scene, journey) : 0;
-    if (end !== undefined && scene.effect(end.at + stays) === 1) return [];
+    if (end !== undefined && scene.effect(end.at + stays) === 1 && !staysLate(scene, journey)) return [];
     const { packet } = flight;
     const crowding = isServerToServerPacket<AnyProtocolTypes>(packet) ? crowdingOf(scene, journey) : 0;
     if (isThinnedOut(scene, journey, crowding)) return [];
     // A lost message hands over to the arrow that stands for it.
     const isReplaced = end?.isLost && arrowsOf(scene).some(({ key }) => key === flight.key);
-    const left = scene.emphasis.atRest(journey) * (isReplaced ? 1 - scene.effect(end.at) : 1);
+    const left =
+      scene.emphasis.atRest(journey) * lateOpacity(scene, journey) * (isReplaced ? 1 - scene.effect(end.at) : 1);
     const light = crowding > 0 ? left : left && left * scene.emphasis.message(journey);
     if (light === 0) return [];
     if (!isServerToServerPacket<AnyProtocolTypes>(packet)) return clientMessageMarks(scene, journey, packet, light);
@@ -119,10 +121,15 @@ function serverMessageMarks(scene: StageScene, journey: Journey, message: Messag
   const isSmall = crowdingOf(scene, journey) > 0;
   const draw = () => (isSmall ? smallParcel : parcelOf)(scene, journey, message);
   // At reduced detail, cache the drawing. It changes only on a simulator transition, which creates a new `journey`.
-  const parcel = scene.detail === 'all' ? draw() : remember(journey, `${scene.selects(flight.key)} ${scene.id}`, draw);
-  const description = messageText(texts, message, kit.appearanceOf(message), flight.dropReason === 'cut');
+  const plain = scene.detail === 'all' ? draw() : remember(journey, `${scene.selects(flight.key)} ${scene.id}`, draw);
+  const parcel = journey.isLate ? lateParcel(scene, journey, plain, sizeOf(plain.parts)) : plain;
+  const name = messageText(texts, message, kit.appearanceOf(message), flight.dropReason === 'cut');
+  const description = journey.isLate ? `${name} (${lateWord(scene, [journey])})` : name;
   const [first, ...rest] = parcel.parts;
-  const parts = end === undefined ? [{ ...first, message: { key: flight.key, description } }, ...rest] : parcel.parts;
+  const parts =
+    end === undefined || staysLate(scene, journey)
+      ? [{ ...first, message: { key: flight.key, description } }, ...rest]
+      : parcel.parts;
   const isFaint = parcel.isFaint || (first.type === 'pill' && first.look === 'echo');
   const marks = travel(scene, journey, { ...parcel, parts, isFaint }, light);
   const outlines = (light < 0.5 || isSmall ? [] : comparedCells(scene, journey, message)).flatMap((cell) =>
@@ -173,7 +180,7 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
     // The arrow points at the entry that is checked, if one is.
     const check = parts.find(({ key }) => key.startsWith('check '));
     const x = check === undefined ? parts[0].x : pastTermLabel(scene, to, carried.request, check.x);
-    const isTaken = journey.end?.isLost === false && !wasRefused(journey);
+    const isTaken = journey.end?.isLost === false && !wasRefused(journey) && !staysLate(scene, journey);
     // The message's entries fade out as the stored ones appear in their place.
     const opacity = isTaken && journey.end ? 1 - Math.min(1, 4 * scene.effect(journey.end.at)) : 1;
     return {
@@ -187,8 +194,9 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
       : entriesInLine(scene, journey, message, carried.request, carried.entries);
   const size = sizeOf(parts);
   const { width } = size;
-  // A message that is too wide for the lane beside the rows travels through the table.
-  if (!isRows || width <= layout.lane * 0.8) {
+  // A message that is too wide for the lane beside the rows travels through the table. So does a late one, which
+  // leaves the lane to the arrows that pass it.
+  if (!isRows || (width <= layout.lane * 0.8 && !journey.isLate)) {
     // Ignore the size of a message that a partition will block. On a path that bends to fit it, the message would stop
     // right next to its sender.
     const curve = layout.wayBetween(from, to, journey.flight.dropReason === 'cut' ? undefined : size);
@@ -210,10 +218,17 @@ function parcelOf(scene: StageScene, journey: Journey, message: Message): Parcel
       other.key < key &&
       (end?.at ?? Infinity) > sentAt,
   );
-  const aside = isOpposed ? width + 6 : 0;
+  // A late message stays for whole steps, so it keeps clear of the labels below the servers.
+  const aside = journey.isLate ? 2 * layout.sizes.note : isOpposed ? width + 6 : 0;
+  // If late requests from several servers wait for one receiver, each uses the gap beside its sender.
+  const isOneOfMany =
+    journey.isLate &&
+    scene.history.journeys.some(
+      ({ isLate, flight: other }) => isLate && other.key < key && other.packet.to === to && other.packet.from !== from,
+    );
   if (comparesLogs(scene, journey, message)) return { way: wayBetweenLogEnds(scene, from, to, width, aside), parts };
   const x = Math.max(layout.seats[to - 1].log.x + width / 2 + aside, snapshotXOf(scene, message, width));
-  return { way: wayThroughTable(scene, from, to, x, isAnswer), parts };
+  return { way: wayThroughTable(scene, from, to, x, isAnswer || isOneOfMany === true), parts };
 }
 
 /** A snapshot leaves from its block in the sender's log. Returns 0 for any other message. */

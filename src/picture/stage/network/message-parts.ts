@@ -155,7 +155,7 @@ export function isChecked(scene: StageScene, journey: Journey, { index, term, en
  */
 export function comparesLogs(scene: StageScene, journey: Journey, message: Message): boolean {
   const { subject, kit } = scene;
-  if (scene.isFromLogFiles) return false;
+  if (scene.isFromLogFiles || journey.isLate) return false;
   if (kit.summarizeRequest?.(message)?.type !== 'vote' || !scene.shows('logs') || !scene.shows('indexes')) return false;
   const isNamed = [subject, ...(subject.cells ?? [])].some(({ servers }) => servers?.includes(message.to));
   return (isNamed || scene.selects(journey.flight.key)) && speaks(scene, journey) && !repeatsEarlier(scene, journey);
@@ -236,8 +236,9 @@ function sizesOfMessage(scene: StageScene, lines: number): Sizes {
 }
 
 /** In a step, joins a question onto one line if it's too tall for the gap between rows and the table is wide enough. */
-function linesOfMessage(scene: StageScene, words: readonly string[]): readonly string[] {
+function linesOfMessage(scene: StageScene, words: readonly string[], { isLate }: Journey): readonly string[] {
   const { layout } = scene;
+  if (isLate && layout.arrangement === 'rows') return words.length > 1 ? [words.filter(Boolean).join(' · ')] : words;
   const { note: font } = sizesOfMessage(scene, 1);
   const isRoomy = fitsGap(scene, 2, font) && !scene.options.isSpoken;
   const isQuestion = /[?？]$/.test(words[0] ?? '');
@@ -320,7 +321,7 @@ export function partsOfMessage(scene: StageScene, journey: Journey, message: Mes
     speaks(scene, journey) && !repeatsEarlier(scene, journey) ? wordsOf(scene, journey, message, label) : [];
   // A heartbeat with a label gets the pale look of a request, on which text is easier to read.
   const look = words.length > 0 && style.look === 'heartbeat' && label !== null ? 'ask' : style.look;
-  const lines = linesOfMessage(scene, words);
+  const lines = linesOfMessage(scene, words, journey);
   const pill = pillMark(`message ${key}`, { ...style, look }, lines, sizesOfMessage(scene, lines.length));
   if (words.length === 0 || label?.cells === undefined) return [pill];
   const sender = scene.frame.servers[message.from - 1];
@@ -371,9 +372,11 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
     return [...(verdicts.messageLabels[label.says]?.(label.numbers) ?? []), values.join(', ')];
   }
   const request = kit.summarizeRequest?.(message);
-  // If logs are hidden, a request's label includes its term.
+  // If logs are hidden, a request's label includes its term. A late message's always does, because that term may be over.
   const term =
-    !scene.shows('logs') && scene.shows('terms') && 'term' in message ? texts.chip(Number(message.term)) : '';
+    (journey.isLate || !scene.shows('logs')) && scene.shows('terms') && 'term' in message
+      ? texts.chip(Number(message.term))
+      : '';
   const hasIndexes = scene.shows('logs') && scene.shows('indexes');
   if (request?.type === 'append') {
     const isLabeled = subject.heartbeats === true || (scene.look.explainsMessages && !isRoutine(scene, journey));
@@ -384,6 +387,9 @@ function wordsOf(scene: StageScene, journey: Journey, message: Message, label: M
   if (request?.type === 'vote')
     return [verdicts.asksVote, comparesLogs(scene, journey, message) ? verdicts.endsAt(request) : term];
   const { mark } = kit.appearanceOf(message);
+  // A late reply outlasts the picture of its request, so a mere yes wouldn't say what it answers.
+  if (journey.isLate && mark === 'granted') return [texts.labels.vote, term];
+  if (journey.isLate && mark === 'success') return [verdicts.arrows.words.ack];
   if (mark === 'granted' || mark === 'denied') return [verdicts.answers[mark]];
   const { origin } = journey;
   // A leader that steps down has compared terms too, but its reply is about its log.

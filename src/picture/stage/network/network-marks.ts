@@ -4,6 +4,7 @@ import { cross, pairs, range } from 'd3';
 import type { ServerId } from '../../../engine/cluster-model';
 import { isLinkCut, roundTripBetween, siteOf } from '../../../engine/sim';
 import { directedLinkIndex } from '../../../engine/sim/cluster-state';
+import { wholeLinkHolds } from '../../../engine/trace/late-messages';
 import { textMark } from '../../marks/label';
 import { boxOfMark } from '../../marks/mark-box';
 import { LAYER, type Mark, type PathMark, pathMark } from '../../marks/mark-types';
@@ -62,8 +63,10 @@ export function networkMarks(scene: StageScene): Mark[] {
   const ids = servers.map(({ id }) => id);
   const sides = sidesAmong(ids, network);
   const linked = servers.flatMap(({ id, status }) => (scene.look.hidesIdleLinks && status === 'crashed' ? [] : id));
+  const waiting = scene.history.journeys.flatMap(({ flight, waits }) => (waits === 'link' ? flight : []));
+  const holds = wholeLinkHolds(scene.trace.run, scene.time, network.holds, waiting);
   const blocksOf = (from: number, to: number) =>
-    [network.cuts, network.holds].map((flags) => from !== to && flags[directedLinkIndex(from, to)]);
+    [network.cuts, holds].map((flags) => from !== to && flags[directedLinkIndex(from, to)]);
   const links = cross(linked, linked).flatMap(([from, to]): Mark[] => {
     const [isBroken, isHeld] = blocksOf(from, to);
     const isMutual = isBroken && network.cuts[directedLinkIndex(to, from)];

@@ -1,6 +1,6 @@
 /** Moves a message's marks along its path. */
 import { easeSinOut } from 'd3';
-import { type AnyProtocolTypes, isServerToServerPacket, type Microseconds } from '../../../engine/sim';
+import { type AnyProtocolTypes, isServerToServerPacket, MILLISECOND, type Microseconds } from '../../../engine/sim';
 import { isLinkCut } from '../../../engine/sim/cluster-state';
 import { clamp } from '../../../engine/utils';
 import { boxOfMark } from '../../marks/mark-box';
@@ -60,6 +60,13 @@ const LOSS_STAYS = LINGER * 5;
 export const staysOf = ({ look, frame }: StageScene, { flight }: Journey): Microseconds =>
   !look.explainsMessages && flight.dropReason === 'loss' ? Math.min(frame.timing.heartbeat, LOSS_STAYS) : STAYS;
 
+/** The recent history forgets a message soon after it arrives, so it can't stay to the end of a longer step. */
+const LATE_STAYS = 300 * MILLISECOND;
+
+/** Whether a late message arrives in this step, and stays in the picture to say so. */
+export const staysLate = ({ playedFrom = Infinity, progress }: StageScene, { isLate, end }: Journey): boolean =>
+  isLate === true && end?.isLost === false && end.at > playedFrom && (progress.until ?? Infinity) < end.at + LATE_STAYS;
+
 /** Whether a message is an append request, with or without entries, that its receiver rejected. */
 export const wasRefused = ({ end }: Journey): boolean =>
   end?.decision?.answer === 'no' && end.decision.question.type === 'append';
@@ -86,7 +93,8 @@ const hadLeft = ({ progress }: StageScene, { flight }: Journey): boolean =>
 function shareOf(scene: StageScene, journey: Journey, way: Way, reach: number | null): number {
   const { flight, waits, end } = journey;
   const { sentAt, arrivesAt, due } = flight;
-  if (waits !== undefined) return waits === 'link' ? Math.min(way.end, BLOCKED_AT.held - 0.04) : way.end;
+  if (waits !== undefined)
+    return waits === 'link' && !journey.isLate ? Math.min(way.end, BLOCKED_AT.held - 0.04) : way.end;
   const [last, goal] = reach === null ? [arrivesAt, way.end] : [due, reach];
   const at = (time: Microseconds) =>
     mix(Math.min(way.start, goal), goal, last > sentAt ? clamp((time - sentAt) / (last - sentAt)) : 1);
@@ -109,8 +117,9 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
   const { end, flight } = journey;
   const { curve } = way;
   const reach = reachOf(scene, journey, way);
-  const ended = end === undefined ? 0 : scene.effect(end.at);
-  const lingers = end !== undefined && (end.isLost || (way.staysOnArrival === true && wasRefused(journey)));
+  const stays = staysLate(scene, journey);
+  const ended = end === undefined || stays ? 0 : scene.effect(end.at);
+  const lingers = end !== undefined && !stays && (end.isLost || (way.staysOnArrival === true && wasRefused(journey)));
   const left = lingers ? mix(1, 0.6, ended) * (1 - scene.effect(end.at + STAYS)) : 1 - ended;
   const arrived = shareOf(scene, journey, way, reach);
   const share = lingers || way.staysOnArrival ? arrived : mix(arrived, 1, ended);
@@ -138,9 +147,8 @@ export function travel(scene: StageScene, journey: Journey, { way, parts, isFain
   );
   if (!isFaint && !isFast) {
     const d = reach === null ? (way.line ?? arrowPath(curve)) : curvePath(subCurve(curve, 0, reach));
-    marks.push(
-      pathMark(`way ${flight.key}`, 'way', d, { term: parts[0].term, opacity: light * emerged * (1 - ended) }),
-    );
+    const look = journey.isLate && !end ? 'late-way' : 'way';
+    marks.push(pathMark(`way ${flight.key}`, look, d, { term: parts[0].term, opacity: light * emerged * (1 - ended) }));
   }
   if (end?.isLost) {
     // Put the cross on the message's corner, so that its text stays visible.

@@ -8,7 +8,7 @@ import type { StageTexts } from '../stage-types';
 export function targetsOfMark(mark: Mark): readonly PointTarget[] {
   if (mark.type === 'server') return [{ type: 'server', id: mark.id }];
   if (mark.type === 'client') return [{ type: 'client', id: Number(mark.key.split(' ')[1]) }];
-  if (mark.type === 'path') return mark.ways ?? [];
+  if (mark.ways) return mark.ways;
   if (mark.type !== 'entry' || mark.look !== 'stored' || !mark.cell || (mark.count ?? 1) > 1) return [];
   const [server, index] = mark.cell.split(' ').map(Number);
   return [{ type: 'entry', server, index }];
@@ -21,7 +21,9 @@ export function markOfTarget({ history }: StageInstant, marks: readonly Mark[], 
   const shown = marks.filter(({ opacity }) => opacity > 0.1);
   return (
     shown.find((mark) => targetsOfMark(mark).some(isMeant)) ??
-    shown.findLast(({ type, flight }) => type !== 'path' && flights.includes(flight ?? -1))
+    shown.findLast(
+      ({ type, flight, key }) => type !== 'path' && !key.startsWith('late ') && flights.includes(flight ?? -1),
+    )
   );
 }
 
@@ -29,6 +31,6 @@ export function markOfTarget({ history }: StageInstant, marks: readonly Mark[], 
 export function nameOfTarget(target: PointTarget, nameOf: (id: number) => string, { verdicts }: StageTexts): string {
   const { targets } = verdicts.arrows;
   const party = ({ type, id }: Party) => (type === 'server' ? nameOf(id) : targets.client(id));
-  if (target.type === 'arrow') return targets.arrow(party(target.from), party(target.to));
+  if (target.type === 'arrow') return targets.arrow(party(target.from), party(target.to), target.isLate);
   return target.type === 'entry' ? targets.entry(nameOf(target.server), target.index) : party(target);
 }

@@ -44,7 +44,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
     const { flight, end } = journey;
     const { packet } = flight;
     if (subject.untold?.includes(flight.key)) return 0;
-    if (scene.selects(flight.key) || !isServerToServerPacket<AnyProtocolTypes>(packet)) return 1;
+    if (journey.isLate || scene.selects(flight.key) || !isServerToServerPacket<AnyProtocolTypes>(packet)) return 1;
     if (isRoutine(scene, journey)) {
       // During a step, readers would mistake a heartbeat for a copy of the entry, and its response for an
       // acknowledgment.
@@ -64,6 +64,7 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
   const isShownAtRest = (journey: Journey) => {
     const { flight, end, waits } = journey;
     if (since === undefined || look.hidesAnswers || waits === 'link' || scene.selects(flight.key)) return true;
+    if (journey.isLate && !end?.isLost) return true;
     if (subject.messages === false || (isRoutine(scene, journey) && !subject.heartbeats)) return false;
     // Two majorities fill the ring's hub, so a resting message would cover their titles.
     if (claim?.type === 'overlap' && view.arrangement === 'ring' && !subject.messages) return false;
@@ -98,9 +99,11 @@ export function emphasisOf(scene: AnimatedInstant): Emphasis {
   const speaksFor = (journey: Journey) => {
     // In a step with up to three servers, messages don't overlap in the ring, so each keeps its own label.
     if (view.arrangement === 'ring' && frame.servers.length <= 3 && look.explainsMessages) return 1;
+    if (journey.isLate) return 1;
     const { sentAt, packet } = journey.flight;
     const alike = scene.history.journeys.filter(
-      ({ flight }) =>
+      ({ flight, isLate }) =>
+        !isLate &&
         flight.sentAt === sentAt &&
         flight.packet.from === packet.from &&
         flight.packet.type === packet.type &&
@@ -200,7 +203,7 @@ export function isRoutine(scene: StageInstant, journey: Journey): boolean {
   const { kit, frame } = scene;
   const { flight, origin } = journey;
   const { packet } = flight;
-  if (journey.confirmsRead || !isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
+  if (journey.confirmsRead || journey.isLate || !isServerToServerPacket<AnyProtocolTypes>(packet)) return false;
   const { mark } = kit.appearanceOf(packet);
   if (mark === 'success') {
     const confirmsNothing = origin?.question.type === 'commit' || !scene.shows('logs');
@@ -251,13 +254,14 @@ export function repeatsEarlier(scene: StageInstant, journey: Journey): boolean {
   const { packet, arrivesAt, dropReason } = flight;
   const content = contentOf(scene, flight);
   const isInVain = isFutile(scene, journey) || dropReason !== null;
-  const isEarlier = ({ flight: other, end }: Journey) =>
+  const isEarlier = ({ flight: other, end, isLate }: Journey) =>
+    !isLate &&
     other.key < flight.key &&
     other.packet.from === packet.from &&
     (other.packet.to === packet.to || (dropReason === 'cut' && other.dropReason === 'cut')) &&
     (isInVain || (other.arrivesAt <= arrivesAt && other.dropReason === null && end?.isLost !== true)) &&
     contentOf(scene, other) === content;
-  if (content === null || scene.selects(flight.key)) return false;
+  if (content === null || journey.isLate || scene.selects(flight.key)) return false;
   // Every message asks this about every other, in every frame.
   const repeats = remember(scene.history, 'repeats', () => new Map<Journey, boolean>());
   if (!repeats.has(journey)) repeats.set(journey, scene.history.journeys.some(isEarlier));

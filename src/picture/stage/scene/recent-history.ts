@@ -12,6 +12,7 @@ import {
 import type { DecisionView } from '../../../engine/trace/decision-evidence';
 import { decisionIn, frameAt } from '../../../engine/trace/frame-at';
 import type { EventHighlight, Frame } from '../../../engine/trace/frame-types';
+import { type Futility, futilityOf, isLate } from '../../../engine/trace/late-messages';
 import { clusterAt, transitionsBetween } from '../../../engine/trace/trace-operations';
 import type { Trace } from '../../../engine/trace/trace-types';
 import { clamp } from '../../../engine/utils';
@@ -32,7 +33,15 @@ export interface Journey {
   readonly confirmsRead: boolean;
   /** Set if the message is waiting, either at the end of a held link or in its receiver's inbox. */
   readonly waits?: 'link' | 'server';
-  readonly end?: { readonly at: Microseconds; readonly isLost: boolean; readonly decision: DecisionView | null };
+  /** Whether a scenario delays this one message, with `held for`. */
+  readonly isLate?: boolean;
+  readonly end?: {
+    readonly at: Microseconds;
+    readonly isLost: boolean;
+    readonly decision: DecisionView | null;
+    /** Set for a late message that changed nothing. */
+    readonly futility?: Futility | null;
+  };
 }
 
 type ServerHighlight = Extract<EventHighlight, { readonly server: unknown }>;
@@ -87,6 +96,7 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
     flight,
     origin: origins.get(flight.key) ?? null,
     confirmsRead: confirming.flights.has(flight.key),
+    isLate: isLate(trace.run, flight),
   });
   const journeys: Journey[] = [];
   for (const transition of recent) {
@@ -99,8 +109,11 @@ function readHistory(trace: Trace, frame: Frame): RecentHistory {
       confirming.servers.set(server, answers || trace.kit.confirmsRead?.(transition) === true);
       last.set(server, decision);
     }
-    if (kind === 'deliver' && flight !== null)
-      journeys.push({ ...journeyOf(flight), end: { at, isLost: false, decision } });
+    if (kind === 'deliver' && flight !== null) {
+      const journey = journeyOf(flight);
+      const futility = journey.isLate ? futilityOf(transition) : null;
+      journeys.push({ ...journey, end: { at, isLost: false, decision, futility } });
+    }
     for (const event of events) {
       if (event.type === 'send' && isServerToServerPacket<AnyProtocolTypes>(event.flight.packet)) {
         origins.set(event.flight.key, last.get(event.flight.packet.from) ?? null);
