@@ -571,7 +571,7 @@ function Row({ step, place, count, where, slide, address, isOpen, isFaulty, acti
       </PrivateLink>
       <button type="button" className="editor__what" aria-expanded={isOpen} onClick={onOpen}>
         <small>{[where, step.notes && texts.hasNotes].filter(Boolean).join(' · ')}</small>
-        {step.type === 'scenario' && scenarioOfStep(step) ? (
+        {step.type === 'scenario' && step.savedAs !== undefined ? (
           <div className="editor__thumbnail is-poster">
             <ScenarioPicture text={step.text} />
           </div>
