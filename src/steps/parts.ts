@@ -49,6 +49,7 @@ export function stepSaying<S extends Step>({ type, id, title, text, at, shown = 
     next: undefined,
     usualWord: undefined,
     playsFrom: undefined,
+    ...(type === 'rule' && { beganAt: null }),
     proof: undefined,
     isSteady: undefined,
     isPoster: undefined,

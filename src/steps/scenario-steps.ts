@@ -5,7 +5,7 @@ import type { Run } from '../engine/sim';
 import { stageWordingOf, voiceOf } from './lesson-voice';
 import { wordingWith, writesWord } from './readers-word';
 import { plainSentence, SILENCE, type Step, type StepPicture, type StepTurn } from './step';
-import { pointersOf } from './step-stage';
+import { playedFrom, pointersOf } from './step-stage';
 
 export interface TextStep extends Step {
   readonly run: Run;
@@ -168,7 +168,9 @@ function withoutSkipped(steps: readonly TextStep[]): readonly TextStep[] {
     const chapter = step.chapter ?? skipped.findLast((one) => one.chapter)?.chapter;
     const number = step.number - before.filter(({ isSkipped }) => isSkipped).length;
     const teaching = step.teaching ?? skipped.findLast((one) => one.teaching)?.teaching;
-    const kept = { ...step, part, teaching, chapter, number };
+    const isFirstShown = skipped.length > 0 && before.every(({ run, isSkipped }) => isSkipped || run !== step.run);
+    const began = isFirstShown && { beganAt: playedFrom(step, steps) };
+    const kept = { ...step, part, teaching, chapter, number, ...began };
     if (!steps[i + 1]?.isSkipped) return kept;
     const question = step.question?.sentence ? undefined : step.question;
     const goesOn = steps.slice(i + 1).some(({ run, isSkipped }) => run === step.run && !isSkipped);

@@ -107,10 +107,15 @@ const LONGEST_PLAY = 300 * SECOND;
 
 export const isLeap = (from: Microseconds, to: Microseconds): boolean => Math.abs(to - from) > LONGEST_PLAY;
 
-/** The time that a step plays from, which is the previous step's time if this step continues its run. */
-function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefined {
+/**
+ * The time that a step plays from, which is the previous step's time if this step continues its run. Text slides and
+ * the screens that open and close a part don't move the story along, so they don't count as the previous step.
+ */
+export function playedFrom(step: Step, steps: readonly Step[]): Microseconds | undefined {
   if (step.playsFrom !== undefined) return step.playsFrom;
-  const before = steps[steps.findIndex(({ id, run }) => id === step.id && run === step.run) - 1];
+  if (step.beganAt !== undefined) return step.beganAt ?? undefined;
+  const index = steps.findIndex(({ id, run }) => id === step.id && run === step.run);
+  const before = steps.findLast(({ heading, standsAt }, i) => i < index && heading === undefined && !standsAt);
   const goesOn = before !== undefined && before.time < step.time && sharedUntil(before.run, step.run) >= before.time;
   return goesOn && !isLeap(before.time, step.time) ? before.time : undefined;
 }

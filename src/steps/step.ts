@@ -104,6 +104,11 @@ export interface Step
    * default, the player cuts to such a step.
    */
   readonly playsFrom?: Microseconds;
+  /**
+   * When the step began in its whole story, so that it keeps its arrows and labels where the steps before it are left
+   * out. Null if nothing leads up to it.
+   */
+  readonly beganAt?: Microseconds | null;
   /** Whether the step describes a steady state, in which case its picture keeps looping. */
   readonly isSteady?: boolean;
   /** Set if the step has room for the proof's list of ways. */

@@ -4,6 +4,7 @@ import { labelsBeside } from '../../figure/caption-language';
 import { type Language, LECTURE_TEXTS } from '../../i18n';
 import { figureTextsIn } from '../../i18n/figure-texts';
 import { showsStage } from '../../steps/step';
+import { withBeginnings } from '../../steps/step-beginnings';
 import { groupTracesOf, traceOfStep } from '../../steps/step-stage';
 import { watchSafety } from '../../steps/violation-at';
 import { nextTurn } from '../../store/next-turn';
@@ -17,7 +18,7 @@ import { type LecturePlan, printsViolation, type SlideStep, textSlideOf } from '
 export async function printablePlanOf(plan: LecturePlan, language: Language): Promise<LecturePlan> {
   const { missing } = await LECTURE_TEXTS.load(language);
   const steps: SlideStep[] = [];
-  for (const step of plan.steps) {
+  for (const step of withBeginnings(plan.steps)) {
     const { id, sentence, notes, time } = step;
     if (printsViolation(step)) watchSafety(traceOfStep(step));
     const traces = showsStage(step) ? groupTracesOf(step) : [];

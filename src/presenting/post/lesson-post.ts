@@ -2,6 +2,7 @@
 import type { StageTexts } from '../../picture/stage/stage-types';
 import type { TextStep } from '../../steps/scenario-steps';
 import { rightChoicesOf } from '../../steps/step';
+import { withBeginnings } from '../../steps/step-beginnings';
 import type { SlideStep } from '../plan/lecture-plan';
 import type { Post } from './post-stills';
 
@@ -27,7 +28,7 @@ export function postOfSteps(
   shown: readonly TextStep[],
   texts: StageTexts,
 ): Post {
-  const slides = all.map(slidesOf);
+  const slides = withBeginnings(all).map(slidesOf);
   const steps = shown.flatMap((step) => slides[all.indexOf(step)]);
   return { part: { title, opening: '', rule: '', steps: slides.flat() }, steps, texts, keepsTexts: true };
 }

@@ -75,8 +75,7 @@ const rulesOffIn = (step: SlideStep | undefined) => step?.run.config.options.off
  */
 export function stillsOfPost(post: Post): PostStill[] {
   const { part, steps } = post;
-  // With sites, even the first still needs the step before it, to say how long its write took.
-  const among = steps.length === 1 || steps[0].run.config.sites ? part.steps : steps;
+  const among = steps.length === 1 ? part.steps : steps;
   return steps.map((step, i) => stillOf(step, among, post, rulesOffIn(step) === rulesOffIn(steps[i - 1])));
 }
 

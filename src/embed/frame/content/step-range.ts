@@ -1,6 +1,7 @@
 import type { EmbedOptions } from '../../../engine/share/embed-options';
 import { withOpenings } from '../../../steps/parts';
 import type { Step, Story } from '../../../steps/step';
+import { withBeginnings } from '../../../steps/step-beginnings';
 
 /**
  * The steps from `from` to `to`, or null if the range is invalid. A bound that's a time is ignored. If `from` is
@@ -30,5 +31,7 @@ export function embeddedSteps(
 ): readonly Step[] | null {
   const range = stepsInRange(steps, options);
   if (range === null || (id !== null && range.length === steps.length)) return range;
-  return withOpenings(steps).filter((step) => range.some((one) => one.id === (step.standsAt ?? step.id)));
+  return withOpenings(withBeginnings(steps)).filter((step) =>
+    range.some((one) => one.id === (step.standsAt ?? step.id)),
+  );
 }
