@@ -10,7 +10,7 @@ import type { TextStep } from '../steps/scenario-steps';
 import { createStandalonePlayback, type StandaloneEnvironment } from '../steps/standalone-playback';
 import { narratedStepIndex } from '../steps/step';
 import { createStepPlayer, type StepPlayer } from '../steps/step-player';
-import { stageAnimationOf, viewOfStep } from '../steps/step-stage';
+import { labelsOfSteps, stageAnimationOf, viewOfStep } from '../steps/step-stage';
 import { narratedStep, sequelOf } from '../steps/turns';
 import { wordsOf } from './figure-content';
 import { livePace, liveStepOf, liveViewOf } from './live-cluster';
@@ -42,8 +42,9 @@ export type FigurePicture = StageMoment & {
 
 export type FigureEnvironment = Omit<StandaloneEnvironment, 'isHidden' | 'onVisibility'>;
 
-/** How long a looping figure pauses on a step, in real milliseconds. Long captions and the last step get more time. */
-const holdOf = (step: TextStep, isLast: boolean) => 700 + 40 * wordsOf(step).length + (isLast ? 1500 : 0);
+/** How long a looping figure pauses on a step, in real milliseconds. Long texts and the last step get more time. */
+const holdOf = (step: TextStep, isLast: boolean) =>
+  700 + 40 * (wordsOf(step) + labelsOfSteps([step]).join()).length + (isLast ? 1500 : 0);
 
 export class FigurePlayer {
   readonly steps: readonly TextStep[];

@@ -3,13 +3,13 @@ import { memoize } from '../../engine/utils';
 import { labelsBeside } from '../../figure/caption-language';
 import type { Still } from '../../figure/draw-stills';
 import type { DrawingTheme } from '../../figure/svg-markup';
-import { describeInLines } from '../../picture/stage/describe-marks';
+import { describeInLines, describeMarks } from '../../picture/stage/describe-marks';
 import type { StageTexts } from '../../picture/stage/stage-types';
 import { readingTimeOf } from '../../steps/pacing';
 import type { TextStep } from '../../steps/scenario-steps';
 import type { Step } from '../../steps/step';
 import { planAnimation, sampleAnimation } from '../../steps/step-animation';
-import { stageAnimationOf, stillOfStep } from '../../steps/step-stage';
+import { labelsOfSteps, stageAnimationOf, stillOfStep } from '../../steps/step-stage';
 import { warningOfStep } from '../../steps/step-warning';
 import type { SlideStep } from '../plan/lecture-plan';
 import { keyStepsOfPost, type PostPart, violationOf } from './post-steps';
@@ -88,7 +88,13 @@ const HOLD_MS = { least: 1000, last: 3000 };
 /** A clip repeats, so it allows less time for reading. It slows its motion down to fill that time. */
 const CLIP = { readingShare: 0.7, slowest: 0.5 };
 
-/** A step's playing time counts toward its caption's reading time. The frames of a pause are all the same object. */
+/** The time that a step's labels add to the reading of its caption, in milliseconds. */
+const labelTimeOf = (step: Step) => readingTimeOf(labelsOfSteps([step]).flat().join(' ')) - readingTimeOf('');
+
+/**
+ * A step's playing time counts toward its caption's reading time, but not toward its labels', which appear at its end.
+ * The frames of a pause are all the same object.
+ */
 export function framesOfPost(post: Post, frameMs: number): PostStill[] {
   const { part, steps, isClip } = post;
   const lead = part.steps[part.steps.indexOf(steps[0]) - 1];
@@ -120,20 +126,30 @@ export function framesOfPost(post: Post, frameMs: number): PostStill[] {
       };
     });
     const unread = reading - moving.length * frameMs;
-    const held = Math.max(unread, step === steps.at(-1) ? HOLD_MS.last : HOLD_MS.least);
+    const held = Math.max(unread, step === steps.at(-1) ? HOLD_MS.last : HOLD_MS.least) + labelTimeOf(step);
     return [...moving, ...Array<PostStill>(Math.ceil(held / frameMs)).fill(still)];
   });
   return [...opening, ...story];
 }
 
-/** Builds alt text from the title and captions. A step with no caption gets a description of its picture. */
+/** The sentences that say what the author's labels in a still say, and what they point at. */
+function labelSentencesOf(step: Step, still: PostStill, texts: StageTexts): readonly string[] {
+  const labels = labelsOfSteps([step]).flat();
+  if (labels.length === 0) return [];
+  const { subject } = describeMarks(still, { texts, broken: still.broken });
+  return subject.filter((sentence) => labels.some((words) => sentence.includes(`“${words}”`)));
+}
+
+/** Builds alt text from the title, captions, and labels. A step with no caption gets a description of its picture. */
 export function altTextOf(post: Post): string {
   const { part, steps } = post;
   const texts = labelsOf(post);
   const { spoken } = texts.verdicts;
   const stills = stillsOfPost(post);
   const lines = stills.flatMap((still, i) => {
-    const said = still.sentence || describeInLines(still, { texts, broken: still.broken }).join(' ');
+    const labels = still.sentence ? labelSentencesOf(steps[i], still, texts) : [];
+    const caption = labels.length > 0 ? spoken.join([spoken.sentence(still.sentence), ...labels]) : still.sentence;
+    const said = caption || describeInLines(still, { texts, broken: still.broken }).join(' ');
     const warning = still.warning && rulesOffIn(steps[i]) !== rulesOffIn(steps[i - 1]) ? `(${still.warning}) ` : '';
     const line = `${warning}${said.replaceAll('\n', ' ')}`;
     return stills.length > 1 ? spoken.step(i + 1, line) : line;

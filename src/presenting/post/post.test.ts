@@ -131,3 +131,15 @@ test.each([
   const { key } = await postsOf(`#lecture=own&run=${encodeAnyRun(scenes[0].run)}`, undefined, language);
   expect(drawNumberedPicture(key, '').svg).toContain(`>${leader}<`);
 });
+
+test('a film holds a step longer for its labels, and the alt text has them', async () => {
+  const label = 'It can no longer send heartbeats';
+  const [plain, labeled] = await Promise.all(['', `\npoint at S1 "${label}"`].map((more) => postsOfText('', more)));
+  const held = ({ key }: typeof plain) =>
+    framesOfPost(key, FRAME_MS).filter(({ place, animation }) => place === 1 && animation === null).length * FRAME_MS;
+  // Few people read more than 20 letters a second.
+  expect(held(labeled) - held(plain)).toBeGreaterThanOrEqual(50 * label.length);
+  expect(altTextOf(labeled.key)).toBe(`${altTextOf(plain.key)} The label on S1 says “${label}”.`);
+  const inChinese = { ...labeled.key, texts: (await loadTexts('zh')).stage, keepsTexts: true };
+  expect(altTextOf(inChinese)).toContain(label);
+});

@@ -3,6 +3,7 @@
 import { readingTimeOf } from '../../steps/pacing';
 import type { StepMotion } from '../../steps/step';
 import { planAnimation, sampleAnimation } from '../../steps/step-animation';
+import { labelsOfSteps } from '../../steps/step-stage';
 import { VIDEO_FRAME_MS } from '../../tools/export/video-frame-times';
 import type { SlideStep } from '../plan/lecture-plan';
 
@@ -13,8 +14,10 @@ export interface LectureVideoClip {
   readonly motion?: StepMotion<SlideStep> | null;
 }
 
-const readingTime = ({ sentence, name, asks, lines = [] }: SlideStep): number =>
-  readingTimeOf([sentence.text || name, asks?.text ?? [], lines].flat().join(' '));
+function readingTime(step: SlideStep): number {
+  const { sentence, name, asks, lines = [] } = step;
+  return readingTimeOf([sentence.text || name, asks?.text ?? [], lines, ...labelsOfSteps([step])].flat().join(' '));
+}
 
 export function lectureVideoClipsOf(steps: readonly SlideStep[]): readonly LectureVideoClip[] {
   return steps.flatMap((step, i) => {
