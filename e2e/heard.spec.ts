@@ -322,16 +322,16 @@ test('the editor speaks each step, and says where the reader is and that an expo
   await presetSettings(page, { motion: 'reduce' });
   await openPage(page, editorAddress('servers 3\n> Calm.\nelect S1'));
   await button(en.pages.story.next).press('Enter');
-  await hear(2, 2);
+  await hear(1, 1);
   await button(en.stage.moves.labels.write()).press('Enter');
-  await hear(3, 3);
+  await hear(2, 2);
   await button(en.pages.story.back).press('Enter');
-  await hear(2, 3);
+  await hear(1, 2);
   await button(en.pages.story.next).press('Enter');
-  await hear(3, 3);
+  await hear(2, 2);
   await button(en.editor.undo).press('Enter');
   await expect(page.locator('.story-editor__sentence')).toHaveText('Calm.');
-  await hear(2, 2);
+  await hear(1, 1);
 
   await chooseFromMenu(page, step.menu, 'S2');
   await expect(page.getByRole('menuitem', { name: en.app.byHand.stand(1, 2) })).toBeFocused();

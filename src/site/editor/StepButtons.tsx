@@ -21,10 +21,9 @@ interface StepButtonsProps {
   readonly onRefused: (error: ScenarioError) => void;
 }
 
-/** A step's number and the number of steps. A later scene's log table isn't a step. */
+/** A step's number and the number of steps, as a figure counts them. */
 export function placeAmong(steps: readonly PreviewStep[], index: number): [number, number] {
-  const countUpTo = (end: number) => steps.slice(0, end).filter(({ isTable }) => !isTable).length;
-  return [countUpTo(index + 1), countUpTo(steps.length)];
+  return [steps[index].number, steps[steps.length - 1].number];
 }
 
 /** Back and Next, with their keys. The last step offers Take over and the scenario's own buttons. */
@@ -66,7 +65,7 @@ export function StepButtons({ player, lesson, onDetour, onRefused }: StepButtons
       sentence: plainSentence(label),
       about: { untold: unaskedLosses },
       scene: scenario,
-      number: 0,
+      number: step.number,
       line: null,
     };
     onDetour({ lesson, steps: [{ ...step, run }, after] });

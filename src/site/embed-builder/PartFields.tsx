@@ -2,6 +2,7 @@ import { STORY_CACHE, storyKeyOf } from '../../activities/chapter/load-story';
 import { EMBED_BUILDER_TEXTS, useLocalizedResource, useTexts } from '../../i18n';
 import { type Part, partsOf } from '../../steps/parts';
 import type { Story } from '../../steps/step';
+import { stepNumbersOf } from '../../steps/step-numbers';
 import { SelectField } from '../../ui';
 import { type EmbedDraft, lessonOfDraft } from './embed-draft';
 
@@ -29,6 +30,7 @@ export function PartFields({ draft, onChange }: PartFieldsProps) {
   const parts = partsOf(story.steps);
   const [first, last] = [draft.from, draft.to].map((name) => story.steps.findIndex(({ id }) => `cue:${id}` === name));
   const steps = last < 0 ? story.steps : story.steps.slice(Math.max(0, first), last + 1);
+  const numbers = stepNumbersOf(steps);
   const isSeveral = last >= 0 && part === undefined;
   const choose = (id: string) => {
     const chosen = parts.find((one) => one.id === id);
@@ -61,7 +63,7 @@ export function PartFields({ draft, onChange }: PartFieldsProps) {
       <SelectField
         label={texts.startStep}
         value={draft.instant}
-        choices={steps.map(({ id, sentence }, i) => ({ value: `cue:${id}`, label: `${i + 1}. ${sentence.text}` }))}
+        choices={steps.map(({ id, sentence }, i) => ({ value: `cue:${id}`, label: `${numbers[i]}. ${sentence.text}` }))}
         onChange={(instant) => onChange({ instant })}
       />
     </>
