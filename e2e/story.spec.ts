@@ -317,6 +317,8 @@ test.describe('on a screen of 1280 × 720', () => {
   });
 
   test('a link to a missing chapter or step explains the problem', async ({ page }) => {
+    await page.goto('./#story=own&run=AQHQ');
+    await expect(page.getByRole('heading')).toHaveText(en.pages.story.cutLink);
     await page.goto('./#story=nobody');
     await expect(page.getByRole('heading')).toHaveText(en.pages.story.noChapter);
     await page.getByRole('link', { name: en.pages.reference }).click();

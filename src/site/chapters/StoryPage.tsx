@@ -29,7 +29,7 @@ export function StoryPage({ link }: { readonly link: ChapterLink }) {
         <PageLoadingFallback failed={failed} retry={retry} />
       ) : (
         <main className="page-body">
-          <PageHeading>{story.noChapter}</PageHeading>
+          <PageHeading>{link.run === undefined ? story.noChapter : story.cutLink}</PageHeading>
           <a href="#learn">{story.contents}</a>
         </main>
       )}

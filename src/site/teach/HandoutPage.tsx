@@ -93,7 +93,8 @@ interface HandoutProps extends HandoutContent {
 
 function Handout(props: HandoutProps) {
   const { texts, lecture, listing, source, plan, notes, slides, solutions, isWhole, isSmall } = props;
-  const title = plan?.title ?? (source?.type === 'saved' ? lecture.notSaved : lecture.notFound);
+  const faults = { chapter: lecture.notFound, saved: lecture.notSaved, named: lecture.damaged, own: lecture.damaged };
+  const title = plan?.title ?? faults[source?.type ?? 'chapter'];
   usePageTitle(`${title} · Raftarium`);
   const all = useMemo(() => (solutions ? (plan?.steps ?? []) : withoutSolutions(plan?.steps ?? [])), [plan, solutions]);
   // A handout omits the title slide, since the page already has a heading.

@@ -78,6 +78,7 @@ export const pageTexts = {
     progressValue: (number: number, count: number, part: string) => `${number} of ${count}${part && `, ${part}`}`,
     details: 'Details and sources',
     noChapter: 'This link points to a chapter that doesn’t exist.',
+    cutLink: 'This link can’t be read. It may have been cut short.',
     noSuchStep: 'That step doesn’t exist, so the chapter will start from the beginning.',
   },
 };

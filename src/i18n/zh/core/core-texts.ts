@@ -79,6 +79,7 @@ const pages: typeof enPages = {
     progressValue: (number, count, part) => `第 ${number} 步，共 ${count} 步${part && `，${part}`}`,
     details: '详情与出处',
     noChapter: '链接中的章节不存在。',
+    cutLink: '无法读取这个链接，它可能被截断了。',
     noSuchStep: '链接中的步骤在这一章里不存在，所以从头开始。',
   },
 };
