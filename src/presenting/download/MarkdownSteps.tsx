@@ -1,10 +1,8 @@
 import { DOWNLOAD_TEXTS, SHARE_TEXTS, useTexts } from '../../i18n';
-import { markdownImageOf } from '../../tools/export/clipboard-formats';
 import { CodeToCopy } from '../../views/CodeToCopy';
 import { BLOG_TOOLS } from '../share/blog-tools';
-import { folderAddressOf } from '../share/folder-address';
 import type { ChosenTool } from '../share/useBlogTool';
-import { useTypedFolder } from '../share/useTypedFolder';
+import { markdownImageOf } from './markdown-image';
 
 interface MarkdownStepsProps {
   readonly file: string;
@@ -16,14 +14,15 @@ interface MarkdownStepsProps {
 export function MarkdownSteps({ file, altText, tool: { kind, field } }: MarkdownStepsProps) {
   const texts = useTexts(DOWNLOAD_TEXTS);
   const { page } = useTexts(SHARE_TEXTS);
-  const [typed] = useTypedFolder();
   const images = kind === 'React' ? undefined : BLOG_TOOLS[kind].images;
-  const url = images?.url(file, folderAddressOf(typed) ?? '/') ?? file;
+  const url = images?.url(file) ?? file;
+  const isMdx = kind === 'React' || BLOG_TOOLS[kind].syntax === 'mdx';
   return (
     <>
       {field}
       <h3>{texts.markdown(images?.folder ?? null)}</h3>
-      <CodeToCopy key={file} text={markdownImageOf(url, altText)} autoFocus />
+      <CodeToCopy key={file} text={markdownImageOf(url, altText, isMdx)} autoFocus />
+      {images?.needsSitePath && <p className="share__hint">{texts.sitePath}</p>}
       {images?.setting && (
         <>
           <h3>{page.configure(images.setting.file)}</h3>

@@ -12,7 +12,9 @@ export interface BlogTool {
   /** Where an image goes and how a post refers to it, for a tool that doesn't publish the files next to a post. */
   readonly images?: {
     readonly folder: string;
-    readonly url: (file: string, base: string) => string;
+    readonly url: (file: string) => string;
+    /** Whether the author may have to add the site's own path to the URL, because the tool doesn't. */
+    readonly needsSitePath?: true;
     readonly setting?: BlogTool['setting'];
   };
   /** The post's syntax, if plain HTML won't work. MDX needs JSX, and templates would interpret a scenario's braces. */
@@ -21,7 +23,7 @@ export interface BlogTool {
 
 const scriptTag = (base: string) => `<script src="${base}figure.js" defer></script>`;
 
-const below = (path: string) => (file: string, base: string) => `${base}${path}${file}`;
+const below = (path: string) => (file: string) => `/${path}${file}`;
 
 const TOOLS = {
   'HTML / Markdown': { folder: null, base: '', loader: scriptTag },
@@ -37,7 +39,7 @@ const TOOLS = {
       file: 'layouts/shortcodes/raft.html',
       line: '<script src="{{ relURL "figure.js" }}" defer></script><pre class="raft" {{ with .Get "lang" }}lang="{{ . }}"{{ end }} style="height: {{ .Get "height" }}px; overflow: auto">{{ .Inner }}</pre>',
     },
-    images: { folder: 'static/', url: below('') },
+    images: { folder: 'static/', url: below(''), needsSitePath: true },
     syntax: 'shortcode',
   },
   MkDocs: { folder: 'docs/', setting: { file: 'mkdocs.yml', line: 'extra_javascript: [figure.js]' } },
@@ -49,7 +51,12 @@ const TOOLS = {
       "<script setup>\nimport { onMounted } from 'vue';\nonMounted(() => import('./figure.js'));\n</script>",
     syntax: 'vue',
   },
-  Astro: { folder: 'public/', base: '/', loader: scriptTag, images: { folder: 'public/', url: below('') } },
+  Astro: {
+    folder: 'public/',
+    base: '/',
+    loader: scriptTag,
+    images: { folder: 'public/', url: below(''), needsSitePath: true },
+  },
   Eleventy: {
     folder: 'js/',
     setting: {
@@ -59,6 +66,7 @@ const TOOLS = {
     images: {
       folder: 'img/',
       url: below('img/'),
+      needsSitePath: true,
       setting: { file: 'eleventy.config.js', line: "eleventyConfig.addPassthroughCopy('img');" },
     },
     base: '/',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { CLIPBOARD_FORMATS, formatForClipboard, markdownImageOf } from './clipboard-formats';
+import { CLIPBOARD_FORMATS, formatForClipboard } from './clipboard-formats';
 
 const parts = {
   address: 'https://host/raft/#run=AQHQ-_Bj&t=600.5',
@@ -29,10 +29,4 @@ test('the text says what happened and describes the cluster', () => {
     'S1 leads term 4.',
     parts.address,
   ]);
-});
-
-test('an image is one line of Markdown, whatever its name and captions are', () => {
-  expect(markdownImageOf('/img/选举.svg', 'A vote\n1. S1 has [2] <b> {{ x }} &amp;')).toBe(
-    '![A vote 1. S1 has \\[2\\] \\<b\\> &#123;&#123; x }} &amp;amp;](/img/选举.svg)',
-  );
 });

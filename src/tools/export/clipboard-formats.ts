@@ -29,8 +29,4 @@ export function formatForClipboard(
   }
 }
 
-/** The Markdown line that shows an image. Blog tools would take a brace in its text for the start of a template. */
-export const markdownImageOf = (url: string, altText: string): string =>
-  `![${escapeMarkdown(altText.replaceAll(/\s+/g, ' ')).replaceAll('&', '&amp;').replaceAll('{', '&#123;')}](${url})`;
-
 const escapeMarkdown = (text: string): string => text.replaceAll(/[\\[\]<>*_`]/g, '\\$&');

@@ -49,6 +49,8 @@ export const downloadTexts = {
     `The animation runs for ${seconds} seconds and needs no scripts. If a site refuses SVG, use the GIF or the video. The strip shows ${isClip ? 'all the key steps' : 'the same steps'} as still pictures.`,
   markdown: (folder: string | null) =>
     `Put the file ${folder === null ? 'next to your Markdown file' : `in ${folder}`}, and paste this line`,
+  sitePath:
+    'If your site is published under a path, such as /blog/, and the image doesn’t appear, start its URL with that path.',
   tooLong: (most: number) => `An animation can have up to ${most} steps. Choose a range of steps.`,
   tooManySlides: (most: number, count: number) =>
     `A PowerPoint file can have up to ${most} slides, and this one would have ${count}. Export one part at a time.`,

@@ -48,6 +48,7 @@ export const downloadTexts: typeof english = {
   postAbout: (seconds, isClip) =>
     `动画时长 ${seconds} 秒，不需要脚本。知乎、公众号等不接受 SVG 的地方，请用 GIF 或视频。分步图用静止的画面列出${isClip ? '全部关键步骤' : '同样的步骤'}。`,
   markdown: (folder) => `${folder === null ? '把文件和 Markdown 文件放在一起' : `把文件放进 ${folder}`}，再粘贴这一行`,
+  sitePath: '如果网站发布在 /blog/ 这样的子路径下，图片又显示不出来，请在图片地址前加上这个路径。',
   tooLong: (most) => `动画最多 ${most} 步，请选择一段步骤。`,
   tooManySlides: (most, count) => `PowerPoint 文件最多 ${most} 页，这一份会有 ${count} 页。请按小节分别导出。`,
   altText: '替代文字',
