@@ -133,6 +133,11 @@ test('a link opens the reader’s view at the start, and a figure opens on the s
   await expect(caption).toHaveText('Three.');
   await button(page, en.figure.fromStart).click();
   await expect(caption).toHaveText('One.');
+  await page.getByLabel(en.share.page.poster).selectOption({ index: 0 });
+  for (const name of [en.share.destinations.image, en.share.destinations.page])
+    await page.getByRole('radio', { name }).check();
+  await expect(code(page)).toContainText('restart S1');
+  await expect(code(page)).not.toContainText('poster');
 
   await goTo(page, new URL(link).hash);
   await expect(page.locator('.reader__place')).toHaveText('Mine');
@@ -199,4 +204,20 @@ test('a mistyped note survives a reload, but reaches neither the address bar nor
   await button(page, en.editor.actions.share).click();
   await expect(page.getByText(en.share.fixFirst)).toBeVisible();
   await expect(code(page)).toHaveCount(0);
+});
+
+test('the phone preview has the size of the pasted figure', async ({ page }, { outputDir }) => {
+  const caption = 'S1 times out, asks the other servers for their votes, and wins the election with all three of them.';
+  await openPage(page, editorAddress(`servers 3\n> ${caption}\nS1 times out\n> Two.\ncrash S1`));
+  await shareTo(page, 'page');
+  await page.getByRole('radio', { name: en.share.preview.widths.phone }).check();
+  const stage = page.locator('.figure__stage');
+  await expect(stage).toBeVisible();
+  const sizeOfStage = () => stage.evaluate(({ clientWidth, clientHeight }) => [clientWidth, clientHeight]);
+  const previewed = await sizeOfStage();
+  const font = await stage.evaluate((one) => getComputedStyle(one).fontSize);
+  await save(page, outputDir, () => page.getByRole('link', { name: en.share.page.download }).click());
+  const style = `width: ${previewed[0]}px; font: ${font} Arial`;
+  await openPost(page, outputDir, `<div style="${style}">${await code(page).textContent()}</div>`);
+  await expect.poll(sizeOfStage).toEqual(previewed);
 });

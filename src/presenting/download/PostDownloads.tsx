@@ -2,6 +2,7 @@
 import { useMemo, useState } from 'react';
 import { PHONE_WIDTH } from '../../figure/draw-sequence';
 import { DOWNLOAD_TEXTS, useTexts } from '../../i18n';
+import { stepNumbersOf } from '../../steps/step-numbers';
 import { useExportJob } from '../../tools/export/useExportJob';
 import { Button, SelectField, TextField } from '../../ui';
 import { downloadBlobWithSafeName } from '../../ui/download';
@@ -10,6 +11,8 @@ import { centralStepsOf, keyStepsOfPost, type PostPart } from '../post/post-step
 import { altTextOf, MAX_STEPS_IN_FILM } from '../post/post-stills';
 import type { PostChoices } from '../share/PageSteps';
 import { Panes } from '../share/Panes';
+import { withChosenPoster } from '../share/poster-choice';
+import { imageNameOf, rangeNameOf } from './file-name';
 import { MarkdownSteps } from './MarkdownSteps';
 
 interface PostDownloadsProps extends PostChoices {
@@ -23,10 +26,13 @@ const THEMES = ['auto', 'light', 'dark'] as const;
 /** The indexes of the first and last step to export. */
 type StepRange = readonly [first: number, last: number];
 
-export function PostDownloads({ part, name, tool, width }: PostDownloadsProps) {
+export function PostDownloads({ part: given, name, tool, width, poster }: PostDownloadsProps) {
+  const part = useMemo(() => withChosenPoster(given, poster.id), [given, poster.id]);
   const { stage } = useTexts();
   const texts = useTexts(DOWNLOAD_TEXTS);
-  const [choice, setChoice] = useState<StepRange | 'central' | 'key'>('central');
+  const [choice, setChoice] = useState<StepRange | 'central' | 'key'>(() =>
+    part.steps.some((step) => step.isPoster && !centralStepsOf(part).includes(step)) ? 'key' : 'central',
+  );
   const [theme, setTheme] = useState<(typeof THEMES)[number]>('auto');
   const isNarrow = width.isPhone;
   const range = typeof choice === 'string' ? null : choice;
@@ -50,7 +56,10 @@ export function PostDownloads({ part, name, tool, width }: PostDownloadsProps) {
       const post = format === 'picture' ? image : film;
       const file = await postFile(post, format, progress);
       if (file === null || !progress(1)) return;
-      const saved = downloadBlobWithSafeName(file.blob, name, file.ending);
+      // A strip has no clip, so its key steps are its usual ones.
+      const isInsteadOfClip = hasCentral && !post.isClip && format !== 'picture';
+      const steps = range ? rangeNameOf(stepNumbersOf(part.steps), ...range) : isInsteadOfClip ? 'key-steps' : '';
+      const saved = downloadBlobWithSafeName(file.blob, imageNameOf(name, { steps, theme, isNarrow }), file.ending);
       setOutcome(texts.fileMade(saved));
       setAltText(altTextOf(post));
       setImageName(format === 'video' ? '' : saved);
@@ -125,7 +134,8 @@ interface RangeFieldsProps {
 /** Fields for the first and last step. If one is moved past the other, both change, so the range is never empty. */
 function RangeFields({ part, range: [first, last], onChange }: RangeFieldsProps) {
   const texts = useTexts(DOWNLOAD_TEXTS);
-  const choices = part.steps.map(({ name }, i) => ({ value: i, label: `${i + 1}. ${name}` }));
+  const numbers = stepNumbersOf(part.steps);
+  const choices = part.steps.map(({ name }, i) => ({ value: i, label: `${numbers[i]}. ${name}` }));
   const chooseFirst = (i: number) => onChange([i, Math.max(i, last)]);
   const chooseLast = (i: number) => onChange([Math.min(first, i), i]);
   return (

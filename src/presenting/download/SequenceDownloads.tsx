@@ -6,6 +6,7 @@ import { DOWNLOAD_TEXTS, SEQUENCE_TEXTS, useTexts } from '../../i18n';
 import type { TextStep } from '../../steps/scenario-steps';
 import { SequenceFormats } from '../../tools/export/SequenceFormats';
 import { SelectField } from '../../ui';
+import { imageNameOf, rangeNameOf } from './file-name';
 
 interface Place {
   readonly step: TextStep;
@@ -47,6 +48,8 @@ export function SequenceDownloads({ lesson, name }: { readonly lesson: Lesson; r
     value: i,
     label: isSetup ? texts.setup : `${step.number}. ${step.sentence.text}`,
   }));
+  const numbers = places.map(({ step, isSetup }) => step.number - Number(isSetup && step.line !== null));
+  const isUsual = first === startOf(0) && last === endOf(0);
   const chooseFirst = (i: number) => setRange([i, isSameScene(i, last) ? Math.max(i, last) : endOf(i)]);
   const chooseLast = (i: number) => setRange([Math.min(isSameScene(i, first) ? first : startOf(i), i), i]);
   return (
@@ -59,7 +62,7 @@ export function SequenceDownloads({ lesson, name }: { readonly lesson: Lesson; r
         sequence={sequence}
         warning={warningOfScene(places[last].step, stage)}
         title={lesson.title || words.title}
-        fileName={name}
+        fileName={imageNameOf(`${name}-sequence`, { steps: isUsual ? '' : rangeNameOf(numbers, first, last) })}
       />
     </section>
   );

@@ -26,7 +26,11 @@ export function InstallSteps({ kind, base, code, newerLines }: InstallStepsProps
       ) : (
         <FileStep name={kind} base={base} />
       )}
-      {newerLines.length > 0 && <p className="share__hint">{texts.needsNewer(newerLines, kind === 'React')}</p>}
+      {newerLines.length > 0 ? (
+        <p className="share__hint">{texts.needsNewer(newerLines, kind === 'React')}</p>
+      ) : (
+        kind !== 'React' && <p className="share__hint">{texts.useThisFile}</p>
+      )}
       {setting && (
         <Step number={2} title={texts.configure(setting.file)}>
           <p className="share__hint">{hints[kind]}</p>

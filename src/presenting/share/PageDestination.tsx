@@ -40,22 +40,21 @@ export function PageDestination({ figure, tour, iframe, part, stepId, ...choices
       </>
     );
   return (
-    <PageSteps
-      key={part?.steps[0].id ?? iframe.match(/cue=[^&]*/)?.[0]}
-      {...(excerpt ? { text: excerpt } : figure)}
-      {...choices}
-    >
+    <PageSteps key={part?.steps[0].id ?? iframe.match(/cue=[^&]*/)?.[0]} {...(excerpt || figure)} {...choices}>
       {toIframe}
     </PageSteps>
   );
 }
 
-function excerptOf(text: string, { title, steps }: PostPart): string {
+function excerptOf(text: string, { title, steps }: PostPart): SharedFigure {
   const lesson = compileLesson(text);
-  const own = (lesson.ok ? stepsOfLesson(lesson.value) : []).filter(({ id }) =>
-    steps.some(({ origin }) => origin?.stepId === id),
+  const own = (lesson.ok ? stepsOfLesson(lesson.value) : []).filter(
+    ({ id, line }) => line !== null && steps.some(({ origin }) => origin?.stepId === id),
   );
-  return joinExcerpts(title, [{ text, steps: own.flatMap(({ line }) => line ?? []) }]);
+  return {
+    text: joinExcerpts(title, [{ text, steps: own.flatMap(({ line }) => line ?? []) }]),
+    stepIds: own.map(({ id }) => id),
+  };
 }
 
 function TourPartSteps({

@@ -10,6 +10,7 @@ import { CodeToCopy } from '../../views/CodeToCopy';
 import { availablePages } from '../../views/layout/site-sections';
 import { defaultPartOf } from '../post/post-steps';
 import { PageDestination, type SharedPage } from './PageDestination';
+import { type PosterChoice, suggestedPosterOf } from './poster-choice';
 import { useBlogTool } from './useBlogTool';
 
 const Downloads = lazyComponent(
@@ -52,7 +53,10 @@ export function Share(props: ShareProps) {
   const [where, setWhere] = useState(first);
   const tool = useBlogTool();
   const [isPhone, setPhone] = useState(false);
-  const choices = { tool, width: { isPhone, onChange: setPhone } };
+  const [posterId, setPoster] = useState<PosterChoice['id']>(
+    () => page?.figure && suggestedPosterOf(page.figure.text, page.figure.selectedLine),
+  );
+  const choices = { tool, width: { isPhone, onChange: setPhone }, poster: { id: posterId, onChange: setPoster } };
   const { isPartChosen } = props;
   const needsPlans = lecture !== null && (!isPartChosen || where === 'image' || where === 'slides');
   const loaded = useLocalizedResource(needsPlans ? loadPlans : null, lecture ?? '');

@@ -63,7 +63,6 @@ test('the code spells out symbols that another encoding would garble, but not le
 test('the lines that need a newer figure.js are named, in either language', () => {
   expect(newerLinesIn('servers 3\n> A poster, not sent.\nelect S1\nnote point at S1')).toEqual([]);
   expect(newerLinesIn('servers 3\n隐藏 箭头\n> A.\n向 S1 写入 x←1，暂不发送\n指向 S1\n封面')).toEqual([
-    'poster',
     'point at',
     'not sent',
     'arrows',

@@ -3,7 +3,6 @@
 import { compileLesson, linesOf } from '../../engine/scenario-text';
 import { POINT_LINE } from '../../engine/scenario-text/parse/parse-point';
 import { inEnglish } from '../../engine/scenario-text/syntax/chinese-lines';
-import { POSTER_LINE } from '../../engine/scenario-text/syntax/line-kinds';
 import { normalize } from '../../engine/scenario-text/syntax/typography';
 import { forAudience } from '../../engine/share/for-audience';
 import { BLOCK_MARKER } from '../../engine/share/note-lines';
@@ -80,9 +79,11 @@ export function estimateFigureHeight(text: string): number {
   return stage + HEIGHTS.buttons + HEIGHTS.line * Math.max(...steps.map((step) => linesIn(wordsOf(step))));
 }
 
-/** The lines that the last release's `figure.js` can't read, each with a pattern that finds it in English. */
+/**
+ * The author's lines that the last release's `figure.js` can't read, each with a pattern that finds it in English.
+ * `poster` isn't listed, because Share writes that line itself.
+ */
 const NEWER_LINES = {
-  poster: POSTER_LINE,
   'point at': POINT_LINE,
   'sent only to': /, sent only to /i,
   'not sent': /, not sent\b/i,

@@ -36,7 +36,7 @@ interface ImageExportProps {
   /** The preview is redrawn whenever this function changes. */
   readonly draw: (look: PageLook) => Drawing | Promise<Drawing>;
   readonly name?: string;
-  /** The file's whole name, for an image that isn't of the page's run. */
+  /** The file's name, for an image that isn't of the page's run. A dark image gets a suffix. */
   readonly fileName?: string;
 }
 
@@ -63,12 +63,13 @@ export function ImageExport({ draw, name, fileName }: ImageExportProps) {
     store.pause();
     const fileOf = (drawing: Drawing) =>
       ending === 'png' ? sharpPngOf(drawing) : new Blob([drawing.svg], { type: 'image/svg+xml' });
-    const blob = await lookOfPage()
+    const look = lookOfPage();
+    const blob = await look
       .then(draw)
       .then<Blob | null>(fileOf)
       .catch(() => null);
-    if (blob !== null && fileName !== undefined) downloadBlobWithSafeName(blob, fileName, ending);
-    else saveFile(store, blob, ending, name);
+    if (blob === null || fileName === undefined) return saveFile(store, blob, ending, name);
+    downloadBlobWithSafeName(blob, (await look).theme === 'dark' ? `${fileName}-dark` : fileName, ending);
   };
   return (
     <>

@@ -37,7 +37,11 @@ export function SequenceFormats({ sequence, warning, title, fileName }: Sequence
     <>
       <SegmentedControl label={texts.format} value={format} choices={formats} onChange={setFormat} />
       {mermaid === null ? (
-        <ImageExport draw={draw} name="sequence" fileName={fileName} />
+        <ImageExport
+          draw={draw}
+          name={format === 'narrow' ? 'sequence-phone' : 'sequence'}
+          fileName={fileName && format === 'narrow' ? `${fileName}-phone` : fileName}
+        />
       ) : (
         <>
           <p>{mermaid.length > MAX_MERMAID_LENGTH ? texts.tooLong : texts.mermaidHint}</p>

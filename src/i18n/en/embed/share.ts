@@ -23,6 +23,7 @@ export const shareTexts = {
     opensOn: (number: number, caption: string) => `Opens on step ${number}${caption && `: ${caption}`}`,
     needsNewer: (lines: readonly string[], isPackage: boolean) =>
       `This figure uses “${lines.join('”, “')}”, which the last release can’t read. If your site has ${isPackage ? 'an older package, update it' : 'an older figure.js, replace it with this one'}.`,
+    useThisFile: 'Use this figure.js, even if your site already has an older one.',
     needsIframe: 'This can’t be a single-file figure, but an iframe can show it in your page.',
     iframeOnly: 'Embed it with an iframe',
     wrongFolder: 'Enter a folder’s URL, such as https://blog.example/raftarium/ or /raftarium/.',
@@ -70,7 +71,7 @@ export const shareTexts = {
       arrows: 'Arrows',
     },
     sandbox: 'Let readers control each server',
-    reactHint: 'Install the raftarium package from its repository. You don’t need figure.js.',
+    reactHint: 'Install the latest raftarium package from its repository. You don’t need figure.js.',
     toIframe: 'Use an iframe instead',
   },
 };

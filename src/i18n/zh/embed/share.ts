@@ -21,6 +21,7 @@ export const shareTexts: typeof english = {
     opensOn: (number, caption) => `封面用第 ${number} 步${caption && `：${caption}`}`,
     needsNewer: (lines, isPackage) =>
       `这张插图用到了“${lines.join('”“')}”，上一个版本读不懂。如果你的网站${isPackage ? '装的是旧版软件包，请先升级' : '已经有旧的 figure.js，请换成这个'}。`,
+    useThisFile: '即使网站上已经有旧的 figure.js，也请换用这里下载的文件。',
     needsIframe: '这些内容做不成单文件的插图，但可以用 iframe 放进你的页面。',
     iframeOnly: '用 iframe 嵌入',
     wrongFolder: '请填文件夹的地址，比如 https://blog.example/raftarium/ 或 /raftarium/。',
@@ -66,7 +67,7 @@ export const shareTexts: typeof english = {
       arrows: '箭头',
     },
     sandbox: '允许读者操作每个节点',
-    reactHint: '安装 raftarium 包即可，不需要其他文件。',
+    reactHint: '安装最新的 raftarium 包即可，不需要其他文件。',
     toIframe: '改用 iframe',
   },
 };
