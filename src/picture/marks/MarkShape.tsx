@@ -14,17 +14,10 @@ import {
   questionPath,
   rimPath,
 } from '../primitives/svg-paths';
-import { firstThatFits, fitName, fitText } from './fit-text';
+import { firstThatFits, fitText } from './fit-text';
+import { hasCrown } from './mark-box';
 import type { EntryMark, Mark, PillMark, ServerMark, StripMark } from './mark-types';
-import {
-  BADGE,
-  cornerOfCell,
-  crownHeight,
-  MIN_FONT,
-  MIN_RADIUS_FOR_NAME,
-  MIN_RADIUS_FOR_TERM,
-  rimWidth,
-} from './sizes';
+import { BADGE, cornerOfCell, crownHeight, MIN_FONT, MIN_RADIUS_FOR_TERM, rimWidth, roomInDisc } from './sizes';
 
 interface Of<M extends Mark> {
   readonly mark: M;
@@ -114,14 +107,16 @@ export const termInDisc = (wordings: readonly string[], r: number): string =>
   r < MIN_RADIUS_FOR_TERM ? '' : firstThatFits(wordings, r * 1.8, termFontOf(r));
 
 /** The font sizes and vertical positions of the name, value, and term inside a server's disc. */
-function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
+function linesInDisc({ r, name: whole, nameInDisc: name = whole, value, termText, termNumber }: ServerMark) {
   const termFont = termFontOf(r);
   const term = termInDisc([termText, termNumber], r);
-  const nameFont = fontOf(name, value === undefined ? Math.min(25, r * 0.64) : termFont, r * 1.6);
+  const largest = value === undefined ? Math.min(25, r * 0.64) : termFont;
+  const nameFont = name === '' ? 0 : fontOf(name, largest, roomInDisc(r) / 1.08);
   const valueFont = value === undefined ? 0 : fontOf(value, Math.min(25, r * 0.5), r * 1.7);
   const half = (nameFont + valueFont + (term === '' ? 0 : termFont)) / 2;
   // The term is the longest line, so in a small disc it moves up to where the disc is wider.
-  const top = -half - (term === termText && term !== '' && value === undefined ? clamp((30 - r) / 3, 0, 3.5) : 0);
+  const isRaised = term === termText && term !== '' && name !== '' && value === undefined;
+  const top = -half - (isRaised ? clamp((30 - r) / 3, 0, 3.5) : 0);
   const termAt = textAt(0, top + 2 * half - termFont / 2, termFont);
   // The font can't get any smaller, so a term that would touch the timer's ring is condensed.
   const room = 2 * Math.sqrt((r - rimWidth(r)) ** 2 - termAt.y ** 2) - 2;
@@ -135,7 +130,7 @@ function linesInDisc({ r, name, value, termText, termNumber }: ServerMark) {
 }
 
 function Server({ mark }: Of<ServerMark>) {
-  const { name, look, status } = mark;
+  const { name, nameInDisc = name, look, status } = mark;
   const r = tenth(mark.r);
   const { term, termAt, nameAt } = linesInDisc(mark);
   // A disc without a name shows its crash or pause icon in the center.
@@ -146,15 +141,17 @@ function Server({ mark }: Of<ServerMark>) {
   return (
     <>
       <circle className="server__disc" r={r} />
-      <text className="server__name" {...nameAt}>
-        {fitName(name, Math.max(r, MIN_RADIUS_FOR_NAME) * 1.9, nameAt.fontSize)}
-      </text>
+      {nameInDisc !== '' && (
+        <text className="server__name" {...nameAt}>
+          {nameInDisc}
+        </text>
+      )}
       {term !== '' && (
         <text className="server__term" {...termAt}>
           {term}
         </text>
       )}
-      {look !== 'follower' && look !== 'outsider' && (
+      {hasCrown(mark) && (
         <path
           className="server__crown"
           transform={`translate(0 ${tenth(-r - 2)})`}

@@ -8,14 +8,32 @@ export function fitText(text: string, width: number, font: number): string {
   return `${chars.join('')}…`;
 }
 
+/** The width of a server's name, which is bold and so wider than other text. An ellipsis is as wide as an M. */
+export const widthOfServerName = (name: string, font: number): number =>
+  1.08 * estimateTextWidth(name.replaceAll('…', 'M'), font);
+
 /**
- * Shortens a name that's too wide. “Follower 2” becomes “F2”, because truncating it would cut off the number that
- * identifies it.
+ * Shortens the names that are too wide, but keeps what tells them apart: the first character, a number at the end, and
+ * the first character that differs from each other name. “replica-a” becomes “rep…a,” and at worst “ra.”
  */
-export function fitName(name: string, width: number, font: number): string {
-  const [, word, number] = /^(.*?\D)[ _-]?(\d{1,3}|[A-Z])$/.exec(name) ?? [];
-  if (word === undefined || estimateTextWidth(name, font) <= width) return fitText(name, width, font);
-  return [...word][0] + number;
+export function fitNames(names: readonly string[], width: number, font: number): string[] {
+  const fits = (text: string) => widthOfServerName(text, font) <= width;
+  // A number counts as one character, because a part of it would be another number.
+  const split = (name: string): string[] => name.match(/\d{1,3}|.\p{M}*/gu) ?? [];
+  const short = names.map((name) => {
+    if (fits(name)) return name;
+    const own = split(name);
+    const needed = names.map(split).map((other) => own.findIndex((char, i) => char !== other[i]));
+    needed.push(0, /\d$/.test(name) ? own.length - 1 : 0);
+    const keeping = (count: number, gap: string) =>
+      own
+        .map((char, i) => (i < count || needed.includes(i) ? char : gap))
+        .join('')
+        .replace(/[ _.-]?…+/g, '…');
+    return own.map((_, i) => keeping(i + 1, '…')).findLast(fits) ?? keeping(0, '');
+  });
+  // A name that's too wide does less harm than one that could be another server's.
+  return short.map((text, i) => (short.indexOf(text) === short.lastIndexOf(text) ? text : names[i]));
 }
 
 /** The first text that fits the width, or an empty string if none does. */

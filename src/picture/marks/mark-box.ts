@@ -1,8 +1,11 @@
 import { clamp } from '../../engine/utils';
 import { type Box, boxAround, estimateTextWidth, type Point } from '../primitives/geometry';
 import type { LabelPlace } from './label';
-import type { Mark } from './mark-types';
+import type { Mark, ServerMark } from './mark-types';
 import { crownHeight, heightOfDisc, type Sizes } from './sizes';
+
+export const hasCrown = ({ look, wasLeader }: ServerMark): boolean =>
+  wasLeader || (look !== 'follower' && look !== 'outsider');
 
 /** A mark's bounding box, or null for a path or a commit bar. */
 export function boxOfMark(mark: Mark): Box | null {
@@ -16,7 +19,7 @@ export function boxOfMark(mark: Mark): Box | null {
       return { x, y: mark.y - mark.font / 2, width, height: mark.font };
     }
     case 'server': {
-      const crown = mark.look === 'follower' || mark.look === 'outsider' ? 0 : crownHeight(mark.r);
+      const crown = hasCrown(mark) ? crownHeight(mark.r) : 0;
       return { x: mark.x - mark.r, y: mark.y - mark.r - crown, width: 2 * mark.r, height: 2 * mark.r + crown };
     }
     case 'rim':

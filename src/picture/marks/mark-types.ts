@@ -42,6 +42,10 @@ export interface ServerMark extends MarkBase {
   readonly id: ServerId;
   readonly r: number;
   readonly name: string;
+  /** What the disc shows in place of `name`: a shorter form, or nothing if the name is beside the disc. */
+  readonly nameInDisc?: string;
+  /** Whether the server crashed as the leader in this step, which leaves it a gray crown. */
+  readonly wasLeader?: boolean;
   readonly description: string;
   /** Describes the server's log, which `says` leaves out. */
   readonly saysOfLog?: string;

@@ -113,8 +113,14 @@ export const MARGIN_OF_DISC = 8;
 /** The width of a timer, which runs along the inside of a disc's edge. */
 export const rimWidth = (r: number): number => Math.max(2.5, r * 0.11);
 
-/** A smaller disc has no room for its server's name. */
+/** A smaller disc has no room for anything but its server's name. */
 export const MIN_RADIUS_FOR_NAME = 8.5;
+
+/** The width of a name that any disc has room for, such as S10. */
+export const SHORT_NAME = 22;
+
+/** The width that a disc has for its server's name, which sits above the term and inside the timer. */
+export const roomInDisc = (r: number): number => Math.max(SHORT_NAME, Math.min(1.45 * r, 2.6 * r - 28));
 
 /** A smaller disc has no room for its term. */
 export const MIN_RADIUS_FOR_TERM = 14.5;

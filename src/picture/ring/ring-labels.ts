@@ -39,29 +39,43 @@ interface Surroundings {
 export const linesForName = (name: string | undefined, { note, label }: Sizes): number =>
   name ? (widthOfName(name, note) > 2 * label ? 2 : 1) : 0;
 
-/** A site's name takes the first lines of one server's label, so that it's next to the site's shape. */
-export function labelsOfSeats({ headings = [] }: LayoutNeeds, ring: Ring, around: Surroundings, sizes: Sizes) {
+/**
+ * A server's name takes the first line of its label, unless it's in the disc. A site's name takes the next lines of one
+ * server's label, so that it's near the site's shape.
+ */
+export function labelsOfSeats(
+  { headings = [], nameBeside }: LayoutNeeds,
+  ring: Ring,
+  around: Surroundings,
+  sizes: Sizes,
+) {
   const all = ring.seating.map((_, place) => {
-    const name = headings.find((heading) => heading.place === place)?.name;
-    const lines = around.lines + linesForName(name, sizes);
-    return { name, ...labelOfSeat(place, ring, { ...around, lines }, sizes) };
+    const site = headings.find((heading) => heading.place === place)?.name;
+    const lines = around.lines + linesForName(site, sizes);
+    const { label, isOverCrown } = labelOfSeat(place, ring, { ...around, lines }, sizes);
+    if (!nameBeside || !label || around.lines === 0) return { site, label, isOverCrown };
+    // In a low ring, a name moves down a little to clear a client's label.
+    const top = label.grows === 'down' ? clamp(around.top + sizes.line / 2, label.y, label.y + ring.r) : label.y;
+    const y = top + (label.grows === 'up' ? -sizes.line : sizes.line);
+    return { site, name: { ...label, y: top, lines: 1 }, label: { ...label, y, lines: label.lines - 1 } };
   });
-  const fonts = all.flatMap(({ name, label }) =>
-    name && label ? fontOfName(name, label.right - label.left, sizes) : [],
+  const fonts = all.flatMap(({ site, label }) =>
+    site && label ? fontOfName(site, label.right - label.left, sizes) : [],
   );
   const font = Math.min(...fonts);
-  return all.map(({ name, ...own }): Pick<Seat, 'label' | 'isOverCrown' | 'heading'> => {
-    if (!name || !own.label) return own;
+  return all.map(({ site, ...own }): Pick<Seat, 'name' | 'label' | 'isOverCrown' | 'heading'> => {
+    if (!site || !own.label) return own;
     const { left, right, x, grows } = own.label;
     // Below a server, the name clears the site's shape.
     const y = own.label.y + (grows === 'down' ? 3 : 0);
-    const lines = linesOfName(name, right - left, font, Math.max(1, own.label.lines - Math.sign(around.lines)));
+    const lines = linesOfName(site, right - left, font, Math.max(1, own.label.lines - Math.sign(around.lines)));
     const width = Math.max(...lines.map((line) => widthOfName(line, font)));
     const step = grows === 'up' ? -sizes.line : sizes.line;
     const start = clamp(x - width / 2 + 6, left, right - width);
     return {
+      name: own.name,
       heading: { x: start, y: y + Math.min(0, step) * (lines.length - 1), font, lines },
-      label: { ...own.label, y: y + step * lines.length, lines: own.label.lines - lines.length },
+      label: { ...own.label, y: y + step * lines.length, lines: Math.max(0, own.label.lines - lines.length) },
     };
   });
 }

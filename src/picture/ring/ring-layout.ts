@@ -48,11 +48,17 @@ export function ringLayout(needs: LayoutNeeds): StageLayout {
   const hub = seating.length < 3 ? null : { ...ring.hub, r: Math.min(ring.rx, ring.ry) - ring.r };
   const logs = table?.logs ?? (own && { ...own.columns, hasCommands: true, cellHeight, table: null });
   const roomOfServer = (id: ServerId, hasLabel: boolean): Box[] => {
-    const { label, log, ...seat } = seats[id - 1];
+    const { name, label, log, ...seat } = seats[id - 1];
     const width = (logs?.column ?? 0) * ((entries ?? 0) + 1);
     const row = box ?? { x: log.x - log.align * width, width };
     const cells = logs === null ? [] : [{ ...row, y: log.y - 1.5 * cellHeight, height: 3 * cellHeight }];
-    return [boxOfDisc(seat, ring.r), ...cells, ...(label === null || !hasLabel ? [] : [boxOfLabel(label, sizes)])];
+    const named = name ? [boxOfLabel(name, { ...sizes, label: (needs.name ?? 0) * sizes.note })] : [];
+    return [
+      boxOfDisc(seat, ring.r),
+      ...named,
+      ...cells,
+      ...(label === null || !hasLabel ? [] : [boxOfLabel(label, sizes)]),
+    ];
   };
   // With a single server, mirror the clients' boxes around the hub, so that the server stays in the middle of the
   // frame.

@@ -4,7 +4,7 @@ import type { ServerId } from '../../engine/cluster-model';
 import { MILLISECOND, type Microseconds } from '../../engine/sim';
 import { clamp } from '../../engine/utils';
 import { distance, interpolatePoint, mix, type Point, pointOnCurve } from '../primitives/geometry';
-import type { Seat, StageLayout } from '../stage/layout/stage-layout';
+import { nameAtRight, type Seat, type StageLayout } from '../stage/layout/stage-layout';
 import { effectAt } from '../stage/scene/effects';
 import type { StageInstant } from '../stage/scene/stage-instant';
 import { type RoleChange, roleChangesBetween, stationOf } from './role-changes';
@@ -37,14 +37,14 @@ function progressOf(scene: StageInstant, change: RoleChange, all: readonly RoleC
  * box.
  */
 function discsAt({ seating, seats, r }: StageLayout, diagram: RolesDiagram, stations: readonly Station[]): Disc[] {
-  return seats.map(({ x, y }, i) => {
+  return seats.map(({ x, y, name }, i) => {
     const station = stations[i] ?? 'follower';
-    if (station === 'follower') return { x, y, r };
+    if (station === 'follower') return { x, y, r, name: name && name.right - name.left };
     const there = seating.filter((id) => stations[id - 1] === station);
     const discs =
       station === 'crashed'
-        ? discsIn(diagram.boxes.crashed, there.length, Math.min(r, diagram.small), false)
-        : discsIn(floorOf(diagram, station), there.length, r);
+        ? discsIn(diagram.boxes.crashed, there.length, Math.min(r, diagram.small), diagram.name, false)
+        : discsIn(floorOf(diagram, station), there.length, r, diagram.name);
     return discs[there.indexOf(i + 1)];
   });
 }
@@ -93,11 +93,17 @@ export function seatsAtRoles(scene: StageInstant, layout: StageLayout, diagram: 
       const [from, to] = [before[id - 1], after[id - 1]];
       if (id === change.server) return along([disc, ...arrows, to], done);
       // The other servers in a box shift to make room or to close the gap.
-      const shifted = (field: keyof Disc) => disc[field] + (to[field] - from[field]) * done;
+      const shifted = (field: 'x' | 'y' | 'r') => disc[field] + (to[field] - from[field]) * done;
       return { x: shifted('x'), y: shifted('y'), r: shifted('r') };
     };
     discs = discs.map((disc, i) => moved(disc, i + 1));
   }
   const moving = changes.filter((change) => progressOf(scene, change, recent) < 1).map(({ server }) => server);
-  return layout.seats.map((seat, i) => ({ ...seat, ...discs[i], isMoving: moving.includes(i + 1) }));
+  const ends = discsAt(layout, diagram, stations);
+  return layout.seats.map((seat, i) => {
+    const [disc, { name = 0 }] = [discs[i], ends[i]];
+    // Where a box is too crowded for names beside its discs, they go back inside, shortened.
+    const place = name >= 2 * layout.sizes.note ? nameAtRight(disc, disc.r, name) : undefined;
+    return { ...seat, ...disc, name: place, isMoving: moving.includes(i + 1) };
+  });
 }

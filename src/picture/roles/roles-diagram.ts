@@ -22,6 +22,9 @@ export interface RolesDiagram {
   readonly title: number;
   /** The radius of a server on an arrow, which is also the largest radius of a crashed one. */
   readonly small: number;
+  /** The width of the name to the right of each disc, if the names aren't in the discs. */
+  readonly name?: number;
 }
 
-export type Disc = Point & { readonly r: number };
+/** `name` is the width left for the server's name to the right of the disc. */
+export type Disc = Point & { readonly r: number; readonly name?: number };

@@ -3,7 +3,14 @@ import { greatest, range } from 'd3';
 import type { LabelPlace } from '../marks/label';
 import { crownHeight, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
 import { type Box, interpolatePoint, type Point } from '../primitives/geometry';
-import { byServer, type LayoutNeeds, noteAndHeight, type StageLayout } from '../stage/layout/stage-layout';
+import {
+  byServer,
+  GAP_OF_NAME,
+  type LayoutNeeds,
+  nameAtRight,
+  noteAndHeight,
+  type StageLayout,
+} from '../stage/layout/stage-layout';
 import type { Disc, ROLES, RoleArrow, RolesDiagram } from './roles-diagram';
 
 /** On a narrower stage, the diagram runs from top to bottom. */
@@ -13,27 +20,32 @@ const LARGEST = { across: { width: 56, height: 26 }, down: { width: 30, height: 
 /** The distance between the centers of neighboring discs, in radii. */
 const SPACING = 2.25;
 const MARGIN = 4;
+/** The largest share of a server's place in a box that its name can take. */
+const SHARE_OF_NAME = 0.75;
 
 /** Arranges discs in a box, making them as large as possible in the fewest rows, with each row centered. */
-export function discsIn(box: Box, count: number, most: number, hasCrowns = true): Disc[] {
+export function discsIn(box: Box, count: number, most: number, name = 0, hasCrowns = true): Disc[] {
   const grids = range(1, count + 1).map((rows) => {
     const columns = Math.ceil(count / rows);
     const height = box.height / rows - MARGIN;
+    const beside = name && Math.min(name + 2 * GAP_OF_NAME, (box.width / columns) * SHARE_OF_NAME);
     return {
       rows,
       columns,
-      r: Math.min(most, box.width / columns / SPACING, hasCrowns ? radiusInHeight(height) : height / 2),
+      beside,
+      r: Math.min(most, (box.width / columns - beside) / SPACING, hasCrowns ? radiusInHeight(height) : height / 2),
     };
   });
-  const { rows = 0, columns = 0, r = 0 } = greatest(grids, (grid) => grid.r) ?? {};
+  const { rows = 0, columns = 0, r = 0, beside = 0 } = greatest(grids, (grid) => grid.r * (grid.beside || 1)) ?? {};
   const crown = hasCrowns ? crownHeight(r) : 0;
   return range(count).map((i) => {
     const row = Math.floor(i / columns);
     const inRow = Math.min(columns, count - row * columns);
     return {
-      x: box.x + box.width / 2 + ((i % columns) - (inRow - 1) / 2) * SPACING * r,
+      x: box.x + (box.width - beside) / 2 + ((i % columns) - (inRow - 1) / 2) * (SPACING * r + beside),
       y: box.y + (box.height + crown) / 2 + (row - (rows - 1) / 2) * (2 * r + crown + MARGIN),
       r,
+      name: beside && beside - 2 * GAP_OF_NAME,
     };
   });
 }
@@ -188,11 +200,18 @@ export function rolesLayout(needs: LayoutNeeds): StageLayout {
     height: Math.min(height - MARGIN, largest.height * sizes.line),
   };
   const room = { x: (width - size.width) / 2, y: (height - size.height) / 2, ...size };
-  const roles = (isAcross ? across : downwards)(room, sizes);
-  const discs = discsIn(floorOf(roles, 'follower'), seating.length, sizes.ringRadius * 0.6);
+  const roles = { ...(isAcross ? across : downwards)(room, sizes), name: needs.nameBeside };
+  const discs = discsIn(floorOf(roles, 'follower'), seating.length, sizes.ringRadius * 0.6, roles.name);
   const seats = byServer(seating, (place) => {
-    const { x, y } = discs[place];
-    return { x, y, label: null, values: null, log: { x, y, align: 0 } };
+    const { x, y, r, name } = discs[place];
+    return {
+      x,
+      y,
+      name: name ? nameAtRight({ x, y }, r, name) : undefined,
+      label: null,
+      values: null,
+      log: { x, y, align: 0 },
+    };
   });
   const wayBetween = (a: Point, b: Point) => ({ a, control: interpolatePoint(a, b), b });
   return {

@@ -3,7 +3,7 @@
 import { memo } from 'react';
 import { formatInstant } from '../../i18n/format-numbers';
 import { directionOf } from '../../ui/text-direction';
-import { fitName } from '../marks/fit-text';
+import { fitNames } from '../marks/fit-text';
 import { hueIn, termColorClassName } from '../primitives/canvas-styles';
 import { arrowsSentIn, isShortStub } from './arrange-rows';
 import { outsideLargestSide, partitionBetween } from './connectivity';
@@ -32,11 +32,12 @@ export function SequenceNames({ layout }: LayoutProps) {
   const { sequence, grid } = layout;
   const font = grid.pitch < 50 ? 12 : grid.font + 1;
   const y = namesHeight(layout) - 8;
+  const names = fitNames(sequence.columns.map(sequence.nameOf), grid.pitch - 2, font);
   return [
     siteLabels(sequence, grid).map((label) => <Label key={label.x} label={label} y={y - 18} grid={grid} />),
-    sequence.columns.map((id) => (
+    sequence.columns.map((id, i) => (
       <text key={id} className="seq-name" x={grid.x(id)} y={y} fontSize={font} textAnchor="middle">
-        {fitName(sequence.nameOf(id), grid.pitch - 2, font)}
+        {names[i]}
       </text>
     )),
   ];

@@ -1,4 +1,4 @@
-import { breakLines, fitName, wrapText } from '../marks/fit-text';
+import { breakLines, fitNames, wrapText } from '../marks/fit-text';
 import { hueIn } from '../primitives/canvas-styles';
 import { type Box, estimateTextWidth } from '../primitives/geometry';
 import { arrowsSentIn, endsIn, isShortStub } from './arrange-rows';
@@ -233,9 +233,12 @@ export function siteLabels({ sites }: Sequence, { x, pitch, font, leading }: Seq
 }
 
 function withNamesAbove({ labels, above, below }: RowLabels, grid: SequenceGrid, sequence: Sequence): RowLabels {
-  const names = sequence.columns.map((id) => {
-    const name = fitName(sequence.nameOf(id), grid.pitch - 4, grid.font);
-    const label = labelAt(grid, name, grid.x(id), grid.pitch, { look: 'minor', anchor: 'middle', term: 0 });
+  const names = fitNames(sequence.columns.map(sequence.nameOf), grid.pitch - 2, grid.font).map((name, i) => {
+    const label = labelAt(grid, name, grid.x(sequence.columns[i]), grid.pitch, {
+      look: 'minor',
+      anchor: 'middle',
+      term: 0,
+    });
     return { ...label, y: -above - label.height - 4 };
   });
   names.push(...siteLabels(sequence, grid, names[0].y));

@@ -6,7 +6,7 @@ import { type AnyProtocolTypes, isServerToServerPacket } from '../../engine/sim'
 import type { ServerView } from '../../engine/trace/frame-types';
 import { clamp } from '../../engine/utils';
 import { entryAtIndex } from '../logs/log-lookup';
-import { firstThatFits, fitName, fitText } from '../marks/fit-text';
+import { firstThatFits, fitText } from '../marks/fit-text';
 import { textMark } from '../marks/label';
 import { tabWidth } from '../marks/MarkShape';
 import { type BoxMark, boxMark, type EntryMark, LAYER, type Mark, pathMark } from '../marks/mark-types';
@@ -361,7 +361,7 @@ function rowMarks(
   const ground = boxMark(`row ${id}`, 'ground', { x: left + width / 2, y, width, height: cellHeight, r: 6 });
   const font = Math.max(MIN_FONT, Math.min(sizes.note + 1, cellHeight - 2));
   const room = 2 * (left - x) - 8;
-  const text = fitName(scene.nameOf(id), room, font);
+  const text = scene.nameIn(id, room, font);
   const name: Mark =
     role === 'leader' &&
     status !== 'crashed' &&

@@ -4,14 +4,16 @@
 import type { ServerId } from '../../engine/cluster-model';
 import { clamp } from '../../engine/utils';
 import type { LabelPlace } from '../marks/label';
-import { crownHeight, MIN_FONT, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
+import { crownHeight, MIN_COLUMN, MIN_FONT, radiusInHeight, type Sizes, sizesFor } from '../marks/sizes';
 import { type Box, interpolatePoint, type Point, type QuadraticCurve, toward } from '../primitives/geometry';
 import { bordersIn } from '../stage/layout/sides';
 import { fontOfName, linesOfName, roomForName } from '../stage/layout/site-layout';
 import {
   byServer,
   type ClientPlace,
+  GAP_OF_NAME,
   type LayoutNeeds,
+  nameAtRight,
   noteAndHeight,
   roomOfClient,
   type StageLayout,
@@ -99,7 +101,7 @@ function widthOfMachine({ entries, strips, value }: LayoutNeeds, sizes: Sizes, r
 }
 
 export function rowsLayout(needs: LayoutNeeds): StageLayout {
-  const { seating, borders, headings = [], entries, clients } = needs;
+  const { seating, borders, headings = [], entries, clients, nameBeside } = needs;
   const sizes = sizesFor(needs);
   // A lesson knows its longest log (`entries`) in advance, so it can spare a right margin to balance the message lane.
   const width = needs.width - (entries === null ? 0 : needs.width >= BESIDE.width ? sizes.lane / 2 : 2 * MARGIN);
@@ -122,8 +124,9 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
     needs.hasLane || clients.length > 0
       ? Math.max(usualLane, needs.hasArrows ? MIN_LANE_FOR_ARROWS[needs.width < PHONE_WIDTH ? 'phone' : 'usual'] : 0)
       : font;
+  const named = nameBeside ? GAP_OF_NAME + nameBeside : 0;
   // The distance from a server's disc to its log.
-  const indent = (isTight ? font / 2 : font) + (hasWordsBeside ? sizes.label : 0);
+  const indent = named + (isTight ? font / 2 : font) + (hasWordsBeside ? sizes.label : 0);
   const margin = entries !== null && needs.width >= BESIDE.width ? line : 0;
   const before = margin + (clients.length > 0 && !hasBand ? sizes.clientLabel : 0) + names + lane + 2 * r + indent;
   const values = valuesBox(needs, sizes, pitch, width * SHARE.values);
@@ -138,8 +141,9 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
   // A phone has no width to spare, so its logs make room for tallies only in the steps that show them.
   const widthOfStrips = needs.areStripsUnused && needs.width < PHONE_WIDTH ? 0 : needs.strips * sizes.strip;
   const wanted = widthOfValues + captions + widthOfStrips;
-  // Each entry needs room for its term.
-  const leastForLogs = entries === 0 ? 0 : clamp((entries ?? 0) * MIN_FONT, width * SHARE.logs, width / 2);
+  // Each entry needs room for its term. Names beside the discs take their room from short logs before the tallies.
+  const share = width * SHARE.logs - clamp(width * SHARE.logs - (entries ?? Infinity) * MIN_COLUMN, 0, named);
+  const leastForLogs = entries === 0 ? 0 : clamp((entries ?? 0) * MIN_FONT, share, width / 2);
   const after = Math.min(
     wanted,
     Math.max(needs.variables ? widthOfValues : 0, width - leastForLogs - before - widthOfMachines - 2),
@@ -182,7 +186,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       lines: 1,
       grows: 'down',
     };
-    const besideDisc: LabelPlace = { left: x + r + font / 2, right: left - 2, x, y, lines: 1, grows: 'down' };
+    const besideDisc: LabelPlace = { left: x + r + named + font / 2, right: left - 2, x, y, lines: 1, grows: 'down' };
     const atEnd = placeAtEnd(end, words, y, values.lines);
     const site = headings.find(({ place }) => place === row);
     const name = site && linesOfName(site.name, names, nameFont, clamp(Math.floor((site.count * pitch) / line), 1, 3));
@@ -191,6 +195,7 @@ export function rowsLayout(needs: LayoutNeeds): StageLayout {
       x,
       y,
       log: { x: left, y, align: 0 },
+      name: nameBeside ? nameAtRight({ x, y }, r, nameBeside) : undefined,
       heading: name && { x: x - r - lane - names + 6, y: top, font: nameFont, lines: name },
       values: widthOfValues === 0 ? null : atEnd,
       label: hasWordsBeside ? besideDisc : hasLineBelow ? belowDisc : captions === 0 ? null : atEnd,

@@ -47,11 +47,12 @@ export const placeAtEnd = (left: number, width: number, y: number, lines: number
 export const widthOfColumn = ({ command }: LayoutNeeds, sizes: Sizes, usual: number): number =>
   Math.max(usual, Math.min(command, 11) * sizes.note + 18);
 
-const widthOfNames = ({ word }: Sizes) => word * 2.6;
+const widthOfNames = ({ name = 0, width }: LayoutNeeds, { word, note }: Sizes) =>
+  Math.max(word * 2.6, Math.min(name * (note + 1) + 13, Math.max(width * 0.13, 7 * note)));
 
 /** The width that the log table needs in the ring layout, or Infinity if the logs' length isn't known in advance. */
 export const widthOfTable = (needs: LayoutNeeds, sizes: Sizes): number =>
-  widthOfNames(sizes) +
+  widthOfNames(needs, sizes) +
   ((needs.entries ?? Infinity) + 1) * widthOfColumn(needs, sizes, sizes.column * 1.25) +
   valuesBox(needs, sizes, 0, sizes.label).width;
 
@@ -70,7 +71,7 @@ export function tableBesideRing(needs: LayoutNeeds, sizes: Sizes, box: Box) {
   const { gap, hasTermsAbove, head, headroom } = rowHeights(pitch, cellHeight, needs, sizes);
   const top = box.y + Math.max(headroom, (box.height + headroom - pitch * order.length) / 2);
   const values = valuesBox(needs, sizes, pitch, box.width / 5);
-  const left = box.x + widthOfNames(sizes);
+  const left = box.x + widthOfNames(needs, sizes);
   const width = box.x + box.width - values.width - left;
   const rows = byServer(order, (row) => {
     const y = top + (row + 0.5) * pitch;

@@ -8,7 +8,14 @@ function partsOf(mark: Mark): readonly (string | false | undefined)[] {
   const hue = mark.term ? `h${mark.term}` : '';
   switch (mark.type) {
     case 'server':
-      return [mark.name, mark.status === 'up' ? mark.look : mark.status, hue, mark.termText, mark.value];
+      return [
+        mark.name,
+        mark.status === 'up' ? mark.look : mark.status,
+        mark.wasLeader && 'crowned',
+        hue,
+        mark.termText,
+        mark.value,
+      ];
     case 'entry': {
       const state = mark.isNeutral ? 'neutral' : mark.solid < 1 ? 'dashed' : 'full';
       const place = mark.cell === undefined ? mark.look : `S${mark.cell.replace(' ', '/')}`;

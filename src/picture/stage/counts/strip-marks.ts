@@ -75,10 +75,12 @@ export function seatOf(scene: StageScene, count: Count, row: VoteTallyRow, id: S
   return { id, vote, name: r > MIN_RADIUS_FOR.character ? initialOf(scene, row, name) : '' };
 }
 
-/** A name's first character if that tells the voters apart, as in Oslo and Lima, and otherwise its last, as in S1. */
+/** A character that tells the voters apart: the first, as in Oslo and Lima, the last, as in S1, or any other. */
 function initialOf(scene: StageScene, { voters }: VoteTallyRow, name: string): string {
-  const firsts = new Set(voters.map((id) => [...scene.nameOf(id)][0]));
-  return [...name].at(firsts.size === voters.length && !/\d$/.test(name) ? 0 : -1) ?? '';
+  const names = voters.map((id) => [...scene.nameOf(id)]);
+  const places = [...(names.every((one) => /\d$/.test(one.join(''))) ? [-1] : [0, -1]), ...(names[0] ?? []).keys()];
+  const place = places.find((i) => new Set(names.map((one) => one.at(i))).size === voters.length);
+  return place === undefined ? '' : ([...name].at(place) ?? '');
 }
 
 /** The length of a strip, in radii of its seats. */

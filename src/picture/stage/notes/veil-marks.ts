@@ -10,6 +10,7 @@ import { isInBlindSpot, isSilent, UNKNOWN_TERM } from '../scene/veil';
 const unknownDisc = ({ texts: { verdicts } }: StageScene, mark: ServerMark): ServerMark => ({
   ...mark,
   look: 'follower',
+  wasLeader: false,
   term: UNKNOWN_TERM,
   termText: '?',
   termNumber: '?',

@@ -13,6 +13,7 @@ import type { Trace } from '../../../engine/trace/trace-types';
 import { configurationEntryLabel, logCommandLabel, shortTerm } from '../../logs/entry-labels';
 import { configurationBefore, entryAtIndex, entryStorageStatus } from '../../logs/log-lookup';
 import { originalOf } from '../../logs/retries';
+import { fitNames } from '../../marks/fit-text';
 import { hueIn } from '../../primitives/canvas-styles';
 import type { Size } from '../../primitives/geometry';
 import { type Look, lookOf } from '../looks';
@@ -220,6 +221,15 @@ export class StageInstant {
   nameOf(id: ServerId): string {
     const { name } = this.frame.servers[id - 1];
     return name === `S${id}` ? this.texts.server(id) : name;
+  }
+
+  /** A server's name, shortened to fit a width. */
+  nameIn(id: ServerId, width: number, font: number): string {
+    return fitNames(
+      this.frame.servers.map((server) => this.nameOf(server.id)),
+      width,
+      font,
+    )[id - 1];
   }
 
   /** An entry's 1-based column, or null if the entry is hidden. */

@@ -15,7 +15,7 @@ import { framingOf } from '../layout/framing';
 import { castOf, layoutNeedsOf, showsStrips } from '../layout/layout-needs';
 import { sidesAmong } from '../layout/sides';
 import { layoutWithTrips } from '../layout/site-layout';
-import type { StageLayout } from '../layout/stage-layout';
+import { layoutWithNames, type StageLayout } from '../layout/stage-layout';
 import { atRest } from './effects';
 import { type Emphasis, emphasisOf } from './emphasis';
 import { EVENT_LABEL_DURATION, type LabeledChange, labeledChangesBetween } from './labeled-changes';
@@ -162,7 +162,9 @@ function arrange(instant: StageInstant) {
   const fullest = instant.fullest();
   const room = castOf(fullest);
   const needs = { ...layoutNeedsOf(fullest, room), areStripsUnused: !showsStrips(instant) };
-  const layout = remember(arrange, JSON.stringify(needs), () => layoutWithTrips(needs, LAYOUTS[needs.arrangement]));
+  const layout = remember(arrange, JSON.stringify(needs), () =>
+    layoutWithNames(needs, (named) => layoutWithTrips(named, LAYOUTS[needs.arrangement])),
+  );
   const drawn = cast.servers.map(({ id }) => id);
   const clients = cast.areClientsDrawn ? cast.clients : [];
   const isCutSeen = !instant.view.focus || sidesAmong(drawn, instant.network).length > 1;

@@ -19,7 +19,7 @@ import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { isSilent } from '../scene/veil';
 import { countdownText, countsDown, gaugeOf, showsChangedTimeouts } from './gauges';
-import { showsRole } from './server-marks';
+import { crashedAsLeader, showsRole } from './server-marks';
 import { stageServerStateOf } from './server-state';
 import { hasElectionTimer } from './timer-marks';
 import { valueStatements } from './value-marks';
@@ -29,7 +29,9 @@ const RANK = { role: 0, value: 1, standing: 2, count: 3, own: 4, change: 5 };
 
 /** How far a label above a disc moves down while there's no crown. */
 const dropOf = (scene: StageScene, server: ServerView): number =>
-  scene.layout.seats[server.id - 1].isOverCrown && !(server.role !== 'follower' && showsRole(scene, server))
+  scene.layout.seats[server.id - 1].isOverCrown &&
+  !(server.role !== 'follower' && showsRole(scene, server)) &&
+  !crashedAsLeader(scene, server)
     ? crownHeight(scene.layout.r) - 3
     : 0;
 

@@ -1,9 +1,13 @@
-/** Draws each server as a disc. */
+/** Draws each server as a disc, with its name inside or beside it. */
 
 import type { ServerView } from '../../../engine/trace/frame-types';
+import { transitionsBetween } from '../../../engine/trace/trace-operations';
+import { labelMarks } from '../../marks/label';
 import { boxMark, LAYER, type Mark, type ServerMark } from '../../marks/mark-types';
+import { MIN_FONT, roomInDisc } from '../../marks/sizes';
 import { isTerse } from '../layout/layout-needs';
 import { isDecisive } from '../scene/labeled-changes';
+import { remember } from '../scene/remember';
 import type { StageScene } from '../scene/stage-scene';
 import { accessibleNameOf, sentencesAbout } from './describe-server';
 import { stageServerStateOf } from './server-state';
@@ -22,14 +26,34 @@ export function serverMarks(scene: StageScene): Mark[] {
     const { x, y } = layout.seats[id - 1];
     return boxMark(`named ${id}`, 'named', { x, y, r, width: 2 * r, height: 2 * r, layer: LAYER.ways });
   });
-  return [...edges, ...servers.map((server) => discOf(scene, server))];
+  const places = servers.flatMap(({ id }) => layout.seats[id - 1].name ?? []);
+  if (places.length < servers.length) return [...edges, ...servers.map((server) => discOf(scene, server))];
+  const room = Math.min(...places.map(({ left, right }) => right - left));
+  const names = servers.flatMap(({ id }, i) => {
+    const text = scene.nameIn(id, room, layout.sizes.note);
+    return labelMarks(places[i], [{ parts: [{ key: `name ${id}`, text, look: 'strong', says: '' }] }], layout.sizes);
+  });
+  return [...edges, ...servers.map((server) => discOf(scene, server, '')), ...names];
+}
+
+/** Whether a server is down because it crashed in this step, as the leader. The state diagram has no room to show it. */
+export function crashedAsLeader(scene: StageScene, { id, status }: ServerView): boolean {
+  const { trace, frame, view, look, layout } = scene;
+  const playedFrom = look.hasArrows ? view.playedFrom : undefined;
+  if (status !== 'crashed' || playedFrom === undefined || layout.roles || !scene.shows('roles')) return false;
+  return remember(frame, `crashed as leader ${id} ${playedFrom}`, () => {
+    const crash = transitionsBetween(trace, playedFrom, frame.time).findLast(
+      ({ server, before, after }) => server === id && before?.status !== 'crashed' && after?.status === 'crashed',
+    );
+    return crash?.before?.role === 'leader';
+  });
 }
 
 /** Whether a server's disc shows its role, instead of looking like a follower's. */
 export const showsRole = (scene: StageScene, { status, isBacking }: ServerView): boolean =>
   scene.shows('roles') && status !== 'crashed' && !isBacking;
 
-function discOf(scene: StageScene, server: ServerView): ServerMark {
+function discOf(scene: StageScene, server: ServerView, nameInDisc?: string): ServerMark {
   const { frame, layout, texts } = scene;
   const { id, role, status } = server;
   // A Zab leader has no term until it has synced its followers, but it has accepted their epoch too.
@@ -56,6 +80,8 @@ function discOf(scene: StageScene, server: ServerView): ServerMark {
     look: !showsRole(scene, server) ? 'follower' : isOutsider ? 'outsider' : role,
     status,
     name: scene.nameOf(id),
+    nameInDisc: nameInDisc ?? scene.nameIn(id, roomInDisc(r), MIN_FONT),
+    wasLeader: crashedAsLeader(scene, server),
     description: accessibleNameOf(scene, server, state),
     ...(scene.options.isSpoken && sentencesAbout(scene, server, state)),
     termText: isTerse(scene) && role !== 'leader' ? '' : termText,
