@@ -13,15 +13,7 @@ import { LectureEditor } from './LectureEditor';
 
 enableReactAct();
 
-test('Ctrl+Z takes back removing, moving, and adding steps, the latest first', async () => {
-  const shelf = getSavedLectureStore();
-  const id = shelf.add(
-    createLecture(
-      '',
-      [...'ABC'].map((title) => ({ type: 'text', title })),
-    ),
-  );
-  const titles = () => shelf.getState()[0].lecture.steps.map((step) => ('title' in step ? step.title : ''));
+async function editorOf(id: string) {
   const host = document.body.appendChild(document.createElement('div'));
   const root = createStrictRoot(host);
   onTestFinished(() => act(() => root.unmount()));
@@ -34,6 +26,19 @@ test('Ctrl+Z takes back removing, moving, and adding steps, the latest first', a
       </TextsProvider>,
     ),
   );
+  return host;
+}
+
+test('Ctrl+Z takes back removing, moving, and adding steps, the latest first', async () => {
+  const shelf = getSavedLectureStore();
+  const id = shelf.add(
+    createLecture(
+      '',
+      [...'ABC'].map((title) => ({ type: 'text', title })),
+    ),
+  );
+  const titles = () => shelf.getState()[0].lecture.steps.map((step) => ('title' in step ? step.title : ''));
+  const host = await editorOf(id);
   const { removeStep, later, addText } = en.lectureEditor;
   const history = [];
   for (const name of [removeStep(1), later(1), addText]) {
@@ -48,4 +53,10 @@ test('Ctrl+Z takes back removing, moving, and adding steps, the latest first', a
     await act(async () => void window.dispatchEvent(new KeyboardEvent('keydown', { key: 'z', ctrlKey: true })));
     expect(titles()).toEqual(before);
   }
+});
+
+test('a step keeps its scenario’s picture when the scenario is gone', async () => {
+  const text = 'servers 3\n> S1 wins.\nelect S1';
+  const id = getSavedLectureStore().add(createLecture('', [{ type: 'scenario', text, savedAs: 'deleted' }]));
+  expect((await editorOf(id)).querySelectorAll('.editor__thumbnail.is-poster')).toHaveLength(1);
 });
