@@ -23,6 +23,8 @@ const LOST = { share: 0.45, radii: 2 };
 const MAX_ARROWS = 7;
 /** Where a word may stand, as shares of the path. Near the server that was asked, a fan's arrows are far apart. */
 const SPOTS = [0.45, 0.28, 0.62];
+/** If another arrow runs alongside, the word stands this many pixels to the right instead. */
+const BESIDE = [14, 26];
 /** How much further each arrow on a shared link bends, in a server's radii. */
 const SWING = 1.2;
 const PIECES = 16;
@@ -30,14 +32,14 @@ const GAP = 4;
 /** With more servers than this, a straighter arrow would graze the discs between its ends. */
 const MAX_STRAIGHTENED = 6;
 
-/** Moves a curve's middle to its right. */
-function swungOut({ a, control, b }: QuadraticCurve, pixels: number): QuadraticCurve {
-  const share = pixels / distance(a, b);
-  return { a, control: { x: control.x - (b.y - a.y) * share, y: control.y + (b.x - a.x) * share }, b };
+/** Moves a point to the right of a curve's direction. */
+function toRight({ x, y }: Point, { a, b }: QuadraticCurve, pixels: number): Point {
+  const share = pixels / (distance(a, b) || 1);
+  return { x: x - (b.y - a.y) * share, y: y + (b.x - a.x) * share };
 }
 
 /** A message keeps to its right. Its arrow takes the middle of the way, unless another one comes toward it. */
-function curveOf({ layout, clients, frame }: StageScene, arrow: Arrow, all: readonly Arrow[]): QuadraticCurve {
+function curveOf({ layout, clients, frame, history }: StageScene, arrow: Arrow, all: readonly Arrow[]): QuadraticCurve {
   if (arrow.topic === 'client')
     return layout.wayOfClient(layout.clients[clients.indexOf(arrow.asker)], arrow.other, !arrow.isReply);
   const [from, to] = [senderOf(arrow), receiverOf(arrow)];
@@ -46,8 +48,10 @@ function curveOf({ layout, clients, frame }: StageScene, arrow: Arrow, all: read
   const place = all
     .filter((one) => one.topic !== 'client' && senderOf(one) === from && receiverOf(one) === to)
     .indexOf(arrow);
-  if (place > 0) return swungOut(there, place * SWING * layout.r);
-  const isOpposed = all.some((one) => one.topic !== 'client' && senderOf(one) === to && receiverOf(one) === from);
+  if (place > 0) return { ...there, control: toRight(there.control, there, place * SWING * layout.r) };
+  const isOpposed =
+    all.some((one) => one.topic !== 'client' && senderOf(one) === to && receiverOf(one) === from) ||
+    history.journeys.some(({ end, flight: { packet } }) => !end && packet.from === to && packet.to === from);
   if (isOpposed) return there;
   const [a, b] = [from, to].map((id) => layout.seats[id - 1]);
   // An arrow needs less room than a message, so it bends less.
@@ -108,7 +112,10 @@ export function ringRoutes(scene: StageScene, all: readonly Arrow[]): ArrowRoute
       d: curvePath(curve),
       points: range(PIECES + 1).map((i) => at(i / PIECES)),
       cross: reached === null ? undefined : pointOnCurve(whole, reached),
-      spots: SPOTS.map((t) => at(arrow.isReply ? t : 1 - t)),
+      spots: [
+        ...SPOTS.map((t) => at(arrow.isReply ? t : 1 - t)),
+        ...BESIDE.map((pixels) => toRight(at(0.5), curve, pixels)),
+      ],
     };
   });
   const lengthOf = ({ points }: ArrowRoute) => distance(points[0], points[PIECES]);

@@ -65,7 +65,10 @@ describe('a step keeps one arrow for each exchange', () => {
       ['S2 and S3 sent “no” to S1.', 'S1 and S3 sent “no” to S2.', 'S1 and S2 sent “no” to S3.'],
     ],
     ['servers 3; > A.; S1 times out; cut S1', ['S2 and S3 sent “vote (earlier)” to S1.']],
-    ['servers 3; elect S1; > A.; write x=1 at S2', ['S2 sent “not the leader” to the client.']],
+    [
+      'servers 3; elect S1; > A.; write x=1 at S2',
+      ['S2 sent “not the leader” to the client.', 'S1 sent “x←1” to S2 and S3.'],
+    ],
     [
       'servers 3; elect S1; write x=1, held for S2; > A.; write x=2',
       ['S1 sent “2 entries” to S2.', 'S1 sent “x←2” to S3.'],

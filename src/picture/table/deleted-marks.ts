@@ -46,12 +46,12 @@ export function deletedMarks(scene: StageScene): Mark[] {
   ).flatMap((deletion, i, all) => {
     const { server, at, entries } = deletion;
     // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows. So is an entry
-    // that's deleted from a server that a chapter's step is about.
+    // that's deleted from a server that a chapter's step is about, and any on a projector, which has no other room.
     const hasHarm = entries.some((entry) => isHarm(scene, server, entry, at));
     const isLoss = scene.look.comesToRest && hasHarm;
     const isSubject = scene.look.isQuiet && scene.subject.servers?.includes(server.id);
-    const leastHeight = scene.view.isHarm || isLoss || isSubject ? MIN_HEIGHT : 0;
-    const place = placeBesideRow(scene, server.id, deletion, logs, taken, leastHeight, hasHarm);
+    const leastHeight = scene.view.isHarm || isLoss || isSubject || scene.look.isCompact ? MIN_HEIGHT : 0;
+    const place = placeBesideRow(scene, server.id, deletion, logs, taken, leastHeight);
     if (place.height >= MIN_HEIGHT) taken.push(place.y);
     // If several servers lose the same committed entry at once, one label is enough.
     const isRepeated =
@@ -143,12 +143,19 @@ function marksOf(
   }));
   // If another entry replaced the deleted one, name what was deleted, or the label would seem to mean the new entry.
   const brief = lost === undefined && gone[0].index <= server.log.index ? `✕ ${labels}` : word;
-  // Entries drawn above their row seem to have fallen out of the previous row, so the label names their server.
-  const isAmbiguous = lost === undefined && outward < 0 && logs.table !== null && logs.table.rows[0] !== id;
-  const wordings = isAmbiguous ? [verdicts.deletedFrom(scene.nameOf(id)), word] : [word, verdicts.changes.deleted];
+  // In a table, deleted entries may lie between two rows or below the ring, so the label names their server. If only some of them were
+  // committed, it names one of those instead.
+  const exact = lost
+    ? faults.length < gone.length
+      ? [named]
+      : []
+    : logs.table
+      ? [verdicts.deletedFrom(scene.nameOf(id))]
+      : [];
+  const wordings = [...exact, ...(lost && exact.length > 0 ? [] : [word]), verdicts.changes.deleted];
   const places = hasRoom
     ? wordings.flatMap((text) => placesBeside(scene, fallen, text, y, outward))
-    : [wordAfterLog(scene, id, [named, afterLog.length > 0 ? word : brief], afterLog.at(-1)?.right)];
+    : [wordAfterLog(scene, id, afterLog.length > 0 ? [...exact, named, word] : [named, brief], afterLog.at(-1)?.right)];
   const place = places.find(({ text }) => text !== '');
   const said = place ? [textMark({ ...words, text: place.text }, place.x, place.y, place.font)] : [];
   // A label left of the deleted entries could seem to describe a surviving entry, so add an arrow.
@@ -168,17 +175,16 @@ const senderAt = ({ history }: StageScene, id: ServerId, at: Microseconds) =>
   )?.flight.packet.from;
 
 /**
- * Positions deleted entries above or below their row. Prefers the side opposite the incoming entries, if it has room
- * and no partition line or server.
+ * Positions deleted entries above or below their row. Prefers the side below, if it has room and no partition line or
+ * server.
  */
 function placeBesideRow(
   scene: StageScene,
   id: ServerId,
-  { at, entries }: Deletion,
+  { entries }: Deletion,
   { cellHeight, table }: LogsLayout,
   taken: readonly number[],
   leastHeight: number,
-  hasHarm: boolean,
 ) {
   const { layout, viewBox } = scene;
   const { y, free = 1 } = layout.seats[id - 1].log;
@@ -198,10 +204,8 @@ function placeBesideRow(
     return { y: isUnderServer(near) && !isUnderServer(far) ? far : near, height: usual };
   }
   const { line } = layout.sizes;
-  const sender = senderAt(scene, id, at);
-  // Prefer to draw a lost entry below its row. Above, it would seem to have fallen out of the previous row.
-  const away = leastHeight === 0 && !hasHarm && (layout.seats[(sender ?? 0) - 1]?.log.y ?? 0) > y ? -1 : 1;
-  const places = [away, -away].map((side) => {
+  // Above its row, an entry would seem to have fallen out of the previous one.
+  const places = [1, -1].map((side) => {
     const edge = y + (side * cellHeight) / 2;
     const isOuter = table.rows.filter((row) => scene.isSeated(row)).at(side < 0 ? 0 : -1) === id;
     // Skip the term labels above a row, and the index labels above the first row.
@@ -213,7 +217,8 @@ function placeBesideRow(
     const isTaken = taken.some((other) => Math.abs(other - edge - (side * table.gap) / 2) < table.gap / 2);
     const height = isTaken ? 0 : Math.max(leastHeight, Math.min(usual, room - 2 * MARGIN));
     const isCut = scene.cuts.some(({ a }) => side * (a.y - edge) > 0 && side * (a.y - edge) < table.gap);
-    const middle = edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2);
+    // The entry stays against its own row, or it could be taken for the neighbor's.
+    const middle = edge + side * (skipped + Math.min(room, height + MARGIN) / 2);
     const isClipped = isOuter && (room < height || isUnderServer(middle));
     const worth =
       isClipped || (scene.view.deletedAt && height < MIN_HEIGHT)

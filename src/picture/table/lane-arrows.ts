@@ -98,7 +98,10 @@ export function laneRoutes(scene: StageScene, all: readonly Arrow[]): ArrowRoute
 
   const ofClient = (arrow: Arrow): ArrowRoute => {
     const client = layout.clients[scene.clients.indexOf(arrow.asker)];
-    const [far, track] = [portOf(arrow, arrow.other), trackX(arrow)];
+    const far = portOf(arrow, arrow.other);
+    // A partition doesn't affect clients, so their arrows go around the end of its line.
+    const passed = cuts.filter(({ a }) => (a.y - far.y) * (a.y - client.y) < 0);
+    const track = Math.max(scene.viewBox.x + 1, Math.min(trackX(arrow), ...passed.map(({ a }) => a.x - 2 * GAP)));
     const isBelow = client.label.grows === 'both';
     const isLevel = !isBelow && Math.abs(far.y - client.y) <= sizes.client + 2;
     const near = { x: client.x + (isBelow ? -1 : 1) * (sizes.client + GAP), y: isLevel ? far.y : client.y };
@@ -156,7 +159,7 @@ export function laneRoutes(scene: StageScene, all: readonly Arrow[]): ArrowRoute
     const atRow = { x: track - GAP, y: far.y, isLeft: true };
     const onBranch = { x: (track + far.x) / 2 + 1, y: far.y };
     const spots = isReply
-      ? [atRow, onBranch, ...besideTrack(midway)]
+      ? [atRow, onBranch, ...besideTrack(midway), ...besideLine(far, track)]
       : [...besideTrack(midway), atRow, ...besideLine(far, track)];
     const end = fate === 'arrived' ? to : { x: Math.max(track + CORNER + CROSS, to.x - 2 * CROSS), y: to.y };
     return routeAlong(arrow, corners.with(-1, end), spots);

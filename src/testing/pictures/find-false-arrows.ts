@@ -52,6 +52,8 @@ function mayBeCalled(packet: Packet, word: string): boolean {
     const isOneWrite = values.length === 1 && packet.entries.length === 1 && word.includes('←');
     return isOneWrite ? word.includes(values[0]) : !/^(vote\??|no|ack)$/.test(word) && (word !== 'heartbeat' || isBare);
   }
+  if (packet.type === 'ClientRequest' || (packet.type === 'ClientResponse' && packet.answer.type === 'redirect'))
+    return word === 'not the leader' || word === 'redirect';
   const words: Partial<Record<Packet['type'], string>> = {
     RequestVote: 'vote?',
     PreVote: 'pre-vote?',
@@ -61,8 +63,7 @@ function mayBeCalled(packet: Packet, word: string): boolean {
     TimeoutNow: 'TimeoutNow',
     ReadIndex: 'read index',
     ReadIndexResponse: 'read index',
-    ClientRequest: 'not the leader',
-    ClientResponse: 'answer' in packet && packet.answer.type === 'redirect' ? 'not the leader' : 'answer',
+    ClientResponse: 'answer',
   };
   return words[packet.type] === word;
 }
@@ -100,7 +101,7 @@ export function findFalseArrows(
     const crossesCut =
       cross === undefined &&
       !isCutSince &&
-      !name.includes('client') &&
+      (!name.includes('client') || view.arrangement === 'rows') &&
       dotsOn(points).some((dot) => cuts.some((cut) => isOnCut(cut, dot)));
     return [
       view.subject?.untold?.includes(flight.key) && `${name} is untold`,

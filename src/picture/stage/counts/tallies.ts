@@ -60,6 +60,13 @@ function isSideshow(scene: StageScene, { id, role, term }: ServerView): boolean 
   return scene.look.hasMainTally && !scene.look.stressesTallies && appendedAt(id) <= appendedAt(successor.id);
 }
 
+/** An earlier step's majority fades at this step's first fault, or it would seem to describe the cluster after that. */
+function untilFault(scene: StageScene): number {
+  const { history, playedFrom = Infinity, servers } = scene;
+  const faults = [history.networkChange ?? [], ...servers.map(({ id }) => scene.events('status', id))].flat();
+  return 1 - Math.max(0, ...faults.map(({ at }) => (at > playedFrom ? scene.effect(at) : 0)));
+}
+
 export function talliesOf(scene: StageScene): Count[] {
   const tallies = (scene.shows('tallies') ? scene.servers : []).flatMap((server) => {
     const { id } = server;
@@ -71,7 +78,8 @@ export function talliesOf(scene: StageScene): Count[] {
     if (server.votes === null && counts.length === 0) return [];
     const replies = scene.history.journeys.filter((one) => one.flight.packet.to === id && isCountedReply(scene, one));
     const counted = server.votes === null ? lastCount(scene, counts) : raftCount(scene, server, counts, replies);
-    const opacity = (counted?.opacity ?? 0) * scene.emphasis.counts;
+    const isOver = counted?.decision.answer === 'yes' && counts.every(({ at }) => at <= (scene.playedFrom ?? -1));
+    const opacity = (counted?.opacity ?? 0) * scene.emphasis.counts * (isOver ? untilFault(scene) : 1);
     return counted?.decision.evidence?.type === 'count' && opacity > 0.01
       ? { ...counted.decision, count: counted.decision.evidence, server, opacity }
       : [];

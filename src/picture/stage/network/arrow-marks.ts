@@ -94,7 +94,9 @@ function wordMarks(scene: StageScene, routes: readonly ArrowRoute[], taken: Box[
       !routes.some((other, i) => !isOwn(other) && lines[i].some((dot) => holds(box, dot)))
     );
   };
-  for (const [, group] of groups(routes, (one) => (isMixed(one) ? one : `${fanOf(one.arrow)} ${wordOf(one)}`))) {
+  // A reply's track is the inner one, which has fewer places for a word.
+  const inOrder = sort(routes, ({ arrow }) => !arrow.isReply);
+  for (const [, group] of groups(inOrder, (one) => (isMixed(one) ? one : `${fanOf(one.arrow)} ${wordOf(one)}`))) {
     const font = layout.sizes.note;
     const choices = wordsOfArrow(scene, group[0].arrow).flatMap((text) =>
       group[0].spots.flatMap((_, i) =>
@@ -155,7 +157,8 @@ function drawArrows(scene: StageScene, arrows: readonly Arrow[], earlier: number
     );
   const taken = [...boxesOf(standing), ...barsOfBrokenLinks(scene)];
   const words = wordMarks(scene, routes, taken);
-  const drawn = routes.map((route) => ({
+  // Where a vote and a refusal share a track, the vote stays on top.
+  const drawn = sort(routes, ({ arrow }) => arrow.kind !== 'no').map((route) => ({
     at: route.arrow.at,
     marks: [lineMarks(scene, route), words.get(route) ?? []].flat(),
   }));

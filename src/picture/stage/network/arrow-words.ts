@@ -28,6 +28,8 @@ function wordsOfMessage(scene: StageScene, { kind, entries, isPreVote, isNewer, 
       if (shown.length > 1) return [words.entries(shown.length)];
       return [(!scene.view.hidesCommands && scene.labelOf(shown[0])) || [], scene.texts.labels.entry].flat();
     }
+    case 'redirect':
+      return [words.notLeader, words.redirect];
     case 'heartbeat':
     case 'snapshot':
       return [scene.texts.labels[kind]];

@@ -178,7 +178,14 @@ function placeOf(
   const length = end.columnAt(log, log.index);
   const pointsBack = isRows && index !== undefined && (length < end.lastSlot || layout.machines !== undefined);
   const after = end.endOf(server, isRows && index === undefined ? Math.max(length, end.lastSlot) : undefined);
-  const start = after.x + MARGIN + (pointsBack ? sizes.word * 0.7 : 0);
+  // A label about the server follows any about its log.
+  const taken = (index === undefined ? scene.changes : []).flatMap((other) => {
+    if (other.server !== server || other.index === undefined || opacityOf(end, other) === 0) return [];
+    const own = estimateTextWidth(wordOf(scene, other), sizes.word) / 2;
+    const place = placeOf(scene, other, own);
+    return place?.y === after.y ? place.x + own : [];
+  });
+  const start = Math.max(after.x, ...taken) + MARGIN + (pointsBack ? sizes.word * 0.7 : 0);
   const isLast = index === undefined || index === log.index;
   const hasRoomAfter = start + 2 * half <= Math.min(right + half, end.limitOfRow(server) - EDGE);
   const inRow = isLast && hasRoomAfter && seat.log.align === 0 ? { x: start + half, y: after.y, pointsBack } : null;

@@ -19,12 +19,14 @@ import { markOfTarget, nameOfTarget, targetsOfMark } from './targets';
 
 /** The opacity of everything else. It stays readable, because a label often compares its target with it. */
 const RECEDED = 0.5;
-/** A word on an arrow stays nearly opaque, or its line would show through. */
+/** A word on an arrow stays nearly opaque, or its line would show through. So does a cross, which is too thin to fade. */
 const RECEDED_WORD = 0.85;
 const POINTED_LINE = 2.8;
 const MIN_BADGE_SCALE = 0.85;
 
 const isWord = (mark: Mark) => mark.type === 'pill' && mark.look === 'word';
+
+const isCross = (mark: Mark) => mark.type === 'path' && mark.look === 'fault';
 
 const roomOf = (mark: Mark): Box | null =>
   mark.type === 'commitBar'
@@ -124,7 +126,10 @@ function drawPoints(scene: StageScene, points: readonly StepPoint[], marks: read
   return {
     labels: [...labels, ...footnoteMarks(notes, scene.viewBox, scene.layout.size.width)],
     shares: new Map(
-      marks.map((mark) => [mark.key, replaced.has(mark) ? 0 : stays(mark) ? 1 : isWord(mark) ? RECEDED_WORD : RECEDED]),
+      marks.map((mark) => [
+        mark.key,
+        replaced.has(mark) ? 0 : stays(mark) ? 1 : isWord(mark) || isCross(mark) ? RECEDED_WORD : RECEDED,
+      ]),
     ),
     lines: found.flatMap(({ own }) => (own.type === 'path' ? own.key : [])),
   };

@@ -4,6 +4,7 @@ import type { Entry, ServerId } from '../../../engine/cluster-model';
 import type { AnyTransition, Microseconds } from '../../../engine/sim';
 import { BY_HAND_ACTION_TYPES } from '../../../engine/sim/by-hand';
 import { isLinkCut } from '../../../engine/sim/cluster-state';
+import { frameAt } from '../../../engine/trace/frame-at';
 import { goesBetween, keyOfTarget } from '../../../engine/trace/step-subject';
 import { clusterAt, transitionsBetween } from '../../../engine/trace/trace-operations';
 import { sidesAmong } from '../layout/sides';
@@ -44,36 +45,46 @@ function startOfArrows({ look, view, frame, trace, time }: StageScene): Microsec
 const changesServer = ({ before, after }: AnyTransition): boolean =>
   before?.status !== after?.status || before?.role !== after?.role;
 
+/** Whether a message is one of the heartbeats that the step is about. */
+const isSubject = ({ subject, history }: StageScene, { kind, key }: Arrow): boolean =>
+  kind === 'heartbeat' &&
+  (subject.heartbeats ||
+    subject.commitIndex ||
+    history.journeys.some(({ flight, confirmsRead }) => flight.key === key && confirmsRead));
+
 /** Leaves out what an earlier step sent, unless it changed something, or this step released it or made it fail. */
-function withoutLeftovers({ trace, network, subject }: StageScene, messages: readonly Arrow[], from: Microseconds) {
+function withoutLeftovers(scene: StageScene, messages: readonly Arrow[], from: Microseconds) {
+  const { trace, network } = scene;
   const before = clusterAt(trace, from).network;
   const isOfStep = (one: Arrow) => {
     if (one.sentAt > from || one.isNews || one.isLate || one.topic === 'client') return true;
-    if (one.fate === 'arrived') return subject.heartbeats && one.kind === 'heartbeat';
+    if (one.fate === 'arrived') return isSubject(scene, one);
     const [wasCut, isCut] = [before, network].map((links) => isLinkCut(links, senderOf(one), receiverOf(one)));
-    return one.fate === 'cut' ? isCut && !wasCut : one.isDropped;
+    return one.fate === 'cut' ? isCut && (!wasCut || isSubject(scene, one)) : one.isDropped;
   };
   const fans = new Set(messages.filter((one) => one.sentAt <= from && isOfStep(one)).map(fanOf));
   return messages.filter((one) => isOfStep(one) || fans.has(fanOf(one)));
 }
 
 /** The arrows that tell the step. If there are none, it falls back on ever more routine messages. */
-function tellingOf(scene: StageScene, outcomes: readonly Arrow[], isCalm: boolean): Arrow[] {
-  const { subject, frame, history } = scene;
-  const isAboutHeartbeats = subject.heartbeats || subject.commitIndex;
-  const confirmsRead = ({ key }: Arrow) => history.journeys.some((one) => one.flight.key === key && one.confirmsRead);
+function tellingOf(scene: StageScene, outcomes: readonly Arrow[], from: Microseconds, isCalm: boolean): Arrow[] {
+  const { subject, frame, look } = scene;
+  const before = frameAt(scene.trace, from).servers;
   const isTelling = (one: Arrow): boolean => {
     if (one.changes || one.isLate) return true;
-    if (one.kind === 'heartbeat') return isAboutHeartbeats || confirmsRead(one);
+    if (one.kind === 'heartbeat') return isSubject(scene, one);
+    // In a chapter, a leader keeps resending in the background what was lost in an earlier step.
+    if (one.kind === 'entries' && one.fate !== 'arrived' && look.isQuiet && !subject.heartbeats)
+      return one.entries.some(({ index }) => index > (before[one.asker - 1]?.log.index ?? 0));
     if (one.kind !== 'ack') return true;
-    // An acknowledgment goes without saying, unless it's lost.
+    // An acknowledgment goes without saying beside its request, unless it's lost.
     const request = outcomes.find((other) => !other.isReply && isSameExchange(one, other));
-    return one.fate !== 'arrived' && (request === undefined || isTelling(request));
+    if (one.fate === 'arrived') return one.isNews && request === undefined;
+    return request === undefined || isTelling(request);
   };
   // A gray disc already says that nothing reaches it.
   const isInVain = (one: Arrow) =>
-    one.fate === 'down' ||
-    (one.fate !== 'arrived' && !one.isReply && frame.servers[receiverOf(one) - 1].status === 'crashed');
+    one.fate === 'down' || (!one.changes && !one.isReply && frame.servers[receiverOf(one) - 1].status === 'crashed');
   const reaching = outcomes.filter((one) => !isInVain(one));
   const unanswered = (arrows: readonly Arrow[]) =>
     arrows.filter(
@@ -149,7 +160,7 @@ function readArrows(scene: StageScene, from: Microseconds): StepArrows {
     underWay.length > 0 ||
     ((history.networkChange?.at ?? from) > from && look.isQuiet);
   const isCalm = !isEventful && Boolean(!look.isQuiet || subject.heartbeats || subject.messages);
-  const { arrows, earlier } = latestOf(withoutRepeats(tellingOf(scene, ofServers, isCalm)), servers.length);
+  const { arrows, earlier } = latestOf(withoutRepeats(tellingOf(scene, ofServers, from, isCalm)), servers.length);
   const pointed = (subject.points ?? []).reduce(
     (chosen, { target }) => {
       const isMeant = (one: Arrow) => waysOf(one).some((way) => keyOfTarget(way) === keyOfTarget(target));

@@ -1,6 +1,6 @@
 /** Reduces the messages between two parties to how their exchange ended. */
 import { groups, max } from 'd3';
-import type { Entry, MessageSymbol, ServerId } from '../../../engine/cluster-model';
+import { type Entry, entriesBetween, entryAt, type MessageSymbol, type ServerId } from '../../../engine/cluster-model';
 import {
   type AnyProtocolTypes,
   type AnyTransition,
@@ -58,7 +58,7 @@ export interface Arrow {
   readonly isPreVote?: boolean;
   /** Whether it, or a message that it stands for, changed a server's log, term, role, or vote, or a candidate's tally. */
   readonly changes: boolean;
-  /** Whether it changed anything about its receiver, even if that's only its commitIndex or a hidden no-op. */
+  /** Whether it changed anything about its receiver, even if that's only an index or a hidden no-op. */
   readonly isNews: boolean;
   /** Whether it was held on its way, so that it arrived only because somebody released it. */
   readonly isLate: boolean;
@@ -112,6 +112,7 @@ export const exchangeOf = ({ asker, other, topic }: Pick<Arrow, 'asker' | 'other
 
 const FATES = { cut: 'cut', crashed: 'down', loss: 'lost', dropped: 'lost' } as const;
 const COUNTS: readonly string[] = ['countVote', 'countPreVote', 'countRefusal'];
+const REPAIRS: readonly string[] = ['stepBack', 'jumpBack', 'failConsistencyCheck'];
 const STATE = ['currentTerm', 'role', 'votedFor'] as const;
 
 /**
@@ -125,6 +126,7 @@ export function messagesEndedBy(
   isShown: (entry: Entry) => boolean,
 ): Arrow[] {
   const { kind, flight, events, at, before, after } = transition;
+  const fired = (rules: readonly string[]) => transition.rules.some((rule) => rules.includes(rule));
   const arrowOf = (ended: AnyFlight, fate: Arrow['fate']): Arrow => {
     const { key, packet, sentAt, arrivesAt, due, forced } = ended;
     const place = placeOfMessage(kit, ended);
@@ -133,14 +135,16 @@ export function messagesEndedBy(
     const term: number = Reflect.get(packet, 'term') ?? 0;
     const round: number = Reflect.get(packet, 'nextTerm') ?? term;
     const [was, is] = fate === 'arrived' ? [before, after] : [];
-    const isCounted =
-      place.topic === 'votes' && place.isReply && transition.rules.some((rule) => COUNTS.includes(rule));
+    const isCounted = place.topic === 'votes' && place.isReply && fired(COUNTS);
     const logChanges =
       was?.log && is?.log ? [...deletedEntries(was.log, is.log), ...deletedEntries(is.log, was.log)] : [];
     const changes =
       (fate === 'arrived' && isCounted) ||
       STATE.some((field) => was?.[field] !== is?.[field]) ||
       logChanges.some(isShown);
+    const committed = is?.log ? entriesBetween(is.log, (was?.commitIndex ?? 0) + 1, is.commitIndex ?? 0) : [];
+    const acknowledged = is?.log && fired(['advanceMatch']) && entryAt(is.log, Reflect.get(packet, 'matchIndex'));
+    const teaches = fate === 'arrived' && (fired(REPAIRS) || Boolean(acknowledged && isShown(acknowledged)));
     return {
       ...place,
       ...(packet.type === 'ClientResponse' &&
@@ -156,7 +160,7 @@ export function messagesEndedBy(
       at,
       entries,
       changes,
-      isNews: changes || was?.log !== is?.log || was?.commitIndex !== is?.commitIndex,
+      isNews: changes || teaches || was?.log !== is?.log || committed.some(isShown),
       isLate: fate === 'arrived' && (due > arrivesAt || forced === true),
       isDropped: fate === 'lost' && kind === 'action',
     };
