@@ -22,14 +22,15 @@ function lastPicture(lines: string, size: Size = { width: 680, height: 400 }, te
   return { moment, ...stagePicture(moment, null, { size, texts }) };
 }
 
-test.each([english, chinese])('a win and a commit in one row are labeled side by side', (texts) => {
+test.each([english, chinese])('a win and a commit in one row never overlap', (texts) => {
   const { marks } = lastPicture(
     'servers 5; figure rows; > A.; S3 times out; write x=1',
     { width: 800, height: 340 },
     texts,
   );
-  const [one, other, ...rest] = marks.filter(({ key }) => /^change \w+ 3 \d+$/.test(key)).map(boxOfMark) as Box[];
-  expect([boxesOverlap(one, other), rest]).toEqual([false, []]);
+  const boxes = marks.filter(({ key }) => /^change \w+ 3 \d+$/.test(key)).map(boxOfMark) as Box[];
+  expect(wordsOf(marks)).toContain(texts.verdicts.changes.committed);
+  expect(boxes.slice(1).filter((box) => boxesOverlap(box, boxes[0]))).toEqual([]);
 });
 
 test.each(['cut S1', 'crash S3'])('the last step’s majority is gone after “%s”', (fault) => {

@@ -46,11 +46,13 @@ export function deletedMarks(scene: StageScene): Mark[] {
   ).flatMap((deletion, i, all) => {
     const { server, at, entries } = deletion;
     // In a step, a lost committed entry is the main point, so draw it even if it overlaps the rows. So is an entry
-    // that's deleted from a server that a chapter's step is about, and any on a projector, which has no other room.
+    // that's deleted from a server that a chapter's step is about, or whose row has no room for even a brief label.
     const hasHarm = entries.some((entry) => isHarm(scene, server, entry, at));
     const isLoss = scene.look.comesToRest && hasHarm;
     const isSubject = scene.look.isQuiet && scene.subject.servers?.includes(server.id);
-    const leastHeight = scene.view.isHarm || isLoss || isSubject || scene.look.isCompact ? MIN_HEIGHT : 0;
+    const brief = `✕ ${entries.map((entry) => scene.labelOf(entry)).join(', ')}`;
+    const isCramped = scene.look.deletionsLinger && wordAfterLog(scene, server.id, [brief]).text === '';
+    const leastHeight = scene.view.isHarm || isLoss || isSubject || isCramped ? MIN_HEIGHT : 0;
     const place = placeBesideRow(scene, server.id, deletion, logs, taken, leastHeight);
     if (place.height >= MIN_HEIGHT) taken.push(place.y);
     // If several servers lose the same committed entry at once, one label is enough.
@@ -145,16 +147,14 @@ function marksOf(
   const brief = lost === undefined && gone[0].index <= server.log.index ? `✕ ${labels}` : word;
   // In a table, deleted entries may lie between two rows or below the ring, so the label names their server. If only some of them were
   // committed, it names one of those instead.
-  const exact = lost
-    ? faults.length < gone.length
-      ? [named]
-      : []
-    : logs.table
-      ? [verdicts.deletedFrom(scene.nameOf(id))]
-      : [];
-  const wordings = [...exact, ...(lost && exact.length > 0 ? [] : [word]), verdicts.changes.deleted];
+  const isMixed = lost !== undefined && faults.length < gone.length;
+  const exact = isMixed ? [named] : !lost && logs.table ? [verdicts.deletedFrom(scene.nameOf(id))] : [];
+  const isBesideItsEntry = ({ text, x }: { text: string; x: number }) =>
+    !isMixed || text !== word || isFault(x < fallen[0].x ? gone[0] : gone[gone.length - 1]);
   const places = hasRoom
-    ? wordings.flatMap((text) => placesBeside(scene, fallen, text, y, outward))
+    ? [...exact, word, verdicts.changes.deleted]
+        .flatMap((text) => placesBeside(scene, fallen, text, y, outward))
+        .filter(isBesideItsEntry)
     : [wordAfterLog(scene, id, afterLog.length > 0 ? [...exact, named, word] : [named, brief], afterLog.at(-1)?.right)];
   const place = places.find(({ text }) => text !== '');
   const said = place ? [textMark({ ...words, text: place.text }, place.x, place.y, place.font)] : [];
