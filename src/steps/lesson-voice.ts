@@ -151,6 +151,7 @@ function labeledVerdicts(usual: StageTexts['verdicts'], labels: Labels): StageTe
         notLeader: `≠ ${leader}`,
         redirect: '↩',
       },
+      arrivedLate: (word) => word,
       beforeCut: (word) => word,
       earlier: (count) => `… + ${count} ✉`,
       acksLost: (count) => `${count} × ✓ ✕`,

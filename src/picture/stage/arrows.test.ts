@@ -73,7 +73,7 @@ describe('a step keeps one arrow for each exchange', () => {
       'servers 3; elect S1; write x=1, held for S2; > A.; write x=2',
       ['S1 sent “2 entries” to S2.', 'S1 sent “x←2” to S3.'],
     ],
-    ['servers 3; elect S1; write x=1, held for S2; write x=2; > A.; release', ['S1 sent “x←1” to S2.']],
+    ['servers 3; elect S1; write x=1, held for S2; write x=2; > A.; release', ['S1 sent “x←1 (late)” to S2.']],
     ['S1: 1; S2: 1 1; S3: 1 1; > A.; S1 times out', ['S2 and S3 sent “no” to S1.']],
     ['servers 3; elect S1; > A.; write x=1', ['S1 sent “x←1” to S2 and S3.']],
     ['servers 3; elect S1; crash S3; > A.; write x=1', ['S1 sent “x←1” to S2.']],

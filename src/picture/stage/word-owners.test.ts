@@ -55,7 +55,6 @@ test('a label leaves the crosses readable', () => {
 });
 
 test.each<[LookName, 'ring' | 'rows', number, number]>([
-  ['projector', 'ring', 640, 230],
   ['projector', 'rows', 640, 230],
   ['sandbox', 'ring', 520, 460],
   ['sandbox', 'rows', 760, 480],

@@ -82,7 +82,7 @@ function marksOf(
   scene: StageScene,
   server: ServerView,
   { at, entries: gone, opacity }: Deletion,
-  { y, height }: { y: number; height: number },
+  { y, height, labelY = y }: { y: number; height: number; labelY?: number },
   logs: LogsLayout,
 ): readonly Mark[] {
   const { id } = server;
@@ -153,7 +153,7 @@ function marksOf(
     !isMixed || text !== word || isFault(x < fallen[0].x ? gone[0] : gone[gone.length - 1]);
   const places = hasRoom
     ? [...exact, word, verdicts.changes.deleted]
-        .flatMap((text) => placesBeside(scene, fallen, text, y, outward))
+        .flatMap((text) => placesBeside(scene, fallen, text, labelY, outward))
         .filter(isBesideItsEntry)
     : [wordAfterLog(scene, id, afterLog.length > 0 ? [...exact, named, word] : [named, brief], afterLog.at(-1)?.right)];
   const place = places.find(({ text }) => text !== '');
@@ -224,7 +224,8 @@ function placeBesideRow(
       isClipped || (scene.view.deletedAt && height < MIN_HEIGHT)
         ? 0
         : Math.min(height, (leastHeight || usual * 0.8) / (isCut ? 2 : 1));
-    return { y: middle, height: isUnderServer(middle) ? 0 : height, worth };
+    const labelY = edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2);
+    return { y: middle, labelY, height: isUnderServer(middle) ? 0 : height, worth };
   });
   return greatest(places, ({ worth }) => worth) ?? places[0];
 }

@@ -14,6 +14,7 @@ type Picture = Pick<StagePicture, 'marks' | 'cuts'>;
 type Packet = Flight['packet'];
 
 const EARLIER = ' (earlier)';
+const LATE = ' (late)';
 
 export const linesIn = (marks: readonly Mark[]) =>
   marks.flatMap((mark) => (mark.type === 'path' && mark.pieces ? { key: mark.key, points: mark.pieces.flat() } : []));
@@ -110,8 +111,14 @@ export function findFalseArrows(
       (loss === null) !== (cross === undefined) &&
         `${name} ${loss ? 'was lost, but has no cross' : 'arrived, but has a cross'}`,
       crossesCut && `${name} crosses a partition`,
+      text?.endsWith(LATE) &&
+        flight.due === flight.arrivesAt &&
+        !flight.forced &&
+        `${name} is called late, but wasn't held`,
       text?.endsWith(EARLIER) && !isCutSince && `${name} is called earlier than a partition that isn't there`,
-      text !== null && !mayBeCalled(flight.packet, text.replace(EARLIER, '')) && `${name} is called "${text}"`,
+      text !== null &&
+        !mayBeCalled(flight.packet, text.replace(EARLIER, '').replace(LATE, '')) &&
+        `${name} is called "${text}"`,
     ].filter((fault) => typeof fault === 'string');
   });
 }

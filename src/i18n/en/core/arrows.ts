@@ -17,6 +17,7 @@ export const arrowTexts = {
     notLeader: 'not the leader',
     redirect: 'redirect',
   },
+  arrivedLate: (word: string): string => `${word} (late)`,
   beforeCut: (word: string): string => `${word} (earlier)`,
   earlier: (count: number): string => `${count} earlier ${count === 1 ? 'message' : 'messages'} not shown`,
   /** The things that an author can point at, in the middle of a sentence. */

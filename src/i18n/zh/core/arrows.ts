@@ -14,6 +14,7 @@ export const arrowTexts: typeof english = {
     notLeader: '不是领导者',
     redirect: '重定向',
   },
+  arrivedLate: (word) => `${word}（迟到）`,
   beforeCut: (word) => `${word}（分区前）`,
   earlier: (count) => `之前还有 ${count} 条消息未画出`,
   targets: {

@@ -8,7 +8,8 @@ import type { StageScene } from '../scene/stage-scene';
 /** An arrow's word, followed by a shorter one if there is one. The client's label already says what it asked. */
 export function wordsOfArrow(scene: StageScene, arrow: Arrow): string[] {
   const words = wordsOfMessage(scene, arrow);
-  return arrow.isBeforeCut ? [...words.map(scene.texts.verdicts.arrows.beforeCut), ...words] : words;
+  const { beforeCut, arrivedLate } = scene.texts.verdicts.arrows;
+  return arrow.isLate || arrow.isBeforeCut ? [...words.map(arrow.isLate ? arrivedLate : beforeCut), ...words] : words;
 }
 
 function wordsOfMessage(scene: StageScene, { kind, entries, isPreVote, isNewer, term }: Arrow): string[] {

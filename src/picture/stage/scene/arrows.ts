@@ -90,7 +90,9 @@ function tellingOf(scene: StageScene, outcomes: readonly Arrow[], from: Microsec
     arrows.filter(
       (one) => one.kind !== 'ack' || !outcomes.some((other) => !other.isReply && isSameExchange(one, other)),
     );
-  const hasNews = (one: Arrow) => outcomes.some((other) => other.isNews && roundOf(other) === roundOf(one));
+  const hasNews = (one: Arrow) =>
+    frame.servers[one.asker - 1].status !== 'crashed' &&
+    outcomes.some((other) => other.isNews && roundOf(other) === roundOf(one));
   const routine = [reaching.filter(hasNews), ...(isCalm ? [reaching, outcomes] : [])].map(unanswered);
   const chosen = [reaching.filter(isTelling), ...routine].find(({ length }) => length > 0) ?? [];
   // A missing reply would read as silence.

@@ -60,6 +60,8 @@ export interface Arrow {
   readonly changes: boolean;
   /** Whether it changed anything about its receiver, even if that's only an index or a hidden no-op. */
   readonly isNews: boolean;
+  /** Whether its receiver took its entries or its snapshot. */
+  readonly isStored: boolean;
   /** Whether it was held on its way, so that it arrived only because somebody released it. */
   readonly isLate: boolean;
   /** Whether an action dropped it. */
@@ -160,6 +162,7 @@ export function messagesEndedBy(
       at,
       entries,
       changes,
+      isStored: was?.log !== is?.log || was?.snapshot !== is?.snapshot,
       isNews: changes || teaches || was?.log !== is?.log || committed.some(isShown),
       isLate: fate === 'arrived' && (due > arrivesAt || forced === true),
       isDropped: fate === 'lost' && kind === 'action',
@@ -173,7 +176,7 @@ export function messagesEndedBy(
 
 /** The request that tells the most, with all the entries that were stored, and the last reply. */
 function outcomeOfLog(requests: readonly Arrow[], reply: Arrow | undefined): Arrow[] {
-  const stored = requests.filter(({ kind, isNews }) => kind !== 'heartbeat' && isNews);
+  const stored = requests.filter(({ kind, isStored }) => kind !== 'heartbeat' && isStored);
   const last = stored.at(-1);
   // A rejection stands for its request, unless the log gained something first.
   if (reply?.kind === 'no' && reply.fate === 'arrived' && last === undefined)
