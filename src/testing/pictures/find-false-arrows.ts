@@ -111,10 +111,7 @@ export function findFalseArrows(
       (loss === null) !== (cross === undefined) &&
         `${name} ${loss ? 'was lost, but has no cross' : 'arrived, but has a cross'}`,
       crossesCut && `${name} crosses a partition`,
-      text?.endsWith(LATE) &&
-        flight.due === flight.arrivesAt &&
-        !flight.forced &&
-        `${name} is called late, but wasn't held`,
+      text?.endsWith(LATE) && flight.due <= flight.arrivesAt && `${name} is called late, but wasn't held`,
       text?.endsWith(EARLIER) && !isCutSince && `${name} is called earlier than a partition that isn't there`,
       text !== null &&
         !mayBeCalled(flight.packet, text.replace(EARLIER, '').replace(LATE, '')) &&

@@ -130,7 +130,7 @@ export function messagesEndedBy(
   const { kind, flight, events, at, before, after } = transition;
   const fired = (rules: readonly string[]) => transition.rules.some((rule) => rules.includes(rule));
   const arrowOf = (ended: AnyFlight, fate: Arrow['fate']): Arrow => {
-    const { key, packet, sentAt, arrivesAt, due, forced } = ended;
+    const { key, packet, sentAt, arrivesAt, due } = ended;
     const place = placeOfMessage(kit, ended);
     const request = isServerToServerPacket<AnyProtocolTypes>(packet) ? kit.summarizeRequest?.(packet) : undefined;
     const entries = request?.type === 'append' ? request.entries : [];
@@ -164,7 +164,7 @@ export function messagesEndedBy(
       changes,
       isStored: was?.log !== is?.log || was?.snapshot !== is?.snapshot,
       isNews: changes || teaches || was?.log !== is?.log || committed.some(isShown),
-      isLate: fate === 'arrived' && (due > arrivesAt || forced === true),
+      isLate: fate === 'arrived' && due > arrivesAt,
       isDropped: fate === 'lost' && kind === 'action',
     };
   };
