@@ -519,7 +519,10 @@ test('Undo takes back the reader’s actions and never the author’s', async ({
   expect(await undo()).toMatchObject({ untouched: true, t: 150 });
 });
 
-test('bookmarks are steps with captions, which the button for presenting leaves free', async ({ page, baseURL }) => {
+test('bookmarks are steps with captions, and the button for presenting stays off the picture', async ({
+  page,
+  baseURL,
+}) => {
   const bookmarks = [200, 260].map((at) => ({ at: at * 1000, name: '', caption: `Look at ${at}.`, notes: '' }));
   const run = encodeRun({ ...createRaftRun(7), bookmarks });
   await page.goto(`${baseURL}#teach`);
@@ -538,11 +541,10 @@ test('bookmarks are steps with captions, which the button for presenting leaves 
   await ask(page, "e.step({ by: 'cue', n: -1 })");
   expect(await stateOf(page)).toMatchObject({ t: 200, cue: '1' });
 
-  await embed.locator('.embed__text').hover();
-  const [button, text] = await Promise.all(
-    ['lecture', 'text'].map((part) => embed.locator(`.embed__${part}`).boundingBox()),
+  const [button, stage] = await Promise.all(
+    ['lecture', 'stage'].map((part) => embed.locator(`.embed__${part}`).boundingBox()),
   );
-  expect((button?.x ?? Number.NaN) + (button?.width ?? 0)).toBeLessThanOrEqual(text?.x ?? 0);
+  expect(button?.y).toBeGreaterThanOrEqual((stage?.y ?? Number.NaN) + (stage?.height ?? 0));
 
   // The embed also follows a change to only the URL hash.
   await embedsOf(page)[0].evaluate(() => window.location.replace('#seed=1&t=7048&from=7030'));

@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { TOURS } from '../../content/tours/catalog';
 import { frameAt } from '../../engine/trace/frame-at';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
+import { textMark } from '../../picture/marks/label';
 import { boxOfMark } from '../../picture/marks/mark-box';
 import { boxesOverlap } from '../../picture/primitives/geometry';
 import { describeInLines, describeMarks } from '../../picture/stage/describe-marks';
@@ -56,6 +57,19 @@ test('a leader’s + covers no word at its log', async () => {
     }
   }
   expect(words).toBeGreaterThan(0);
+});
+
+test('a leader’s + stays in its row, or is left out', () => {
+  const steps = stepsOf('S1: 1, leader', 'S2: 1', 'S3: 1', '> A.');
+  const picture = stagePicture(stillOfStep(steps[0], steps), null, { texts, size: LAPTOP_STAGE });
+  const usual = writeHandleBox(picture, 1, 1) ?? expect.unreachable();
+  const besideLabel = (text: string) => {
+    const label = textMark({ key: 'label', text, look: 'strong' }, usual.x, usual.y + usual.height / 2, 20, 'start');
+    return writeHandleBox({ ...picture, marks: [label] }, 1, 1);
+  };
+  expect(besideLabel('committed')?.y).toBe(usual.y);
+  expect(besideLabel('committed')?.x).toBeGreaterThan(usual.x);
+  expect(besideLabel('committed'.repeat(30))).toBeNull();
 });
 
 test('a wiped copy is lost only if it was the last one', () => {
