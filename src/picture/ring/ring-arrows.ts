@@ -67,15 +67,15 @@ function curveOf({ layout, clients, frame, history }: StageScene, arrow: Arrow, 
 
 /** In a crowded ring, a message that arrived bends away from a partition line that it would seem to cross. */
 function besideCuts(
-  { cuts }: StageScene,
+  { cuts, layout }: StageScene,
   { topic, fate, isBeforeCut }: Arrow,
   curve: QuadraticCurve,
 ): QuadraticCurve | undefined {
   if (topic === 'client' || fate !== 'arrived' || isBeforeCut) return curve;
   const middle = interpolatePoint(curve.a, curve.b);
-  return [1, 0, -1, 2, -2, -3]
-    .map((bend) => ({ ...curve, control: interpolatePoint(middle, curve.control, bend) }))
-    .find((one) => shareAtCut(one, cuts) === null);
+  const bends = [1, 0, -1].map((bend) => interpolatePoint(middle, curve.control, bend));
+  const swings = [1, -1, 2, -2, 3, -3].map((radii) => toRight(middle, curve, radii * layout.r));
+  return [...bends, ...swings].map((control) => ({ ...curve, control })).find((one) => shareAtCut(one, cuts) === null);
 }
 
 /** The share of a curve that's this many pixels before the share `t`. */

@@ -88,7 +88,8 @@ export function findFalseArrows(
   checksWords = true,
 ) {
   const lines = linesIn(marks);
-  const ended = lines.length === 0 ? [] : endedIn(transitionsBetween(trace as RaftTrace, from, time));
+  const transitions = lines.length === 0 ? [] : transitionsBetween(trace as RaftTrace, from, time);
+  const ended = endedIn(transitions);
   return lines.flatMap(({ key, points }) => {
     const message = ended.find(({ flight }) => `arrow ${flight.key}` === key);
     if (message === undefined) return `${key} stands for no message of this step`;
@@ -99,6 +100,12 @@ export function findFalseArrows(
     const text = word?.type === 'pill' && checksWords ? word.lines[0].replaceAll('\u00a0', ' ') : null;
     const [{ network }, { packet }] = [clusterAt(trace, time), flight];
     const isCutSince = !name.includes('client') && isLinkCut(network, packet.from, packet.to);
+    const term = / \(term (\d+)\)$/.exec(text ?? '')?.[1];
+    // A refusal carries its sender's term, and a pre-vote the term before its election.
+    const carriesItsRound = !packet.type.startsWith('PreVote') && !text?.startsWith('no ');
+    const isRejected = transitions.some(
+      (one) => one.flight === flight && one.rules.some((rule) => /^(?:fail|refuse)/.test(rule)),
+    );
     const crossesCut =
       cross === undefined &&
       !isCutSince &&
@@ -112,9 +119,11 @@ export function findFalseArrows(
         `${name} ${loss ? 'was lost, but has no cross' : 'arrived, but has a cross'}`,
       crossesCut && `${name} crosses a partition`,
       text?.endsWith(LATE) && flight.due <= flight.arrivesAt && `${name} is called late, but wasn't held`,
+      text?.endsWith(' (rejected)') && !isRejected && `${name} is called rejected, but wasn't`,
+      term && carriesItsRound && Reflect.get(packet, 'term') !== Number(term) && `${name} has the wrong term`,
       text?.endsWith(EARLIER) && !isCutSince && `${name} is called earlier than a partition that isn't there`,
       text !== null &&
-        !mayBeCalled(flight.packet, text.replace(EARLIER, '').replace(LATE, '')) &&
+        !mayBeCalled(flight.packet, text.replace(/ \((?:earlier|late|rejected|term \d+)\)$/, '')) &&
         `${name} is called "${text}"`,
     ].filter((fault) => typeof fault === 'string');
   });

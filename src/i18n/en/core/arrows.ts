@@ -17,8 +17,8 @@ export const arrowTexts = {
     notLeader: 'not the leader',
     redirect: 'redirect',
   },
-  arrivedLate: (word: string): string => `${word} (late)`,
-  beforeCut: (word: string): string => `${word} (earlier)`,
+  remarks: { late: 'late', rejected: 'rejected', beforeCut: 'earlier', term: (term: number): string => `term ${term}` },
+  remarked: (word: string, remark: string): string => `${word} (${remark})`,
   earlier: (count: number): string => `${count} earlier ${count === 1 ? 'message' : 'messages'} not shown`,
   /** The things that an author can point at, in the middle of a sentence. */
   targets: {

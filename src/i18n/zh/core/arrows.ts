@@ -14,8 +14,8 @@ export const arrowTexts: typeof english = {
     notLeader: '不是领导者',
     redirect: '重定向',
   },
-  arrivedLate: (word) => `${word}（迟到）`,
-  beforeCut: (word) => `${word}（分区前）`,
+  remarks: { late: '迟到', rejected: '被拒绝', beforeCut: '分区前', term: (term) => `任期 ${term}` },
+  remarked: (word, remark) => `${word}（${remark}）`,
   earlier: (count) => `之前还有 ${count} 条消息未画出`,
   targets: {
     client: (id) => (id > 1 ? `客户端 ${id}` : '客户端'),

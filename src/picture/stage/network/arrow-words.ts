@@ -2,14 +2,26 @@
 import { groups, sort } from 'd3';
 import { textMark } from '../../marks/label';
 import type { Mark } from '../../marks/mark-types';
+import { arrowsOf } from '../scene/arrows';
 import { type Arrow, fanOf } from '../scene/exchanges';
 import type { StageScene } from '../scene/stage-scene';
 
 /** An arrow's word, followed by a shorter one if there is one. The client's label already says what it asked. */
 export function wordsOfArrow(scene: StageScene, arrow: Arrow): string[] {
   const words = wordsOfMessage(scene, arrow);
-  const { beforeCut, arrivedLate } = scene.texts.verdicts.arrows;
-  return arrow.isLate || arrow.isBeforeCut ? [...words.map(arrow.isLate ? arrivedLate : beforeCut), ...words] : words;
+  const remark = remarkOn(scene, arrow);
+  return remark === undefined
+    ? words
+    : [...words.map((word) => scene.texts.verdicts.arrows.remarked(word, remark)), ...words];
+}
+
+/** What keeps an arrow from being mistaken for an ordinary one among the step's others. */
+function remarkOn(scene: StageScene, { isLate, isRejected, isBeforeCut, isNewer, topic, round }: Arrow) {
+  const { remarks } = scene.texts.verdicts.arrows;
+  if (isLate || isRejected || isBeforeCut)
+    return isLate ? remarks.late : isRejected ? remarks.rejected : remarks.beforeCut;
+  const isOlder = topic !== 'client' && !isNewer && arrowsOf(scene).some((other) => other.round > round);
+  return isOlder && scene.shows('terms') ? remarks.term(round) : undefined;
 }
 
 function wordsOfMessage(scene: StageScene, { kind, entries, isPreVote, isNewer, term }: Arrow): string[] {

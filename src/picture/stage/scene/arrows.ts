@@ -53,11 +53,12 @@ const isSubject = ({ subject, history }: StageScene, { kind, key }: Arrow): bool
     history.journeys.some(({ flight, confirmsRead }) => flight.key === key && confirmsRead));
 
 /** Leaves out what an earlier step sent, unless it changed something, or this step released it or made it fail. */
-function withoutLeftovers(scene: StageScene, messages: readonly Arrow[], from: Microseconds) {
+function withoutLeftovers(scene: StageScene, messages: readonly Arrow[], from: Microseconds, keepsNoted: boolean) {
   const { trace, network } = scene;
   const before = clusterAt(trace, from).network;
   const isOfStep = (one: Arrow) => {
-    if (one.sentAt > from || one.isNews || one.isLate || one.topic === 'client') return true;
+    if (one.sentAt > from || one.isNews || one.isLate || one.topic === 'client' || (keepsNoted && one.isNoted))
+      return true;
     if (one.fate === 'arrived') return isSubject(scene, one);
     const [wasCut, isCut] = [before, network].map((links) => isLinkCut(links, senderOf(one), receiverOf(one)));
     return one.fate === 'cut' ? isCut && (!wasCut || isSubject(scene, one)) : one.isDropped;
@@ -79,7 +80,7 @@ function tellingOf(scene: StageScene, outcomes: readonly Arrow[], from: Microsec
     if (one.kind !== 'ack') return true;
     // An acknowledgment goes without saying beside its request, unless it's lost.
     const request = outcomes.find((other) => !other.isReply && isSameExchange(one, other));
-    if (one.fate === 'arrived') return one.isNews && request === undefined;
+    if (one.fate === 'arrived') return (one.isNews || one.isNoted) && request === undefined;
     return request === undefined || isTelling(request);
   };
   // A gray disc already says that nothing reaches it.
@@ -102,9 +103,9 @@ function tellingOf(scene: StageScene, outcomes: readonly Arrow[], from: Microsec
 
 const isSameExchange = (one: Arrow, other: Arrow) => one.other === other.other && roundOf(one) === roundOf(other);
 
-/** A round that changed nothing says no more than its sender's next round about the same topic. */
+/** A round that changed nothing and got no answer says no more than its sender's next round about the same topic. */
 function withoutRepeats(arrows: readonly Arrow[]): Arrow[] {
-  const changing = new Set(arrows.filter(({ changes }) => changes).map(roundOf));
+  const changing = new Set(arrows.filter(({ changes, isNoted }) => changes || isNoted).map(roundOf));
   const isRepeated = ({ asker, topic, round }: Arrow) =>
     arrows.some((one) => one.asker === asker && one.topic === topic && one.round > round);
   return arrows.filter((one) => changing.has(roundOf(one)) || !isRepeated(one));
@@ -129,7 +130,7 @@ const ofClients = (outcomes: readonly Arrow[]): Arrow[] =>
     own.filter(({ serial, changes }) => changes || serial === max(own, (one) => one.serial)),
   );
 
-function readArrows(scene: StageScene, from: Microseconds): StepArrows {
+function readArrows(scene: StageScene, from: Microseconds, keepsNoted: boolean): StepArrows {
   const { trace, kit, time, subject, history, emphasis, clients, look, layout, servers } = scene;
   const transitions = transitionsBetween(trace, from, time);
   const untold = new Set(subject.untold);
@@ -150,7 +151,7 @@ function readArrows(scene: StageScene, from: Microseconds): StepArrows {
   const flying = underWay.filter(({ waits }) => waits !== 'link');
   const unfinished = new Set(flying.map(({ flight }) => exchangeOf(placeOfMessage(kit, flight))));
   // A message in flight stands for its exchange, but not for what the exchange has already brought about.
-  const outcomes = outcomesOf(withoutLeftovers(scene, ended, from)).filter(
+  const outcomes = outcomesOf(withoutLeftovers(scene, ended, from, keepsNoted)).filter(
     (one) => !unfinished.has(exchangeOf(one)) || one.kind === 'request' || (one.changes && one.kind !== 'ask'),
   );
   const [ofServers, fromClients] = [false, true].map((isClient) =>
@@ -183,7 +184,11 @@ export function stepArrowsOf(scene: StageScene): StepArrows {
   const from = startOfArrows(scene);
   if (from === undefined || scene.isVeiled || scene.look.hidesAnswers || !scene.allowsArrows()) return NONE;
   const end = scene.atEnd();
-  return remember(end.frame, `arrows ${from} ${end.id}`, () => readArrows(end, from));
+  return remember(end.frame, `arrows ${from} ${end.id}`, () => {
+    // An earlier step's replies would be taken for answers to this step's messages, so they appear only on their own.
+    const own = readArrows(end, from, false);
+    return own.arrows.length > 0 ? own : readArrows(end, from, true);
+  });
 }
 
 /** The arrows that the step ends with. The labels that they replace are left out for the whole step. */

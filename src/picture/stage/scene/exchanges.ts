@@ -56,10 +56,14 @@ export interface Arrow {
   /** The serial number of a client's request, or of the one that it answers. */
   readonly serial: number;
   readonly isPreVote?: boolean;
-  /** Whether it, or a message that it stands for, changed a server's log, term, role, or vote, or a candidate's tally. */
+  /** Whether it, or a message that it stands for, changed a server's log, term, role, or vote, or was a vote that counted. */
   readonly changes: boolean;
-  /** Whether it changed anything about its receiver, even if that's only an index or a hidden no-op. */
+  /** Whether it changed anything, even if that's only a commitIndex or a hidden no-op, or was rejected. */
   readonly isNews: boolean;
+  /** Whether its receiver merely took note of it, as of a refusal or a follower's progress. */
+  readonly isNoted: boolean;
+  /** Whether it's a leader's request that its receiver rejected. */
+  readonly isRejected: boolean;
   /** Whether its receiver took its entries or its snapshot. */
   readonly isStored: boolean;
   /** Whether it was held on its way, so that it arrived only because somebody released it. */
@@ -113,8 +117,9 @@ export const exchangeOf = ({ asker, other, topic }: Pick<Arrow, 'asker' | 'other
   `${topic} ${asker} ${other}`;
 
 const FATES = { cut: 'cut', crashed: 'down', loss: 'lost', dropped: 'lost' } as const;
-const COUNTS: readonly string[] = ['countVote', 'countPreVote', 'countRefusal'];
-const REPAIRS: readonly string[] = ['stepBack', 'jumpBack', 'failConsistencyCheck'];
+const COUNTS: readonly string[] = ['countVote', 'countPreVote'];
+const NOTES: readonly string[] = ['countRefusal', 'stepBack', 'jumpBack'];
+const REJECTS: readonly string[] = ['failConsistencyCheck', 'refuseOlderTerm'];
 const STATE = ['currentTerm', 'role', 'votedFor'] as const;
 
 /**
@@ -146,7 +151,8 @@ export function messagesEndedBy(
       logChanges.some(isShown);
     const committed = is?.log ? entriesBetween(is.log, (was?.commitIndex ?? 0) + 1, is.commitIndex ?? 0) : [];
     const acknowledged = is?.log && fired(['advanceMatch']) && entryAt(is.log, Reflect.get(packet, 'matchIndex'));
-    const teaches = fate === 'arrived' && (fired(REPAIRS) || Boolean(acknowledged && isShown(acknowledged)));
+    const isRejected = fate === 'arrived' && place.topic === 'log' && fired(REJECTS);
+    const isNoted = fate === 'arrived' && (fired(NOTES) || Boolean(acknowledged && isShown(acknowledged)));
     return {
       ...place,
       ...(packet.type === 'ClientResponse' &&
@@ -162,8 +168,10 @@ export function messagesEndedBy(
       at,
       entries,
       changes,
+      isNoted,
+      isRejected,
       isStored: was?.log !== is?.log || was?.snapshot !== is?.snapshot,
-      isNews: changes || teaches || was?.log !== is?.log || committed.some(isShown),
+      isNews: changes || isRejected || was?.log !== is?.log || committed.some(isShown),
       isLate: fate === 'arrived' && due > arrivesAt,
       isDropped: fate === 'lost' && kind === 'action',
     };
@@ -209,7 +217,7 @@ function outcomeOf(all: readonly Arrow[]): Arrow[] {
     const real = messages.filter(({ isPreVote }) => !isPreVote);
     const told = real.length > 0 ? real : messages;
     const replies = told.filter(({ isReply }) => isReply);
-    const chosen = replies.findLast((one) => one.changes) ?? replies.at(-1) ?? told[told.length - 1];
+    const chosen = replies.findLast((one) => one.changes || one.isNoted) ?? replies.at(-1) ?? told[told.length - 1];
     // A blocked reply may not get far enough to show what it answers.
     const asked = chosen.isReply && chosen.fate === 'cut' ? told.filter((one) => !one.isReply).slice(-1) : [];
     return [
