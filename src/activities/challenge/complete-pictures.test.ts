@@ -98,8 +98,8 @@ test.each([
 
 test.each([
   ['long-log', 98, 'vote', 1],
-  ['healing', 98, 'pie', 2],
-  ['figure-8', 97, 'cake', 5],
+  ['healing', 98, 'pie', 3],
+  ['figure-8', 97, 'cake', 4],
   ['slow-votes', 99, 'times out', 1],
 ])('the answer to %s.%i shows “%s” %i times, and no tally', async (id, variant, label, count) => {
   const [, { marks }] = await questionAndAnswerOf(id, variant);

@@ -50,9 +50,9 @@ describe.each(CHAPTERS)('the chapter $id', ({ id }) => {
 });
 
 function expectFullChinese(english: readonly PlayedStep[], chinese: readonly PlayedStep[]): void {
+  const wordsIn = ({ step }: PlayedStep) => step.sentence.text.match(/[^ ]+/g)?.length ?? 0;
   const clipped = chinese.filter(
-    ({ step }, i) =>
-      step.sentence.text.length < MIN_CHARACTERS_PER_WORD * english[i].step.sentence.text.split(' ').length,
+    ({ step }, i) => step.sentence.text.length < MIN_CHARACTERS_PER_WORD * wordsIn(english[i]),
   );
   const advice = 'Shorten these English captions, or add what they say to the Chinese';
   expect(

@@ -101,7 +101,7 @@ test.each([
   ['tour', 'committed', 'committed'],
   ['tour', 'refused', texts.verdicts.changes.refuses],
   ['tour', 'steps-down', 'steps down'],
-  ['tour-2', 'conflict', 'deleted'],
+  ['tour-2', 'conflict', 'deleted from S1'],
   ['tour-3', 'joint-commits', 'committed'],
 ])('%s/%s holds still while it says "%s"', async (tour, id, word) => {
   const { animation, film } = await moveTo(tour, id);

@@ -219,20 +219,20 @@ function placeBesideRow(
     const isCut = scene.cuts.some(({ a }) => side * (a.y - edge) > 0 && side * (a.y - edge) < table.gap);
     // The entry stays against its own row, or it could be taken for the neighbor's.
     const middle = edge + side * (skipped + Math.min(room, height + MARGIN) / 2);
-    const isClipped = isOuter && (room < height || isUnderServer(middle));
+    const labelY = edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2);
+    const isClipped = isOuter && (room < height || isUnderServer(labelY));
     const worth =
       isClipped || (scene.view.deletedAt && height < MIN_HEIGHT)
         ? 0
         : Math.min(height, (leastHeight || usual * 0.8) / (isCut ? 2 : 1));
-    const labelY = edge + side * (skipped + Math.min(room, height + 3 * MARGIN) / 2);
-    return { y: middle, labelY, height: isUnderServer(middle) ? 0 : height, worth };
+    return { y: middle, labelY, height: isUnderServer(labelY) ? 0 : height, worth };
   });
   return greatest(places, ({ worth }) => worth) ?? places[0];
 }
 
 /** Where a label fits next to the deleted entries. Larger fonts come first, then right before left. */
 function placesBeside(
-  { layout, viewBox, look, slack, servers }: StageScene,
+  { layout, view, viewBox, look, slack, servers }: StageScene,
   cells: readonly Pick<EntryMark, 'x' | 'width'>[],
   text: string,
   y: number,
@@ -246,7 +246,10 @@ function placesBeside(
   const obstacles = servers.flatMap(({ id, role }) => {
     const seat = layout.seats[id - 1];
     const disc = boxAround(seat, 1.8 * layout.r);
-    return role === 'follower' ? disc : [disc, boxAround({ x: seat.x, y: seat.y - layout.r - crown / 2 }, crown)];
+    const crowns = role === 'follower' ? [] : [boxAround({ x: seat.x, y: seat.y - layout.r - crown / 2 }, crown)];
+    // The reader's own server keeps the room for its "You".
+    const you = id === view.you && seat.label ? [boxAround(seat.label, 1.8 * layout.r, 2 * sizes.line)] : [];
+    return [disc, ...crowns, ...you];
   });
   return (look.labelSize === 'note' ? [sizes.note] : [sizes.word, sizes.note]).flatMap((font) => {
     const half = estimateTextWidth(text, font) / 2;
