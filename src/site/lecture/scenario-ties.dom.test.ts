@@ -1,4 +1,4 @@
-import { afterEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test } from 'vitest';
 import { ownScenarioAddress } from '../../activities/editor/own-scenario';
 import { previewOf } from '../../activities/editor/preview';
 import { idOfKey, removeText, savedTextAt, savedTexts, saveText } from '../../activities/editor/saved-texts';
@@ -24,6 +24,7 @@ function clearBrowser() {
   closeSavedLectureStore();
   updateHistoryState({ fromScenario: undefined });
 }
+beforeEach(clearBrowser);
 afterEach(clearBrowser);
 
 const TYPO = '# Votes\nservers 3\n\n> S1 wnis.\nelect S1\n\n> It writes.\nwrite x=1\n';

@@ -1,15 +1,20 @@
 import { act } from 'react';
-import { expect, onTestFinished, test } from 'vitest';
+import { afterEach, expect, onTestFinished, test } from 'vitest';
 import { createLecture } from '../../engine/share/lecture-file';
 import { TextsProvider } from '../../i18n';
 import { loadAllTextsSync } from '../../i18n/all-texts-eager';
-import { getSavedLectureStore } from '../../presenting/saved-lectures';
+import { closeSavedLectureStore, getSavedLectureStore } from '../../presenting/saved-lectures';
 import { StoreProvider } from '../../store/store-hooks';
 import { createFakeEnvironment } from '../../testing/fake-environment';
 import { enableReactAct } from '../../testing/react-act';
 import { createStrictRoot } from '../../testing/strict-root';
 import { en } from '../../testing/wording';
 import { LectureEditor } from './LectureEditor';
+
+afterEach(() => {
+  localStorage.clear();
+  closeSavedLectureStore();
+});
 
 enableReactAct();
 
